@@ -118,9 +118,13 @@ function createCommandContext(flags: CommonFlags, env: NodeJS.ProcessEnv, out: R
     deadline: Date.now() + timeout,
     retry: () => ({ deadline: Date.now() + timeout, say: out.progress }),
     login: () => (clientConfig === undefined ? "" : readTextFile(clientConfig)),
-    connected: async (body) => {
+    connected: async (body, requestTimeout) => {
       const { createKafkaClusterClient } = await import("../kafka/client/connection.ts");
-      const options = { brokers, security: readClientSecurity(clientConfig) };
+      const options = {
+        brokers,
+        security: readClientSecurity(clientConfig),
+        ...(requestTimeout === undefined ? {} : { requestTimeout }),
+      };
       const cluster = createKafkaClusterClient(options);
       try {
         return await body(cluster, options);

@@ -1,10 +1,11 @@
 /** Loads a stack's settings for all commands: the stack file, then the teams' files, then any `--set` overrides. */
-import { readFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import { parse } from "yaml";
+import { basename } from "node:path";
 import type { Settings } from "../components/settings.ts";
+import { getAtPath } from "../components/shared/settings/path.ts";
 import { PROJECT_ROOT } from "../stacks/projectFolder.ts";
+import { errorInStackFile, inStackFile } from "../stacks/settings/files/problemFile.ts";
 import { readStackFileSettings } from "../stacks/settings/files/stackFile.ts";
+import { readYamlFile } from "../stacks/settings/files/yamlFile.ts";
 import type { SettingOverrides } from "../stacks/settings/layers.ts";
 import { type LoadedSettings, loadSettings } from "../stacks/settings/load.ts";
 import { createTeamFileReader } from "../stacks/settings/teams/files.ts";
@@ -26,8 +27,8 @@ export interface StackSettingsSource {
 }
 
 /** Returns the Pulumi project's name, which is the prefix of the setting keys in a stack file. */
-export const readProjectName = (): string =>
-  (parse(readFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), "utf8")) as { name: string }).name;
+export const readProjectName = (dir = PROJECT_ROOT): string =>
+  String(getAtPath(readYamlFile(dir, "Pulumi.yaml").content, ["name"]));
 
 /** Returns today's date as YYYY-MM-DD. Rule overrides are checked against it for expiry. */
 export const currentIsoDate = (): string => new Date().toISOString().slice(0, 10);
@@ -41,12 +42,24 @@ export function loadStackSettings(
   stack: string,
   { dir = PROJECT_ROOT, file, set = [], isNew = false }: StackSettingsSource = {},
 ): LoadedSettings {
-  return loadSettings(readStackFileSettings(dir, basename(stack), file, isNew), {
-    today: currentIsoDate(),
-    set,
-    running: (next) => (isNew ? undefined : next),
-    teamFiles: createTeamFileReader(dir, stack),
-  });
+  const location = { stack, file: file ?? `Pulumi.${basename(stack)}.yaml`, project: readProjectName(dir) };
+  try {
+    const loaded = loadSettings(readStackFileSettings(dir, basename(stack), file, isNew), {
+      today: currentIsoDate(),
+      set,
+      running: (next) => (isNew ? undefined : next),
+      teamFiles: createTeamFileReader(dir, stack),
+    });
+    return {
+      settings: loaded.settings,
+      warnings: loaded.warnings.map(inStackFile(location)),
+      get provenance() {
+        return loaded.provenance;
+      },
+    };
+  } catch (error) {
+    throw errorInStackFile(error, location);
+  }
 }
 
 /** Loads the settings of a deployed stack, including the values that its first deployment chose. */

@@ -34,10 +34,11 @@ const resolvePlain = (value: unknown): Promise<unknown> => resolveSettingInputs(
 function unknownInputProblem(key: string): SettingsProblem {
   const known = Object.keys(PLATFORM_INPUT_SCHEMA);
   const [guess] = suggestSimilarWords(key, known);
-  const suggestion = guess === undefined ? "take it out" : `did you mean ${guess}?`;
+  const suggestion = guess === undefined ? "remove it" : `did you mean ${guess}?`;
   return {
     rule: "unknown-key",
     severity: "error",
+    message: `${key} is not an input of the platform.`,
     path: formatSettingPath([key]),
     found: `an input called ${key}`,
     expected: `one of ${known.join(", ")}`,
@@ -55,11 +56,19 @@ function withNull(settings: JsonObject, text: unknown, index: number): JsonObjec
     return value !== null && (i === path.length - 1 || !isJsonObject(value));
   });
   if (hasValue)
-    throw invalidValueError(where, text, "a path that has no value in settings", "take it out of one of the two");
+    throw invalidValueError(where, text, "a path that has no value in settings", "remove it from one of the two");
   return withValueAtPath(settings, path, null);
 }
 
 const invalidValueError = (path: string, value: unknown, expected: string, remedy = "give it a value of that form") =>
   new SettingsError([
-    { rule: "invalid-value", severity: "error", path, found: formatRedacted(value), expected, remedy },
+    {
+      rule: "invalid-value",
+      severity: "error",
+      message: `${path} has an invalid value.`,
+      path,
+      found: formatRedacted(value),
+      expected,
+      remedy,
+    },
   ]);

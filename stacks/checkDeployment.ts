@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { certManager } from "../components/certificates/index.ts";
 import type { CertManagerRelease } from "../components/certificates/release.ts";
 import type { Settings } from "../components/settings.ts";
-import { formatProblem, SettingsError, type SettingsProblem } from "../components/shared/settings/problem.ts";
+import { formatProblemBlock, SettingsError, type SettingsProblem } from "../components/shared/settings/problem.ts";
 import { findClusterProblems } from "./clusterCheck/index.ts";
 import { loadDeploymentSettings } from "./deploymentSettings.ts";
 import { type PlatformInput, resolveSettingInputs } from "./embedding/inputs.ts";
@@ -13,6 +13,7 @@ import { assertPlatformNotMoved } from "./embedding/moved.ts";
 import { assertOptionsMatchSettings, type ResolvedOptions } from "./embedding/options.ts";
 import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/siblingPlatforms.ts";
 import { mayOverwriteFields } from "./provider.ts";
+import { errorInStackFile, inStackFile, type StackFileLocation } from "./settings/files/problemFile.ts";
 import { readPulumiConfig } from "./settings/files/source.ts";
 import { assertNoForeignObjects } from "./state/foreignObjects.ts";
 import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts";
@@ -63,9 +64,18 @@ export async function checkDeployment(
   await Promise.allSettled([pendingInput]);
   const pendingChecks = pendingInput
     .then((plainInput) => runChecks(plainInput, options, lookups))
+    .catch((error: unknown) => {
+      throw input === readPulumiConfig ? errorInStackFile(error, currentStackFile()) : error;
+    })
     .catch(rethrowAsRunError(options.location.name));
   return awaitAllPlatformChecks(pendingChecks);
 }
+
+const currentStackFile = (): StackFileLocation => ({
+  stack: pulumi.getStack(),
+  file: `Pulumi.${pulumi.getStack()}.yaml`,
+  project: pulumi.getProject(),
+});
 
 async function runChecks(
   input: Parameters<typeof loadDeploymentSettings>[1],
@@ -106,7 +116,8 @@ async function runChecks(
 
   const notices = formatLossNotices(findDataAndAccessLosses(previous, settings, identity.claims?.length !== 0));
   const problems = [...warnings, ...changeWarnings, ...clusterWarnings, ...manualChanges.warnings];
-  for (const warning of [...notices, ...problems.map(formatProblem)])
+  const located = isWholeProgram ? problems.map(inStackFile(currentStackFile())) : problems;
+  for (const warning of [...notices, ...located.map(formatProblemBlock)])
     await pulumi.log.warn(warning, scope.options.parent);
 
   // If somebody added Kafka nodes by hand, treat the previous deployment as unfinished. The preflight Job then runs

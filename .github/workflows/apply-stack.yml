@@ -1,10 +1,10 @@
-# One stack of apply.yml.
+# Previews and applies one stack for apply.yml.
 name: apply one stack
 on:
   workflow_call:
     inputs:
       stack: { type: string, required: true }
-      confirm-replace: { type: boolean, required: true }
+      allow-data-loss: { type: boolean, required: true }
 jobs:
   plan:
     runs-on: ubuntu-latest
@@ -13,14 +13,16 @@ jobs:
     outputs:
       fingerprint: ${{ steps.plan.outputs.fingerprint }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - uses: ./.github/actions/setup
         with:
           kubeconfig: ${{ secrets.KUBECONFIG }}
-      - id: plan
-        run: .github/scripts/plan.sh
+      - name: Plan
+        id: plan
+        run: bash .github/scripts/plan.sh
         env:
           STACK: ${{ vars.PULUMI_ORGANIZATION || 'organization' }}/kafka-platform/${{ inputs.stack }}
+          ALLOW_DATA_LOSS: ${{ inputs.allow-data-loss }}
           GH_TOKEN: ${{ github.token }}
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
@@ -31,16 +33,17 @@ jobs:
     runs-on: ubuntu-latest
     environment: apply-${{ inputs.stack }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
       - uses: ./.github/actions/setup
         with:
           kubeconfig: ${{ secrets.KUBECONFIG }}
-      # By exec, a cancelled run's signal reaches the command, which stops the engine and so releases the stack's lock.
-      - run: exec node deploy/command.mjs deploy up "$STACK" --approved "$FINGERPRINT" ${REPLACE:+--confirm-replace}
+      # With exec, the signal of a cancelled run reaches the command, which stops the engine and releases the stack's lock.
+      - name: Apply
+        run: exec bash .github/scripts/kafka-platform.sh up "$STACK" --approved "$FINGERPRINT" ${DATA_LOSS:+--allow-data-loss}
         env:
           STACK: ${{ vars.PULUMI_ORGANIZATION || 'organization' }}/kafka-platform/${{ inputs.stack }}
           FINGERPRINT: ${{ needs.plan.outputs.fingerprint }}
-          REPLACE: ${{ inputs.confirm-replace && 'yes' || '' }}
+          DATA_LOSS: ${{ inputs.allow-data-loss && 'yes' || '' }}
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}

@@ -1,36 +1,46 @@
-# After a merge: previews one stack after the other, waits for a reviewer, and applies exactly the plan in the run's summary.
-# To turn it on, set the repository's variable APPLY_AFTER_MERGE to true, and make the environments apply-dev, apply-staging and
-# apply-prod: for the branch main alone, with required reviewers and "Prevent self-review". They hold what those of preview.yml do, with a
-# KUBECONFIG that may write. The previews take the environments of drift.yml, which must name the same PULUMI_BACKEND_URL.
+# Deploys the stacks in turn after a merge. For each stack, it shows the plan in the run's summary, waits for a reviewer, and applies
+# exactly that plan. A plan that deletes data is applied only if you start the workflow manually with allow-data-loss.
+#
+# To enable this workflow:
+# 1. Create the environments that drift.yml describes, because the previews use them.
+# 2. Create the environment apply-<stack> for each stack, with the same variables and secrets, but with a KUBECONFIG that may write.
+# 3. Restrict these environments to the branch main, require reviewers, and select "Prevent self-review".
+# 4. Set the repository variable APPLY_AFTER_MERGE to true.
 name: apply
 on:
   push:
     branches: [main]
   workflow_dispatch:
     inputs:
-      confirm-replace:
-        description: Allow a plan that deletes or replaces a StatefulSet, a volume or a namespace
+      allow-data-loss:
+        description: Allow a plan that deletes records, or that deletes or replaces a StatefulSet, a volume or a namespace
         type: boolean
 permissions:
   contents: read
   pull-requests: read
+# With `concurrency`, the next merge is previewed only after this one is applied or rejected. An earlier plan would be outdated.
 jobs:
   dev:
     if: vars.APPLY_AFTER_MERGE == 'true'
-    uses: ./.github/workflows/apply-stack.yml
-    with: { stack: dev, confirm-replace: "${{ inputs.confirm-replace == true }}" }
-    secrets: inherit
-    # The next merge is previewed after this one is applied or rejected: an earlier plan would be refused.
     concurrency: apply-dev
+    uses: ./.github/workflows/apply-stack.yml
+    with:
+      stack: dev
+      allow-data-loss: ${{ inputs.allow-data-loss == true }}
+    secrets: inherit
   staging:
     needs: dev
-    uses: ./.github/workflows/apply-stack.yml
-    with: { stack: staging, confirm-replace: "${{ inputs.confirm-replace == true }}" }
-    secrets: inherit
     concurrency: apply-staging
+    uses: ./.github/workflows/apply-stack.yml
+    with:
+      stack: staging
+      allow-data-loss: ${{ inputs.allow-data-loss == true }}
+    secrets: inherit
   prod:
     needs: staging
-    uses: ./.github/workflows/apply-stack.yml
-    with: { stack: prod, confirm-replace: "${{ inputs.confirm-replace == true }}" }
-    secrets: inherit
     concurrency: apply-prod
+    uses: ./.github/workflows/apply-stack.yml
+    with:
+      stack: prod
+      allow-data-loss: ${{ inputs.allow-data-loss == true }}
+    secrets: inherit

@@ -1,4 +1,4 @@
-# Types, lint, format, unit, component and golden tests: what `npm test` runs on anyone's machine.
+# Runs `npm test`, which checks types, lint and format, and runs the unit, component and golden tests.
 name: checks
 on:
   pull_request:
@@ -14,8 +14,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           node-version-file: .nvmrc
           cache: npm

@@ -1,44 +1,37 @@
-# What a pull request would change in each environment, as one comment a stack that is edited on every push: refusals, who loses
-# what, restarts with their reasons, and the plan's fingerprint. apply.yml applies it after the merge.
-# The environments preview-dev, preview-staging and preview-prod hold what a preview needs:
-#   vars.PULUMI_BACKEND_URL, vars.PULUMI_ORGANIZATION (Pulumi Cloud only), secrets.PULUMI_ACCESS_TOKEN or
-#   secrets.PULUMI_CONFIG_PASSPHRASE, secrets.KUBECONFIG of an account that may only read: the ClusterRole `view`, and get on
-#   secrets, roles, rolebindings, clusterroles and clusterrolebindings, which `view` leaves out. A state in a bucket also takes
-#   the cloud's own login, as a step before the preview; so do backups whose bucket or role the stack makes on AWS.
-# Whoever can push a branch runs its code beside them, and the state holds passwords: have preview-prod ask for reviewers.
+# Shows what a pull request would change, in one comment for each stack. apply.yml applies the change after the merge.
+#
+# To enable this workflow:
+# 1. Create the environment preview-<stack> for each stack, with:
+#    - the variable PULUMI_BACKEND_URL, and on Pulumi Cloud the variable PULUMI_ORGANIZATION
+#    - the secret PULUMI_ACCESS_TOKEN or PULUMI_CONFIG_PASSPHRASE
+#    - the secret KUBECONFIG, for a read-only account. The account needs the ClusterRole `view`, and `get` on secrets, roles,
+#      rolebindings, clusterroles and clusterrolebindings.
+# 2. If the state is in a bucket, or the stack creates a bucket or role on AWS, add the cloud's login to .github/actions/setup.
+# 3. Set the repository variable PREVIEW_PULL_REQUESTS to true.
+#
+# Anyone who can push a branch can run code with these credentials, and the state contains passwords. Require reviewers for the
+# environments of production stacks.
 name: preview
 on:
   pull_request:
-    # teams.yml has them.
+    # teams.yml previews these files.
     paths-ignore: ["teams/**"]
 permissions:
   contents: read
   pull-requests: write
 jobs:
   preview:
-    # A fork's code must never run beside credentials, not even read-only ones.
-    if: github.event.pull_request.head.repo.full_name == github.repository
-    runs-on: ubuntu-latest
-    timeout-minutes: 15
+    # A fork's code must never run with credentials, even if they are read-only.
+    if: vars.PREVIEW_PULL_REQUESTS == 'true' && github.event.pull_request.head.repo.full_name == github.repository
     strategy:
       fail-fast: false
       matrix:
         stack: [dev, staging, prod]
-    environment: preview-${{ matrix.stack }}
     concurrency:
-      group: preview-${{ matrix.stack }}-${{ github.ref }}
+      group: preview-${{ matrix.stack }}-${{ github.event.pull_request.number }}
       cancel-in-progress: true
-    steps:
-      - uses: actions/checkout@v5
-      - uses: ./.github/actions/setup
-        with:
-          kubeconfig: ${{ secrets.KUBECONFIG }}
-      - run: .github/scripts/comment.sh
-        env:
-          STACK: ${{ vars.PULUMI_ORGANIZATION || 'organization' }}/kafka-platform/${{ matrix.stack }}
-          NUMBER: ${{ github.event.pull_request.number }}
-          SHA: ${{ github.event.pull_request.head.sha }}
-          GH_TOKEN: ${{ github.token }}
-          PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
-          PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
-          PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
+    uses: ./.github/workflows/preview-stack.yml
+    with:
+      stack: ${{ matrix.stack }}
+      environment: preview-${{ matrix.stack }}
+    secrets: inherit

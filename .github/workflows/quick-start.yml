@@ -35,16 +35,16 @@ jobs:
           - { runner: ubuntu-24.04-arm, pulumi: latest }
           - { runner: ubuntu-24.04, pulumi: none }
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           node-version: ${{ env.NODE_VERSION }}
           package-manager-cache: false
-      - uses: helm/kind-action@v1
+      - uses: helm/kind-action@ef37e7f390d99f746eb8b610417061a60e82a6cc # v1.14.0
         with:
           install_only: true
       - if: matrix.pulumi != 'none'
-        uses: pulumi/actions@v7
+        uses: pulumi/actions@8e5e406f4007fca908480587cb9893c07090f58d # v7.0.0
         with:
           pulumi-version: ${{ matrix.pulumi }}
       - name: Remove the runner's Pulumi, so that npm start has to download it
@@ -60,28 +60,28 @@ jobs:
         run: |
           kind get clusters | grep -x kafka-platform
           ls -d ~/.pulumi/plugins/resource-kubernetes-v*/ ~/.pulumi/plugins/resource-random-v*/
-          npm run deploy -- preview shop --local --refresh --expect-no-changes
+          npx kafka-platform preview shop --local --refresh --expect-no-changes
       - name: Write and read a record with each codec, which loads the image's native libraries
         run: |
           for codec in gzip snappy lz4 zstd; do
-            echo "$codec" | npm run -s deploy -- tool shop --local kafka-console-producer.sh --topic orders --compression-codec "$codec"
+            echo "$codec" | npx kafka-platform exec shop --local -- kafka-console-producer.sh --topic orders --compression-codec "$codec"
           done
-          npm run -s deploy -- tool shop --local kafka-console-consumer.sh --topic orders --from-beginning --timeout-ms 30000 > "$RUNNER_TEMP/records"
+          npx kafka-platform exec shop --local -- kafka-console-consumer.sh --topic orders --from-beginning --timeout-ms 30000 > "$RUNNER_TEMP/records"
           for codec in gzip snappy lz4 zstd; do grep -x "$codec" "$RUNNER_TEMP/records"; done
       - name: Restart the broker by changing a setting
         run: |
           sed -i 's/{ replicas: 1 }/{ replicas: 1, heap: 768m }/' Pulumi.shop.yaml
           grep 'heap: 768m' Pulumi.shop.yaml
-          npm run deploy -- up shop --local --yes
+          npx kafka-platform up shop --local --yes
       - name: Resume a stopped cluster, as after a reboot
         run: |
           docker stop kafka-platform-control-plane
           npm start -- --stack shop
       - name: Destroy the stack and deploy it again on the same cluster
         run: |
-          npm run deploy -- destroy shop --local --yes
+          npx kafka-platform destroy shop --local --yes --allow-data-loss
           npm start -- --stack shop
-          npm run deploy -- destroy shop --local --yes
+          npx kafka-platform destroy shop --local --yes --allow-data-loss
       - name: On your cluster, into a namespace that already exists
         if: matrix.pulumi != 'none'
         run: |
@@ -89,9 +89,9 @@ jobs:
           kubectl create namespace kafka-shop
           pulumi login --local
           pulumi stack init shop
-          npm run deploy -- up shop --yes
+          npx kafka-platform up shop --yes
           pulumi preview --stack shop --expect-no-changes
-          npm run deploy -- destroy shop --yes
+          npx kafka-platform destroy shop --yes --allow-data-loss
         env:
           KUBECONFIG: ${{ runner.temp }}/kubeconfig
           PULUMI_CONFIG_PASSPHRASE: only-for-this-run
@@ -102,7 +102,7 @@ jobs:
       - if: failure()
         run: kind export logs --name kafka-platform "$RUNNER_TEMP/logs"
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: kind-logs-${{ matrix.runner }}-${{ matrix.pulumi }}
           path: ${{ runner.temp }}/logs
@@ -115,13 +115,13 @@ jobs:
       matrix:
         runner: [macos-latest, windows-latest]
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           node-version: ${{ env.NODE_VERSION }}
           package-manager-cache: false
       - run: npm run init -- --stack shop
-      - run: npm run config -- check shop
-      - run: npm run render -- --stack shop --out "$RUNNER_TEMP/rendered"
+      - run: npx kafka-platform check shop
+      - run: npx kafka-platform render shop --out "$RUNNER_TEMP/rendered"
       - if: runner.os == 'macOS'
         run: npm test

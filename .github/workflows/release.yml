@@ -1,4 +1,4 @@
-# Publishes a tag of `npm run release`: its entry of CHANGELOG.md as the text, and the archives with their checksums.
+# Publishes a tag that `npm run release` created, with its entry in CHANGELOG.md, the archives and their checksums.
 name: release
 on:
   push:
@@ -10,8 +10,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
         with:
           node-version-file: .nvmrc
           package-manager-cache: false
@@ -19,14 +19,14 @@ jobs:
       - run: mkdir -p dist && npm run --silent release -- --notes "$GITHUB_REF_NAME" > dist/notes.md
       - run: npm test
       - run: npm run pack && cd dist && sha256sum -- *.tgz > SHA256SUMS
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
           name: release
           path: |
             dist/*.tgz
             dist/SHA256SUMS
             dist/notes.md
-  # Apart from the build, so that no dependency's code runs beside a token that may write.
+  # This job is separate from the build, so that no dependency's code runs with a token that may write.
   publish:
     needs: build
     runs-on: ubuntu-latest
@@ -34,14 +34,14 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
         with:
           name: release
       - run: |
           case $(gh release view "$TAG" --json isDraft --jq .isDraft || true) in
-            # Lock files hold the checksums of published archives: they are never replaced.
+            # Published archives are never replaced, because lock files contain their checksums.
             false) echo "$TAG is published already" && exit 0 ;;
-            # Left by a run that was cut off while it uploaded.
+            # A run that was interrupted during the upload has left this draft.
             true) gh release delete "$TAG" --yes ;;
           esac
           gh release create "$TAG" --verify-tag --title "$TAG" --notes-file notes.md ./*.tgz SHA256SUMS

@@ -18,7 +18,7 @@ const hoursSinceLastSuccess = ({ of }: AlertQueryContext, name: string): string 
  * Returns the schedule's longest gap plus two hours, to allow for a run that waits for a Kubernetes node and for a
  * night that a clock change makes longer.
  */
-const maxHoursBetweenRuns = (schedule: string): number => Math.ceil(longestScheduleGapMs(schedule) / 3_600_000) + 2;
+export const maxHoursBetweenRuns = (schedule: string): number => Math.ceil(longestScheduleGapMs(schedule) / 3_600_000) + 2;
 
 const hasArchivedTopics = (stack: BackupSettingsView): boolean =>
   stack.backup.enabled && archivedTopics(stack).length > 0;

@@ -1,4 +1,4 @@
-/** The benchmark component. A deployment creates nothing for it, because `npm run benchmark` starts its Job on demand. */
+/** The benchmark component. A deployment creates nothing for it, because the `benchmark` command starts its Job on demand. */
 import type { ComponentDefinition } from "../definition.ts";
 import { BENCHMARK_RULES } from "./rules.ts";
 

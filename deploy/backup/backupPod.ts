@@ -80,6 +80,6 @@ export async function runBackupCommandInPod(
     say,
   };
   if (job === undefined) return await runOneOffJob(access, { ...run, name, pod });
-  say(`Job ${job} restores these records already; waiting for its end.`);
+  say(`Job ${job} is already restoring these records. Waiting for it to finish.`);
   return await waitForJobResult(access, { ...run, job });
 }

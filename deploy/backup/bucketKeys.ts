@@ -30,11 +30,13 @@ export async function findMissingBucketKeys(
   const [id, key, bundle] = [env[ID] ?? "", env[SECRET] ?? "", env["AWS_CA_BUNDLE"] ?? ""];
   if (id === "" || key === "")
     throw new Error(
-      `Namespace ${namespace} has no Secret ${secret}, which backup.secret names: set ${ID} and ${SECRET} in the environment, or create it.`,
+      `Namespace ${namespace} has no Secret ${secret} (backup.secret). Create the Secret, or set ${ID} and ${SECRET} in the environment.`,
     );
   // A session token means that the keys are temporary and expire with it.
   if ((env["AWS_SESSION_TOKEN"] ?? "") !== "")
-    throw new Error(`${ID} is one that expires, as AWS_SESSION_TOKEN is set: backups need keys that stay.`);
+    throw new Error(
+      `${ID} is a temporary key, because AWS_SESSION_TOKEN is set. Backups need a key that does not expire.`,
+    );
   return { [ID]: id, [SECRET]: key, ...(bundle === "" ? {} : { "ca.crt": readFileSync(bundle, "utf8") }) };
 }
 

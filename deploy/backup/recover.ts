@@ -1,5 +1,5 @@
 /**
- * Implements `npm run backup -- recover`, which rebuilds a platform from its stack file and backup bucket after the
+ * Implements `backup recover`, which rebuilds a platform from its stack file and backup bucket after the
  * cluster is lost.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,6 +8,7 @@ import { basename, join } from "node:path";
 import { isBackupId, PREVIOUS_CLUSTER_SUFFIX, parseBackupIdTime } from "../../components/backup/job/metadata/format.ts";
 import { findMissingBackupSetting } from "../../components/backup/location.ts";
 import type { Settings } from "../../components/settings.ts";
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
@@ -18,7 +19,7 @@ import { StackNotFoundError } from "../engine/errors.ts";
 import { withGracefulStop } from "../engine/gracefulStop.ts";
 import * as operations from "../engine/operations.ts";
 import { openStepDurationCache } from "../engine/stepTimes.ts";
-import { startProgressDisplay } from "../plan/liveProgress.ts";
+import { startProgressDisplay } from "../progress/liveProgress.ts";
 import { disableComponentsInYaml } from "../start/omittedComponents.ts";
 import { runBackupCommandInPod } from "./backupPod.ts";
 import { createBucketSecret, ensureNamespace, findMissingBucketKeys } from "./bucketKeys.ts";
@@ -37,6 +38,15 @@ export interface RecoverOptions {
   readonly up?: typeof deployWithout;
 }
 
+/** The output of `--json`. */
+export interface RecoveryReport {
+  readonly outcome: "planned" | "recovered";
+  readonly steps: readonly { readonly step: string; readonly done: boolean }[];
+  /** The ID of the backup, or null if it has not been chosen yet. */
+  readonly backup: string | null;
+  readonly warnings: readonly string[];
+}
+
 /**
  * Prints the recovery steps and runs the unfinished steps. All checks that can be made in advance run before anything
  * changes.
@@ -48,12 +58,12 @@ export async function recoverPlatform(
   stack: string,
   engine: EngineOptions,
   { yes, say, backup, env = process.env, up = deployWithout }: RecoverOptions,
-): Promise<void> {
+): Promise<RecoveryReport> {
   const { access, settings } = resolveStackAccess(stack, engine);
   const namespace = settings.namespace.name;
   await assertBackupConfigured(stack, settings, engine);
   const savedState = await readRecoveryState(access, namespace);
-  if (savedState === undefined) await assertNoBrokers(access, settings);
+  if (savedState === undefined) await assertNoBrokers(`${stack} ${engine.target ?? ""}`.trimEnd(), access, settings);
   const { secret } = settings.backup;
   const secretRef = secret === null ? undefined : { namespace, secret };
   const keys = secretRef && (await findMissingBucketKeys(access, secretRef, env));
@@ -64,8 +74,13 @@ export async function recoverPlatform(
   if (keys) say(`+ Secret ${secretRef.secret} in namespace ${namespace}, with the keys of the environment`);
   for (const step of steps) say(`${remainingSteps.includes(step) ? "+" : "  done:"} ${describeRecoveryStep(step)}`);
   if (!yes) {
-    say(`plan: ${remainingSteps.length} steps; nothing was changed. Again with --yes takes them`);
-    return;
+    say(`plan: ${remainingSteps.length} steps; nothing was changed. To take them, add --yes`);
+    return {
+      outcome: "planned",
+      steps: listSteps(steps, state.done),
+      backup: state.backup ?? null,
+      warnings: state.warnings ?? [],
+    };
   }
 
   const begin = Date.now();
@@ -94,10 +109,19 @@ export async function recoverPlatform(
     say(`done in ${formatElapsed(since)}: ${describeRecoveryStep(step)}`);
   }
   await deleteRecoveryState(access, namespace);
-  const waiting = formatComponentProblems(await findFailingComponents(stack, engine));
+  const failing = await findFailingComponents(stack, engine);
   for (const warning of warnings) say(warning);
-  say(`recovered in ${formatElapsed(begin)}: applications can start${waiting}`);
+  say(`recovered in ${formatElapsed(begin)}: applications can start${formatComponentProblems(failing)}`);
+  return {
+    outcome: "recovered",
+    steps: listSteps(steps, done),
+    backup: backupId ?? null,
+    warnings: [...warnings, ...failing],
+  };
 }
+
+const listSteps = (steps: readonly RecoveryStep[], done: readonly string[]): RecoveryReport["steps"] =>
+  steps.map(describeRecoveryStep).map((step) => ({ step, done: done.includes(step) }));
 
 /**
  * Returns the state to start or resume the recovery from.
@@ -107,7 +131,7 @@ function initialRecoveryState(savedState: RecoveryState | undefined, backup: str
   const { begun, done, backup: chosen = backup, warnings = [] } = savedState ?? { begun: Date.now(), done: [] };
   if (backup !== undefined && backup !== chosen && done.includes(describeRecoveryStep({ kind: "metadata" })))
     throw new Error(
-      `Found --backup ${backup}, expected ${chosen}, whose topics and offsets are restored. Run the same command without --backup; to begin anew with another backup, delete the namespace first.`,
+      `Found --backup ${backup}, expected ${chosen}, whose topics and offsets are restored. Run the same command without --backup. To start again with another backup, delete the namespace first.`,
     );
   return { begun, done, backup: backup ?? chosen, warnings };
 }
@@ -116,7 +140,7 @@ const formatElapsed = (since: number): string => `${Math.round((Date.now() - sin
 
 async function assertBackupConfigured(stack: string, { backup }: Settings, engine: EngineOptions): Promise<void> {
   const missing = findMissingBackupSetting(backup);
-  if (!backup.enabled) throw new Error(`Stack "${stack}" has no backups: backup.enabled is false.`);
+  if (!backup.enabled) throw new Error(`Stack "${stack}" has no backups, because backup.enabled is false.`);
   if (missing) throw new Error(`Set backup.${missing.key}: expected ${missing.expected}.`);
   if (backup.bucket !== null) return;
   const outputs = await operations.outputs(stack, { ...engine, create: false }).catch((error: unknown) => {
@@ -125,7 +149,7 @@ async function assertBackupConfigured(stack: string, { backup }: Settings, engin
   });
   if (!("backups" in outputs))
     throw new Error(
-      "The stack's state is lost, and with it the name of the bucket that it created: set backup.bucket.",
+      "The stack's state is lost, and with it the name of the bucket that the stack created. Set backup.bucket.",
     );
 }
 
@@ -134,6 +158,7 @@ async function assertBackupConfigured(stack: string, { backup }: Settings, engin
  * in the archive.
  */
 async function assertNoBrokers(
+  stackArguments: string,
   access: KubeconfigSource,
   { namespace: { name: namespace }, names }: Settings,
 ): Promise<void> {
@@ -144,11 +169,11 @@ async function assertNoBrokers(
   ]);
   if (sets.some(({ metadata }) => metadata?.name === names.brokers))
     throw new Error(
-      `Namespace ${namespace} has brokers already: \`npm run backup -- restore\` brings back what they lack.`,
+      `Namespace ${namespace} already has brokers. To restore their metadata, run: ${commandLine(`backup restore ${stackArguments}`)}`,
     );
   if (claims.some(({ metadata }) => metadata?.name?.startsWith(`data-${names.brokers}-`)))
     throw new Error(
-      `Namespace ${namespace} has volumes of brokers: \`npm run deploy -- up\` opens them with their records. To recover from the bucket, delete them first.`,
+      `Namespace ${namespace} has volumes of brokers. To recover from the bucket, delete them first. To keep their records, run: ${commandLine(`up ${stackArguments}`)}`,
     );
 }
 
@@ -219,7 +244,7 @@ async function findLastBackupBeforeLoss(recovery: RecoveryContext): Promise<stri
     .filter((line) => isBackupId(parseId(line)) && parseBackupIdTime(parseId(line)) < recovery.state.begun);
   if (found === undefined)
     throw new Error(
-      `Found no backup of before this recovery: check backup.bucket and backup.prefix against the former cluster's.\n${log}`,
+      `Found no backup from before this recovery. Check that backup.bucket and backup.prefix are the same as in the lost cluster.\n${log}`,
     );
   const olderClusterBackup = older.find((line) => line.endsWith(PREVIOUS_CLUSTER_SUFFIX));
   if (olderClusterBackup !== undefined)
@@ -232,7 +257,7 @@ async function findLastBackupBeforeLoss(recovery: RecoveryContext): Promise<stri
 async function runCommandOrThrow(name: string, args: readonly string[], { access, namespace, say }: RecoveryContext) {
   const changes = args.includes("--yes");
   const result = await runBackupCommandInPod(access, { namespace, role: name, args, changes, say });
-  if (!result.succeeded) throw new Error(`${result.log}\nThe same command continues here once that is put right.`);
+  if (!result.succeeded) throw new Error(`${result.log}\nAfter you have fixed that, the same command continues here.`);
   if (changes) say(result.log);
   return result;
 }

@@ -17,7 +17,7 @@ import { describeRejectedRoutes } from "./rejectedRoutes.ts";
 import { resolveStackAccess } from "./stackAccess.ts";
 
 /** Matches warnings from the rules that report a waiting component. */
-const WAITING_RULE = /^\[(?:[a-z-]+-waits|mirror-maker-without-cluster)\] /;
+const WAITING_RULE = /^ *\[(?:[a-z-]+-waits|mirror-maker-without-cluster)\] /m;
 
 /** Returns the warnings about waiting components, which still apply after the deployment has finished. */
 export const selectBlockedComponentWarnings = (warnings: readonly string[]): string[] =>

@@ -33,6 +33,8 @@ export interface JobWatchOptions {
   readonly job: string;
   /** The pod's deadline. */
   readonly seconds: number;
+  /** The time that the pod may wait for a Kubernetes node, in addition to its deadline. Defaults to one minute. */
+  readonly schedulingSeconds?: number | undefined;
   /** The number of log lines to return. */
   readonly tailLines?: number | undefined;
   /** Receives a message when the API server does not respond during the wait. */
@@ -90,7 +92,7 @@ export async function requireCronJobPodSpec(
   const [pod, ...others] = await listCronJobPodSpecs(access, namespace, role);
   if (!pod)
     throw new Error(
-      `Namespace ${namespace} has no CronJob for backups: is backup.enabled, and does the part wait for a key?`,
+      `Namespace ${namespace} has no CronJob for backups. Set backup.enabled and the settings of the bucket, and deploy the stack.`,
     );
   if (others.length > 0)
     throw new Error(`Namespace ${namespace} has backups of several stacks; run the CronJob's own Job.`);
@@ -152,7 +154,7 @@ export async function findIdenticalRunningJob(
   for (const { metadata, spec } of items.filter((candidate) => !isJobFinished(candidate))) {
     const job = metadata?.name ?? "";
     const other = spec?.template.spec?.containers[0]?.command ?? [];
-    if (isDeepStrictEqual(other, command)) return job;
+    if (isDeepStrictEqual(withoutJsonFlag(other), withoutJsonFlag(command))) return job;
     const conflictText = conflict(other);
     if (conflictText !== undefined)
       throw new Error(
@@ -161,6 +163,9 @@ export async function findIdenticalRunningJob(
   }
   return undefined;
 }
+
+/** The flag changes only the output, so it does not make a Job a different one. */
+const withoutJsonFlag = (command: readonly string[]): string[] => command.filter((word) => word !== "--json");
 
 const isJobFinished = ({ status }: V1Job): boolean =>
   (status?.conditions ?? []).some(
@@ -179,7 +184,7 @@ export async function runOneOffJob(
   access: KubeconfigSource,
   run: Omit<JobWatchOptions, "job"> & { readonly name: string; readonly pod: V1PodSpec; readonly remove?: boolean },
 ): Promise<PodRunResult> {
-  const { namespace, name, pod, seconds, remove = false } = run;
+  const { namespace, name, pod, seconds, schedulingSeconds = SCHEDULING_GRACE_SECONDS, remove = false } = run;
   // The deadline is set on the pod, because such a pod keeps its log. A pod that exceeds its Job's deadline is deleted.
   const spec: object = Object.assign({}, pod, { activeDeadlineSeconds: seconds });
   const { batch } = createKubernetesClient(access);
@@ -190,7 +195,7 @@ export async function runOneOffJob(
     metadata: { name: job, labels: { [RUN_LABEL]: name } },
     spec: {
       backoffLimit: 0,
-      activeDeadlineSeconds: seconds + SCHEDULING_GRACE_SECONDS,
+      activeDeadlineSeconds: seconds + schedulingSeconds,
       ttlSecondsAfterFinished: 3600,
       template: { metadata: { labels, annotations: SERVICE_MESH_OPT_OUT.annotations }, spec },
     },

@@ -9,17 +9,36 @@ export interface JobLog {
   readonly lines: readonly string[];
 }
 
+export interface JobDocuments {
+  /** The complete documents. A command writes a second one if it fails after its report, and `dr` one for each flow. */
+  readonly documents: readonly unknown[];
+  readonly lines: readonly string[];
+}
+
 /** Matches an inner line of `JSON.stringify(report, null, 2)`: a key, a string, a bracket or a scalar. */
 const REPORT_LINE = /^(?: {2})+(?:".*|[[\]{}]+,?|[-+.\de]+,?|(?:true|false|null),?)$/;
+const CLOSING_BRACKETS = new Map([
+  ["{", "}"],
+  ["[", "]"],
+]);
 
-export function splitJobLog(log: string): JobLog {
+export function splitJobDocuments(log: string): JobDocuments {
   const lines: string[] = [];
-  const report: string[] = [];
+  const documents: unknown[] = [];
+  let open: string[] = [];
   for (const line of log.split("\n")) {
-    const isOpen = report.length > 0 && report.at(-1) !== "}";
-    const isReport = isOpen ? line === "}" || REPORT_LINE.test(line) : report.length === 0 && line === "{";
-    if (isReport) report.push(line);
+    const closing = CLOSING_BRACKETS.get(open[0] ?? "");
+    if (line === closing) {
+      documents.push(JSON.parse([...open, line].join("\n")));
+      open = [];
+    } else if (closing === undefined ? CLOSING_BRACKETS.has(line) : REPORT_LINE.test(line)) open.push(line);
+    else if (line === "[]") documents.push([]);
     else if (line !== "") lines.push(line);
   }
-  return { report: report.at(-1) === "}" ? JSON.parse(report.join("\n")) : undefined, lines };
+  return { documents, lines };
+}
+
+export function splitJobLog(log: string): JobLog {
+  const { documents, lines } = splitJobDocuments(log);
+  return { report: documents[0], lines };
 }

@@ -16,7 +16,7 @@ import {
   type ServiceReader,
 } from "./network/loadBalancers.ts";
 
-type Outcome = Pick<VerifyCheckResult, "state" | "detail">;
+type Outcome = Pick<VerifyCheckResult, "state" | "detail" | "isInapplicable">;
 
 export function checkKubernetesObjects(
   core: CoreV1Api,
@@ -44,7 +44,7 @@ export async function checkLoadBalancers(
   const result = await runTimedCheck("load balancers", "load balancers have addresses", async () => {
     const status = await readLoadBalancerStatus(core, settings);
     if (!status) return skipForbidden("services");
-    if (status.total === 0) return { state: "skip", detail: "none is deployed" };
+    if (status.total === 0) return { state: "skip", detail: "none is deployed", isInapplicable: true };
     const problems = describePendingLoadBalancers(status);
     if (problems.length === 0) return { state: "ok", detail: `${status.total}/${status.total}` };
     if (status.hasController) return { state: "FAIL", detail: problems.join(" ") };
@@ -79,7 +79,7 @@ async function checkServicesExist(
   if (missing.length === 0) return { state: "ok", detail: `${services.length}/${services.length}` };
   return {
     state: "FAIL",
-    detail: `found no Service ${missing.join(", ")}. Run \`up\` with --refresh to recreate what is missing`,
+    detail: `found no Service ${missing.join(", ")}. Run \`up\` with --refresh to recreate it`,
   };
 }
 

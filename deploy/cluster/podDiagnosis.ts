@@ -3,11 +3,10 @@
  * dead. The Kubernetes provider waits silently for their Job or StatefulSet, because it forwards only pod warnings and
  * errors, and treats these states as neither.
  */
-import type { CoreV1Api, V1ContainerStatus } from "@kubernetes/client-node";
+import type { V1ContainerStatus } from "@kubernetes/client-node";
 import { SETTINGS_SECTION_BY_APP } from "../../components/rollout/job/preflight/containerState.ts";
 import { IMAGE_CHECK_LABEL, platformPodSelector } from "../../components/shared/labels.ts";
 import { SHARED_SERVICES } from "../../components/shared/services.ts";
-import { reconcileCommand } from "../../components/topics/job/index.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { findRemediesForError } from "../engine/remedies.ts";
@@ -24,8 +23,6 @@ export interface PodDiagnosis {
   readonly urgent?: readonly string[];
   /** The platform's pods that are not ready, as `namespace/name`. */
   readonly unready: readonly string[];
-  /** The progress of the Job that creates topics and users, while it is running. */
-  readonly progress?: string | undefined;
 }
 
 interface Condition {
@@ -76,25 +73,7 @@ export async function diagnosePods(access: KubeconfigSource, namespaces: readonl
     ],
     urgent: failing.filter(({ isUrgent }) => isUrgent).map(({ text }) => text),
     unready: unready.filter(isPlatformPod).map(qualifiedName),
-    progress: await readReconcileProgress(core, pods).catch(() => undefined),
   };
-}
-
-/**
- * Returns the last log line of the running reconcile Job, which shows its plan, its progress or what it is waiting for.
- */
-export async function readReconcileProgress(
-  core: Pick<CoreV1Api, "readNamespacedPodLog">,
-  pods: readonly Pod[],
-): Promise<string | undefined> {
-  const container = reconcileCommand.name;
-  const isReconciling = ({ status }: Pod) =>
-    status?.containerStatuses?.some(
-      (containerStatus) => containerStatus.name === container && containerStatus.state?.running,
-    );
-  const { name, namespace } = pods.filter(isPlatformPod).find(isReconciling)?.metadata ?? {};
-  if (name === undefined || namespace === undefined) return undefined;
-  return (await core.readNamespacedPodLog({ name, namespace, container, tailLines: 1 })).trim() || undefined;
 }
 
 const qualifiedName = ({ metadata }: Pod): string => `${metadata?.namespace}/${metadata?.name}`;

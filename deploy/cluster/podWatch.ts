@@ -20,9 +20,8 @@ export interface StuckPodWatcher {
  * Starts watching the pods of slow steps.
  * @param diagnose checks the pods in the given namespaces
  * @param report receives one warning for each stuck pod. A failed pull or an OOMKilled container is reported at once,
- * and other problems at the second check, because an autoscaler needs time to add a node. It also receives the progress
- * of topics and the pods that are not ready whenever these change, because the provider's last message may be out of
- * date.
+ * and other problems at the second check, because an autoscaler needs time to add a node. It also receives the pods
+ * that are not ready whenever these change, because the provider's last message may be out of date.
  */
 export function watchForStuckPods(
   diagnose: (namespaces: readonly string[]) => Promise<PodDiagnosis>,
@@ -40,7 +39,7 @@ export function watchForStuckPods(
     // The diagnosis is only informational, so a failed query must not fail the operation.
     const found = namespaces.length > 0 ? await diagnose(namespaces).catch(() => undefined) : undefined;
     if (isStopped) return;
-    const { stuck, urgent = [], unready, progress }: PodDiagnosis = found ?? { stuck: [], unready: [] };
+    const { stuck, urgent = [], unready }: PodDiagnosis = found ?? { stuck: [], unready: [] };
     for (const text of stuck) {
       if (!(lastStuck.includes(text) || urgent.includes(text)) || reported.has(text)) continue;
       reported.add(text);
@@ -48,8 +47,7 @@ export function watchForStuckPods(
     }
     lastStuck = stuck;
     const [urn] = slowSteps[0] ?? [];
-    const pods = unready.length > 0 ? [`not ready: ${unready.join(", ")}`] : [];
-    const text = [progress ?? [], pods].flat().join("; ");
+    const text = unready.length > 0 ? `not ready: ${unready.join(", ")}` : "";
     if (found && urn !== undefined && text !== lastStatusText) {
       lastStatusText = text;
       report({ severity: "info", text: text || "all pods are ready", urn });

@@ -6,18 +6,30 @@ import type { V1PodSpec } from "@kubernetes/client-node";
 import { formatProblem } from "../../components/shared/settings/problem.ts";
 import { type HealthCheckExpectations, VERIFY_HEALTH_FLAG } from "../../components/verify/health.ts";
 import { type VerifyInput, verifyCommand } from "../../components/verify/job/index.ts";
-import { addResultsToVerifyLog } from "../../components/verify/job/results.ts";
+import {
+  addResultsToVerifyLog,
+  formatVerifySummary,
+  type UntimedCheckResult,
+} from "../../components/verify/job/results.ts";
 import { isUnenforcedPoliciesWarning } from "../../components/verify/policyProbe.ts";
-import { type BrokerZones, extractZoneReport } from "../../components/verify/zoneReport.ts";
+import { extractZoneReport } from "../../components/verify/zoneReport.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { describeApiError } from "../../stacks/apiServer/retry.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { findFailingComponents, selectBlockedComponentWarnings } from "./blockedComponents.ts";
-import { readJobPodSpec, runOneOffJob } from "./cluster.ts";
+import { type JobWatchOptions, type PodRunResult, readJobPodSpec, runOneOffJob } from "./cluster.ts";
 import { checkKubernetesObjects, checkLoadBalancers } from "./objectChecks.ts";
 import { diagnosePods } from "./podDiagnosis.ts";
 import { describeRejectedRoutes } from "./rejectedRoutes.ts";
 import { resolveStackAccess } from "./stackAccess.ts";
+import {
+  createWaitReporter,
+  isProgressLine,
+  parseAgentChecks,
+  type VerificationCheck,
+} from "./verification/agentLog.ts";
+import { checkServerPods, type ServerPodChecks } from "./verification/unreadyPods.ts";
 import { checkZones, needsReplicaZoneReport } from "./zones/checks.ts";
 import { brokerZonesOf, readPodZones } from "./zones/podZones.ts";
 
@@ -26,30 +38,65 @@ export interface Verification {
   readonly healthy: boolean;
   /** One line per check, followed by a summary. A line that starts with `warn` does not affect `healthy`. */
   readonly lines: readonly string[];
+  /** The results without the checks that do not apply to the stack, such as those of a component that it lacks. */
+  readonly checks: readonly VerificationCheck[];
   /** Pods that need intervention before they can run, and optional components that do not work yet. */
   readonly warnings: readonly string[];
 }
 
-/** This is longer than the timeout of the checks inside the Job. */
-const JOB_DEADLINE_SECONDS = 330;
+export interface VerifyOptions extends EngineOptions {
+  /** The flags that suggested commands need to select the same cluster, such as `--local`. */
+  readonly flags?: string | undefined;
+  /** Is called for each broker, controller and ZooKeeper member that is not ready, before the Job starts. */
+  readonly onUnreadyPod?: (check: VerificationCheck) => void;
+  /** Receives a line when the Job starts, and when it has to retry a check although all pods are ready. */
+  readonly onProgress?: (text: string) => void;
+}
+
+/** How long the Job's checks may take. */
+interface Patience extends Pick<JobWatchOptions, "seconds" | "schedulingSeconds"> {
+  readonly args: readonly string[];
+  readonly input?: Pick<VerifyInput, "requestTimeoutMs">;
+}
+
+/** The deadline is longer than the timeout of the checks, which the Job of a deployment specifies. */
+const AS_DEPLOYED: Patience = { seconds: 330, args: [] };
+/** A pod on a dead Kubernetes node, for example, will not come back while the checks wait. */
+const WITH_STUCK_PODS: Patience = { ...AS_DEPLOYED, args: ["--timeout", "10s"] };
+/** The verification has already failed, so the Job only has to show what still works. */
+const WITH_UNREADY_SERVERS: Patience = {
+  seconds: 35,
+  schedulingSeconds: 10,
+  args: ["--timeout", "1s"],
+  input: { requestTimeoutMs: 5_000 },
+};
+
 const FULL_LOG_LINES = 10_000;
-/** Used when pods are stuck, because a pod on a dead Kubernetes node will not come back while the checks wait. */
-const SHORT_TIMEOUT_ARGS = ["--timeout", "10s"];
+const NO_READY_BROKER: VerificationCheck = { title: "checks of Kafka", state: "skip", detail: "no broker is ready" };
+const NO_ZONE_REPORT = "the Job did not report the replicas";
 const EARLIER_RELEASE_WARNING =
   "Disks, throttling, internal topics, claims and the brokers' Services were not checked, because an earlier release deployed this stack. Run `up` to enable these checks.";
 
 /**
  * Runs every verification check once in the cluster, with the platform's verification credentials. It adds the checks
- * that a deployment skips (see components/verify/health.ts).
+ * that a deployment skips (see components/verify/health.ts). Unlike a deployment, it does not wait for pods.
  *
  * @throws Error if the stack has no verification Job, because it is not deployed or `verify.enabled` is false
  */
-export async function verify(stack: string, options: EngineOptions = {}): Promise<Verification> {
+export async function verify(stack: string, options: VerifyOptions = {}): Promise<Verification> {
   const { access, settings, warnings } = resolveStackAccess(stack, options);
-  const { namespace, names } = settings;
-  const pod = await readJobPodSpec(access, namespace.name, names.verifyJob);
+  const namespace = settings.namespace.name;
+  const pod = await readJobPodSpec(access, namespace, settings.names.verifyJob);
   const expected = readHealthExpectations(pod);
-  const diagnosis = await diagnosePods(access, [namespace.name]).then(
+  // If the pods cannot be listed, the diagnosis reports that, and the Job still finds a broker that is down.
+  const inspectServers = (): Promise<ServerPodChecks> =>
+    checkServerPods({ stack, access, settings, flags: options.flags }, expected?.dataClaims.length).catch(() => ({
+      failures: [],
+      allBrokersDown: false,
+    }));
+  const servers = await inspectServers();
+  for (const check of servers.failures) options.onUnreadyPod?.(check);
+  const diagnosis = await diagnosePods(access, [namespace]).then(
     ({ stuck }) => ({ stuck, warnings: stuck }),
     // The diagnosis is only informational, so an account that cannot list pods can still verify.
     (error: unknown) => ({
@@ -59,47 +106,90 @@ export async function verify(stack: string, options: EngineOptions = {}): Promis
   );
   const { core } = createKubernetesClient(access);
   const placement = await readPodZones(core, settings);
-  if (needsReplicaZoneReport(placement, settings)) requestZoneReport(pod, brokerZonesOf(placement));
+  if (needsReplicaZoneReport(placement, settings)) addAgentInput(pod, { brokerZones: brokerZonesOf(placement) });
   // The agent of an earlier release has no health expectations in its input, and would reject the flag.
-  const flags = [...(expected ? [VERIFY_HEALTH_FLAG] : []), ...(diagnosis.stuck.length > 0 ? SHORT_TIMEOUT_ARGS : [])];
-  for (const container of pod.containers) container.command = [...(container.command ?? []), ...flags];
-  const job = {
-    namespace: namespace.name,
-    name: "verify",
-    pod,
-    seconds: JOB_DEADLINE_SECONDS,
-    tailLines: FULL_LOG_LINES,
-  };
-  const [{ succeeded, log }, failing, objectResults, loadBalancers] = await Promise.all([
-    runOneOffJob(access, job),
+  if (expected) addAgentArguments(pod, [VERIFY_HEALTH_FLAG]);
+  const otherwise = diagnosis.stuck.length > 0 ? WITH_STUCK_PODS : AS_DEPLOYED;
+  const patience = servers.failures.length > 0 ? WITH_UNREADY_SERVERS : otherwise;
+  const [job, failing, objectResults, loadBalancers] = await Promise.all([
+    servers.allBrokersDown ? undefined : runChecks(access, namespace, pod, patience, options.onProgress),
     findFailingComponents(stack, options),
-    expected ? checkKubernetesObjects(core, namespace.name, expected) : [],
+    expected ? checkKubernetesObjects(core, namespace, expected) : [],
     checkLoadBalancers(core, settings),
   ]);
-  const objects = [...objectResults, ...loadBalancers.results];
-  const unenforced = log.split("\n").filter(isUnenforcedPoliciesWarning);
-  const checkLines = log.split("\n").filter((line) => !unenforced.includes(line));
-  const waiting = selectBlockedComponentWarnings(warnings.map(formatProblem));
+  // Kubernetes needs a few seconds to notice a failure, so a pod may have looked ready when the Job started.
+  const unready =
+    job?.succeeded === false && servers.failures.length === 0 ? (await inspectServers()).failures : servers.failures;
+  const log = (job?.log.split("\n") ?? [formatVerifySummary([])]).filter((line) => !isProgressLine(line));
+  const unenforced = log.filter(isUnenforcedPoliciesWarning);
+  const { log: agentLines, outcome } = extractZoneReport(log.filter((line) => !unenforced.includes(line)));
+  // Without the report of a Job that did not finish, the zone checks would blame an earlier release.
+  const zones = checkZones(placement, outcome ?? (job?.succeeded ? undefined : { error: NO_ZONE_REPORT }), settings);
+  const results = [...(job ? [] : [NO_READY_BROKER]), ...objectResults, ...loadBalancers.results, ...zones];
   // Routes are checked separately, because the checks run inside the cluster and do not go through the gateway.
-  const routeProblems = settings.externalAccess.gateway ? await describeRejectedRoutes(access, [namespace.name]) : [];
-  const { log: agentLines, outcome } = extractZoneReport(checkLines);
-  const results = [...objects, ...checkZones(placement, outcome, settings)];
-  const lines = [...addResultsToVerifyLog(agentLines, results), ...routeProblems.map((line) => `failed: ${line}`)];
+  const routeProblems = settings.externalAccess.gateway ? await describeRejectedRoutes(access, [namespace]) : [];
+  const checks: VerificationCheck[] = [
+    ...unready,
+    ...(job ? parseAgentChecks(agentLines, job.succeeded) : []),
+    ...results.filter(isApplicable).map(({ title, state, detail }) => ({ title, state, detail })),
+    ...routeProblems.map((detail) => ({ title: "routes are accepted", state: "FAIL", detail }) as const),
+  ];
+  const waiting = selectBlockedComponentWarnings(warnings.map(formatProblem));
   const others = [...diagnosis.warnings, ...waiting, ...failing, ...loadBalancers.warnings, ...unenforced].filter(
     (line) => !routeProblems.includes(line),
   );
-  const healthy = succeeded && routeProblems.length === 0 && objects.every(({ state }) => state !== "FAIL");
-  return { stack, healthy, lines, warnings: expected ? others : [...others, EARLIER_RELEASE_WARNING] };
+  return {
+    stack,
+    healthy: checks.every(({ state }) => state !== "FAIL"),
+    lines: [
+      ...addResultsToVerifyLog(agentLines, [...unready, ...results]),
+      ...routeProblems.map((line) => `failed: ${line}`),
+    ],
+    checks,
+    warnings: expected ? others : [...others, EARLIER_RELEASE_WARNING],
+  };
+}
+
+const isApplicable = ({ isInapplicable }: UntimedCheckResult): boolean => isInapplicable !== true;
+
+function runChecks(
+  access: KubeconfigSource,
+  namespace: string,
+  pod: V1PodSpec,
+  patience: Patience,
+  onProgress: VerifyOptions["onProgress"],
+): Promise<PodRunResult> {
+  const { seconds, schedulingSeconds, args, input } = patience;
+  if (input) addAgentInput(pod, input);
+  addAgentArguments(pod, args);
+  // The agent has nothing to clean up, and as process 1 it ignores the SIGTERM at its deadline.
+  pod.terminationGracePeriodSeconds = 1;
+  const isBrief = patience === WITH_UNREADY_SERVERS;
+  onProgress?.(isBrief ? `Checking what still works, for up to ${seconds} s…` : "Running the checks in a Job…");
+  const heard = onProgress && !isBrief ? createWaitReporter(onProgress) : undefined;
+  return runOneOffJob(access, {
+    namespace,
+    name: "verify",
+    pod,
+    seconds,
+    schedulingSeconds,
+    tailLines: FULL_LOG_LINES,
+    heard,
+  });
 }
 
 const isJsonInput = (argument: string): boolean => argument.startsWith("{");
 
-/** Adds the brokers' zones to the agent's input. */
-function requestZoneReport({ containers: [agent] }: V1PodSpec, brokerZones: BrokerZones): void {
+function addAgentArguments({ containers }: V1PodSpec, args: readonly string[]): void {
+  for (const container of containers) container.command = [...(container.command ?? []), ...args];
+}
+
+/** The agent of an earlier release ignores input that it does not know. */
+function addAgentInput({ containers: [agent] }: V1PodSpec, added: Partial<VerifyInput>): void {
   if (!agent?.command) return;
   agent.command = agent.command.flatMap((argument) =>
     isJsonInput(argument)
-      ? verifyCommand.withInput({ ...(JSON.parse(argument) as VerifyInput), brokerZones }).args
+      ? verifyCommand.withInput({ ...(JSON.parse(argument) as VerifyInput), ...added }).args
       : [argument],
   );
 }

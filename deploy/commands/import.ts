@@ -46,9 +46,9 @@ try {
   writeFileSync(file, text);
   const { topics, users } = source;
   console.log(`wrote ${file}: ${source.brokers} brokers, ${topics.length} topics, ${users.length} users`);
-  for (const note of notes) console.log(`  not taken over: ${note}`);
-  for (const change of changes) console.log(`  otherwise here: ${change}`);
-  for (const error of errors) console.log(`  to be mended: ${error}`);
+  for (const note of notes) console.log(`  not imported: ${note}`);
+  for (const change of changes) console.log(`  differs from the source: ${change}`);
+  for (const error of errors) console.log(`  to fix: ${error}`);
   console.log(`\nnpm run config -- check ${stack}    # what the file says, checked`);
   process.exitCode = errors.length === 0 ? 0 : 1;
 } catch (error) {

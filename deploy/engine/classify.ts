@@ -1,6 +1,7 @@
 /** Converts an engine failure to a typed error that callers can handle. */
 
 import { ConcurrentUpdateError, StackNotFoundError as NoStack } from "@pulumi/pulumi/automation/index.js";
+import { commandLine, completeCommands } from "../../kafka/values/commandLine.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import type { EngineEventSummary } from "./collect.ts";
 import {
@@ -10,14 +11,16 @@ import {
   EngineMissingError,
   type FailedResource,
   RefusedByRuleError,
-  type RefusedProblem,
   ResourceFailedError,
   StackLockedError,
   StackNotFoundError,
   UnexpectedChangesError,
 } from "./errors.ts";
+import { parseBlockingRuleViolations } from "./parseProblems.ts";
 import { findRemediesForError } from "./remedies.ts";
 import type { Message } from "./results.ts";
+
+export { parseBlockingRuleViolations };
 
 export interface EngineFailureContext {
   readonly stack: string;
@@ -26,6 +29,8 @@ export interface EngineFailureContext {
   readonly cancelled: boolean;
   readonly backend: string | undefined;
   readonly target: string | undefined;
+  /** The stacks that have a stack file in the project. */
+  readonly stackFiles?: readonly string[];
   /** One line for each pod that was still stuck when the operation ended. */
   readonly stuckPods?: readonly string[];
   /** The workloads whose pods admission kept refusing, if the operation was stopped for that reason. */
@@ -35,9 +40,8 @@ export interface EngineFailureContext {
   readonly clean: (text: string) => string;
 }
 
-const PROBLEM_LINE = /^\s*\[([a-z][a-z0-9.-]*)\] (.+?): found (.*?), expected (.*?) — (.*)$/;
-/** Matches a warning from stacks/state/manualChanges.ts, and captures it without its remedy. */
-const MANUAL_CHANGE = /\[changed-by-hand\] (.*) — /;
+/** Matches a warning from stacks/state/manualChanges.ts, and captures its sentence. */
+const MANUAL_CHANGE = /^(.*)\n *\[changed-by-hand\] /m;
 /** Matches the engine's generic closing messages, which add nothing to the error before them. */
 const CLOSING_REMARK = /^(update|preview|refresh|destroy|operation|resource .*) (failed|has a problem.*|canceled)$/i;
 const MISSING_ENGINE_PATTERNS = [
@@ -48,25 +52,8 @@ const MISSING_ENGINE_PATTERNS = [
   /unable to locate the pulumi-/i,
 ];
 const MISSING_ENGINE_HELP =
-  "Install the Pulumi CLI (pulumi.com/docs/install) and the plugins with `pulumi install`, " +
-  "or run `npm start`, which finds or builds what it needs. What that has brought up, `--local` reaches.";
-
-/** Extracts the violated rules from the program's output. */
-export function parseBlockingRuleViolations(text: string): RefusedProblem[] {
-  const problems = new Map<string, RefusedProblem>();
-  let inWarnings = false;
-  for (const line of text.split("\n")) {
-    // The program lists warnings after the errors. They are skipped because they do not cause a refusal.
-    if (/\b\d+ problems? (?:in the settings|with the change)$/.test(line)) inWarnings = false;
-    if (line.trim() === "also worth a look") inWarnings = true;
-    if (inWarnings) continue;
-    const [, rule, path, found, expected, remedy] = PROBLEM_LINE.exec(line) ?? [];
-    if (rule !== undefined && path !== undefined && found !== undefined && expected !== undefined) {
-      problems.set(line.trim(), { rule, path, found, expected, remedy: remedy ?? "" });
-    }
-  }
-  return [...problems.values()];
-}
+  "Install the Pulumi CLI (pulumi.com/docs/install), and then its plugins with `pulumi install`. " +
+  `For a local cluster, \`${commandLine("start <stack>")}\` finds or builds both. After that, add --local to each command.`;
 
 /** Extracts the engine's standard error from the Automation API's report of a failed command. */
 function extractStderr(report: string): string {
@@ -91,7 +78,7 @@ function failedResources({ failed, messages }: EngineEventSummary): FailedResour
     type,
     name,
     ...(namespace === undefined ? {} : { namespace }),
-    message: [...new Set(errorsForUrn(urn))].join("\n") || "the provider gave no reason",
+    message: [...new Set(errorsForUrn(urn))].join("\n") || "The provider gave no reason.",
   }));
 }
 
@@ -105,6 +92,7 @@ export function classifyEngineFailure(cause: unknown, context: EngineFailureCont
   const { stack, collected, clean } = context;
   if (cause instanceof DeployError) return cause;
   const stderr = clean(extractStderr(getErrorMessage(cause)));
+  const complete = (text: string): string => completeCommands(text, stack, context.target);
   const errors = joinErrorMessages(collected.messages);
   if (context.cancelled) return new CancelledError(stack);
   const refused = (context.refusedWorkloads ?? []).map((workload) => ({
@@ -114,24 +102,28 @@ export function classifyEngineFailure(cause: unknown, context: EngineFailureCont
   if (refused.length > 0) {
     // The stop also interrupts all other running steps. They are left out, because nothing is wrong with them.
     const earlier = failedResources(collected).filter(({ urn }) => context.failedBeforeStop?.includes(urn));
-    return new ResourceFailedError(stack, [...earlier, ...refused], context.stuckPods?.map(clean));
+    return new ResourceFailedError(stack, [...earlier, ...refused], context.stuckPods?.map(clean), context.target);
   }
   if (cause instanceof ConcurrentUpdateError) {
     const holders = stderr.split("\n").filter((line) => /created by|file:\/\/|s3:\/\//.test(line));
     return new StackLockedError(stack, [...new Set(holders.map((line) => line.trim()))], context.target);
   }
-  if (cause instanceof NoStack) return new StackNotFoundError(stack, context.backend, context.target);
+  if (cause instanceof NoStack)
+    return new StackNotFoundError(stack, context.backend, context.target, context.stackFiles);
   if (MISSING_ENGINE_PATTERNS.some((pattern) => pattern.test(stderr) || pattern.test(errors))) {
-    return new EngineMissingError(stack, `${errors || stderr}\n${MISSING_ENGINE_HELP}`);
+    return new EngineMissingError(stack, `${errors || stderr}\n${completeCommands(MISSING_ENGINE_HELP, stack)}`);
   }
-  const problems = parseBlockingRuleViolations(`${errors}\n${stderr}`);
+  const problems = parseBlockingRuleViolations(`${errors}\n${stderr}`).map((problem) => ({
+    ...problem,
+    remedy: complete(problem.remedy),
+  }));
   if (problems.length > 0) return new RefusedByRuleError(stack, problems);
   const failed = failedResources(collected);
-  if (failed.length > 0) return new ResourceFailedError(stack, failed, context.stuckPods?.map(clean));
+  if (failed.length > 0) return new ResourceFailedError(stack, failed, context.stuckPods?.map(clean), context.target);
   if (context.expectNoChanges && /no changes were expected/i.test(stderr)) {
     const manualChanges = collected.messages.flatMap(({ text }) => MANUAL_CHANGE.exec(text)?.[1] ?? []);
     return new UnexpectedChangesError(stack, collected.steps, manualChanges);
   }
   const message = errors || stripStackTrace(stderr);
-  return new EngineError(stack, [message, ...findRemediesForError(message)].join("\n"));
+  return new EngineError(stack, [message, ...findRemediesForError(message).map(complete)].join("\n"));
 }

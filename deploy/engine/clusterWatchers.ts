@@ -1,5 +1,7 @@
 /** Connects the watchers of a running deployment to the stack's cluster. */
+import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
 import { type StuckPodWatcher, watchForStuckPods } from "../cluster/podWatch.ts";
+import { type ActivityWatcher, watchActivity } from "../progress/activityWatch.ts";
 import { ADMISSION_POLL_MS, type AdmissionWatcher, watchForRefusedPods } from "./admissionWatch.ts";
 import type { EngineOptions } from "./engine.ts";
 import type { DeployEvent } from "./results.ts";
@@ -40,6 +42,30 @@ export function startPodWatcher(
       return { ...pods, stuck: [...pods.stuck, ...routes, ...loadBalancers] };
     },
     (message) => options.onEvent?.({ kind: "message", message: { ...message, text: clean(message.text) } }),
+  );
+}
+
+/** A request that is still open delays the exit of the process, and the next poll asks again anyway. */
+const ACTIVITY_REQUESTS = { timeoutMs: 5_000, retryMs: 0 };
+
+/** Reports how far the Jobs and rollouts of a deployment have come, as message events. */
+export function startActivityWatcher(
+  stack: string,
+  options: WatchOptions,
+  clean: (text: string) => string,
+): ActivityWatcher {
+  let client: KubernetesClient | undefined;
+  return watchActivity(
+    async (workload) => {
+      const [{ resolveStackAccess }, { createKubernetesClient }, { readWorkloadActivity }] = await Promise.all([
+        import("../cluster/stackAccess.ts"),
+        import("../../stacks/apiServer/client.ts"),
+        import("../progress/activityReader.ts"),
+      ]);
+      client ??= createKubernetesClient(resolveStackAccess(stack, options).access, ACTIVITY_REQUESTS);
+      return readWorkloadActivity(client, workload, clean);
+    },
+    (message) => options.onEvent?.({ kind: "message", message }),
   );
 }
 

@@ -5,9 +5,9 @@ import type { StepEventMetadata } from "@pulumi/pulumi/automation/events.js";
 import type { EngineEvent, OpType } from "@pulumi/pulumi/automation/index.js";
 import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
 import { PLAN_OUTPUT_NAMES } from "../../stacks/state/read.ts";
-import { NAMESPACE_RESOURCE_TYPE } from "../plan/dataLoss.ts";
 import type { DeployEvent, Message, Outputs, Step } from "./results.ts";
 import { maskEventOutputs } from "./stackOutputs.ts";
+import { toStep } from "./steps.ts";
 
 export interface EngineEventSummary {
   readonly changes: OpMap;
@@ -55,34 +55,6 @@ const NOISE = [
  */
 const RESTART_WARNING =
   /^(\[Pod [^\]]+\]: containers with unready status: \[[^\]]*\]|Replicas scaled to 0 for Deployment "[^"]+")$/;
-
-/** Returns the last segment of a URN. A name can contain single colons, but never a double colon. */
-function resourceName(urn: string): string {
-  return urn.slice(urn.lastIndexOf("::") + 2);
-}
-
-interface ResourceState {
-  readonly inputs?: { readonly metadata?: { readonly name?: unknown; readonly namespace?: unknown } };
-  readonly retainOnDelete?: boolean;
-}
-
-function toStep(metadata: StepEventMetadata): Step {
-  const { op, urn, type, diffs, keys, detailedDiff } = metadata;
-  const diff = detailedDiff ? Object.keys(detailedDiff) : (diffs ?? []);
-  // The engine includes `retainOnDelete` in each state, although its types omit it.
-  const state = (metadata.new ?? metadata.old) as ResourceState | undefined;
-  const namespace = state?.inputs?.metadata?.[type === NAMESPACE_RESOURCE_TYPE ? "name" : "namespace"];
-  return {
-    op,
-    urn,
-    type,
-    name: resourceName(urn),
-    ...(typeof namespace === "string" ? { namespace } : {}),
-    ...(state?.retainOnDelete ? { retained: true } : {}),
-    diff,
-    replaceKeys: keys ?? [],
-  };
-}
 
 const isStack = ({ type }: StepEventMetadata): boolean => type === "pulumi:pulumi:Stack";
 
@@ -155,6 +127,7 @@ export function createEngineEventCollector(
         severity,
         text: clean(text).trimEnd(),
         ...(urn ? { urn } : {}),
+        ...(ephemeral ? { transient: true } : {}),
       };
       // Ephemeral messages report a provider's progress while it waits, so they are shown live but not stored.
       if (!ephemeral) messages.set(`${message.severity} ${urn ?? ""} ${message.text}`, message);

@@ -1,8 +1,18 @@
 /** The errors of stack operations. Each kind of failure has its own class, so that callers can distinguish them. */
 
+import { basename, dirname } from "node:path";
+import { formatProblems, type SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { commandLine, completeCommands } from "../../kafka/values/commandLine.ts";
+import { pluralize } from "../../kafka/values/messageText.ts";
+import { listStackFileNames, stackNameOfFile, suggestStackName } from "../../stacks/settings/files/stackNames.ts";
 import { describeFingerprintDiff, type FingerprintPart } from "../plan/fingerprint.ts";
 import { findRemediesForError } from "./remedies.ts";
 import type { OperationResult, Step } from "./results.ts";
+
+function didYouMean(stackName: string, known: readonly string[]): string {
+  const closest = suggestStackName(stackName, known);
+  return closest === undefined ? "" : ` Did you mean "${closest}"?`;
+}
 
 /**
  * The base class of all deploy errors. The message explains what happened and what to do, and never contains secrets.
@@ -25,11 +35,12 @@ export class StackLockedError extends DeployError {
   readonly holders: readonly string[];
 
   constructor(stackName: string, holders: readonly string[], target = "") {
-    const holderList = holders.length > 0 ? `:\n${holders.map((line) => `  ${line}`).join("\n")}` : "";
+    const holderList = holders.length > 0 ? `:\n${holders.map((line) => `  ${line}`).join("\n")}` : ".";
     super(
       stackName,
       `Stack "${stackName}" is locked by another operation${holderList}\n` +
-        `Wait for it; if it is dead, release the lock: npm run deploy -- cancel ${stackName} ${target}`.trimEnd(),
+        "Wait for that operation to finish. If it is no longer running, release the lock:\n" +
+        `  ${commandLine(`cancel ${stackName} ${target}`).trimEnd()}`,
     );
     this.holders = holders;
   }
@@ -37,15 +48,17 @@ export class StackLockedError extends DeployError {
 
 /** The backend has no stack with this name. Only an operation with `create: true` creates a stack. */
 export class StackNotFoundError extends DeployError {
-  constructor(stackName: string, backend: string | undefined, target = "") {
+  /** @param stackFiles the stacks that have a stack file, among which a similar name is suggested */
+  constructor(stackName: string, backend: string | undefined, target = "", stackFiles: readonly string[] = []) {
     const createCommand =
       target === ""
         ? `pulumi stack init ${stackName}`
-        : `npm start -- --stack ${stackName} ${target === "--local" ? "" : target}`.trimEnd();
+        : commandLine(`start ${stackName} ${target === "--local" ? "" : target}`).trimEnd();
+    const localHint = target === "" ? " If it runs on the local cluster, add --local." : "";
     super(
       stackName,
-      `There is no stack "${stackName}" in ${backend ?? "the backend that pulumi is logged in to"}. ` +
-        `Check the spelling; a new stack is made by: ${createCommand}`,
+      `Stack "${stackName}" not found in ${backend ?? "the backend that Pulumi is logged in to"}.` +
+        `${didYouMean(stackName, stackFiles) || localHint}\nTo create the stack, run: ${createCommand}`,
     );
   }
 }
@@ -55,33 +68,24 @@ export class SettingsNotFoundError extends DeployError {
   readonly file: string;
 
   constructor(stackName: string, file: string) {
-    super(
-      stackName,
-      `There are no settings for stack "${stackName}": expected them in ${file}. With all defaults it would be another platform`,
-    );
+    const isDefaultFile = stackNameOfFile(file) === basename(stackName);
+    const advice = isDefaultFile
+      ? `${didYouMean(stackName, listStackFileNames(dirname(file)))}\nTo create a new stack, run: ${commandLine(`init ${basename(stackName)}`)}`
+      : " Check the path.";
+    super(stackName, `Stack "${stackName}" has no stack file at ${file}.${advice}`);
     this.file = file;
   }
 }
 
-/** A violated rule, parsed from the program's output: `[rule] path: found …, expected … — remedy`. */
-export interface RefusedProblem {
-  readonly rule: string;
-  readonly path: string;
-  readonly found: string;
-  readonly expected: string;
-  readonly remedy: string;
-}
+/** A violated rule, parsed from the program's output. */
+export type RefusedProblem = Omit<SettingsProblem, "severity">;
 
 /** One or more rules refused the settings or the change. Nothing was changed. */
 export class RefusedByRuleError extends DeployError {
   readonly problems: readonly RefusedProblem[];
 
   constructor(stackName: string, problems: readonly RefusedProblem[]) {
-    const lines = problems.map(
-      ({ rule, path, found, expected, remedy }) =>
-        `  [${rule}] ${path}: found ${found}, expected ${expected} — ${remedy}`,
-    );
-    super(stackName, `Stack "${stackName}" was refused, nothing was touched:\n${lines.join("\n")}`);
+    super(stackName, `Stack "${stackName}" was refused. Nothing was changed.\n\n${formatProblems(problems)}`);
     this.problems = problems;
   }
 }
@@ -96,17 +100,20 @@ export class ResourceFailedError extends DeployError {
   /**
    * @param stuckPods one line with a remedy for each pod that is unschedulable or on a dead node, because the provider
    * does not report these
+   * @param target the flags that suggested commands need, such as `--local`
    */
-  constructor(stackName: string, resources: readonly FailedResource[], stuckPods: readonly string[] = []) {
+  constructor(stackName: string, resources: readonly FailedResource[], stuckPods: readonly string[] = [], target = "") {
     const lines = resources.map(
       ({ type, name, message }) => `  ${type} ${name}:\n${message.replace(/^/gm, "    ").trimEnd()}`,
     );
-    const remedies = findRemediesForError(lines.join("\n")).map((remedy) => `${remedy}\n`);
+    const remedies = findRemediesForError(lines.join("\n")).map(
+      (remedy) => `${completeCommands(remedy, stackName, target)}\n`,
+    );
     super(
       stackName,
-      `${resources.length} resource(s) of stack "${stackName}" failed:\n${lines.join("\n")}\n` +
+      `${pluralize(resources.length, "resource")} of stack "${stackName}" failed:\n${lines.join("\n")}\n` +
         [...remedies, ...stuckPods.map((line) => `${line}\n`)].join("") +
-        "What succeeded stays; the same command again resumes.",
+        "The completed steps are kept. Run the same command again to continue.",
     );
     this.resources = resources;
   }
@@ -120,7 +127,10 @@ export class UnexpectedChangesError extends DeployError {
   constructor(stackName: string, steps: readonly Step[], manualChanges: readonly string[] = []) {
     const lines = steps.map(({ op, type, name, diff }) => `  ${op} ${type} ${name} ${diff.join(", ")}`.trimEnd());
     const byHand = manualChanges.length > 0 ? ["Changed by hand:", ...manualChanges.map((line) => `  ${line}`)] : [];
-    super(stackName, [`Stack "${stackName}" was expected to have no changes, but:`, ...lines, ...byHand].join("\n"));
+    super(
+      stackName,
+      [`Stack "${stackName}" was expected to have no changes, but the plan has these:`, ...lines, ...byHand].join("\n"),
+    );
     this.steps = steps;
   }
 }
@@ -135,8 +145,8 @@ export class DataLossError extends DeployError {
     );
     super(
       stackName,
-      `The plan for stack "${stackName}" deletes or replaces what holds data, nothing was touched:\n` +
-        `${lines.join("\n")}\nUndo the setting that causes it, or confirm with --confirm-replace.`,
+      `The plan for stack "${stackName}" deletes or replaces resources that hold data. Nothing was changed.\n` +
+        `${lines.join("\n")}\nUndo the setting that causes this, or accept the loss with --confirm-replace.`,
     );
     this.steps = steps;
   }
@@ -152,8 +162,8 @@ export class NotApprovedError extends DeployError {
   constructor(stackName: string, differs: readonly FingerprintPart[], plan: OperationResult) {
     super(
       stackName,
-      `This is not what was approved for stack "${stackName}": ${describeFingerprintDiff(differs)}. Nothing was touched. ` +
-        "Look at the new plan, and have that approved.",
+      `This is not what was approved for stack "${stackName}": ${describeFingerprintDiff(differs)}. Nothing was changed. ` +
+        "Review the new plan, and have it approved.",
     );
     this.differs = differs;
     this.plan = plan;
@@ -168,7 +178,7 @@ export class EngineMissingError extends DeployError {}
  */
 export class CancelledError extends DeployError {
   constructor(stackName: string) {
-    super(stackName, `The operation on stack "${stackName}" was stopped. The same command again resumes.`);
+    super(stackName, `The operation on stack "${stackName}" was stopped. Run the same command again to continue.`);
   }
 }
 

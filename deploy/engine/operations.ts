@@ -6,8 +6,9 @@
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import type { EngineEvent, OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
+import { listStackFileNames } from "../../stacks/settings/files/stackNames.ts";
 import { CHANGED_SINCE_PREVIEW_RULE_ID, PREVIEW_DIGEST_FILE_ENV } from "../../stacks/state/previewGuard.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import {
@@ -18,9 +19,15 @@ import {
   readPackageVersions,
 } from "../plan/fingerprint.ts";
 import { classifyEngineFailure, type EngineFailureContext } from "./classify.ts";
-import { startAdmissionWatcher, startPodWatcher, type WatchOptions } from "./clusterWatchers.ts";
+import { startActivityWatcher, startAdmissionWatcher, startPodWatcher, type WatchOptions } from "./clusterWatchers.ts";
 import { createEngineEventCollector, type EngineEventSummary } from "./collect.ts";
-import { type EngineOptions, type OpenedPulumiStack, openPulumiStack, requireStackFile } from "./engine.ts";
+import {
+  type EngineOptions,
+  type OpenedPulumiStack,
+  openPulumiStack,
+  requireStackFile,
+  stackFilePath,
+} from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
 import { readEscDefinition } from "./esc.ts";
 import { connectStackToProgram, type ProgramProcess, withProgramProcess } from "./programProcess.ts";
@@ -134,11 +141,15 @@ async function runOperation<T>(
   const env = { ...process.env, ...options.env };
   const clean = (text: string): string => redactEngineOutput(text, env);
   const pods = operation === "up" ? startPodWatcher(name, options, clean) : undefined;
+  const activity = operation === "up" && options.onEvent ? startActivityWatcher(name, options, clean) : undefined;
   const admission = operation === "up" ? startAdmissionWatcher(name, options) : undefined;
   const stopSignal = admission ? AbortSignal.any([admission.signal, options.signal ?? []].flat()) : options.signal;
+  const { signal, onEvent: observeEvent, isEngineStopping } = forwardFirstAbortSignal(stopSignal);
   const events = createEngineEventCollector(clean, (event) => {
     pods?.onEvent(event);
-    options.onEvent?.(event);
+    activity?.onEvent(event);
+    const isStopped = event.kind === "failed" && (isEngineStopping() || stopSignal?.aborted);
+    options.onEvent?.(isStopped ? { ...event, stopped: true } : event);
   });
   const begin = performance.now();
   let opened = false;
@@ -153,7 +164,6 @@ async function runOperation<T>(
     opened = true;
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
-    const { signal, onEvent: observeEvent } = forwardFirstAbortSignal(stopSignal);
     const isPreview = operation === "preview";
     const planned = createPlanRecorder();
     const target = isPreview
@@ -182,6 +192,7 @@ async function runOperation<T>(
       topicPlan,
       userPlan,
       settingsPlan: isPreview ? planned.settingsPlan().map(clean) : [],
+      ...planned.settingsOverview(),
       volumePlan,
       ...(isPreview ? { fingerprint: await computeFingerprint(found, target, planned) } : {}),
       isUpToDate: isPreview && steps.length === 0 && !changesOutputs,
@@ -194,9 +205,10 @@ async function runOperation<T>(
       stack: name,
       collected: opened ? events.collected() : EMPTY_SUMMARY,
       expectNoChanges: options.expectNoChanges ?? false,
-      cancelled: options.signal?.aborted ?? false,
+      cancelled: options.signal?.aborted === true || (isEngineStopping() && !admission?.signal.aborted),
       backend: env["PULUMI_BACKEND_URL"] && clean(env["PULUMI_BACKEND_URL"]),
       target: options.target,
+      stackFiles: listStackFileNames(dirname(stackFilePath(name, options))),
       stuckPods: pods?.stuckPods() ?? [],
       refusedWorkloads: admission?.refused() ?? [],
       failedBeforeStop: admission?.failedBeforeStop() ?? [],
@@ -205,6 +217,7 @@ async function runOperation<T>(
     throw classifyEngineFailure(error, context);
   } finally {
     pods?.stop();
+    activity?.stop();
     admission?.stop();
   }
 }

@@ -16,6 +16,8 @@ export interface EngineStopForwarder {
   readonly signal?: AbortSignal;
   /** Must be called with every engine event. */
   readonly onEvent: (event: EngineEvent) => void;
+  /** Checks whether the engine has acknowledged a stop. On a terminal it receives Ctrl-C without the caller's signal. */
+  readonly isEngineStopping: () => boolean;
 }
 
 export function forwardFirstAbortSignal(callerSignal: AbortSignal | undefined): EngineStopForwarder {
@@ -31,6 +33,7 @@ export function forwardFirstAbortSignal(callerSignal: AbortSignal | undefined): 
   callerSignal?.addEventListener("abort", stop, { once: true });
   return {
     ...(callerSignal ? { signal: controller.signal } : {}),
+    isEngineStopping: () => isEngineStopping,
     onEvent: ({ stdoutEvent }) => {
       isEngineStopping ||= CANCELLING_MESSAGE.test(stdoutEvent?.message ?? "");
     },

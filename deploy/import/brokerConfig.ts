@@ -44,7 +44,7 @@ export async function readSharedBrokerConfig(
       const [answer] = (await cluster.call(broker, "DescribeConfigs", [resource], false, false)).results;
       if (!answer || answer.errorCode !== 0)
         throw new Error(
-          `configs of broker ${broker.nodeId}: ${describeErrorCode(answer?.errorCode ?? -1, answer?.errorMessage)}`,
+          `Could not read the configs of broker ${broker.nodeId}: ${describeErrorCode(answer?.errorCode ?? -1, answer?.errorMessage)}`,
         );
       const relevant = answer.configs.filter(
         ({ name, configSource }) =>
@@ -84,7 +84,7 @@ export function mergeBrokerConfigs(brokers: readonly Properties[]): SharedBroker
       ...(differing.length > 0
         ? [`broker properties that aren't the same on all brokers: ${differing.join(", ")}`]
         : []),
-      ...(hidden.length > 0 ? [`broker properties whose values brokers don't tell: ${hidden.join(", ")}`] : []),
+      ...(hidden.length > 0 ? [`broker properties whose values the brokers hide: ${hidden.join(", ")}`] : []),
     ],
   };
 }

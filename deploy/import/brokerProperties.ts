@@ -38,7 +38,9 @@ export function convertBrokerProperties(properties: SourceBrokerProperties, brok
     if (value === undefined || setting in settings) continue;
     const converted = read(value);
     if (converted === undefined)
-      notes.push(`broker property ${key}=${redactPropertyValue(key, value)}: kafka.${setting} has no such value`);
+      notes.push(
+        `broker property ${key}=${redactPropertyValue(key, value)}: kafka.${setting} does not accept this value`,
+      );
     else settings[setting] = converted;
   }
   const minInSync = settings["minInSyncReplicas"] ?? defaultMinInSyncReplicas(replicationFactor);
@@ -57,7 +59,7 @@ export function convertBrokerProperties(properties: SourceBrokerProperties, brok
   if (unknown.length > 0)
     notes.push(`broker properties that Kafka ${VERSION} does not know, or that name a class: ${unknown.join(", ")}`);
   if (secret.length > 0)
-    notes.push(`broker properties that hold a secret, which a stack file never does: ${secret.join(", ")}`);
+    notes.push(`broker properties that contain a secret, which must not be in a stack file: ${secret.join(", ")}`);
   return {
     settings: {
       ...settings,
@@ -84,7 +86,7 @@ function chooseReplicationFactor(sourceValue: string | undefined, brokers: numbe
   if (Number.isInteger(factor) && factor > 1 && factor <= brokers) return factor;
   if (factor !== defaultFactor)
     notes.push(
-      `${REPLICATION_FACTOR_KEY}=${sourceValue ?? ""}: kafka.replicationFactor is also that of Kafka's own topics, and stays ${defaultFactor}`,
+      `${REPLICATION_FACTOR_KEY}=${sourceValue ?? ""}: kafka.replicationFactor also applies to Kafka's internal topics, so it stays ${defaultFactor}`,
     );
   return defaultFactor;
 }

@@ -40,7 +40,9 @@ export async function readClusterFromBrokers(
     return await describeCluster(cluster, brokers, MODES[security.protocol]);
   } catch (error) {
     const why = describeError(error);
-    const remedy = CLUSTER_DNS_ERROR.test(why) ? ". Only pods find that name: docs/migrate.md says how to connect" : "";
+    const remedy = CLUSTER_DNS_ERROR.test(why)
+      ? ". Only pods can resolve that name, and docs/migrate.md shows how to connect"
+      : "";
     throw new Error(`brokers at ${brokers.join(",")}: ${why}${remedy}`, { cause: error });
   } finally {
     await cluster.close();
@@ -79,10 +81,10 @@ async function describeCluster(
       ...unlike,
       ...(config["listeners"]?.includes(",")
         ? [
-            `listeners ${config["listeners"]}: clients have one here, of security.mode; externalAccess is for those outside the cluster`,
+            `listeners ${config["listeners"]}: the stack has one client listener (security.mode), and externalAccess for external clients`,
           ]
         : []),
-      "memory, heap and StorageClass, which brokers don't tell: kafka.resources, kafka.heap and kafka.storage.class are the stack's defaults",
+      "memory, heap and StorageClass, which brokers do not report: kafka.resources, kafka.heap and kafka.storage.class have their defaults",
     ],
   };
 }
@@ -132,14 +134,14 @@ export async function readSourceUsers(cluster: KafkaClusterClient): Promise<Pick
   return {
     users,
     notes: [
-      ...(users.length > 0 ? ["passwords can't be read: the stack draws new ones"] : []),
+      ...(users.length > 0 ? ["passwords, which cannot be read: the stack generates new passwords"] : []),
       ...(usersWithoutAcls.length > 0
         ? [
-            `rights of ${usersWithoutAcls.join(", ")}: no ACL is for them, and a stack refuses what no role or ACL allows`,
+            `permissions of ${usersWithoutAcls.join(", ")}: they have no ACL, and the stack denies everything that no role or ACL allows`,
           ]
         : []),
       ...[...others, ...invalidPrincipals].map(
-        (principal) => `ACLs of ${principal}: no name that logs in with a password here`,
+        (principal) => `ACLs of ${principal}: this is not a valid name for a user with a password`,
       ),
       ...(nonUserQuotas > 0
         ? [`${nonUserQuotas} quotas of client ids, addresses or defaults that belong to no user`]
@@ -154,7 +156,7 @@ export async function readSourceUsers(cluster: KafkaClusterClient): Promise<Pick
  * properties that they do not know
  */
 export function describeNonAclAccess(config: Readonly<Record<string, string>>): string[] {
-  const superUsers = (config["super.users"] ?? "").replaceAll(";", ", ") || "whose names brokers don't tell";
+  const superUsers = (config["super.users"] ?? "").replaceAll(";", ", ") || "whose names the brokers do not report";
   const isOpen = (config["allow.everyone.if.no.acl.found"] ?? "false").toLowerCase() !== "false";
   const others = (config["sasl.enabled.mechanisms"] ?? "")
     .split(",")
@@ -162,17 +164,19 @@ export function describeNonAclAccess(config: Readonly<Record<string, string>>): 
   return [
     ...(config["authorizer.class.name"]
       ? []
-      : ["rights: without an authorizer everybody may do everything there, here only what roles and ACLs allow"]),
+      : [
+          "permissions: the source has no authorizer and allows everything, but the stack allows only what roles and ACLs grant",
+        ]),
     ...("super.users" in config
-      ? [`super users, ${superUsers}: here they may do only what roles and acls of users.items say`]
+      ? [`super users, ${superUsers}: in the stack they have only the roles and acls in users.items`]
       : []),
     ...(isOpen
       ? [
-          "rights over what has no ACL, if allow.everyone.if.no.acl.found is true there: here they need a role or an ACL",
+          "access to resources without an ACL, if the source has allow.everyone.if.no.acl.found=true: the stack requires a role or an ACL",
         ]
       : []),
     ...(others.length > 0
-      ? [`users who log in by ${others.join(", ")} and have neither ACLs nor quotas: brokers don't tell them`]
+      ? [`users who log in with ${others.join(", ")} and have neither ACLs nor quotas: brokers do not report them`]
       : []),
   ];
 }

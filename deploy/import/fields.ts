@@ -142,7 +142,7 @@ export class StrimziFieldReader {
     this.markAsRead();
     const found = formatRedacted(this.#value, this.#path.at(-1));
     const isPlaceholder = /\$\{|<[^>]+>/.test(found);
-    const remedy = isPlaceholder ? "fill it in, or import what the template makes of it" : "correct it";
+    const remedy = isPlaceholder ? "fill it in, or import the rendered template" : "correct it";
     const line = `${this.#location}: spec.${this.#path.join(".")}: found ${found}, expected ${expected}: ${remedy}`;
     if (!this.#problems.includes(line)) this.#problems.push(line);
   }

@@ -16,6 +16,6 @@ export function describeSkippedInternalTopics(names: readonly string[]): string[
   return internal.length === 0
     ? []
     : [
-        `topics ${internal.join(", ")}: Kafka and the programs beside it make their own here; schemas and connectors have settings`,
+        `topics ${internal.join(", ")}: Kafka and the components create their own internal topics, and you declare schemas and connectors in the stack file`,
       ];
 }

@@ -45,7 +45,7 @@ export function readStrimziResources(path: string): StrimziResourceScan {
     if (typeof parsed === "string") {
       // UTF-16 without a byte order mark has a zero byte after each letter.
       if (text.replaceAll("\0", "").includes(STRIMZI_API_GROUP)) throw new Error(`${file}, ${parsed}`);
-      notes.push(`${name}, which can't be read and names no resource of Strimzi: ${parsed}`);
+      notes.push(`${name}, which cannot be read and contains no Strimzi resource: ${parsed}`);
       return [];
     }
     const found = parsed.flatMap(flattenLists);
@@ -62,7 +62,10 @@ export function readStrimziResources(path: string): StrimziResourceScan {
 
 function listResourceFiles(path: string): string[] {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (!found) throw new Error(`${path}: found nothing there, expected a file or folder with Strimzi's resources`);
+  if (!found)
+    throw new Error(
+      `${path}: found nothing there, expected a file or folder with Strimzi's resources. Check the path.`,
+    );
   if (!found.isDirectory()) return [path];
   return readdirSync(path, { recursive: true, encoding: "utf8" })
     .filter((file) => RESOURCE_FILE.test(file) && !IGNORED_FOLDER.test(file))
@@ -87,7 +90,9 @@ const isStrimzi = ({ apiVersion }: YamlMapping): boolean =>
 function toResource({ kind, metadata, spec }: YamlMapping, file: string): StrimziResource {
   const { name, namespace, labels, annotations } = asMapping(metadata);
   if (typeof kind !== "string" || (typeof name !== "string" && typeof name !== "bigint"))
-    throw new Error(`${file}: found a resource of Strimzi without kind or metadata.name, expected both`);
+    throw new Error(
+      `${file}: found a Strimzi resource without kind or metadata.name, expected both. Add the missing field.`,
+    );
   return {
     file,
     kind,
@@ -117,7 +122,9 @@ function parseDocuments(text: string): unknown[] | string {
   if (error) {
     const { line } = lines.linePos(error.pos[0]);
     const tab = /^[ ]*\t/.test(text.split("\n")[line - 1] ?? "");
-    const why = tab ? "a tab, expected blanks: YAML takes no other indentation" : `no YAML: ${error.message}`;
+    const why = tab
+      ? "a tab, expected spaces, because YAML allows no other indentation"
+      : `invalid YAML: ${error.message}`;
     return `line ${line}: found ${why}`;
   }
   return documents.map((document) => document.toJS({ maxAliasCount: -1 }) as unknown);
@@ -138,7 +145,7 @@ function findTemplateSyntax(text: string, documents: readonly Document.Parsed[])
   if (!isBroken && !documents.some(hasPlaceholder)) return undefined;
   const line = text.slice(0, at).split("\n").length;
   const found = /(?:\{\{.*?\}\}|\{%.*?%\})/.exec(text.slice(at))?.[0] ?? "";
-  return `line ${line}: found ${found}, which is a template: import what its tool makes of it, for Helm "helm template <chart>"`;
+  return `line ${line}: found ${found}, which is a template. Import the rendered output instead, for example from "helm template <chart>"`;
 }
 
 function hasMappingAsKey(document: Document): boolean {

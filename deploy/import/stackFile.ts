@@ -2,6 +2,7 @@
  * Generates a stack file that matches an existing Kafka cluster. Comments at the top of the file list what was skipped
  * and why.
  */
+
 import { stringify } from "yaml";
 import { ACL_CLUSTER_RESOURCE_NAME } from "../../kafka/access/acl.ts";
 import { ANONYMOUS_USER, PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
@@ -23,7 +24,7 @@ export interface ImportedStackFile {
   readonly notes: readonly string[];
   /** The ways in which the stack differs from the source. */
   readonly changes: readonly string[];
-  /** The errors that `config check` reports for the file. They must be fixed before deploying. */
+  /** The errors that `check` reports for the file. They must be fixed before deploying. */
   readonly errors: readonly string[];
 }
 
@@ -65,9 +66,9 @@ export function generateImportedStackFile(
     Object.entries(finalSettings).map(([key, value]) => [`kafka-platform:${key}`, value]),
   );
   const comments = [
-    `Made of ${source.from}.`,
-    ...notes.map((note) => `Not taken over: ${note}.`),
-    ...changes.map((change) => `Otherwise here: ${change}.`),
+    `Imported from ${source.from}.`,
+    ...notes.map((note) => `Not imported: ${note}.`),
+    ...changes.map((change) => `Differs from the source: ${change}.`),
   ];
   const head = comments.map((line) => `# ${line.replaceAll(/\s+/g, " ")}\n`).join("");
   const text = `${head}${stringify({ config }, { lineWidth: 0 })}`;
@@ -83,7 +84,7 @@ function describeProfileDowngrade(refused: readonly SettingsProblem[]): string {
   const summaries = [...rules].map(([rule, [first = "", ...others]]) =>
     others.length === 0 ? `${rule} (${first})` : `${rule} (${first} and ${others.length} more)`,
   );
-  return `profile is development, as production refuses what is so there: ${summaries.join(", ")}; with profile production "npm run config -- check" names each`;
+  return `profile is development, because the production profile refuses these settings: ${summaries.join(", ")}; for the details, set profile to production and check the stack file`;
 }
 
 function buildSettings(source: SourceCluster, notes: string[], changes: string[]): SettingsObject {
@@ -91,7 +92,7 @@ function buildSettings(source: SourceCluster, notes: string[], changes: string[]
   const users = source.users.filter(({ name }) => checkUserName(name, notes));
   const mode = source.mode === "plaintext" && users.length > 0 ? "scram" : source.mode;
   if (mode !== source.mode)
-    changes.push("clients log in, so that users have their rights; by the listener that was read they don't");
+    changes.push("clients must log in, so that ACLs apply; the listener that was read has no authentication");
   const brokerSettings = convertBrokerProperties(source.config, brokers);
   notes.push(...brokerSettings.notes);
   const names = new Set(topics.map(({ name }) => name));
@@ -123,8 +124,9 @@ function buildSettings(source: SourceCluster, notes: string[], changes: string[]
 /** Checks whether a user name is valid and not reserved, and adds a note otherwise. */
 function checkUserName(name: string, notes: string[]): boolean {
   const isTaken = [ANONYMOUS_USER, ...Object.values(PLATFORM_USERS)].includes(name);
-  if (isTaken) notes.push(`user ${name}: the platform has one of its own by that name`);
-  else if (!USER_NAME_PATTERN.test(name)) notes.push(`user ${name}: no name that logs in with a password here`);
+  if (isTaken) notes.push(`user ${name}: the platform has its own user with that name`);
+  else if (!USER_NAME_PATTERN.test(name))
+    notes.push(`user ${name}: this is not a valid name for a user with a password`);
   return !isTaken && USER_NAME_PATTERN.test(name);
 }
 
@@ -148,7 +150,7 @@ function convertTopics(
     return [topic.name, settings] as const;
   });
   for (const [key, names] of topicsBySkippedConfig)
-    notes.push(`config ${key} of topic ${names.join(", ")}: a topic can't have it here, or not that value`);
+    notes.push(`config ${key} of topic ${names.join(", ")}: the stack does not accept this key or its value`);
   return Object.fromEntries(items);
 }
 
@@ -186,7 +188,7 @@ function convertUser({ name, acls, quotas }: SourceUser, topics: ReadonlySet<str
   if (invalidClientIds.length > 0) notes.push(`quotas of user ${name} for client ids ${invalidClientIds.join(", ")}`);
   const hasZeroQuota = [own, ...Object.values(clients)].some((limits) => Object.values(limits).includes(0));
   if (hasZeroQuota)
-    notes.push(`quotas of user ${name} that are 0, by which it could do nothing: a stack has none of that kind`);
+    notes.push(`quotas of user ${name} that are 0: the stack does not accept a quota that blocks a user completely`);
   const clientIds = Object.fromEntries(known.map(([client, limits]) => [client, toQuotaSettings(limits)]));
   const limits = { ...toQuotaSettings(own), ...(Object.keys(clientIds).length > 0 ? { clientIds } : {}) };
   return {

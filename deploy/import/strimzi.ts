@@ -50,7 +50,7 @@ export function readClusterFromStrimzi(path: string, clusterName?: string): Sour
   ];
   if (problems.length > 0) throw new Error(problems.join("\n"));
   return {
-    from: `the resources of Strimzi in ${path}, cluster ${cluster.name}`,
+    from: `the Strimzi resources in ${path}, cluster ${cluster.name}`,
     mode: listeners.mode,
     brokers: nodes.brokers,
     volumeBytes: nodes.volumeBytes,
@@ -115,7 +115,9 @@ const describeDuplicateTopics = (
     const [taken, left] = [resources[first], resources[index]];
     return first === index || !taken || !left
       ? []
-      : [`KafkaTopic ${left.name} of ${left.file}: KafkaTopic ${taken.name} has topic ${name}, too, and is taken over`];
+      : [
+          `KafkaTopic ${left.name} of ${left.file}: KafkaTopic ${taken.name} also declares topic ${name}, and is imported instead`,
+        ];
   });
 
 function describeUnmanagedTopics(topics: readonly Pick<StrimziResource, "name" | "annotations">[]): string[] {
@@ -124,7 +126,7 @@ function describeUnmanagedTopics(topics: readonly Pick<StrimziResource, "name" |
     .map(({ name }) => name);
   return names.length === 0
     ? []
-    : [`topics ${names.join(", ")} are as their resources say, which Strimzi doesn't apply there (strimzi.io/managed)`];
+    : [`topics ${names.join(", ")} follow their resources, which Strimzi does not apply (strimzi.io/managed)`];
 }
 
 /**
@@ -137,8 +139,8 @@ function readKafkaVersion(kafka: StrimziFieldReader): {
 } {
   const [version, metadata] = [kafka.text("version"), kafka.text("metadataVersion")];
   const differences = [
-    ...(version === undefined || version === VERSION ? [] : [`Kafka ${VERSION}, there ${version}`]),
-    ...(metadata === undefined ? [] : [`metadata.version is that of Kafka ${VERSION}, there ${metadata}`]),
+    ...(version === undefined || version === VERSION ? [] : [`Kafka ${VERSION} instead of ${version}`]),
+    ...(metadata === undefined ? [] : [`the metadata.version of Kafka ${VERSION} instead of ${metadata}`]),
   ];
   const isOld = version !== undefined && /^[0-3]\./.test(version);
   return {

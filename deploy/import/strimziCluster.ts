@@ -61,13 +61,13 @@ export function selectStrimziCluster(
         : []),
       ...unsupported.map((resource) => {
         const setting = SETTING_BY_KIND[resource.kind];
-        return `${describeResource(resource)}: ${setting === undefined ? "a stack has none" : `${setting} is for that`}`;
+        return `${describeResource(resource)}: ${setting === undefined ? "the stack has no equivalent" : `use ${setting} instead`}`;
       }),
     ],
     changes:
       unlabelled.length > 0
         ? [
-            `${unlabelled.map(describeResource).join(", ")}: taken over, though Strimzi passes over what has no label ${CLUSTER_LABEL}`,
+            `${unlabelled.map(describeResource).join(", ")}: imported, although Strimzi ignores resources without the label ${CLUSTER_LABEL}`,
           ]
         : [],
   };
@@ -94,13 +94,15 @@ function findKafkaResource(
     const foundKinds =
       resources.length > 0 ? `, only ${[...new Set(resources.map(({ kind }) => kind))].join(", ")}` : "";
     throw new Error(
-      `${path}: found 0 resources of kind Kafka, expected one${foundKinds}: put beside them what "${EXPORT_COMMAND}" writes`,
+      `${path}: found 0 resources of kind Kafka, expected one${foundKinds}. Add the output of "${EXPORT_COMMAND}".`,
     );
   }
   if (!cluster)
-    throw new Error(`${path}: found no Kafka ${clusterName ?? ""}, expected one of ${choices}: choose by --cluster`);
+    throw new Error(
+      `${path}: found no Kafka ${clusterName ?? ""}, expected one of ${choices}. Choose one with --cluster.`,
+    );
   throw new Error(
-    `${path}: found ${matches.length} resources of kind Kafka, expected one: ${choices}; choose by --cluster <name>, or <namespace>/<name>, or name the file or folder that has one`,
+    `${path}: found ${matches.length} resources of kind Kafka, expected one: ${choices}. Choose one with --cluster <name> or --cluster <namespace>/<name>, or import a file or folder that has only one.`,
   );
 }
 
@@ -116,7 +118,7 @@ function deduplicate(resources: readonly StrimziResource[], notes: string[]): St
     else if (resource.kind === "Kafka") first.set(`${key} of ${resource.file}`, resource);
     else
       notes.push(
-        `${describeResource(resource)} of ${resource.file}: ${known.file} has another by that name, which is taken over`,
+        `${describeResource(resource)} of ${resource.file}: ${known.file} has a resource with the same name, which is imported instead`,
       );
   }
   return [...first.values()];

@@ -50,10 +50,10 @@ export function convertStrimziListeners(kafka: StrimziFieldReader, hasUsers: boo
     }),
     changes: [
       ...(main && main.port !== CLIENT_PORT
-        ? [`clients connect to port ${CLIENT_PORT} (listeners.client.port), there to ${main.port}`]
+        ? [`clients connect to port ${CLIENT_PORT} (listeners.client.port) instead of ${main.port}`]
         : []),
       ...(authenticated.length === 0 && chosen !== "plaintext"
-        ? ["clients log in, as security.mode has it; there they don't"]
+        ? ["clients must log in (security.mode), but the source has no authentication"]
         : []),
     ],
   };
@@ -76,19 +76,19 @@ function describeSkippedListener(
   return [
     ...(INTERNAL_TYPES.includes(type)
       ? []
-      : ["clients outside the cluster need externalAccess, with addresses that the old cluster doesn't have"]),
-    ...(login === "oauth" ? ["security.tokens has logins by tokens"] : []),
+      : ["external clients need externalAccess, with addresses that the old cluster does not use"]),
+    ...(login === "oauth" ? ["use security.tokens for token authentication"] : []),
     ...(login === undefined || login === "oauth" || USER_AUTH_TYPES.includes(login)
       ? []
-      : [`a login of type ${login} isn't known here`]),
+      : [`authentication of type ${login} is not supported`]),
     ...(!isMain && INTERNAL_TYPES.includes(type) && login !== "oauth" ? [describeExtraListener(tls, login, mode)] : []),
   ];
 }
 
 function describeExtraListener(tls: boolean, login: string | undefined, mode: SecurityMode): string {
-  if (mode === "plaintext" && tls) return "security.mode scram-tls encrypts, with logins";
-  if (mode !== "plaintext" && login === undefined) return "every client logs in here";
-  return `clients have one listener, of security.mode ${mode}`;
+  if (mode === "plaintext" && tls) return "for encryption, use security.mode scram-tls, which also requires a login";
+  if (mode !== "plaintext" && login === undefined) return "every client of the stack must log in";
+  return `the stack has one client listener, with security.mode ${mode}`;
 }
 
 function readListeners(kafka: StrimziFieldReader): Listener[] {

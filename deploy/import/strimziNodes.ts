@@ -75,11 +75,11 @@ export function convertStrimziNodes(kafka: StrimziFieldReader, pools: readonly S
       ...describeMixedSizes(controllers),
       ...(combinedPools.length > 0 && !isCombined
         ? [
-            `controllers have pods of their own (controllers.mode), there ${combinedPools.map(({ size }) => size.name).join(", ")} are both`,
+            `controllers have dedicated pods (controllers.mode), but the nodes of ${combinedPools.map(({ size }) => size.name).join(", ")} have both roles`,
           ]
         : []),
       ...(controllerPool && oddVoters !== voters
-        ? [`${oddVoters} controllers, there ${voters}: voters are odd in number`]
+        ? [`${oddVoters} controllers instead of ${voters}, because the number of voters must be odd`]
         : []),
     ],
   };
@@ -115,7 +115,7 @@ const describeChanges = ({ name, changes }: NodeSetSize): string[] => changes.ma
 
 function describeMixedSizes(sizes: readonly NodeSetSize[]): string[] {
   const kinds = new Set(sizes.map((size) => JSON.stringify([size.volumeBytes, size.class, size.resources, size.heap])));
-  return kinds.size > 1 ? [`${sizes.map(({ name }) => name).join(" and ")}: the largest size for all`] : [];
+  return kinds.size > 1 ? [`${sizes.map(({ name }) => name).join(" and ")}: all nodes get the largest size`] : [];
 }
 
 function readSize(name: string, spec: StrimziFieldReader, kafka: StrimziFieldReader): NodeSetSize {
@@ -140,12 +140,12 @@ function readSize(name: string, spec: StrimziFieldReader, kafka: StrimziFieldRea
     resources,
     heap: normalizeHeap(maxHeap ?? minHeap),
     changes: [
-      ...(read.length > 1 ? [`one volume of the size of ${read.length} there`] : []),
-      ...(read.some(({ type }) => type === "ephemeral") ? ["a volume of its own, there records go with the pod"] : []),
-      ...(resources === undefined ? ["memory of the default size, as none is stated there"] : []),
-      ...(isOpen ? [`memory is limited to ${resources?.limits.memory ?? ""}, there it isn't`] : []),
+      ...(read.length > 1 ? [`one volume with the total size of the source's ${read.length} volumes`] : []),
+      ...(read.some(({ type }) => type === "ephemeral") ? ["a persistent volume instead of ephemeral storage"] : []),
+      ...(resources === undefined ? ["the default memory size, because the source specifies none"] : []),
+      ...(isOpen ? [`memory is limited to ${resources?.limits.memory ?? ""}, but the source has no limit`] : []),
       ...(minHeap !== undefined && minHeap !== maxHeap
-        ? [`the heap has one size, there it begins with ${minHeap}`]
+        ? [`the heap has a fixed size instead of starting at ${minHeap}`]
         : []),
     ],
   };

@@ -11,19 +11,19 @@ export interface UnreadStrimziFields {
 
 type SkipReason = readonly [path: string, why: string];
 
-const PROBES = "the stack has probes of its own; kafka.startupBudget gives a start more time";
-const METRICS = "monitoring.enabled has metrics, alerts and dashboards";
-const SCHEDULING = "scheduling has node selector, tolerations and priority class";
-const OBJECTS = "the stack makes Kubernetes objects of its own; labels are for all of them";
-const LOG_LEVELS = "log levels are Kafka's own";
-const JVM_FLAGS = "they depend on the Java release; kafka.jvmOptions has room for them";
-const VOLUMES = "volumes follow kafka.storage, and are kept when the stack goes";
-const OPERATORS = "the stack's own Jobs make topics, users and ACLs";
-const CERTIFICATES = "certificates has issuer and durations";
-const IMAGES = "images follow kafka.version; kafka.image names one of your own";
-const NODE_POOLS = "its KafkaNodePools count";
-const RESOURCES = "kafka.resources has CPU and memory";
-const PASSWORDS = "the stack draws passwords itself";
+const PROBES = "the stack has its own probes; raise kafka.startupBudget to allow a slower start";
+const METRICS = "use monitoring.enabled for metrics, alerts and dashboards";
+const SCHEDULING = "use scheduling for the node selector, tolerations and priority class";
+const OBJECTS = "the stack creates its own Kubernetes objects; use labels to label all of them";
+const LOG_LEVELS = "the stack uses Kafka's default log levels";
+const JVM_FLAGS = "they depend on the Java release; add the flags that you need to kafka.jvmOptions";
+const VOLUMES = "volumes follow kafka.storage, and are not deleted with their StatefulSet";
+const OPERATORS = "the stack's own Jobs create topics, users and ACLs";
+const CERTIFICATES = "use certificates for the issuer and the durations";
+const IMAGES = "images follow kafka.version; use kafka.image for your own image";
+const NODE_POOLS = "the values of the KafkaNodePools are used instead";
+const RESOURCES = "use kafka.resources for CPU and memory";
+const PASSWORDS = "the stack generates its own passwords";
 
 /**
  * The first row whose path is a prefix of the field applies. A path ends in a dot if some of its other fields are
@@ -34,10 +34,10 @@ const SKIP_REASONS: Readonly<Record<StrimziKind, readonly SkipReason[]>> = {
     ["kafka.image", IMAGES],
     ["kafka.brokerRackInitImage", IMAGES],
     ["kafka.listeners.networkPolicyPeers", "security.networkPolicies admits the namespaces of clients"],
-    ["kafka.listeners.authentication.", "security.tokens has logins by tokens"],
-    ["kafka.listeners.", "externalAccess has hosts, ports and addresses for clients outside the cluster"],
-    ["kafka.authorization.", "rights are roles and ACLs of users here"],
-    ["kafka.rack", "rackAwareness reads the zone label of nodes alone, topology.kubernetes.io/zone"],
+    ["kafka.listeners.authentication.", "use security.tokens for token authentication"],
+    ["kafka.listeners.", "use externalAccess for the hosts, ports and addresses of external clients"],
+    ["kafka.authorization.", "permissions are the users' roles and ACLs"],
+    ["kafka.rack", "rackAwareness reads only the node label topology.kubernetes.io/zone"],
     ["kafka.livenessProbe", PROBES],
     ["kafka.readinessProbe", PROBES],
     ["kafka.jvmOptions.", JVM_FLAGS],
@@ -50,24 +50,24 @@ const SKIP_REASONS: Readonly<Record<StrimziKind, readonly SkipReason[]>> = {
     ["kafka.template.pod.affinity", SCHEDULING],
     ["kafka.template.pod.tolerations", SCHEDULING],
     ["kafka.template.pod.priorityClassName", SCHEDULING],
-    ["kafka.template.pod.terminationGracePeriodSeconds", "kafka.terminationGrace is that time"],
-    ["kafka.template.pod.imagePullSecrets", "namespace.imagePullSecrets has them"],
+    ["kafka.template.pod.terminationGracePeriodSeconds", "use kafka.terminationGrace"],
+    ["kafka.template.pod.imagePullSecrets", "use namespace.imagePullSecrets"],
     ["kafka.template", OBJECTS],
-    ["kafka.tieredStorage", "tieredStorage has it, with a store that begins empty"],
-    ["kafka.quotas", "quotas belong to users here"],
+    ["kafka.tieredStorage", "use tieredStorage, whose store starts empty"],
+    ["kafka.quotas", "quotas are set for each user"],
     ["kafka.replicas", NODE_POOLS],
     ["kafka.storage.", VOLUMES],
     ["kafka.resources.", RESOURCES],
     ["kafka.tlsSidecar", OBJECTS],
-    ["zookeeper", "controllers keep the metadata, by KRaft"],
+    ["zookeeper", "KRaft controllers store the metadata"],
     ["topicOperator", OPERATORS],
     ["entityOperator", OPERATORS],
     ["clusterCa", CERTIFICATES],
     ["clientsCa", CERTIFICATES],
-    ["cruiseControl", "kafka.rebalance moves replicas when brokers come or go"],
+    ["cruiseControl", "kafka.rebalance moves replicas when brokers are added or removed"],
     ["jmxTrans", METRICS],
     ["kafkaExporter", METRICS],
-    ["maintenanceTimeWindows", "nodes restart when somebody runs up"],
+    ["maintenanceTimeWindows", "a deployment restarts the nodes when you run it"],
   ],
   KafkaNodePool: [
     ["resources.", RESOURCES],
@@ -76,14 +76,14 @@ const SKIP_REASONS: Readonly<Record<StrimziKind, readonly SkipReason[]>> = {
     ["template.pod.affinity", SCHEDULING],
     ["template.pod.tolerations", SCHEDULING],
     ["template.pod.priorityClassName", SCHEDULING],
-    ["template.pod.terminationGracePeriodSeconds", "kafka.terminationGrace is that time"],
-    ["template.pod.imagePullSecrets", "namespace.imagePullSecrets has them"],
+    ["template.pod.terminationGracePeriodSeconds", "use kafka.terminationGrace"],
+    ["template.pod.imagePullSecrets", "use namespace.imagePullSecrets"],
     ["template", OBJECTS],
   ],
   KafkaTopic: [],
   KafkaUser: [
     ["authentication.", PASSWORDS],
-    ["template", "Secrets of users are made for the namespaces of clients"],
+    ["template", "users' Secrets are created in the client namespaces"],
   ],
 };
 

@@ -50,34 +50,36 @@ export function convertStrimziUsers(
   return {
     users,
     notes: [
-      ...(users.length > 0 ? ["passwords stay in Strimzi's Secrets: the stack draws new ones"] : []),
+      ...(users.length > 0 ? ["passwords, which stay in Strimzi's Secrets: the stack generates new passwords"] : []),
       ...(superUsers.length > 0
-        ? [`super users ${superUsers.join(", ")}: here they may do only what roles and acls of users.items say`]
+        ? [`super users ${superUsers.join(", ")}: in the stack they have only the roles and acls in users.items`]
         : []),
       ...(isOpen ? [describeMissingAuthorizer(usersWithoutAcls)] : []),
       ...(authorization.isPresent && usersWithoutAcls.length > 0
         ? [
-            `rights of ${usersWithoutAcls.join(", ")}: no ACL is for them there, and a stack refuses what no role or ACL allows`,
+            `permissions of ${usersWithoutAcls.join(", ")}: they have no ACL, and the stack denies everything that no role or ACL allows`,
           ]
         : []),
       ...notes,
     ],
     changes: [...usersByAuthType]
       .filter(([type]) => type !== "scram-sha-512")
-      .map(([type, names]) => `${names.join(", ")} log in by a password, there by ${AUTH_DESCRIPTIONS[type] ?? type}`),
+      .map(
+        ([type, names]) => `${names.join(", ")} log in with a password instead of ${AUTH_DESCRIPTIONS[type] ?? type}`,
+      ),
   };
 }
 
 const AUTH_DESCRIPTIONS: Readonly<Record<string, string>> = {
   tls: "a certificate (tls)",
   "tls-external": "a certificate of another CA (tls-external)",
-  none: "none that their resource states",
+  none: "an unspecified method",
 };
 
 const describeMissingAuthorizer = (usersWithoutAcls: readonly string[]): string =>
   usersWithoutAcls.length === 0
-    ? "rights: without an authorizer everybody may do everything there, here only what roles and ACLs allow"
-    : `rights: without an authorizer everybody may do everything there; here ${usersWithoutAcls.join(", ")} have no rights until roles or acls of users.items give them some`;
+    ? "permissions: the source has no authorizer and allows everything, but the stack allows only what roles and ACLs grant"
+    : `permissions: the source has no authorizer and allows everything, but ${usersWithoutAcls.join(", ")} can do nothing until you give them roles or acls in users.items`;
 
 const QUOTA_KEYS: Readonly<Record<string, QuotaKey>> = {
   producerByteRate: "producer_byte_rate",

@@ -55,7 +55,7 @@ function editToSet(text: string, document: Document, path: readonly string[], va
   for (const [depth, name] of path.entries()) {
     if (!isMap(map))
       throw new Error(
-        `${path.slice(1, depth).join(".")}: it stands where it can't be edited; write the mapping there itself`,
+        `${path.slice(1, depth).join(".")} cannot be edited in place. Write it as a plain mapping in the stack file, and run the command again.`,
       );
     const pair = findPair(map, name);
     const rest = path.slice(depth + 1);
@@ -64,7 +64,7 @@ function editToSet(text: string, document: Document, path: readonly string[], va
     if (rest.length === 0 || isEmpty) return editToReplace(text, pair, nestValue(rest, value));
     map = pair.value;
   }
-  throw new Error("a path has at least one name");
+  throw new Error("A path must have at least one name.");
 }
 
 function editToReplace(text: string, pair: Pair, value: unknown): TextEdit {

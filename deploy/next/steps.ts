@@ -138,9 +138,9 @@ const caProcedure = ({ certificates: { authority } }: Settings): MultiStepProced
     now: authority,
     next: nextCaRotationStates(authority),
     does: {
-      trust: "creates another CA, which all nodes and clients trust too",
-      sign: "issues the nodes' certificates by the new CA",
-      done: "removes the other CA: clients must have the newer ca.crt",
+      trust: "creates a new CA, which nodes and clients trust in addition to the old CA",
+      sign: "issues the nodes' certificates from the new CA",
+      done: "removes the unused CA, so clients must have the current ca.crt",
     },
   });
 
@@ -150,9 +150,9 @@ const passwordsProcedure = (settings: Settings): MultiStepProcedure => {
     now,
     next: nextPasswordRotationSteps(now),
     does: {
-      trust: "creates new passwords for the platform's own users; those in use stay valid",
+      trust: "creates new passwords for the platform's own users; the old passwords stay valid",
       use: "makes nodes and Jobs use the new passwords",
-      done: "revokes the other passwords",
+      done: "revokes the unused passwords",
     },
   });
 };
@@ -168,16 +168,16 @@ const userProcedures = ({ users: { items } }: Settings): MultiStepProcedure[] =>
       ];
       return {
         name: `user/${user}`,
-        now: `password${generationSuffix(generation)}${keepPrevious ? ", the former one is still valid" : ""}`,
+        now: `password${generationSuffix(generation)}${keepPrevious ? ", the old password is still valid" : ""}`,
         isUnderWay: keepPrevious,
         forward: keepPrevious
           ? {
-              does: "revokes the former password: clients must have the newer Secret",
+              does: "revokes the old password, so clients must have the new Secret",
               changes: credentialChange({ generation, keepPrevious: false }),
               forGood: true,
             }
           : {
-              does: "creates a new password; the former one stays valid",
+              does: "creates a new password; the old password stays valid",
               changes: credentialChange({ generation: generation + 1, keepPrevious: true }),
             },
       };
@@ -185,7 +185,7 @@ const userProcedures = ({ users: { items } }: Settings): MultiStepProcedure[] =>
 
 const STAGE_DESCRIPTIONS: Readonly<Record<MigrationStage, string>> = {
   zookeeper: "removes the controllers again",
-  controllers: "starts the KRaft controllers, which wait",
+  controllers: "starts the KRaft controllers, which wait for the migration",
   "dual-write": "copies the metadata to the controllers, which lead from then on and keep ZooKeeper up to date",
   "brokers-kraft": "restarts the brokers on KRaft",
   kraft: "detaches the controllers from ZooKeeper",
@@ -223,15 +223,15 @@ function quorumProcedures({ coordination, kafka }: Settings): MultiStepProcedure
   return [
     {
       name: "quorum",
-      now: isPrepared ? "the metadata log knows its voters" : "static",
+      now: isPrepared ? "prepared: the voters are recorded in the metadata log" : "static",
       isUnderWay: isPrepared,
       forward: isPrepared
         ? {
-            does: "restarts all nodes, which ask the metadata log for the voters",
+            does: "restarts all nodes, which then read the voters from the metadata log",
             changes: [[["coordination", "quorum"], "dynamic"]],
           }
         : {
-            does: "has the metadata log know its voters, so that their number can change",
+            does: "records the voters in the metadata log, so that their number can change",
             changes: [[["coordination", "quorum"], "prepared"]],
             forGood: true,
           },
@@ -248,11 +248,11 @@ function controllerProcedures({ coordination, controllers: { mode, joining } }: 
   return [
     {
       name: "controllers",
-      now: isJoining ? "dedicated controllers vote; brokers are controllers, too" : "combined",
+      now: isJoining ? "dedicated controllers vote, and the brokers still have the controller role" : "combined",
       isUnderWay: isJoining,
       forward: {
         does: isJoining
-          ? "restarts all nodes; brokers are brokers alone from then on"
+          ? "restarts all nodes, and removes the controller role from the brokers"
           : "starts dedicated controllers, which take over from the brokers",
         changes: [
           [["controllers", "mode"], "dedicated"],

@@ -13,12 +13,12 @@ const PLATFORM_NAMESPACE_RESOURCE = "namespace-namespace";
 
 /** The resource types that hold data, with an explanation of what is lost. */
 const DATA_LOSS_REASONS: Readonly<Record<string, string>> = {
-  [STATEFUL_SET]: "all its pods go at once; their claims stay, a new set finds them only by the same name",
-  "kubernetes:core/v1:PersistentVolumeClaim": "the volume's data goes with it",
-  "kubernetes:core/v1:PersistentVolume": "the volume's data goes with it",
-  [NAMESPACE_RESOURCE_TYPE]: "everything in it goes with it",
-  [CLUSTER_ID]: "volumes are formatted with the cluster id; another one cannot read them",
-  "aws:s3/bucket:Bucket": "the backups go with it",
+  [STATEFUL_SET]: "all its pods stop at once, and only a StatefulSet of the same name can reuse their volumes",
+  "kubernetes:core/v1:PersistentVolumeClaim": "the data on the volume is deleted",
+  "kubernetes:core/v1:PersistentVolume": "the data on the volume is deleted",
+  [NAMESPACE_RESOURCE_TYPE]: "everything in the namespace is deleted",
+  [CLUSTER_ID]: "the volumes are formatted with this cluster id, and a cluster with another id cannot read them",
+  "aws:s3/bucket:Bucket": "the backups in the bucket are deleted",
 };
 
 /** ksqlDB rebuilds its state from topics. */
@@ -40,19 +40,25 @@ export function whyItMatters(type: string): string | undefined {
   return DATA_LOSS_REASONS[type];
 }
 
+interface Destruction {
+  readonly lost: readonly string[];
+  readonly howToKeep: readonly string[];
+  readonly kept: readonly string[];
+}
+
 /**
- * Returns lines that describe what a `destroy` does to data, and how to keep the data. Claims outlive their StatefulSet
- * but not their namespace, and a namespace that the stack created is deleted with the stack.
+ * Describes what a `destroy` does to data. Claims outlive their StatefulSet but not their namespace, and a namespace
+ * that the stack created is deleted with the stack.
  */
-export function destroyedData(steps: readonly Step[]): string[] {
+export function describeDestruction(steps: readonly Step[]): Destruction {
   const namespaces = steps.filter(
     ({ op, type, retained }) => op === "delete" && type === NAMESPACE_RESOURCE_TYPE && !retained,
   );
   const deletedNamespaces = new Set(namespaces.map(({ namespace }) => namespace));
   const lost = namespaces.map(({ name, namespace = name }) =>
     name === PLATFORM_NAMESPACE_RESOURCE
-      ? `Namespace ${namespace} goes with everything in it: all volumes, and so all records of this stack`
-      : `Namespace ${namespace} goes with everything in it, and so with all that applications keep there`,
+      ? `Namespace ${namespace} is deleted with all its volumes, and therefore with all records of this stack`
+      : `Namespace ${namespace} is deleted with everything that applications keep there`,
   );
   const settings = namespaces.map(({ name, namespace = name }) =>
     formatSettingPath(
@@ -62,14 +68,21 @@ export function destroyedData(steps: readonly Step[]): string[] {
   const keptNamespaces = steps
     .filter(({ op, type, namespace }) => op === "delete" && type === STATEFUL_SET && !deletedNamespaces.has(namespace))
     .map(({ namespace = "" }) => namespace);
-  return [
-    ...lost,
-    ...(settings.length > 0
-      ? [`To keep it, hand it over first, by an up with ${settings.map((path) => `${path}=false`).join(" and ")}`]
-      : []),
-    ...[...new Set(keptNamespaces)].map(
+  return {
+    lost,
+    howToKeep:
+      settings.length > 0
+        ? [`Deploy with ${settings.map((path) => `${path}=false`).join(" and ")} before you destroy the stack`]
+        : [],
+    kept: [...new Set(keptNamespaces)].map(
       (namespace) =>
-        `Volumes stay in namespace ${namespace}, with all records, and what was drawn for them: the next up of this stack uses both again`,
+        `The volumes in namespace ${namespace} stay, with all records. The next deployment of this stack reuses them and the passwords`,
     ),
-  ];
+  };
+}
+
+/** Returns lines that describe what a `destroy` does to data, and how to keep the data. */
+export function destroyedData(steps: readonly Step[]): string[] {
+  const { lost, howToKeep, kept } = describeDestruction(steps);
+  return [...lost, ...howToKeep.map((line) => `To keep this data: ${line}`), ...kept];
 }

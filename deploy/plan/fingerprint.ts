@@ -9,7 +9,9 @@ import { join } from "node:path";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import { type AppliedSettingsByPath, formatSettingChange } from "../../stacks/state/appliedSettings.ts";
 import { isFinishedStashUrn, parseFinishedUpdateRecord } from "../../stacks/state/read.ts";
+import type { OperationResult } from "../engine/results.ts";
 import { whyItMatters } from "./dataLoss.ts";
+import { describeNewStack, sectionsWithEnabledFlag } from "./newStack.ts";
 
 /**
  * The parts of a fingerprint. Causes come before their effects: for example, different settings lead to different
@@ -59,6 +61,7 @@ export const describeFingerprintDiff = (parts: readonly FingerprintPart[]): stri
 interface ResourceState {
   readonly id?: string;
   readonly inputs?: { readonly input?: unknown };
+  readonly outputs?: { readonly appliedShape?: unknown };
 }
 
 export interface PlanRecorder {
@@ -66,6 +69,7 @@ export interface PlanRecorder {
   readonly parts: () => Pick<Readonly<Record<FingerprintPart, unknown>>, "settings" | "state" | "steps">;
   /** Returns one line for each setting that differs from the last applied value. A new stack has no lines. */
   readonly settingsPlan: () => string[];
+  readonly settingsOverview: () => Pick<OperationResult, "newStackPlan" | "disabledComponents">;
 }
 
 /**
@@ -75,6 +79,7 @@ export function createPlanRecorder(): PlanRecorder {
   const currentByUrn = new Map<string, unknown>();
   const plannedByUrn = new Map<string, unknown>();
   let [before, after]: (AppliedSettingsByPath | undefined)[] = [];
+  let wasDeployed = false;
   return {
     onEvent: ({ resourcePreEvent }) => {
       if (resourcePreEvent === undefined) return;
@@ -86,12 +91,22 @@ export function createPlanRecorder(): PlanRecorder {
       // would be updated a minute later.
       const loses = whyItMatters(type) !== undefined && /delete|replace/.test(op);
       if (op !== "delete-replaced") plannedByUrn.set(urn, [digest(next?.inputs), loses]);
+      // The first releases stored the applied settings only in the stack's outputs.
+      wasDeployed ||= isFinishedStashUrn(urn) ? Boolean(old) : old?.outputs?.appliedShape !== undefined;
       if (!isFinishedStashUrn(urn)) return;
       before = parseFinishedUpdateRecord(old?.inputs?.input)?.settings;
       after = parseFinishedUpdateRecord(next?.inputs?.input)?.settings;
     },
     parts: () => ({ settings: after, state: toUnorderedObject(currentByUrn), steps: toUnorderedObject(plannedByUrn) }),
     settingsPlan: () => (before && after ? diffSettings(before, after) : []),
+    settingsOverview: () => {
+      if (after === undefined) return {};
+      if (!wasDeployed) return { newStackPlan: describeNewStack(after) };
+      const disabledBefore = sectionsWithEnabledFlag(before ?? {}, false);
+      return {
+        disabledComponents: sectionsWithEnabledFlag(after, false).filter((key) => disabledBefore.includes(key)),
+      };
+    },
   };
 }
 

@@ -1,23 +1,34 @@
 /** Formats a review as a pull request comment. */
 import { basename } from "node:path";
-import type { PlanPart } from "./planParts.ts";
+import { affectedMarkdown } from "../affected/format.ts";
+import { PART_TITLES, type PlanPart } from "./planParts.ts";
 import type { Review } from "./review.ts";
 
 const OUTCOMES = { refused: "refused", unchanged: "no changes", changes: "changes" } as const;
 /** GitHub allows 65,536 characters. The remainder is reserved for titles and for text that a workflow adds. */
 const MAX_CONTENT_CHARS = 55_000;
 
+const isNeverCut = ({ kind, title }: PlanPart): boolean => kind === "danger" || title === PART_TITLES.deleted;
+const comesLast = ({ kind, title }: PlanPart): boolean =>
+  kind === "detail" || title === PART_TITLES.warnings || title === PART_TITLES.standingWarnings;
+
 /**
- * Parts of the kind `danger` are always complete, and the other parts share the room that is left. If the dangerous parts alone need
+ * Losses and deletions are always complete, and the other parts share the room that is left. If the complete parts alone need
  * more room than a comment has, the text is too long for GitHub: .github/scripts/comment.sh then refers to the run's log.
  */
-export function reviewMarkdown({ stack, outcome, parts, fingerprint, losesData }: Review): string {
+export function reviewMarkdown({ stack, outcome, parts, affected, fingerprint, losesData }: Review): string {
   const title = `### ${basename(stack)}: ${OUTCOMES[outcome]}${losesData ? ", with data loss" : ""}`;
   const approval = outcome === "changes" && fingerprint ? [`Fingerprint: \`${fingerprint}\``] : [];
-  const dangers = parts.filter(({ kind }) => kind === "danger");
-  const dangerChars = dangers.reduce((sum, part) => sum + formatPart(part, Infinity).length, 0);
-  const share = (MAX_CONTENT_CHARS - dangerChars) / (parts.length - dangers.length);
-  const blocks = parts.map((part) => formatPart(part, part.kind === "danger" ? Infinity : share));
+  const clients = affectedMarkdown(affected);
+  const complete = parts.filter(isNeverCut);
+  const completeChars = complete.reduce((sum, part) => sum + formatPart(part, Infinity).length, clients.length);
+  const share = (MAX_CONTENT_CHARS - completeChars) / (parts.length - complete.length);
+  const format = (part: PlanPart): string => formatPart(part, isNeverCut(part) ? Infinity : share);
+  const blocks = [
+    ...parts.filter((part) => !comesLast(part)).map(format),
+    ...(clients === "" ? [] : [clients]),
+    ...parts.filter(comesLast).map(format),
+  ];
   return `${[title, ...approval, ...blocks].join("\n\n")}\n`;
 }
 

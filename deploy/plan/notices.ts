@@ -1,7 +1,11 @@
 /** Collects what a plan removes, for all output formats: records, resources that hold data, access and safeguards. */
 import { type DataAndAccessLossWarnings, isLossNotice, parseLossNotices } from "../../stacks/state/noticeText.ts";
+import { type Colors, NO_COLORS } from "../cli/colors.ts";
 import type { OperationResult, Step } from "../engine/results.ts";
 import { losesData, whyItMatters } from "./dataLoss.ts";
+import { formatObjectLabel } from "./objectChanges.ts";
+
+export const LOST_DATA_TITLE = "Data that is lost";
 
 export interface Losses extends DataAndAccessLossWarnings {
   /** Whether `lostData` has any line. People must confirm such a plan by typing the stack's name. */
@@ -10,8 +14,7 @@ export interface Losses extends DataAndAccessLossWarnings {
 
 type Plan = Pick<OperationResult, "steps" | "warnings">;
 
-const describeLossStep = ({ op, type, name }: Step): string =>
-  `${op} ${type.slice(type.lastIndexOf(":") + 1)} ${name}: ${whyItMatters(type)}`;
+const describeLossStep = (step: Step): string => `${step.op} ${formatObjectLabel(step)}: ${whyItMatters(step.type)}`;
 
 /** Returns what a preview would remove, or what a deployment removed. The lists are never truncated. */
 export function losses({ steps, warnings }: Plan): Losses {
@@ -24,15 +27,18 @@ export function losses({ steps, warnings }: Plan): Losses {
 export function planDataLossSections(plan: Plan): { readonly title: string; readonly lines: readonly string[] }[] {
   const { lostData, revokedAccess, disabledSafeguards } = losses(plan);
   return [
-    { title: "Data that is lost", lines: lostData },
+    { title: LOST_DATA_TITLE, lines: lostData },
     { title: "Access that is revoked", lines: revokedAccess },
     { title: "Safeguards that are switched off", lines: disabledSafeguards },
   ].filter(({ lines }) => lines.length > 0);
 }
 
 /** Formats the sections about losses as lines for a terminal. */
-export const formatPlanDataLosses = (plan: Plan): string[] =>
-  planDataLossSections(plan).flatMap(({ title, lines }) => [`${title}:`, ...lines.map((line) => `  ${line}`)]);
+export const formatPlanDataLosses = (plan: Plan, colors: Colors = NO_COLORS): string[] =>
+  planDataLossSections(plan).flatMap(({ title, lines }) => [
+    colors.heading(`${title}:`),
+    ...lines.map((line) => `  ${colors.danger(line)}`),
+  ]);
 
 /**
  * Returns a plan's warnings, topic lines and user lines, except the lines that {@link planDataLossSections} already
@@ -43,7 +49,9 @@ export function planLinesWithoutLossNotices(
 ): Readonly<Record<"warnings" | "topics" | "users", string[]>> {
   const listed = new Set(planDataLossSections(plan).flatMap(({ lines }) => lines));
   return {
-    warnings: plan.warnings.map(({ text }) => text).filter((text) => !isLossNotice(text)),
+    warnings: [...new Set(plan.warnings.map(({ text }) => text))]
+      .filter((text) => !isLossNotice(text))
+      .flatMap((text) => text.split(/\n\s*/).map((line, index) => (index === 0 ? line : `  ${line}`))),
     topics: plan.topicPlan.filter((line) => !listed.has(line)),
     users: (plan.userPlan ?? []).filter((line) => !listed.has(line)),
   };

@@ -1,12 +1,24 @@
 /**
- * Organises a plan into sections for terminals, web pages and comments. Refusals and losses come first, then affected
- * clients, then restarts and their causes, and resources last.
+ * Organises a plan into sections for terminals, web pages and comments. Refusals and losses come first, then restarts
+ * and their causes, topics, users and other settings, then warnings, and the Kubernetes objects last.
  */
+import { formatOverride, formatProblemBlock } from "../../components/shared/settings/problem.ts";
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { Connection } from "../cluster/connections.ts";
 import type { RefusedProblem } from "../engine/errors.ts";
 import type { OperationResult } from "../engine/results.ts";
 import { planDataLossSections, planLinesWithoutLossNotices } from "./notices.ts";
-import { formatStepLabel, isComponentStep } from "./progress.ts";
+import {
+  changedResources,
+  formatDeletedObjects,
+  formatObjectChange,
+  formatObjectsByKind,
+  keptObjects,
+  mainNamespace,
+} from "./objectChanges.ts";
+import { formatPodChanges } from "./podChanges.ts";
+import { formatOtherSettings } from "./settingChanges.ts";
+import { groupWarnings } from "./warningGroups.ts";
 
 export interface PlanPart {
   readonly title: string;
@@ -19,51 +31,95 @@ export interface PlanPart {
   readonly kind: "danger" | "change" | "detail";
 }
 
+/** The titles of the parts that a formatter treats specially. */
+export const PART_TITLES = {
+  pods: "Pods",
+  settings: "Other settings",
+  /** This part is never truncated either, although it loses no data. */
+  deleted: "Objects that are deleted",
+  warnings: "Warnings",
+  standingWarnings: "Warnings about unchanged settings",
+} as const;
+
 /** Whether the plan closes a listener. */
 export const planClosesListener = ({ warnings }: OperationResult): boolean =>
   warnings.some(({ text }) => text.includes("[clients-cut-off]"));
+
+/** A new stack is pointed out, because using the wrong backend looks the same. */
+function newStackLines({ steps, newStackPlan = [] }: OperationResult): string[] {
+  const isEmpty = steps.some(({ op, type }) => op === "create" && type === "pulumi:pulumi:Stack");
+  return [...newStackPlan, ...(isEmpty ? ["The stack's state is empty, so everything is created."] : [])];
+}
+
+/** Explains why such a plan changes nearly every object (see `forceFullUpdate` in stacks/state/interrupted.ts). */
+const resumptionLines = ({ steps }: OperationResult): string[] =>
+  steps.some(({ diff }) => diff.some((path) => path.includes("kafka-platform/resumed")))
+    ? ["The previous deployment did not finish, or nodes were added by hand. All objects are applied and all Jobs run."]
+    : [];
+
+/**
+ * Returns the non-empty sections of a plan, without the list of all objects.
+ * @param isShort see {@link formatOtherSettings}
+ */
+export function summaryParts(plan: OperationResult, isShort: boolean): PlanPart[] {
+  const rest = planLinesWithoutLossNotices(plan);
+  const parts: PlanPart[] = [
+    ...planDataLossSections(plan).map((section) => ({ kind: "danger" as const, ...section })),
+    { kind: "change", title: "New stack", lines: newStackLines(plan) },
+    { kind: "change", title: PART_TITLES.pods, lines: formatPodChanges(plan) },
+    { kind: "change", title: "Topics", lines: rest.topics },
+    { kind: "change", title: "Users", lines: rest.users },
+    { kind: "change", title: "Volumes", lines: plan.volumePlan },
+    { kind: "change", title: PART_TITLES.settings, lines: formatOtherSettings(plan, isShort) },
+    { kind: "change", title: "Full update", lines: resumptionLines(plan) },
+    { kind: "change", title: PART_TITLES.deleted, lines: formatDeletedObjects(plan.steps) },
+    { kind: "change", title: "Objects that are kept", lines: formatObjectsByKind(keptObjects(plan.steps)) },
+    { kind: "change", title: PART_TITLES.warnings, lines: rest.warnings },
+  ];
+  return parts.filter(({ lines }) => lines.length > 0);
+}
 
 /**
  * Returns the non-empty sections of a plan.
  * @param closing the connections that the plan closes, as returned by {@link connections}
  */
 export function planParts(plan: OperationResult, closing: readonly Connection[] | "unknown" = []): PlanPart[] {
-  const rest = planLinesWithoutLossNotices(plan);
-  const shown = plan.steps.filter((step) => !isComponentStep(step));
-  // Deletions come first, because a comment may have no room for the end of this list.
-  const resources = [...shown.filter(({ op }) => op === "delete"), ...shown.filter(({ op }) => op !== "delete")].map(
-    (step) => `${step.op} ${formatStepLabel(step)}${step.diff.length > 0 ? `: ${step.diff.join(", ")}` : ""}`,
-  );
-  // Settings that the pod and topic sections already cover are not repeated.
-  const isAlreadyListed = (line: string) => line.startsWith("topics.items") || plan.restartPlan.includes(`  ${line}`);
-  const settings = plan.settingsPlan?.filter((line) => !isAlreadyListed(line)) ?? [];
   const clients =
     closing === "unknown"
-      ? [`A listener closes, and its clients could not be listed. See them by: deploy connections ${plan.stack}`]
+      ? [
+          `A listener closes, and its clients could not be listed. To list them, run: ${commandLine(`connections ${plan.stack}`)}`,
+        ]
       : closing.map(({ from, port }) => `${from}, port ${port}`);
-  // A new stack is pointed out, because it has no previous settings to compare with, and using the wrong backend looks
-  // the same.
-  const isNew = plan.steps.some(({ op, type }) => op === "create" && type === "pulumi:pulumi:Stack");
-  const newStackLines = isNew ? [`Its state is empty: all ${resources.length} resources are created`] : [];
+  const changed = changedResources(plan.steps);
+  const namespace = mainNamespace(changed);
+  const summary = summaryParts(plan, false).filter(({ title }) => title !== PART_TITLES.warnings);
+  const warnings = groupWarnings(plan);
   const parts: PlanPart[] = [
-    ...planDataLossSections(plan).map((section) => ({ kind: "danger" as const, ...section })),
+    ...summary.filter(({ kind }) => kind === "danger"),
     { kind: "danger", title: "Clients that are cut off", lines: clients },
-    { kind: "change", title: "New stack", lines: newStackLines },
-    { kind: "change", title: "Pods", lines: plan.restartPlan },
-    { kind: "change", title: "Topics", lines: rest.topics },
-    { kind: "change", title: "Users", lines: rest.users },
-    { kind: "change", title: "Volumes", lines: plan.volumePlan },
-    { kind: "change", title: "Other settings", lines: settings },
-    { kind: "change", title: "Warnings", lines: rest.warnings },
-    { kind: "detail", title: "Resources", lines: resources },
+    ...summary.filter(({ kind }) => kind !== "danger"),
+    { kind: "change", title: PART_TITLES.warnings, lines: warnings.aboutChange },
+    { kind: "change", title: PART_TITLES.standingWarnings, lines: warnings.aboutUnchangedSettings },
+    {
+      kind: "detail",
+      title: "Resources",
+      lines: changed.map((step) => `${step.op} ${formatObjectChange(step, namespace)}`),
+    },
   ];
   return parts.filter(({ lines }) => lines.length > 0);
 }
 
-/** Returns one section for each violated rule, including its remedy. */
-export const problemParts = (problems: readonly RefusedProblem[]): PlanPart[] =>
-  problems.map(({ rule, path, found, expected, remedy }) => ({
-    kind: "danger",
-    title: `Refused by rule ${rule}`,
-    lines: [`${path}: found ${found}, expected ${expected}`, remedy],
-  }));
+/** Returns one section for each violated rule, including its remedy, and one on how to override the rules. */
+export function problemParts(problems: readonly RefusedProblem[]): PlanPart[] {
+  const override = formatOverride(problems);
+  return [
+    ...problems.map(
+      (problem): PlanPart => ({
+        kind: "danger",
+        title: `Refused by rule ${problem.rule}`,
+        lines: formatProblemBlock(problem).split("\n"),
+      }),
+    ),
+    ...(override.length > 0 ? [{ kind: "change", title: "To deploy anyway", lines: override } as const] : []),
+  ];
+}

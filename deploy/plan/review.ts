@@ -2,6 +2,7 @@
  * Previews a stack for an approver, on a web page or in a pull request. A refusal by rules is returned as a result
  * instead of being thrown.
  */
+import type { Affected } from "../affected/result.ts";
 import { connections } from "../cluster/connections.ts";
 import { RefusedByRuleError } from "../engine/errors.ts";
 import { type DeployOptions, preview } from "../engine/operations.ts";
@@ -14,6 +15,8 @@ export interface Review {
   readonly outcome: "refused" | "unchanged" | "changes";
   /** The plan's sections, with the most dangerous first. */
   readonly parts: readonly PlanPart[];
+  /** The clients that the plan affects. `parts` does not include them. Absent if no change can affect a client. */
+  readonly affected?: Affected | undefined;
   /** The value to pass to `up({ approved })`. It is absent if the settings were refused. */
   readonly fingerprint?: string | undefined;
   /** Whether the plan deletes records or resources that hold data. For such resources, `up` needs `dataLoss: "allow"`. */
@@ -33,6 +36,7 @@ export async function review(stack: string, options: DeployOptions = {}): Promis
       stack,
       outcome: plan.isUpToDate ? "unchanged" : "changes",
       parts: planParts(plan, found?.filter(({ closes }) => closes) ?? "unknown"),
+      ...(plan.affected ? { affected: plan.affected } : {}),
       fingerprint: plan.fingerprint,
       losesData: losses(plan).losesData,
       steps: plan.steps.filter((step) => !isComponentStep(step)).length,

@@ -23,8 +23,8 @@ export function writeManifests(folder: string, rendered: readonly RenderedManife
   if (existsSync(folder) && readdirSync(folder).length > 0) {
     if (!existsSync(fileList)) {
       throw new Error(
-        `--out ${folder}: found a folder with files that no rendering wrote, expected an empty or a rendered one; ` +
-          "name another folder",
+        `--out ${folder}: found a folder with other files, expected an empty folder or the output of an earlier render. ` +
+          "Choose another folder.",
       );
     }
     const earlier = readFileSync(fileList, "utf8").split("\n");
@@ -62,23 +62,23 @@ function buildKustomization(rendered: readonly RenderedManifest[], title: string
     title,
     ...(lacksClusterId(rendered)
       ? [
-          `Before the first apply: put a cluster id of your own in place of ${CLUSTER_ID_PLACEHOLDER} and keep it. Render with`,
-          "--cluster-id <id>, or patch it here; `kafka-storage.sh random-uuid` makes one.",
+          `Before the first apply, replace ${CLUSTER_ID_PLACEHOLDER} with your own cluster id, and never change it. Render with`,
+          "--cluster-id <id>, or patch it here. `kafka-storage.sh random-uuid` generates an id.",
         ]
       : []),
     ...(unfilled.length > 0
       ? [
-          "Not listed, because their values are left out; fill them in, or make them with your secret store. ca.crt of a ConfigMap",
-          "is that of the Secret which cert-manager makes of the nodes' certificate:",
+          "These files are not listed, because their values are omitted. Fill them in, or create them from your secret store. A ConfigMap's",
+          "ca.crt must be the ca.crt of the Secret that cert-manager creates for the nodes' certificate:",
         ]
       : []),
     ...unfilled.map(({ file }) => `  ${file}`),
-    "Not listed either, as nodes must have started before: apply it once all are Ready, by `kubectl apply --server-side -f`. Without it",
-    "voters that lose their volumes can elect an empty log, and all topics are gone:",
+    "This file is not listed, because the nodes must start first. Once all are Ready, apply it with `kubectl apply --server-side -f`. Without it,",
+    "voters that lose their volumes can elect an empty log, which loses all topics:",
     ...later.map((file) => `  ${file}`),
-    "Apply it by `kubectl apply --server-side -k .`: without that flag kubectl copies objects into an annotation, which is too small.",
-    "All is applied at once. Where an order keeps data, it is yours to keep: before there are fewer brokers, empty those that go; before",
-    "there are fewer controllers, remove those that go from the quorum. A static quorum (controller.quorum.voters) keeps its number.",
+    "Apply this folder with `kubectl apply --server-side -k .`. Without that flag, kubectl copies each object into an annotation, which is too small.",
+    "Everything is applied at once, so you must prepare a scale-down yourself. Move all replicas off a broker before you remove it, and",
+    "take a controller out of the quorum before you remove it. A static quorum (controller.quorum.voters) cannot change its size.",
   ];
   const header = comments.map((line) => `# ${line}\n`).join("");
   const list = {

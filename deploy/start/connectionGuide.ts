@@ -5,6 +5,7 @@
 import { externalClientConfig } from "../../components/externalAccess/clientSettings.ts";
 import { SHARED_SERVICES } from "../../components/shared/services.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { hasDedicatedControllers, hasKraftVoters } from "../../stacks/state/rules/rule.ts";
 import type { DeployedPlatform } from "../cluster/roundTrip.ts";
@@ -12,7 +13,7 @@ import { formatKubeconfigFlags } from "./local.ts";
 import { localhostPortMappings } from "./localhost.ts";
 
 export function formatConnectionGuide(
-  { namespace, brokers, bootstrap, brokerSet, ui, uiPath = "", settings }: DeployedPlatform,
+  { namespace, bootstrap, brokerSet, ui, uiPath = "", settings }: DeployedPlatform,
   access: KubeconfigSource,
   { stack, topic = settings.topics.items[0]?.name ?? "events" }: { readonly stack: string; readonly topic?: string },
   isLocal: boolean,
@@ -20,23 +21,19 @@ export function formatConnectionGuide(
   const target = isLocal ? "--local" : formatKubeconfigFlags(access);
   const { kubeconfig, context } = access;
   const kubectl = `${context === undefined ? "kubectl" : `kubectl --context ${context}`} -n ${namespace}`;
-  const tool = `  npm run -s deploy -- tool ${stack} ${target}`;
+  const tool = `  ${commandLine(`exec ${stack} ${target} --`)}`;
   const ports = localhostPortMappings(settings.externalAccess, settings.kafka.replicas);
   const lines = [
-    "Kafka is up. In the cluster, clients connect to:",
-    `  bootstrap  ${bootstrap}`,
-    `  brokers    ${brokers}`,
+    `Kafka is up. Clients in the cluster connect to ${bootstrap}.`,
     "",
-    "From this terminal:",
-    isLocal ? '  eval "$(npm run -s local -- env)"' : `  export KUBECONFIG=${kubeconfig}`,
-    `  ${kubectl} get pods`,
-    `${tool} kafka-topics.sh --list`,
+    "To write and read records:",
     `${tool} kafka-console-producer.sh --topic ${topic}`,
     `${tool} kafka-console-consumer.sh --topic ${topic} --from-beginning`,
+    "To use kubectl:",
+    isLocal ? `  eval "$(${commandLine("local env")})"` : `  export KUBECONFIG=${kubeconfig}`,
     ...(ports.length > 0
       ? [
-          "",
-          `Programs on this machine connect to ${ports.map(([port]) => `localhost:${port}`).join(",")}, as long as this runs:`,
+          `To connect programs on this machine to ${ports.map(([port]) => `localhost:${port}`).join(",")}:`,
           ...ports.map(
             ([port, listener], ordinal) =>
               `  ${kubectl} port-forward ${brokerSet}-${ordinal} ${port}:${listener}${ordinal < ports.length - 1 ? " &" : ""}`,
@@ -45,17 +42,14 @@ export function formatConnectionGuide(
       : externalClientLines(settings)),
     ...(ui
       ? [
-          "",
-          `In a browser, at http://localhost:${SHARED_SERVICES.ui.port}${uiPath}:`,
+          `To open the web UI at http://localhost:${SHARED_SERVICES.ui.port}${uiPath}:`,
           `  ${kubectl} port-forward service/${SHARED_SERVICES.ui.app} ${SHARED_SERVICES.ui.port}`,
         ]
       : []),
-    "",
-    `Edit Pulumi.${stack}.yaml and see what would change, then apply it:`,
-    `  npm run deploy -- preview ${stack} ${target}`,
-    `  npm run deploy -- up ${stack} ${target}`,
+    `To review and apply your changes to Pulumi.${stack}.yaml:`,
+    `  ${commandLine(`up ${stack} ${target}`)}`,
+    ...(isLocal ? ["To delete the cluster and its data:", `  ${commandLine("local down")}`] : []),
     ...fixedSizeWarning(settings),
-    ...(isLocal ? ["", "Take it down, data included:", "  npm run local -- down"] : []),
   ];
   return lines.join("\n");
 }
@@ -65,16 +59,15 @@ function externalClientLines({ externalAccess, kafka, security, names }: Deploye
   if (external === undefined) return [];
   const trust = external.trustsClusterCa
     ? "the CA certificate"
-    : "no trust store, as the certificate is not of the cluster CA";
+    : "no trust store, because the cluster CA did not issue the certificate";
   const more = security.mode === "scram-tls" ? ` and ${trust}` : "";
   return [
-    "",
-    "Outside the cluster, clients connect with:",
+    "To connect external clients, configure:",
     `  bootstrap.servers=${external.bootstrap}`,
     ...external.properties.map((property) => `  ${property.join("=")}`),
     ...(security.mode === "plaintext"
       ? []
-      : [`The key external.properties of Secret ${names.client}-<user> has these, with the login${more}.`]),
+      : [`  The key external.properties of Secret ${names.client}-<user> contains these with the login${more}.`]),
   ];
 }
 
@@ -83,9 +76,7 @@ function fixedSizeWarning(settings: DeployedPlatform["settings"]): string[] {
   if (!hasKraftVoters(settings) || hasDedicatedControllers(settings) || isDynamicQuorum(settings)) return [];
   const { replicas } = settings.kafka;
   return [
-    "",
-    `It has ${replicas === 1 ? "one combined node" : `${replicas} combined nodes`} (broker and controller in one), and can't get more yet. A stack that is to grow says,`,
-    "from its first up on:",
+    `The stack has ${replicas === 1 ? "one combined node" : `${replicas} combined nodes`} (broker and controller) and cannot grow yet. To let a new stack grow, start it with:`,
     "  kafka-platform:controllers: { mode: dedicated, replicas: 3 }",
   ];
 }

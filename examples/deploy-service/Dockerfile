@@ -8,7 +8,7 @@ RUN apt-get update \
   && rm /tmp/pulumi.tgz
 
 WORKDIR /app
-# With the archive of kafka-platform, where package.json names one.
+# This includes the archive of kafka-platform, if package.json refers to one.
 COPY package*.json *.tgz ./
 RUN npm ci --omit=dev
 COPY . .
@@ -17,5 +17,5 @@ RUN install -d -o node -g node data
 USER 1000:1000
 ENV HOST=0.0.0.0 HOME=/app/data PULUMI_HOME=/app/data/pulumi
 EXPOSE 8080
-# Not npm, which exits at a signal without waiting for the engine. tini collects the processes that an engine leaves.
+# npm is not used, because it exits on a signal without waiting for the engine. tini reaps the processes that an engine leaves behind.
 ENTRYPOINT ["tini", "--", "node", "index.ts"]

@@ -2,12 +2,7 @@
 import { createHash, timingSafeEqual } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { DeployServiceConfig } from "./config.ts";
-import { HttpRequestError } from "./proposal.ts";
-
-export interface AuthenticatedUser {
-  readonly name: string;
-  readonly mayApprove: boolean;
-}
+import { type AuthenticatedUser, HttpRequestError } from "./proposal.ts";
 
 const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
 /** Compares in constant time. The values are hashed first so that they have the same length. */
@@ -29,12 +24,14 @@ export function authenticateUser(
   const { "x-forwarded-email": names = [], "x-forwarded-groups": groups = [] } = request.headersDistinct;
   const [name] = names;
   // The password follows the last colon, because the user name can contain colons.
-  if (
-    !matchesSecret(basicCredentials.slice(basicCredentials.lastIndexOf(":") + 1), proxySecret) ||
-    !name ||
-    names.length > 1
-  )
-    throw new HttpRequestError(401, "This request has not come through the login proxy.");
+  if (!matchesSecret(basicCredentials.slice(basicCredentials.lastIndexOf(":") + 1), proxySecret) || !name)
+    throw new HttpRequestError(401, "This request did not come through the login proxy.");
+  // A proxy may fold repeated headers into one line. That name would match no author, and so allow self-approval.
+  if (names.length > 1 || name.includes(","))
+    throw new HttpRequestError(
+      401,
+      "X-Forwarded-Email: found several addresses, expected one. The login proxy must remove the header that the client sends.",
+    );
   return { name, mayApprove: groups.flatMap((line) => line.split(",")).includes(approvers) };
 }
 

@@ -1,6 +1,5 @@
 /** The HTML helpers that all pages use. The `html` tag escapes every value that was not itself created by `html`. */
-import type { AuthenticatedUser } from "./callers.ts";
-import type { DeployProposal, ProposalState } from "./proposal.ts";
+import type { AuthenticatedUser, DeployProposal, ProposalState } from "./proposal.ts";
 
 export class SafeHtml {
   readonly text: string;
@@ -36,15 +35,15 @@ export const renderPageLayout = (
 <link rel="stylesheet" href="/style.css">
 <script type="module" src="/live.mjs"></script>
 <header><a href="/"><img src="/icon.svg" alt="">Kafka deployments</a><span>${person?.name}</span></header>
-<p class="offline" role="alert" hidden>The service does not answer, or your login has expired. This page keeps trying.</p>
+<p class="offline" role="alert" hidden>The service does not answer, or your login has expired. Retrying …</p>
 <main>${content}</main>
 </html>`;
 
 export const renderErrorPage = (message: string): SafeHtml =>
   renderPageLayout(
-    "Not done",
+    "Request failed",
     undefined,
-    html`<h1>Not done</h1><p class="card">${message}</p><a href="/">All changes</a>`,
+    html`<h1>Request failed</h1><p class="card">${message}</p><a href="/">All changes</a>`,
   );
 
 const STATE_LABELS: Readonly<Record<ProposalState, string>> = {

@@ -3,7 +3,7 @@ import type { IncomingMessage } from "node:http";
 import { type ChangeRequest, HttpRequestError } from "./proposal.ts";
 
 const MAX_BODY_BYTES = 2 ** 20;
-const ALLOWED_KEYS = ["stack", "title", "commit", "pullRequest", "text", "apply"];
+const ALLOWED_KEYS = ["stack", "title", "commit", "branch", "pullRequest", "text", "apply"];
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -55,14 +55,15 @@ export function parseChangeRequest(fields: Fields, stacks: readonly string[]): C
   const oneLine = "one line of at most 200 characters";
   const title = optional("title", /^.{1,200}$/u, oneLine) ?? reject("title", oneLine);
   // These strict patterns keep options, refspecs and other repositories out of git's command line.
-  const commit = optional("commit", /^(?:[0-9a-f]{40}|[0-9a-f]{64})$/, "the full hash of a commit");
+  const commit = optional("commit", /^[0-9a-f]{7,64}$/, "the hash of a commit, with 7 or more characters");
+  const branch = optional("branch", /^(?!.*\.\.)\w[\w./+-]{0,199}$/, "the name of a branch, such as topics/refunds");
   const number = optional("pullRequest", /^[1-9]\d{0,8}$/, "the number of a pull request");
   const text = typeof fields["text"] === "string" ? fields["text"] : undefined;
-  if ([commit, number, fields["text"]].filter((source) => source !== undefined).length > 1)
+  if ([commit, branch, number, fields["text"]].filter((source) => source !== undefined).length > 1)
     throw new HttpRequestError(
       400,
-      "Found several sources of settings, expected one of commit, pull request and stack file.",
+      "Found several sources of settings, expected only one of pull request, branch, commit and stack file.",
     );
   const apply = optional("apply", /^(?:true|false)$/, "true or false") === "true";
-  return { stack, title, commit, pullRequest: number === undefined ? undefined : Number(number), text, apply };
+  return { stack, title, commit, branch, pullRequest: number === undefined ? undefined : Number(number), text, apply };
 }

@@ -1,4 +1,4 @@
-# The service behind oauth2-proxy. Put in your image and what says example.com; README.md makes the two Secrets.
+# Runs the service behind oauth2-proxy. Replace the image and every example.com. README.md shows how to create the two Secrets.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: kafka-deploys }
@@ -10,7 +10,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata: { name: kafka-deploys }
 spec:
-  # A second replica would take the first one's update for an interrupted one.
+  # A second replica would mark the first replica's update as interrupted.
   replicas: 1
   strategy: { type: Recreate }
   selector: { matchLabels: { app: kafka-deploys } }
@@ -19,10 +19,10 @@ spec:
       labels: { app: kafka-deploys }
       annotations: { prometheus.io/scrape: "true", prometheus.io/port: "8080" }
     spec:
-      # Each stack has a kubeconfig of its own.
+      # Each stack has its own kubeconfig.
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # For the engines to stop and release their locks.
+      # The engines need this time to stop and release their locks.
       terminationGracePeriodSeconds: 120
       securityContext:
         runAsNonRoot: true
@@ -63,7 +63,7 @@ spec:
             - --code-challenge-method=S256
             - --email-domain=example.com
             - --cookie-samesite=lax
-            # Who has left the approvers' group keeps the right until the login ends.
+            # A person who leaves the approvers' group can still approve until the login expires.
             - --cookie-expire=8h
             - --skip-provider-button
           env:
@@ -100,6 +100,6 @@ spec:
     - host: deploys.example.com
       http:
         paths:
-          # Pipelines bring their token and have no login, so they go past the proxy.
+          # Pipelines authenticate with their token, so they bypass the proxy.
           - { path: /api, pathType: Prefix, backend: { service: { name: kafka-deploys, port: { name: api } } } }
           - { path: /, pathType: Prefix, backend: { service: { name: kafka-deploys, port: { name: pages } } } }

@@ -17,11 +17,13 @@ export const PROPOSAL_STATES = [
 ] as const;
 export type ProposalState = (typeof PROPOSAL_STATES)[number];
 
-/** A requested change. Without a commit or a pull request, it uses the settings of the reviewed branch. */
+/** A requested change. Without a commit, branch or pull request, it uses the settings of the reviewed branch. */
 export interface ChangeRequest {
   readonly stack: string;
   readonly title: string;
+  /** A full or abbreviated hash. */
   readonly commit?: string | undefined;
+  readonly branch?: string | undefined;
   readonly pullRequest?: number | undefined;
   /**
    * A stack file that replaces the branch's file. It is stored separately from the proposal, because it may contain a
@@ -32,11 +34,25 @@ export interface ChangeRequest {
   readonly apply: boolean;
 }
 
+export interface AuthenticatedUser {
+  readonly name: string;
+  readonly mayApprove: boolean;
+}
+
 export interface PlanApproval {
   readonly by: string;
   readonly until: number;
   /** Identifies the approved plan. The approval is valid for that plan, whichever commit produces it. */
   readonly fingerprint: string;
+}
+
+/** How the proposed files differ from the reviewed branch or, if they are merged, from the last applied commit. */
+export interface ProposedFiles {
+  readonly comparedWith: string;
+  /** The lines of a unified diff of the settings, with a line for the name of each file. */
+  readonly diff: readonly string[];
+  /** The changed files that the preview did not use, such as the program and package.json. */
+  readonly leftOut: readonly string[];
 }
 
 export interface DeployProposal extends Omit<ChangeRequest, "text"> {
@@ -47,6 +63,9 @@ export interface DeployProposal extends Omit<ChangeRequest, "text"> {
   state: ProposalState;
   /** The commit that was previewed, and the e-mail addresses of its authors. */
   source?: { readonly commit: string; readonly authors: readonly string[] };
+  files?: ProposedFiles | undefined;
+  /** The proposer of an earlier proposal that passed its approval on to this proposal. */
+  owner?: string;
   review?: Review | undefined;
   approval?: PlanApproval | undefined;
   progress?: Progress | undefined;
@@ -77,6 +96,15 @@ export const findLastAppliedProposal = (proposals: readonly DeployProposal[]): D
 /** Checks whether a person proposed the change or wrote its commits. Such a person must not approve it. */
 export const isProposalAuthor = ({ by, source }: DeployProposal, name: string): boolean =>
   [by, ...(source?.authors ?? [])].some((author) => author.toLowerCase() === name.toLowerCase());
+
+/**
+ * Checks whether a person may close the proposal or stop its update. Proposing an approved plan again does not give that
+ * right, because anybody could otherwise discard someone else's approval.
+ */
+export const mayWithdrawProposal = (
+  { by, owner = by }: DeployProposal,
+  { name, mayApprove }: AuthenticatedUser,
+): boolean => mayApprove || owner.toLowerCase() === name.toLowerCase();
 
 /** Rejects a request with an HTTP status and a message for the sender. */
 export class HttpRequestError extends Error {

@@ -4,9 +4,9 @@
  */
 import { join } from "node:path";
 import type * as deploy from "kafka-platform/deploy";
-import type { AuthenticatedUser } from "./callers.ts";
 import type { DeployServiceConfig } from "./config.ts";
 import {
+  type AuthenticatedUser,
   type ChangeRequest,
   canReleaseLock,
   type DeployProposal,
@@ -14,6 +14,7 @@ import {
   HttpRequestError,
   isProposalAuthor,
   isProposalOpen,
+  mayWithdrawProposal,
   type ProposalState,
   UNLOCK_WINDOW_MINUTES,
 } from "./proposal.ts";
@@ -27,7 +28,7 @@ const SERVICE_ACTOR = "service";
 const MAX_OPEN_PROPOSALS = 50;
 const MAX_LOG_LINES = 500;
 const INTERRUPTED_MESSAGE =
-  "The service ended in the middle of this update. What was done stays. Preview it again to see what is left, and have that approved.";
+  "The service exited during this update. Completed steps were not undone. Preview the proposal again to see the remaining steps, which need a new approval.";
 
 export class ProposalManager {
   readonly #config: DeployServiceConfig;
@@ -43,7 +44,7 @@ export class ProposalManager {
     this.#config = config;
     this.#library = library;
     this.#store = new ProposalStore(join(config.data, "proposals"));
-    this.#workspaces = new ProposalWorkspaces(config, library.checkProposed);
+    this.#workspaces = new ProposalWorkspaces(config, library);
   }
 
   /** Restarts the previews that the previous process left unfinished, and marks its running updates as failed. */
@@ -94,7 +95,7 @@ export class ProposalManager {
     if (states.length === 0 || states.includes(proposal.state)) return proposal;
     throw new HttpRequestError(
       409,
-      `Proposal #${id} is ${proposal.state}; this needs it to be ${states.join(" or ")}.`,
+      `Proposal #${id} is ${proposal.state}, but for this action it must be ${states.join(" or ")}.`,
     );
   }
 
@@ -113,7 +114,7 @@ export class ProposalManager {
     if (text !== undefined) this.#workspaces.keepTyped(id, text);
     const proposal: DeployProposal = { ...change, id, by, isTyped: text !== undefined, state: "planning", history: [] };
     this.#plan(proposal, by, "proposed it");
-    for (const superseded of replaced) this.#transition(superseded, "closed", by, `replaced it by #${id}`);
+    for (const superseded of replaced) this.#transition(superseded, "closed", by, `replaced it with #${id}`);
     return proposal;
   }
 
@@ -132,9 +133,12 @@ export class ProposalManager {
       throw new HttpRequestError(403, "Somebody else has to approve your change.");
     const { fingerprint, confirmed } = submitted;
     if (fingerprint !== proposal.review?.fingerprint)
-      throw new HttpRequestError(409, "The plan has changed since you opened the page. Read the new one first.");
+      throw new HttpRequestError(
+        409,
+        "The plan has changed since you opened the page. Reload the page and read the new plan.",
+      );
     if (proposal.review.losesData && confirmed !== proposal.stack)
-      throw new HttpRequestError(400, `This plan loses data. Type ${proposal.stack} to approve it all the same.`);
+      throw new HttpRequestError(400, `This plan deletes data. Type ${proposal.stack} to approve it.`);
     proposal.approval = { by: person.name, until: Date.now() + this.#config.approvalHours * 3_600_000, fingerprint };
     this.#markApproved(proposal, person.name, "approved it");
   }
@@ -149,17 +153,22 @@ export class ProposalManager {
     this.#enqueue(proposal.stack, () => this.#deploy(proposal, AbortSignal.any([stop.signal, this.#shutdown.signal])));
   }
 
-  stop(id: number, { name }: AuthenticatedUser): void {
-    this.#transition(this.get(id, "applying"), "applying", name, "stopped the update");
+  stop(id: number, person: AuthenticatedUser): void {
+    const proposal = this.get(id, "applying");
+    this.#requireOwnerOrApprover(proposal, person);
+    this.#transition(proposal, "applying", person.name, "stopped the update");
     this.#abortControllers.get(id)?.abort();
   }
 
+  /** A waiting proposal can be previewed again too, to look up the affected clients anew. */
   again(id: number, { name }: AuthenticatedUser): void {
-    this.#plan(this.get(id, "failed"), name, "asked for a new preview");
+    this.#plan(this.get(id, "failed", "waiting"), name, "asked for a new preview");
   }
 
-  close(id: number, { name }: AuthenticatedUser): void {
-    this.#transition(this.get(id, "waiting", "approved", "failed"), "closed", name, "closed it");
+  close(id: number, person: AuthenticatedUser): void {
+    const proposal = this.get(id, "waiting", "approved", "failed");
+    this.#requireOwnerOrApprover(proposal, person);
+    this.#transition(proposal, "closed", person.name, "closed it");
   }
 
   /**
@@ -189,7 +198,13 @@ export class ProposalManager {
   }
 
   #plan(proposal: DeployProposal, who: string, what: string): void {
-    Object.assign(proposal, { review: undefined, progress: undefined, error: undefined, lockedAt: undefined });
+    Object.assign(proposal, {
+      review: undefined,
+      files: undefined,
+      progress: undefined,
+      error: undefined,
+      lockedAt: undefined,
+    });
     this.#transition(proposal, "planning", who, what);
     this.#enqueue(proposal.stack, async () => {
       // The proposal may have been replaced in the meantime. During shutdown it is left for the next start to resume.
@@ -208,13 +223,18 @@ export class ProposalManager {
     const { stack } = proposal;
     try {
       const applied = findLastAppliedProposal(this.#filter(stack, "applied").filter(({ isTyped }) => !isTyped));
-      proposal.source = await this.#workspaces.write(proposal, applied?.source?.commit);
+      const { source, files } = await this.#workspaces.write(proposal, applied?.source?.commit);
+      proposal.source = source;
+      const options = { ...this.#workspaces.options(proposal), signal: this.#shutdown.signal };
+      const review = await this.#library.review(stack, options);
+      // The diff is kept only after the rules have accepted the settings, because a refused value may be a secret.
+      proposal.files = review.outcome === "refused" ? { ...files, diff: [] } : files;
+      return review;
     } catch (error) {
       if (!(error instanceof this.#library.RefusedByRuleError)) throw error;
       const parts = this.#library.problemParts(error.problems);
       return { stack, outcome: "refused", parts, losesData: false, steps: 0 };
     }
-    return this.#library.review(stack, { ...this.#workspaces.options(proposal), signal: this.#shutdown.signal });
   }
 
   /** A plan that is approved already, such as that of a pull request after its merge, needs no second approval. */
@@ -236,8 +256,10 @@ export class ProposalManager {
       "previewed it",
     );
     if (approvedMatch?.approval === undefined) return;
-    if (approvedMatch !== proposal)
+    if (approvedMatch !== proposal) {
+      proposal.owner = approvedMatch.owner ?? approvedMatch.by;
       this.#transition(approvedMatch, "closed", SERVICE_ACTOR, `passed its approval on to #${proposal.id}`);
+    }
     this.#markApproved(proposal, approvedMatch.approval.by, `had approved the same plan in #${approvedMatch.id}`);
   }
 
@@ -269,8 +291,8 @@ export class ProposalManager {
       }
       const isPlanChanged = error instanceof NotApprovedError;
       const what = isPlanChanged
-        ? `refused it, as the plan differs in: ${error.differs.join(", ")}`
-        : "did not finish it";
+        ? `rejected the update, because the plan differs in: ${error.differs.join(", ")}`
+        : "did not finish the update";
       this.#fail(proposal, messageOf(error), what);
     } finally {
       this.#abortControllers.delete(proposal.id);
@@ -315,10 +337,19 @@ export class ProposalManager {
       throw new HttpRequestError(403, `Only members of the group ${this.#config.approvers} may do this.`);
   }
 
+  #requireOwnerOrApprover(proposal: DeployProposal, person: AuthenticatedUser): void {
+    if (mayWithdrawProposal(proposal, person)) return;
+    const allowed = `${proposal.owner ?? proposal.by} and members of the group ${this.#config.approvers}`;
+    throw new HttpRequestError(403, `Only ${allowed} may do this.`);
+  }
+
   #requireIdle(stack: string): void {
     const [running] = this.#filter(stack, "applying");
     if (running)
-      throw new HttpRequestError(409, `Proposal #${running.id} is being applied to ${stack}. Wait for its end.`);
+      throw new HttpRequestError(
+        409,
+        `Proposal #${running.id} is being applied to ${stack}. Wait until it has finished.`,
+      );
   }
 }
 

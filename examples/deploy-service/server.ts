@@ -70,7 +70,8 @@ export function createDeployServer(
   ): Promise<HttpReply | undefined> {
     const person = authenticateUser(request, config);
     if (route === "GET /") return htmlReply(renderHomePage(proposals.all(), proposals.stacks(), person));
-    if (route === "GET /proposals/:id") return htmlReply(renderProposalPage(proposals.get(id), person));
+    if (route === "GET /proposals/:id")
+      return htmlReply(renderProposalPage(proposals.get(id), person, config.repositoryPage));
     if (request.method !== "POST") return undefined;
     requireSameOrigin(request, config);
     const form = await readFormBody(request);
@@ -91,7 +92,7 @@ export function createDeployServer(
       const change = parseChangeRequest(await readJsonBody(request), proposals.stacks());
       // A typed stack file has no author, so anyone who knows the token could approve their own change.
       if (change.text !== undefined)
-        throw new HttpRequestError(400, "text: a pipeline proposes a commit or a pull request.");
+        throw new HttpRequestError(400, "text: a pipeline must propose a pull request, a branch or a commit.");
       const proposal = proposals.propose(change, "CI");
       return jsonReply({ ...proposal, url: urlOf(proposal.id) }, 201);
     }
@@ -99,9 +100,13 @@ export function createDeployServer(
     const end = Date.now() + Math.min(Number(query.get("wait")), MAX_WAIT_SECONDS) * 1_000;
     while (isProposalBusy(proposals.get(id)) && Date.now() < end && !request.socket.destroyed) await sleep(250);
     const proposal = proposals.get(id);
-    if (request.headers.accept !== "text/markdown") return jsonReply({ ...proposal, url: urlOf(id) });
+    if (!prefersMarkdown(request)) return jsonReply({ ...proposal, url: urlOf(id) });
     const plan = proposal.review ? markdown(proposal.review) : `### ${proposal.stack}: no plan\n`;
-    return textReply(`${plan}\n[Proposal #${id}](${urlOf(id)}): ${proposal.state}\n`, "text/markdown");
+    // The files are not listed here, because their names could contain Markdown.
+    const leftOut = proposal.files?.leftOut.length
+      ? "\n⚠️ **Other files have changed too, and are not in this plan.** The proposal's page lists them.\n"
+      : "";
+    return textReply(`${plan}${leftOut}\n[Proposal #${id}](${urlOf(id)}): ${proposal.state}\n`, "text/markdown");
   }
 
   return createServer({ requestTimeout: 30_000 }, (request, response) => {
@@ -118,10 +123,27 @@ export function createDeployServer(
   });
 }
 
+/** Markdown must be requested by name, and must not have a lower weight (`q`) than JSON. */
+function prefersMarkdown({ headers }: IncomingMessage): boolean {
+  const weights = new Map(
+    (headers.accept ?? "")
+      .toLowerCase()
+      .split(",")
+      .map((entry) => {
+        const [type = ""] = entry.split(";");
+        return [type.trim(), Number(/;\s*q=([\d.]+)/.exec(entry)?.[1] ?? 1)];
+      }),
+  );
+  const markdown = weights.get("text/markdown") ?? 0;
+  return markdown > 0 && markdown >= (weights.get("application/json") ?? weights.get("*/*") ?? 0);
+}
+
 function errorReply(error: unknown, { url = "" }: IncomingMessage): HttpReply {
   if (!(error instanceof HttpRequestError)) console.error(error);
   const { status, message } =
-    error instanceof HttpRequestError ? error : new HttpRequestError(500, "The service's log says what failed.");
+    error instanceof HttpRequestError
+      ? error
+      : new HttpRequestError(500, "An internal error occurred. See the service's log.");
   return url.startsWith("/api/") ? jsonReply({ error: message }, status) : htmlReply(renderErrorPage(message), status);
 }
 

@@ -3,25 +3,47 @@
  * it, so the program comes from the reviewed branch. The proposal contributes only settings: stack files, the teams'
  * files and schemas.
  */
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import {
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { join, posix } from "node:path";
 import { parseEnv } from "node:util";
-import type { checkProposed, EngineOptions } from "kafka-platform/deploy";
+import type * as deploy from "kafka-platform/deploy";
 import type { DeployServiceConfig } from "./config.ts";
-import type { DeployProposal } from "./proposal.ts";
+import type { DeployProposal, ProposedFiles } from "./proposal.ts";
 import { SettingsGitRepository } from "./repository.ts";
 
 /** The files that `kafka-platform init` writes. */
 const PROGRAM = ["Pulumi.yaml", "index.mjs"];
+const MAX_DIFF_FILES = 50;
+const MAX_DIFF_LINES = 2_000;
+const MAX_LEFT_OUT_FILES = 200;
+
+type StackFileTools = Pick<typeof deploy, "checkProposed" | "redactStackFile">;
+
+interface Workspace {
+  readonly source: NonNullable<DeployProposal["source"]>;
+  readonly files: ProposedFiles;
+}
+
+const truncate = (lines: readonly string[], max: number, what: string): readonly string[] =>
+  lines.length > max ? [...lines.slice(0, max), `… and ${lines.length - max} more ${what}`] : lines;
 
 export class ProposalWorkspaces {
   readonly #config: DeployServiceConfig;
-  readonly #check: typeof checkProposed;
+  readonly #library: StackFileTools;
   readonly #repository: SettingsGitRepository;
 
-  constructor(config: DeployServiceConfig, check: typeof checkProposed) {
+  constructor(config: DeployServiceConfig, library: StackFileTools) {
     this.#config = config;
-    this.#check = check;
+    this.#library = library;
     this.#repository = new SettingsGitRepository(config);
   }
 
@@ -31,7 +53,7 @@ export class ProposalWorkspaces {
   }
 
   /** Credentials are read for each operation, so that a rotated Secret needs no restart. */
-  options({ id, stack }: DeployProposal): Required<Omit<EngineOptions, "target">> {
+  options({ id, stack }: DeployProposal): Required<Omit<deploy.EngineOptions, "target">> {
     const env = parseEnv(readFileSync(join(this.#config.stacks, `${stack}.env`), "utf8")) as Record<string, string>;
     const workDir = join(this.#folder(id), "project");
     return { workDir, configFile: join(workDir, `Pulumi.${stack}.yaml`), env, create: true };
@@ -47,7 +69,7 @@ export class ProposalWorkspaces {
    * @param applied the commit that the service last applied to the stack
    * @throws RefusedByRuleError if the stack file would point the preview at different credentials or files
    */
-  async write(proposal: DeployProposal, applied: string | undefined): Promise<NonNullable<DeployProposal["source"]>> {
+  async write(proposal: DeployProposal, applied: string | undefined): Promise<Workspace> {
     const { workDir, configFile } = this.options(proposal);
     const repository = this.#repository;
     const { reviewed, proposed } = await repository.fetch(proposal);
@@ -56,7 +78,7 @@ export class ProposalWorkspaces {
     const found = await repository.copy(reviewed, (path) => needed.includes(path), workDir);
     const missing = needed.filter((path) => !found.includes(path)).join(", ");
     if (missing !== "") {
-      const remedy = `Run \`npx kafka-platform init --stack ${proposal.stack}\` at its top, and merge that first.`;
+      const remedy = `Run \`npx kafka-platform init ${proposal.stack}\` in the repository's top folder, and merge the result first.`;
       throw new Error(`The branch ${this.#config.branch} has no ${missing}. ${remedy}`);
     }
     const reviewedFile = join(this.#folder(proposal.id), "reviewed.yaml");
@@ -66,7 +88,7 @@ export class ProposalWorkspaces {
     // Other stacks' files are copied too, because a team's file is refused if its stack has no stack file.
     await repository.copy(proposed, (path) => /^Pulumi\.[\w.-]+\.yaml$/.test(path), workDir);
     if (proposal.isTyped) copyFileSync(join(this.#folder(proposal.id), "typed.yaml"), configFile);
-    const { teamsFolder, schemas } = this.#check(proposal.stack, workDir, reviewedFile);
+    const { teamsFolder, schemas } = this.#library.checkProposed(proposal.stack, workDir, reviewedFile);
     const teams = posix.join(teamsFolder, "/");
     const isSettingsFile = (path: string) =>
       schemas.includes(path) || (path.startsWith(teams) && /\.ya?ml$/.test(path));
@@ -77,7 +99,42 @@ export class ProposalWorkspaces {
     // The plan also includes changes that were merged earlier but not applied yet, so their authors count too.
     const paths = [`Pulumi.${proposal.stack}.yaml`, teams, ...schemas];
     if (applied !== undefined) authors.push(await repository.authors(proposed, applied, paths));
-    return { commit: proposed, authors: [...new Set(authors.flat())] };
+
+    // A merged commit has no changes of its own, so it is compared with the last deployment.
+    const isMerged = !proposal.isTyped && (await repository.contains(reviewed, proposed));
+    const deployed = isMerged && applied !== undefined && (await repository.has(applied)) ? applied : undefined;
+    const isUsed = (path: string) => path === `Pulumi.${proposal.stack}.yaml` || isSettingsFile(path);
+    const changed = await repository.changedFiles(`${deployed ?? reviewed}..${proposed}`);
+    const unmerged = await repository.changedFiles(`${reviewed}...${proposed}`);
+    const files = {
+      comparedWith: deployed ? `the last applied commit, ${deployed.slice(0, 8)}` : this.#config.branch,
+      diff: await this.#diff(proposal, deployed ?? reviewed, changed.filter(isSettingsFile)),
+      leftOut: truncate(
+        unmerged.filter((path) => !isUsed(path)),
+        MAX_LEFT_OUT_FILES,
+        "files",
+      ),
+    };
+    return { source: { commit: proposed, authors: [...new Set(authors.flat())] }, files };
+  }
+
+  /** Compares the workspace's stack file, and the given files of teams and schemas, with those of a commit. */
+  async #diff(proposal: DeployProposal, base: string, others: readonly string[]): Promise<readonly string[]> {
+    const { workDir } = this.options(proposal);
+    const stackFile = `Pulumi.${proposal.stack}.yaml`;
+    const [before, after] = [join(this.#folder(proposal.id), "before"), join(this.#folder(proposal.id), "after")];
+    const lines: (readonly string[])[] = [];
+    for (const path of [stackFile, ...others.slice(0, MAX_DIFF_FILES)]) {
+      const visible = (text: string): string =>
+        path === stackFile ? (this.#library.redactStackFile(text) ?? "(invalid YAML)\n") : text;
+      const file = join(workDir, path);
+      writeFileSync(before, visible(await this.#repository.read(base, path)));
+      writeFileSync(after, visible(existsSync(file) ? readFileSync(file, "utf8") : ""));
+      const hunks = await this.#repository.diff(before, after);
+      if (hunks.length > 0) lines.push([path], hunks);
+    }
+    const skipped = others.length > MAX_DIFF_FILES ? [`… and ${others.length - MAX_DIFF_FILES} more files`] : [];
+    return [...truncate(lines.flat(), MAX_DIFF_LINES, "lines"), ...skipped];
   }
 
   remove(id: number): void {

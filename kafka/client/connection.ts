@@ -216,8 +216,11 @@ class FailoverClient extends Base {
 }
 
 export function createKafkaClusterClient(options: KafkaClusterClientOptions): KafkaClusterClient {
-  const client = new FailoverClient(options);
+  return wrapLibraryClient(new FailoverClient(options));
+}
 
+/** Returns a cluster client that sends its requests over the connections of one of the library's clients. */
+export function wrapLibraryClient(client: Base): KafkaClusterClient {
   const connect = async (target: BrokerTarget): Promise<Connection> => {
     if (target !== "controller") {
       return fromCallback((done) => {

@@ -38,7 +38,7 @@ function loadKubeconfigFiles(kubeconfig: string): KubeConfig[] {
       config.loadFromString(kubeconfig);
     } catch {
       // Drop the parser's message, because it quotes the kubeconfig, which contains credentials.
-      throw new Error("The text given as kubeconfig can't be read: check it by `kubectl config view`.");
+      throw new Error("The text given as kubeconfig can't be read. Check it with `kubectl config view`.");
     }
     return [config];
   }
@@ -75,7 +75,8 @@ function withProxyFromEnvironment(cluster: Cluster): Cluster {
  */
 export function loadKubeconfig({ kubeconfig, context }: KubeconfigSource): KubeConfig {
   const files = loadKubeconfigFiles(kubeconfig);
-  if (files.length === 0) throw new Error(`No kubeconfig at ${kubeconfig}: name one by --kubeconfig or $KUBECONFIG.`);
+  if (files.length === 0)
+    throw new Error(`No kubeconfig at ${kubeconfig}. Specify one with --kubeconfig or $KUBECONFIG.`);
   const contexts = mergeByName(files.map((file) => file.contexts));
   if (context !== undefined && !contexts.some(({ name }) => name === context)) {
     const found = contexts.map(({ name }) => name).join(", ") || "none";

@@ -37,5 +37,5 @@ export async function loadKubeconfigLazily(kubernetes: Settings["kubernetes"]): 
 
 function assertSupportedNodeJs(): void {
   if (!("createZstdDecompress" in zlib))
-    throw new Error(`Node.js ${process.versions.node} can't ask it, 22.19 and later can`);
+    throw new Error(`Node.js ${process.versions.node} cannot load the Kubernetes client, which needs 22.19 or later`);
 }

@@ -5,7 +5,8 @@
 import type { Settings } from "../../components/settings.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { ignoreObjectGenerationError } from "../contents.ts";
-import { applyRuleOverrides } from "../settings/rules/allowUnsafe.ts";
+import { applyRuleOverrides, suggestRuleOverrides } from "../settings/rules/allowUnsafe.ts";
+import { CLUSTER_RULES } from "../settings/rules/inCluster.ts";
 import { previousSettings } from "../state/foreignObjects.ts";
 import type { PreviousUpdate } from "../state/read.ts";
 import type { ClusterFactsLookup } from "./facts.ts";
@@ -57,7 +58,11 @@ export async function findClusterProblems(
         ? problem
         : { ...problem, severity: "warning", remedy: `unless this program provides it first, ${problem.remedy}` },
   );
-  return applyRuleOverrides(problems, settings.allowUnsafe);
+  const remaining = applyRuleOverrides(problems, settings.allowUnsafe).map((problem) => {
+    const rule = CLUSTER_RULES.find(({ id }) => id === problem.rule);
+    return rule === undefined ? problem : { ...problem, summary: rule.summary };
+  });
+  return suggestRuleOverrides(remaining, settings.allowUnsafe, CLUSTER_RULES);
 }
 
 function skippedCheckWarnings(input: ClusterRuleInput): ClusterProblem[] {
@@ -69,9 +74,10 @@ function skippedCheckWarnings(input: ClusterRuleInput): ClusterProblem[] {
     {
       rule: "cluster-check-skipped",
       severity: "warning",
+      message: `Some checks of the cluster were skipped, so such problems would show only during the deployment: ${reasons.join(", ")}.`,
       path: "kubernetes",
       found: `no way to check ${reasons.join(", ")}`,
-      expected: "an answer to each check, without which a problem shows only during the deployment",
+      expected: "an answer to each check",
       remedy: "continue, or preview once with an account that has the optional rights in docs/platforms/permissions.md",
     },
   ];

@@ -16,14 +16,17 @@ export type KafkaPlatformArgs = { [K in keyof SettingsInput]: DeepInput<Settings
 
 const SECRET_PROBLEM = {
   rule: "setting-is-secret",
+  message: "Settings must not be secret, because they end up in ConfigMaps and outputs.",
   found: "a secret",
-  expected: "a plain value, as settings become ConfigMaps and outputs",
-  remedy: "put it into a Kubernetes Secret and name that; if it is not confidential, pass pulumi.unsecret(value)",
+  expected: "a plain value",
+  remedy:
+    "put the value into a Kubernetes Secret and refer to that Secret; if the value is not confidential, pass pulumi.unsecret(value)",
 };
 const UNKNOWN_PROBLEM = {
   rule: "setting-not-known",
+  message: "Settings must be known during the preview, because the rules check them before anything changes.",
   found: "an output that is not known yet",
-  expected: "a value, as the rules check it before anything changes",
+  expected: "a known value",
   remedy:
     "pass a plain value, or first create the resource that it comes from (pulumi up --skip-preview --target <its URN>)",
 };

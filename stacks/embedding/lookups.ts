@@ -69,7 +69,7 @@ const clusterKeyValues = (config: ProviderConfig): unknown[] =>
  */
 function clusterSettings(config: ProviderConfig): Settings["kubernetes"] {
   const values = clusterKeyValues(config);
-  if (values.some(pulumi.isUnknown)) throw new Error("the provider's cluster is not known before the up");
+  if (values.some(pulumi.isUnknown)) throw new Error("the provider's cluster is not known before the deployment");
   const [kubeconfig = null, context = null, cluster, folder] = values as (string | null)[];
   if (folder) throw new Error("the provider writes files and has no cluster");
   if (cluster) throw new Error("the provider sets `cluster`; the checks follow only `kubeconfig` and `context`");

@@ -36,9 +36,14 @@ export async function assertPlatformNotMoved(
       : {
           path: "name",
           found: `a new platform in namespace ${namespace}, where the state has ${describePlatform(other.name)}`,
-          remedy: `${restoreAdvice}; for a second platform choose another namespace.name`,
+          remedy: `${restoreAdvice}; for a second platform, choose another namespace.name`,
         };
-    const expected = "the same name and parent as before, as Pulumi would delete what runs and create it anew";
-    throw new SettingsError([{ rule: "platform-moved", severity: "error", expected, ...problem }], "with the change");
+    const expected = "the same name and parent as before";
+    const message =
+      "The platform has a new name or parent, so Pulumi would delete the running platform and create another.";
+    throw new SettingsError(
+      [{ rule: "platform-moved", severity: "error", message, expected, ...problem }],
+      "with the change",
+    );
   }
 }

@@ -73,8 +73,8 @@ export function assertOptionsMatchSettings(
     findings.push({
       path: "kubernetes",
       found: "a cluster, and a Kubernetes provider in the options or from the parent",
-      expected: "one of them",
-      remedy: "leave the setting kubernetes out",
+      expected: "only one of the two",
+      remedy: "remove the setting kubernetes",
     });
   if (options.protect && !deletionProtection)
     findings.push({
@@ -93,5 +93,12 @@ export function assertOptionsMatchSettings(
       remedy: `set backup.region=${awsRegion}, or pass a provider for the other region`,
     });
   if (findings.length > 0)
-    throw new SettingsError(findings.map((finding) => ({ rule: "options-disagree", severity: "error", ...finding })));
+    throw new SettingsError(
+      findings.map((finding) => ({
+        rule: "options-disagree",
+        severity: "error",
+        message: `The setting ${finding.path} contradicts the platform's resource options.`,
+        ...finding,
+      })),
+    );
 }

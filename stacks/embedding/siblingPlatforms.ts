@@ -47,16 +47,25 @@ export const describePlatform = (name: string | undefined): string =>
  */
 export function reservePlatformName(name: string | undefined): void {
   if (name?.includes("::"))
-    throw new pulumi.RunError(
-      `[platform-name] name: found "${name}", expected a name without "::", which separates the parts of a URN — choose another`,
-    );
+    throw nameError("platform-name", {
+      message: 'A platform\'s name must not contain "::", which separates the parts of a URN.',
+      found: `"${name}"`,
+      expected: 'a name without "::"',
+      remedy: "choose another name",
+    });
   const { names } = currentProgram();
   if (names.has(name))
-    throw new pulumi.RunError(
-      `[platform-twice] name: found ${describePlatform(name)} twice in this program, expected each once — give the new one another name`,
-    );
+    throw nameError("platform-twice", {
+      message: "Each platform in a program must have its own name.",
+      found: `${describePlatform(name)} twice in this program`,
+      expected: "each name once",
+      remedy: "give the new platform another name",
+    });
   names.add(name);
 }
+
+const nameError = (rule: string, finding: Omit<RuleFinding, "path">): pulumi.RunError =>
+  new pulumi.RunError(new SettingsError([{ rule, severity: "error", path: "name", ...finding }]).message);
 
 /**
  * How long a deployment waits for another platform to start its checks. The wait is limited because that platform may
@@ -94,9 +103,10 @@ export async function assertNoPlatformCollision(platform: SiblingPlatform): Prom
 
 function findCollisions(ownSettings: Settings, { name, settings: other }: SiblingPlatform): RuleFinding[] {
   const finding = (path: string, description: string, remedy: string): RuleFinding => ({
+    message: "Two platforms in this program would create the same object in the same cluster.",
     path,
     found: `${description}, which ${describePlatform(name)} has in the same cluster`,
-    expected: "only one of them to have it",
+    expected: "only one platform that creates it",
     remedy,
   });
   if (ownSettings.namespace.name === other.namespace.name)

@@ -15,7 +15,7 @@ import { layerNamesByPath, mergeSettingsLayers, type SettingsLayer } from "./mer
 import { type ParsedLayers, parseSettingsLayers } from "./parse.ts";
 import { resolveSettings } from "./resolve.ts";
 import { downgradeExistingErrors } from "./rules/existingErrors.ts";
-import { checkSettingsRules, type SettingsRuleContext } from "./rules/index.ts";
+import { checkSettingsRules, type SettingsRuleContext, withParseSummary } from "./rules/index.ts";
 import type { TeamFileReader } from "./teams/files.ts";
 import { buildTeamLayers, type TeamLayers } from "./teams/layers.ts";
 
@@ -65,7 +65,7 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
   );
   const isRefused = ruleProblems.some(({ severity }) => severity === "error");
   const allProblems = [
-    ...problems,
+    ...problems.map(withParseSummary),
     ...(isRefused ? downgradeExistingErrors(ruleProblems, settings, running(), context) : ruleProblems).map(located),
   ];
   if (allProblems.some(({ severity }) => severity === "error")) throw new SettingsError(allProblems);

@@ -102,9 +102,17 @@ function withoutEmptyValues(layers: readonly SettingsLayer[]): {
     );
     return empty.reduce((result, [path]) => {
       const name = formatSettingPath(path);
-      const remedy = `write one, or leave ${name} out for the default`;
-      const expected = "a value, as no preset has one to take back";
-      warnings.push({ severity: "warning", rule: "invalid-value", path: name, found: "nothing", expected, remedy });
+      const remedy = `write a value, or remove ${name} to use the default`;
+      const expected = "a value";
+      warnings.push({
+        severity: "warning",
+        rule: "invalid-value",
+        message: `${name} has no value, so the default applies.`,
+        path: name,
+        found: "nothing",
+        expected,
+        remedy,
+      });
       return { ...result, tree: omitAtPath(result.tree, path) };
     }, layer);
   });

@@ -107,7 +107,8 @@ const NO_VALUE = "";
 export function toAppliedSettings(values: AppliedSettingsByPath): AppliedSettings {
   const tree: JsonObject = { topics: { items: {} } };
   for (const [path, value] of Object.entries(values)) {
-    if (value === NO_VALUE) throw new Error(`${JSON.stringify(path)}, which is no "path = JSON value"`);
+    if (value === NO_VALUE)
+      throw new Error(`${JSON.stringify(path)}, which does not have the form "path = JSON value"`);
     setAtPath(tree, parseSettingPath(path), JSON.parse(value) as unknown);
   }
   const topics = tree["topics"] as JsonObject;

@@ -48,7 +48,7 @@ export async function assertSupportedPulumi(isDeployed: boolean): Promise<void> 
     if (!(error instanceof Error && TOO_OLD.test(error.message))) throw error;
     if (isDeployed) return;
     throw new pulumi.RunError(
-      `The Pulumi CLI is too old: expected ${MIN_PULUMI_VERSION} or later. Upgrade it (pulumi.com/docs/install) and run the same again.`,
+      `The Pulumi CLI is too old: expected ${MIN_PULUMI_VERSION} or later. Upgrade it (pulumi.com/docs/install), and run the same command again.`,
     );
   }
 }

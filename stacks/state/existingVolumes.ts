@@ -34,7 +34,7 @@ export const findVolumesInCluster: VolumeLookup = async ({ kubernetes, namespace
   ]);
   const claims = (claimList?.items ?? []).map(({ metadata }) => metadata?.name ?? "");
   // Fail if the claims are readable but the Secret is not, as with the `view` role, because the Secret may exist.
-  if (secretResult === undefined && claims.length > 0) throw new Error(`no right to read Secret ${secret}`);
+  if (secretResult === undefined && claims.length > 0) throw new Error(`no permission to read Secret ${secret}`);
   if (secretResult?.found === undefined) return { claims };
   const values = Object.entries(secretResult.found.data ?? {}).map(([key, value]) => [
     key,

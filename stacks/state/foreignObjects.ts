@@ -149,10 +149,11 @@ function ownershipProblems(
   if (other === undefined && PLATFORM_LABELS.every(([key, value]) => found.labels[key] === value)) return [];
   const { kind, name } = object;
   const location = object.namespace === "" ? "" : ` in ${object.namespace}`;
-  const owner = other === undefined ? "that somebody else has made" : `of the platform in namespace ${other}`;
-  const problem = { rule: RULE, severity: "error", found: `a ${kind} ${name}${location} ${owner}` } as const;
+  const owner = other === undefined ? "that somebody else created" : `of the platform in namespace ${other}`;
+  const message = `${kind} ${name}${location} already exists, and does not belong to this stack.`;
+  const problem = { rule: RULE, severity: "error", message, found: `a ${kind} ${name}${location} ${owner}` } as const;
   if (kind === "Namespace") {
-    const expected = "false, by which it is used as it is and never deleted";
+    const expected = "false, so that the stack uses the namespace and never deletes it";
     const refusal = { ...problem, path, expected, remedy: `set ${path}=false` };
     // An empty namespace causes only a warning, because users create it in advance for Secrets that the first pods
     // need, such as the keys of the backup bucket during a recovery.
@@ -161,12 +162,13 @@ function ownershipProblems(
           {
             ...refusal,
             severity: "warning",
-            found: `an empty Namespace ${name}, which the stack takes over and deletes with itself`,
+            message: `The stack takes over the empty namespace ${name}, and deletes it when the stack is destroyed.`,
+            found: `an empty Namespace ${name}`,
           },
         ]
       : [refusal];
   }
-  return [{ ...problem, path, expected: "a name that nobody else has there", remedy: `choose another ${path}` }];
+  return [{ ...problem, path, expected: "a name that is not in use", remedy: `choose another ${path}` }];
 }
 
 /** Refuses to delete a namespace in which another platform keeps objects for its clients. */
@@ -178,10 +180,11 @@ function sharedNamespaceProblems(name: string, found: ObjectOwnership | undefine
     {
       rule: RULE,
       severity: "error",
+      message: `Removing namespace ${name} from the stack file deletes it, but the platform in namespace ${other} has clients there.`,
       path,
-      found: `nothing, which deletes namespace ${name}, while the platform in namespace ${other} has clients there`,
-      expected: "the namespace to stay",
-      remedy: `set ${path}={ create: false } now, and take it out in the next up`,
+      found: "no entry",
+      expected: "an entry",
+      remedy: `set ${path}={ create: false } now, and remove the entry in the next deployment`,
     },
   ];
 }
@@ -189,9 +192,10 @@ function sharedNamespaceProblems(name: string, found: ObjectOwnership | undefine
 const lookupFailedWarning = (reason: string): SettingsProblem => ({
   rule: "owners-not-seen",
   severity: "warning",
+  message: `The preview could not check whether the stack's new objects already belong to somebody else (${reason}).`,
   path: "clients.namespaces",
-  found: `objects to make, where nobody could look whether others have them (${reason})`,
-  expected: "an answer of the API server",
+  found: `no way to check who owns the objects (${reason})`,
+  expected: "an answer from the API server",
   remedy: "check the kubeconfig and its context",
 });
 

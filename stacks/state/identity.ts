@@ -190,12 +190,12 @@ function describeVolumeReuse(
   id: string | undefined,
   hasIdentitySecret: boolean,
 ): string[] {
-  const used = `there already: ${claims.join(", ")}`;
-  if (id === undefined) return [used, "of which cluster is not known: nodes refuse volumes of another one"];
+  const used = `existing claims: ${claims.join(", ")}`;
+  if (id === undefined) return [used, "their cluster id is unknown, and nodes reject the volumes of another cluster"];
   const source = hasIdentitySecret
-    ? `and passwords as in Secret ${identitySecretName(names.brokers)}`
-    : `as ${CLUSTER_ID_PATH} says`;
-  return [`${used}; used again, with all records`, `cluster id ${id}, ${source}`];
+    ? `and passwords from Secret ${identitySecretName(names.brokers)}`
+    : `from ${CLUSTER_ID_PATH}`;
+  return [`${used}; they are reused with all their records`, `cluster id ${id}, ${source}`];
 }
 
 /**
@@ -207,19 +207,18 @@ function missingVoterWarnings(settings: Settings, claims: readonly string[]): Se
   const missing = pods.filter((pod) => !claims.some((claim) => claim.endsWith(`-${pod}`)));
   if (missing.length < majoritySize(pods.length)) return [];
   const consequence = isDynamicQuorum(settings)
-    ? "without them none can lead, and all nodes wait for one that does"
-    : "without them these elect an empty log, and every topic is gone";
-  const runbookHint = isDynamicQuorum(settings)
-    ? "; docs/runbooks/coordination.md says what to do where they are lost"
-    : "";
+    ? "no leader can be elected, and all nodes wait"
+    : "they would elect an empty log, which loses every topic";
+  const runbookHint = isDynamicQuorum(settings) ? "; if they are lost, see docs/runbooks/coordination.md" : "";
   return [
     {
       rule: "voters-without-volumes",
       severity: "warning",
+      message: `Most voters have no volume (${missing.join(", ")}), so ${consequence}.`,
       path: "namespace.name",
-      found: `no claims of ${missing.join(", ")} beside those of other nodes`,
-      expected: `volumes of most voters: ${consequence}`,
-      remedy: `bring the volumes back first, unless an up of this stack that was cut short has made none yet${runbookHint}`,
+      found: `no claims of ${missing.join(", ")}, although other nodes have claims`,
+      expected: "the volumes of a majority of the voters",
+      remedy: `restore the volumes first, unless an interrupted first deployment never created them${runbookHint}`,
     },
   ];
 }
@@ -227,35 +226,39 @@ function missingVoterWarnings(settings: Settings, claims: readonly string[]): Se
 const clusterIdChangedError = (found: string, running: string): SettingsProblem => ({
   rule: "cluster-id-changed",
   severity: "error",
+  message: "The cluster id cannot change, because the volumes are formatted with it.",
   path: CLUSTER_ID_PATH,
-  found: `${found}, applied is ${running}`,
-  expected: `${running}: volumes are formatted with it`,
-  remedy: `leave ${CLUSTER_ID_PATH} out`,
+  found: `${found} (previously ${running})`,
+  expected: running,
+  remedy: `remove ${CLUSTER_ID_PATH}`,
 });
 
 const quorumMismatchError = (found: string, before: string): SettingsProblem => ({
   rule: "quorum-of-volumes",
   severity: "error",
+  message: `The existing volumes belong to a ${before} quorum, so a ${found} quorum would find no voters on them.`,
   path: "coordination.quorum",
   found,
-  expected: `${before}: the volumes that are there are of such a quorum, and another finds no voters on them`,
+  expected: before,
   remedy: `set coordination.quorum=${before}`,
 });
 
 const lookupFailedWarning = ({ namespace: { name } }: Settings, { message }: Error): SettingsProblem => ({
   rule: "volumes-not-seen",
   severity: "warning",
+  message: `The preview could not look for existing volumes in namespace ${name} (${message}). Such volumes work only with their original cluster id and passwords.`,
   path: "namespace.name",
-  found: `${name}, where nobody could look for volumes (${message})`,
-  expected: "an answer of the API server, as volumes of before are opened by what was drawn for them alone",
-  remedy: "check the kubeconfig and its context; in a new namespace there is nothing to find",
+  found: `no way to list the volumes in ${name} (${message})`,
+  expected: "an answer from the API server",
+  remedy: "check the kubeconfig and its context, or ignore this if the namespace is new",
 });
 
 const unknownClusterWarning = (claims: readonly string[]): SettingsProblem => ({
   rule: "volumes-of-before",
   severity: "warning",
+  message: `The namespace already has claims whose cluster id is unknown: ${claims.join(", ")}. This is harmless if an interrupted deployment of this stack created them.`,
   path: CLUSTER_ID_PATH,
-  found: `nothing, and claims that are there already: ${claims.join(", ")}`,
-  expected: "the id of their cluster, unless an up of this stack that was cut short has made them",
-  remedy: `where a node refuses its volume, set ${CLUSTER_ID_PATH} to the cluster.id that it found; without need of the records, delete the claims`,
+  found: `no id, and existing claims: ${claims.join(", ")}`,
+  expected: "the id of their cluster",
+  remedy: `if a node rejects its volume, set ${CLUSTER_ID_PATH} to the cluster.id in its log; if you do not need the records, delete the claims`,
 });

@@ -13,6 +13,7 @@ import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { type FieldConflict, findFieldConflicts } from "../apiServer/fieldConflicts.ts";
 import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
 import { componentSpecsForSettings } from "../contents.ts";
+import { MANUAL_CHANGE_RULES } from "../settings/rules/inCluster.ts";
 import { readAppliedValue } from "./appliedSettings.ts";
 import type { PreviousUpdate } from "./read.ts";
 
@@ -27,6 +28,7 @@ export interface ManualChanges {
 }
 
 const NO_MANUAL_CHANGES: ManualChanges = { warnings: [], hasExtraNodes: false };
+const [CHANGED_BY_HAND, NOT_CHECKED] = MANUAL_CHANGE_RULES;
 const MAX_VALUE_LENGTH = 60;
 
 /**
@@ -116,13 +118,16 @@ function overwriteWarning(
     hasExtraNodes && path === "spec.replicas"
       ? "this deployment drains the extra nodes and then removes them"
       : `\`up --refresh\`, or any update of this object, overwrites the field${restart}`;
+  const [foundText, wantedText] = [displayValue(path, found) ?? "another value", displayValue(path, wanted)];
+  const difference = wantedText === undefined ? "" : `, but the stack file specifies ${wantedText}`;
   return {
-    rule: "changed-by-hand",
+    rule: CHANGED_BY_HAND.id,
     severity: "warning",
+    message: `${manager} set ${path} of ${title} to ${foundText}${difference}.`,
     path: `${title}, ${path}`,
-    found: `${displayValue(path, found) ?? "another value"} (set by ${manager})`,
-    expected: displayValue(path, wanted) ?? "the value from the stack file",
-    remedy: `the stack file wins, so ${effect}. To keep the change, make it in the stack file`,
+    found: `${foundText} (set by ${manager})`,
+    expected: wantedText ?? "the value from the stack file",
+    remedy: `to keep the change, make it in the stack file; otherwise ${effect}`,
   };
 }
 
@@ -137,11 +142,12 @@ function displayValue(path: string, value: unknown): string | undefined {
 }
 
 const lookupFailedWarning = (reason: string): SettingsProblem => ({
-  rule: "manual-changes-not-checked",
+  rule: NOT_CHECKED.id,
   severity: "warning",
+  message: `The running objects could not be listed (${reason}), so changes that were made by hand are not shown.`,
   path: "kubernetes",
   found: `no list of the running objects (${reason})`,
-  expected: "an answer of the API server",
+  expected: "an answer from the API server",
   remedy:
-    "check the kubeconfig and its context. Until then, updating a field that was changed by hand fails with a conflict",
+    "check the kubeconfig and its context; until then, updating a field that was changed by hand fails with a conflict",
 });

@@ -6,6 +6,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
 import { shortDigest } from "../../components/shared/digest.ts";
+import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import type { AppliedSettingsByPath } from "./appliedSettings.ts";
 import type { PreviousUpdate } from "./read.ts";
 
@@ -30,7 +31,15 @@ export function assertUnchangedSincePreview(previous: PreviousUpdate, settings: 
   const digest = shortDigest([{ ...previous, drawn: undefined }, settings]);
   if (pulumi.runtime.isDryRun()) writeFileSync(file, digest);
   else if (readFileSync(file, "utf8") !== digest)
-    throw new pulumi.RunError(
-      `[${CHANGED_SINCE_PREVIEW_RULE_ID}] stack: found a change since its preview, expected none — look at a new preview`,
-    );
+    throw new pulumi.RunError(new SettingsError([CHANGED_SINCE_PREVIEW], "with the change").message);
 }
+
+const CHANGED_SINCE_PREVIEW: SettingsProblem = {
+  rule: CHANGED_SINCE_PREVIEW_RULE_ID,
+  severity: "error",
+  message: "The stack's state or its settings have changed since the preview.",
+  path: "stack",
+  found: "a change since the preview",
+  expected: "the state and the settings that were previewed",
+  remedy: "run the same command again, and review the new plan",
+};

@@ -93,7 +93,7 @@ export function planPodChanges(
  * hide it as an unchanged output.
  */
 const releaseCauses = (running: string, { digest }: PodSet): string[] =>
-  running === digest ? [] : [`this version of the program has another pod template (${running} → ${digest})`];
+  running === digest ? [] : [`this release of kafka-platform changes the pod template (${running} → ${digest})`];
 
 function formatLiveValue(key: string, properties: ReadonlyMap<string, string>): string {
   const value = properties.get(key);
@@ -131,12 +131,13 @@ function formatPodSetChange({
   const podRange = (from: number, to: number) =>
     to - from === 1 ? `${name}-${from}` : `${name}-${from} to ${name}-${to - 1}`;
   const remaining = Math.min(before, after);
-  const how = remaining === 1 ? "restarts, with no other to serve meanwhile" : "restart, one at a time";
+  const how = remaining === 1 ? "restarts, with downtime" : "restart, one at a time";
+  const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
   const condition = interruption === undefined ? "" : CONDITIONS[interruption];
   const reasons = because.map((reason) => `  ${reason}`);
   return [
-    ...(after > before ? [`${role}: ${podRange(before, after)} come up`] : []),
-    ...(after < before ? [`${role}: ${podRange(after, before)} go; their volumes stay`] : []),
+    ...(after > before ? [`${role}: ${podRange(before, after)} ${after - before === 1 ? "is" : "are"} added`] : []),
+    ...(after < before ? [`${role}: ${podRange(after, before)} ${removal}`] : []),
     ...(restart ? [`${role}: ${podRange(0, remaining)} ${how}${condition}, because of`, ...reasons] : []),
     ...(interruption === "done"
       ? [`${role}: no restart; the interrupted deployment has already applied`, ...reasons]

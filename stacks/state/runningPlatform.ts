@@ -84,16 +84,17 @@ const readFirstInput = async ({ output }: pulumi.Stash): Promise<GeneratedValues
     : undefined;
 
 function alreadyRunningError({ namespace, names }: Settings, { name }: RunningBrokerStatefulSet): SettingsProblem {
-  const secondPlatformHint = "for a second platform choose another namespace.name";
+  const secondPlatformHint = "for a second platform, choose another namespace.name";
   return {
     rule: "platform-runs-already",
     severity: "error",
+    message: `This is the stack's first deployment, but namespace ${namespace.name} already has running brokers.`,
     path: "namespace.name",
     found: `${namespace.name}, where StatefulSet ${name} runs brokers that this stack's state doesn't know`,
-    expected: "a namespace without a platform, as this is the stack's first up",
+    expected: "a namespace without a platform",
     remedy:
       name === names.brokers
-        ? `use the backend and stack that have its state; ${secondPlatformHint}; where the state is lost, see "The state is gone" in docs/runbooks/lost-secrets.md`
+        ? `use the backend and stack that have their state; ${secondPlatformHint}; if the state is lost, see "The state is gone" in docs/runbooks/lost-secrets.md`
         : secondPlatformHint,
   };
 }

@@ -2,6 +2,7 @@
 
 import type { Settings } from "../../components/settings.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
+import { pluralize } from "../../kafka/values/messageText.ts";
 import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import type { AppliedSettings } from "./appliedSettings.ts";
@@ -11,7 +12,7 @@ import { effectiveTopicConfig, findTopicConfigLosses, type TopicConfigLoss } fro
 const MAX_LINES = 40;
 
 const formatConfigValue = (key: string, value: string | undefined): string => {
-  if (value === undefined) return "the brokers' own";
+  if (value === undefined) return "the brokers' default";
   return key.endsWith(".ms") && /^-?\d+$/.test(value) ? formatDuration(Number(value)) : redactPropertyValue(key, value);
 };
 
@@ -68,7 +69,9 @@ function harmlessChanges({ before, after, losses }: TopicChange): string[] {
   const keys = [...new Set([...Object.keys(before.config), ...Object.keys(after.config)])].sort();
   const [old, count] = [before.partitions, after.partitions];
   return [
-    ...(count > old ? [`${old} → ${count} partitions: records of a key go to another one from then on`] : []),
+    ...(count > old
+      ? [`${old} → ${count} partitions, so new records with the same key may go to another partition`]
+      : []),
     ...(count < old && !after.recreate ? [`${old} → ${count} partitions, which fails without recreate`] : []),
     ...(before.replicationFactor === after.replicationFactor
       ? []
@@ -95,7 +98,7 @@ export function formatTopicPlan(previous: AppliedSettings, next: Settings): stri
     .filter(({ before, after }) => before?.state !== "present" && after.state === "present")
     .map(
       ({ after }) =>
-        `${after.name}: new, ${after.partitions} partitions, replication factor ${after.replicationFactor}`,
+        `${after.name}: new, ${pluralize(after.partitions, "partition")}, replication factor ${after.replicationFactor}`,
     );
   return [...lossLines(changes), ...truncateLines(changed, created)];
 }

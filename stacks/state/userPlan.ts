@@ -5,7 +5,7 @@ import { validPasswordGenerations } from "../../kafka/access/logins.ts";
 import type { AppliedSettings } from "./appliedSettings.ts";
 import { appliedUsers } from "./rules/rule.ts";
 
-const LOCK_EFFECT = "its reads, writes and logins end; its ACLs, quotas and Secret stay";
+const LOCK_EFFECT = "it can no longer log in, read or write, but keeps its ACLs, quotas and Secret";
 
 /** Lists the ways in which a client can authenticate as a user. */
 const describeCredentials = ({
@@ -36,15 +36,26 @@ const covers = (wide: Acl, narrow: Acl): boolean =>
     ? narrow.name.startsWith(wide.name)
     : wide.name === "*" || (narrow.pattern === "literal" && wide.name === narrow.name));
 
+/** Returns one entry for each resource, such as `Read, Write on topic "orders"`. */
+function formatByResource(acls: readonly Acl[]): string[] {
+  const operations = new Map<string, string[]>();
+  for (const { operation, pattern, resource, name, host } of acls) {
+    const from = host === "*" ? "" : ` from ${host}`;
+    const target = `${pattern === "prefixed" ? "prefixed " : ""}${resource} ${JSON.stringify(name)}${from}`;
+    operations.set(target, [...(operations.get(target) ?? []), operation]);
+  }
+  return [...operations].map(([target, names]) => `${names.join(", ")} on ${target}`);
+}
+
 /**
  * Describes the ACLs that no ACL in `others` covers. Identical ACLs are ruled out first with a set lookup, because
  * comparing every pair is slow for a user with thousands of ACLs.
  */
 function notCovered(acls: readonly Acl[], others: readonly Acl[]): string[] {
   const equal = new Set(others.map(formatAcl));
-  return acls
-    .filter((acl) => !equal.has(formatAcl(acl)) && !others.some((other) => covers(other, acl)))
-    .map((acl) => `the ACL ${formatAcl(acl)}`);
+  return formatByResource(
+    acls.filter((acl) => !equal.has(formatAcl(acl)) && !others.some((other) => covers(other, acl))),
+  );
 }
 
 /**
@@ -65,7 +76,7 @@ function describeRevocation(before: UserSettings | undefined, after: UserSetting
   const denied = notCovered(userAcls(after, "deny"), userAcls(before, "deny"));
   const parts = [
     ...(lost.length > 0 ? [`loses ${lost.join("; ")}`] : []),
-    ...(denied.length > 0 ? [`gets ${denied.join("; ")}`] : []),
+    ...(denied.length > 0 ? [`is denied ${denied.join("; ")}`] : []),
   ];
   return parts.length === 0 ? undefined : parts.join(", and ");
 }
@@ -82,15 +93,27 @@ export function findRevokedAccess(previous: AppliedSettings | undefined, { users
   });
 }
 
-/** Lists the users that lose access, then the users that are new or unlocked. */
+/** Describes the permissions that a user gains, if any. */
+function describeGains(before: UserSettings | undefined, after: UserSettings): string[] {
+  const previous = (permission: AclPermission): Acl[] =>
+    before === undefined || before.state === "absent" ? [] : userAcls(before, permission);
+  const allowed = notCovered(userAcls(after, "allow"), previous("allow"));
+  const undenied = notCovered(previous("deny"), userAcls(after, "deny"));
+  return [
+    ...(allowed.length > 0 ? [`gains ${allowed.join("; ")}`] : []),
+    ...(undenied.length > 0 ? [`is no longer denied ${undenied.join("; ")}`] : []),
+  ];
+}
+
+/** Lists the users that lose access, then the users that are new, are unlocked or gain permissions. */
 export function formatUserPlan(previous: AppliedSettings, next: Settings): string[] {
   const before = new Map(Object.entries(appliedUsers(previous)));
-  const admitted = Object.entries(next.users.items).flatMap(([name, { state }]) => {
+  const admitted = Object.entries(next.users.items).flatMap(([name, user]) => {
+    if (user.state !== "present") return [];
     const previousState = before.get(name)?.state;
-    if (state !== "present" || previousState === "present") return [];
-    return [
-      previousState === "locked" ? `${name}: unlocked, with the ACLs and quotas that it has here` : `${name}: new`,
-    ];
+    const arrival = previousState === "present" ? [] : [previousState === "locked" ? "unlocked" : "new"];
+    const changes = [...arrival, ...describeGains(before.get(name), user)];
+    return changes.length === 0 ? [] : [`${name}: ${changes.join(", and ")}`];
   });
   return [...findRevokedAccess(previous, next), ...admitted];
 }

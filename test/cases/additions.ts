@@ -132,7 +132,7 @@ export const cases: ComponentCases = {
         bad: adding(shipper(), "kafka-agent"),
         good: adding(shipper()),
         at: "additions.kafka-agent.containers",
-        says: "never end",
+        says: "finishes only when",
       },
     ],
     "addition-not-admitted": [

@@ -77,8 +77,8 @@ describe("applications change over between a Kafka of old and a stack", function
   };
   /** Points applications at a cluster once the command says that they may go on there. */
   const move = (client: KafkaTestClient, topics: readonly (typeof TOPICS)[number][]) => (line: string) => {
-    if (/Writers may go on|^writers and/.test(line)) for (const topic of topics) writes[topic].at = client;
-    if (/consumer groups? may go on/.test(line)) for (const topic of topics) reads[topic].at = client;
+    if (/Producers can continue|^producers and/.test(line)) for (const topic of topics) writes[topic].at = client;
+    if (/consumer groups? can continue/.test(line)) for (const topic of topics) reads[topic].at = client;
   };
   /** What a log says of everything that was acknowledged so far. */
   const judged = async (client: KafkaTestClient, event?: string) => {
@@ -198,7 +198,7 @@ describe("applications change over between a Kafka of old and a stack", function
     const { lines: compared } = await dr(["rehearse"]);
     assert.match(compared, /equal: \d+ records of 6 partitions/);
     const { lines: first } = await dr(["switch", "--topics", "payments", "--yes"], move(shop, ["payments"]));
-    assert.match(first, /still written to at old, and copied on: orders/);
+    assert.match(first, /still written to at old, and still replicated: orders/);
     await writers.payments.more(50);
     const { lines: rest } = await dr(["switch", "--yes"], move(shop, ["orders"]));
     assert.match(rest, /0 records lost/);

@@ -83,8 +83,8 @@ describe("clients that change over between two clusters", function () {
     for (const [group, restMs] of Object.entries({ billing: 0, search: 60 }))
       groups[group] = startFailoverConsumer(reads, { topic: TOPIC, partitions: PARTITIONS, group, restMs });
     const move = (to: PlainKafka) => (line: string) => {
-      if (/Writers may go on/.test(line)) writes.at = to.login("shop");
-      if (/consumer groups? may go on/.test(line)) reads.at = to.login("shop");
+      if (/Producers can continue/.test(line)) writes.at = to.login("shop");
+      if (/consumer groups? can continue/.test(line)) reads.at = to.login("shop");
     };
     try {
       worker = await startMirrorWorker({

@@ -14,7 +14,7 @@ import { SMALL_STACK_SETTINGS } from "../support/engine/stackUnderTest.ts";
 const CREATES = /\+ \d\d+ to create/;
 const NO_CHANGES = /Resources:\s+\d+ unchanged\n/;
 const FEWER_PARTITIONS =
-  /\[partitions-decreased\] topics\.items\.orders\.partitions: found 3, applied is 6, .* — keep /;
+  /\[partitions-decreased\] topics\.items\.orders\.partitions\s+Found: +3\b.*6.*\s+Expected: .*\s+Fix: /;
 
 /** Opens the example for the tests of a `describe`, with namespaces of the test's own. */
 function exampleIn(language: Language, namespaces: string): () => ExampleUnderTest {
@@ -132,7 +132,7 @@ for (const { language, six, three } of WRITING_FILES) {
     if (language === "python")
       it("is told what a misspelt key may mean", async () => {
         example().edit('"retention"', '"retension"');
-        assert.match(await refusal(example(), "preview"), /\[unknown-key\] .*retension: .* did you mean retention\?/);
+        assert.match(await refusal(example(), "preview"), /\[unknown-key\] .*retension[^]* did you mean retention\?/);
       });
   });
 }
@@ -171,7 +171,7 @@ describe("other programs in YAML", function () {
 
   it("are refused a preview with a setting that is not known yet", async () => {
     program({ files: writingTo("files"), kafka: platform({ labels: { of: "${files.id}" } }) });
-    assert.match(await refusal(example(), "preview"), /\[setting-not-known\] labels\.of:/);
+    assert.match(await refusal(example(), "preview"), /\[setting-not-known\] labels\.of$/m);
   });
 
   it("are refused two platforms in one namespace", async () => {
@@ -228,7 +228,7 @@ describe("other programs in YAML", function () {
     const said = await refusal(example(), "preview");
     assert.match(
       said,
-      /Platform "b" is refused:\s+1 problem with the change\s+\[partitions-decreased\] .* applied is 4,/,
+      /Platform "b" is refused:\s+1 problem with the change\s+error: .*\s+\[partitions-decreased\] .*\s+Found: .* 4\b/,
     );
   });
 });

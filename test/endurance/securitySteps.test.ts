@@ -122,7 +122,7 @@ describe("a running stack goes from plaintext to TLS", function () {
     );
     await cutShort(IN_USE);
     // Legal from what was applied last; brokers that have rolled would look for listeners that nobody has any more.
-    await assert.rejects(platform.up(), /security-in-one-step[^]*by an interrupted up/);
+    await assert.rejects(platform.up(), /security-in-one-step[^]*compared with an interrupted deployment/);
     await platform.up(IN_USE);
     await load.more(300, 120);
     assert.ok((await connections(9092)) > 0, "the load is seen");

@@ -79,14 +79,17 @@ describe("a program with two platforms", function () {
       west: { kafka: { storage: { data: "512Mi" } } },
     });
     await assert.rejects(refused, ({ message }: Error) => {
-      assert.match(message, /Platform "west" is refused:\s+1 problem with the change\s+\[volume-shrunk\]/);
+      assert.match(message, /Platform "west" is refused:\s+1 problem with the change\s+error: .*\s+\[volume-shrunk\]/);
       assert.doesNotMatch(message, /Platform "east"|kubernetes:|Stash|unhandled/);
       return true;
     });
   });
 
   it("refuses another name, and is as it was afterwards", async () => {
-    await assert.rejects(pulumi("up --yes --skip-preview", { westName: "north" }), /\[platform-moved\] name:.*"west"/);
+    await assert.rejects(
+      pulumi("up --yes --skip-preview", { westName: "north" }),
+      /\[platform-moved\] name\s+Found: .*"west"/,
+    );
     assert.doesNotMatch(await pulumi("preview"), /kubernetes:|Stash/);
   });
 

@@ -44,13 +44,13 @@ const EDITS: readonly {
       },
     },
     updates: "StatefulSet",
-    pods: /^brokers: kafka-0 restarts, with no other to serve meanwhile, because of\n[^]*^ {2}kafka\.heap: "256m" → "288m"$/m,
+    pods: /^brokers: kafka-0 restarts, with downtime, because of\n[^]*^ {2}kafka\.heap: "256m" → "288m"$/m,
   },
   {
     what: "more brokers, though they are voters,",
     change: { kafka: { replicas: 3 }, ...allowed("voters-changed", "replication-factor-changed") },
     updates: "StatefulSet",
-    pods: /^brokers: kafka-1 to kafka-2 come up$/m,
+    pods: /^brokers: kafka-1 to kafka-2 are added$/m,
   },
   {
     what: "a broker property that is taken over live",
@@ -234,7 +234,7 @@ describe("a stack's life on the engine", function () {
       assert.ok(error instanceof RefusedByRuleError, String(error));
       const [problem] = error.problems;
       assert.deepEqual([problem?.rule, problem?.path], ["security-in-one-step", "security.alongside"]);
-      assert.match(problem?.found ?? "", /by an interrupted up$/);
+      assert.match(problem?.found ?? "", /compared with an interrupted deployment$/);
       return true;
     });
     await stack.up(ADOPTED);

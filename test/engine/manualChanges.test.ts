@@ -53,9 +53,9 @@ describe("changes made with kubectl", function () {
       assert.ok(error instanceof UnexpectedChangesError, String(error));
       assert.match(
         error.message,
-        /Deployment kafka-disk-guard, spec\.replicas: found 2 \(set by kubectl\), expected 1$/m,
+        /kubectl set spec\.replicas of Deployment kafka-disk-guard to 2, but the stack file specifies 1\.$/m,
       );
-      assert.match(error.message, /PodDisruptionBudget kafka, spec\.maxUnavailable: found 0 .*, expected 1$/m);
+      assert.match(error.message, /spec\.maxUnavailable of PodDisruptionBudget kafka to 0, .* specifies 1\.$/m);
       assert.match(error.message, /create kubernetes:core\/v1:Service /);
       assert.equal(exitCodeForError(error), 4);
       return true;
@@ -73,10 +73,7 @@ describe("changes made with kubectl", function () {
     kubectl("scale", GUARD, "--replicas=1");
     platform.keep({ kafka: { diskGuard: null } });
     const { warnings } = await platform.up();
-    assert.match(
-      warnings.map(({ text }) => text).join("\n"),
-      /found 1 \(set by kubectl\), expected 0 — the stack file wins/,
-    );
+    assert.match(warnings.map(({ text }) => text).join("\n"), /kubectl set .* to 1, but the stack file specifies 0\./);
     assert.equal(replicas(GUARD), "0");
   });
 
@@ -92,7 +89,7 @@ describe("changes made with kubectl", function () {
       }),
     );
     const { warnings } = await platform.up();
-    assert.match(warnings.map(({ text }) => text).join("\n"), /found 2 \(set by kubectl\).*drains the extra nodes/);
+    assert.match(warnings.map(({ text }) => text).join("\n"), /kubectl set .* to 2, [^]*drains the extra nodes/);
     assert.equal(replicas("statefulset/kafka"), "1");
     const { topics } = await withAdmin(platform.client, (admin) => admin.metadata({ topics: ["stray"] }));
     assert.deepEqual(topics.get("stray")?.partitions[0]?.replicas, [0]);

@@ -31,7 +31,7 @@ describe("a namespace of applications that another platform has made", function 
   it("is neither taken over nor written to, and is used as it is under names of its own", async () => {
     await assert.rejects(stack.preview(settings(true)), (error: Error) => {
       assert.match(error.message, /-owners-shop\.create.*of the platform in namespace first/);
-      assert.match(error.message, /names\.client: found a ConfigMap kafka-client in \S+-owners-shop/);
+      assert.match(error.message, /names\.client.*\n +Found: +a ConfigMap kafka-client in \S+-owners-shop/);
       return true;
     });
     const { changes } = await stack.preview(settings(false, "kafka-second"));
@@ -41,6 +41,6 @@ describe("a namespace of applications that another platform has made", function 
   it("is not used for the platform itself while somebody else's Service there has one of its names", async () => {
     const service: unknown = { metadata: { name: "kafka" }, spec: { ports: [{ port: 9092 }] } };
     await stack.core.createNamespacedService({ namespace: clients, body: service as V1Service });
-    await assert.rejects(stack.preview({ namespace: { name: clients, create: false } }), /found a Service kafka in/);
+    await assert.rejects(stack.preview({ namespace: { name: clients, create: false } }), /Found: +a Service kafka in/);
   });
 });

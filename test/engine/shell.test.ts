@@ -12,7 +12,7 @@ describe("shell that pods run", () => {
   it("gives shellcheck nothing to say, each file on its own and with those that it sources", async () => {
     const program =
       findExecutable("shellcheck") ?? join(await unpackDebianPackages("shellcheck"), "usr/bin/shellcheck");
-    const files = globSync("{components,deploy}/**/*.sh", { cwd: ROOT });
+    const files = globSync("{.github,components,deploy}/**/*.sh", { cwd: ROOT });
     assert.ok(files.includes(join("components", "brokers", "start", "shell", "init.sh")));
     const { status, stdout, stderr } = spawnSync(program, files, { cwd: ROOT, encoding: "utf8" });
     assert.equal(`${stdout}${stderr}`, "");

@@ -1,20 +1,20 @@
 name: Set up
-description: Node.js, the packages, the Pulumi CLI and a kubeconfig, for the steps that work on a stack
+description: Installs Node.js, the packages and the Pulumi CLI, and writes the kubeconfig
 inputs:
   kubeconfig:
-    description: Its text
+    description: The contents of the kubeconfig file
     required: true
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v5
+    - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
       with:
         node-version-file: .nvmrc
         cache: npm
     - run: npm ci
       shell: bash
-    # Without a command it only installs the CLI.
-    - uses: pulumi/actions@v7
+    # Without a command, this action only installs the CLI.
+    - uses: pulumi/actions@8e5e406f4007fca908480587cb9893c07090f58d # v7.0.0
       with:
         pulumi-version-file: .pulumi.version
     - name: Write the kubeconfig

@@ -1,7 +1,8 @@
-/** The agent commands behind `npm run backup` and the backup CronJobs. */
+/** The agent commands behind the `backup` command and the backup CronJobs. */
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { RetryOptions } from "../../../kafka/client/retry.ts";
 import { defineCliCommand } from "../../shared/runtime/agentCommand.ts";
+import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
 import { parseDurationFlag } from "../../shared/runtime/flags.ts";
 import {
   BACKUP_REASONS,
@@ -85,15 +86,23 @@ export const metadataBackupCommand = defineCliCommand<
   },
 });
 
-export const listBackupsCommand = defineCliCommand<BackupConnectionFlags>({
+export const listBackupsCommand = defineCliCommand<BackupConnectionFlags & { withArchives?: true }>({
   name: "backup-list",
   description: "List the backups of a bucket, the newest first, and the topics whose records it has",
   timeout: BACKUP_COMMAND_TIMEOUT_MS,
-  flags: addBucketFlags,
+  flags: (command, env) =>
+    addBucketFlags(command, env).option(
+      "--with-archives",
+      "with --json, print { backups, archives } instead of the list of backups",
+    ),
   async run(flags, { env, retry, out }) {
-    const { printBackupList } = await import("./metadata/inspect.ts");
+    const { printBackupLines, printBackupList } = await import("./metadata/inspect.ts");
     const { printArchiveList } = await import("./archive/inspect.ts");
     const store = await openWithDeadline(flags, retry(), env);
+    if (flags.withArchives) {
+      out.document({ backups: await printBackupLines(store, out), archives: await printArchiveList(store, out) });
+      return AGENT_EXIT_CODES.ok;
+    }
     const code = await printBackupList(store, out);
     await printArchiveList(store, out);
     return code;

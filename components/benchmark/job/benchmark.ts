@@ -72,7 +72,7 @@ export async function benchmarkCluster(
     const testTopic = await createBenchmarkTopic(cluster, options, request.like, retry);
     const { partitions, replicationFactor, brokers } = testTopic;
     out.progress(
-      `${request.records} records at ${request.rate}/s, ${request.size} B each, ${compression}, on ${partitions.length} partitions with replication factor ${replicationFactor}, as ${request.like} has them`,
+      `writing ${request.records} records at ${request.rate}/s, ${request.size} B each, ${compression}, on ${partitions.length} partitions with replication factor ${replicationFactor}, like the topic ${request.like}`,
     );
     try {
       const figures = await measure(testTopic, request, compression, stopped);
@@ -190,7 +190,7 @@ function startThread(task: BenchmarkThreadTask, stopped: AbortSignal): Thread {
     // Any result that the thread posted has already been received, so this error only matters if there was none.
     events.emit(
       "error",
-      new Error(stopped.aborted ? "stopped before its end" : `a thread that ${task.does}s ended early`),
+      new Error(stopped.aborted ? "stopped before it finished" : `a thread that ${task.does}s ended early`),
     );
   });
   const ready = once(events, THREAD_READY_MESSAGE).then(() => undefined);

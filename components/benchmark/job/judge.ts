@@ -59,7 +59,7 @@ export function evaluateBenchmark(
     `99 of 100 written within ${formatNumber(writing.p99)} ms`,
     ...(failed > 0 ? [`${formatNumber(failed)} not written`] : []),
     ...(unread > 0 ? [`${formatNumber(unread)} not read back`] : []),
-    ...((failed > 0 || unread > 0) && problem !== undefined ? [`first of all: ${problem}`] : []),
+    ...((failed > 0 || unread > 0) && problem !== undefined ? [`first error: ${problem}`] : []),
   ].join(", ");
   const goal = [
     `${formatNumber(wanted)} records/s`,
@@ -67,7 +67,7 @@ export function evaluateBenchmark(
   ].join(" ");
   if (!isTooSlow && !isBelowRate && failed === 0 && unread === 0) {
     if (asked >= wanted * MIN_RATE_RATIO) return { answer: "met", why: `${summary}; the target is ${goal}` };
-    return { answer: "inconclusive", why: `${summary}, but the target is ${goal}: run it with --rate ${wanted}` };
+    return { answer: "inconclusive", why: `${summary}, but the target is ${goal}. Run it with --rate ${wanted}` };
   }
   const load = { ...volumes, rate: asked };
   if (volumes.throughput !== undefined && requiredVolumeThroughput(load) > volumes.throughput) {
@@ -78,7 +78,7 @@ export function evaluateBenchmark(
     const why = `its busiest thread had work for ${Math.round(busy * 100)} % of the time, and records waited up to ${formatNumber(ownDelay)} ms for it`;
     return {
       answer: "inconclusive",
-      why: `${summary}; the client was the limit: ${why}. Give it more --threads, or processors`,
+      why: `${summary}; the client was the limit: ${why}. Raise --threads, or the CPU in benchmark.resources`,
     };
   }
   return { answer: "missed", why: `${summary}; the target is ${goal}` };

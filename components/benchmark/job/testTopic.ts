@@ -65,7 +65,7 @@ export async function createBenchmarkTopic(
   );
   const model = topics.find((topic) => topic.name === templateTopic);
   if (!model)
-    throw new Error(`found no topic ${templateTopic}, whose settings the benchmark is to have; name another by --like`);
+    throw new Error(`found no topic ${templateTopic} to copy the settings from. Choose another topic with --like`);
   const logsIn = options.security.sasl !== undefined;
   for (const topic of topics)
     if (isLeftBehind(topic.name ?? "")) await removeTopicAndUser(cluster, topic.name ?? "", logsIn);

@@ -35,11 +35,11 @@ export const isFlowStopped = (flow: ReplicationFlow, found: ReadonlyMap<string, 
 /** Returns the reason why a flow is not replicating, or undefined if it is running. */
 export function findFlowProblem(flow: ReplicationFlow, found: ReadonlyMap<string, ConnectorInfo>): string | undefined {
   const source = found.get(flow.source.name);
-  if (source === undefined) return `connector ${flow.source.name} is missing: bring the stack up first`;
+  if (source === undefined) return `connector ${flow.source.name} is missing. Deploy the stack first`;
   const states = [source.state, ...source.tasks.map(({ state }) => state)];
   const badState = states.find((state) => state !== "RUNNING");
   if (badState === undefined) return undefined;
-  const remedy = badState === "STOPPED" ? "; `dr switch --undo` starts it again" : "";
+  const remedy = badState === "STOPPED" ? ". To start it again, run `dr switchover --undo`" : "";
   return `connector ${flow.source.name} is ${badState}, expected RUNNING${remedy}`;
 }
 

@@ -65,7 +65,7 @@ export async function findCutoverBlockers(plan: CutoverPlan): Promise<string[]> 
   const consuming = own.map(({ name }) => name).filter((name) => busy.has(name) && !isMoved(name));
   if (consuming.length === 0) return [];
   return [
-    `${plan.names.to} has members in ${summarizeList(consuming)}: stop these consumers there, as a group's offsets can't be set meanwhile`,
+    `${plan.names.to} has members in ${summarizeList(consuming)}. Stop these consumers, because the offsets of an active group cannot be set`,
   ];
 }
 
@@ -89,13 +89,13 @@ export async function runCutover(plan: CutoverPlan, out: Reporter): Promise<Cuto
   try {
     if (acls === undefined)
       out.line(
-        `${names.from} has no authorizer: stop the producers; they count as stopped when no topic grows for 10 s`,
+        `${names.from} has no authorizer, so stop the producers yourself. They count as stopped when no topic grows for 10 s`,
       );
     else {
       const newAcls = closed.flatMap((topic) => cutoverAclsToCreate(acls, topic, copiers.from));
       await createAclBindings(from, newAcls, retry());
       await waitForDenyAclsToApply(from, closed, retry());
-      out.line(`${names.from} takes no more records of ${pluralize(topics.length, "topic")}`);
+      out.line(`${names.from} rejects writes to ${pluralize(topics.length, "topic")}`);
     }
     copyEnds = await waitUntilFullyMirrored(plan, acls ? QUIET_MS.denied : QUIET_MS.open, began + plan.limit);
     await plan.keep?.(copyEnds);
@@ -103,17 +103,17 @@ export async function runCutover(plan: CutoverPlan, out: Reporter): Promise<Cuto
   } catch (error) {
     await removeDenyAcls(from, closed, copiers.from, plan).catch((cleanupError: unknown) => {
       throw new Error(
-        `${describeError(error)}. Writers are still denied at ${names.from}, as the DENY ACLs could not be removed: ${describeError(cleanupError)}. Run the same command again`,
+        `${describeError(error)}. Producers are still denied at ${names.from}, because the DENY ACLs could not be removed: ${describeError(cleanupError)}. Run the same command again`,
       );
     });
     out.error(
-      `failed: ${describeError(error)}. Writers may go on at ${names.from}, ${elapsed()} after they were stopped`,
+      `failed: ${describeError(error)}. Producers can continue at ${names.from}, ${elapsed()} after they were stopped`,
     );
     return undefined;
   }
   const ms = Date.now() - began;
   out.line(
-    `0 records lost: the last record of ${pluralize(copyEnds.size, "partition")} is at ${names.to}. Writers may go on there, ${elapsed()} after they were stopped`,
+    `0 records lost: the last record of ${pluralize(copyEnds.size, "partition")} is at ${names.to}. Producers can continue there, ${elapsed()} after they were stopped`,
   );
   await moveGroups(plan, acls, copyEnds, out);
   return { copyEnds, ms };
@@ -182,9 +182,9 @@ async function moveGroups(
     newlyDenied.some(({ name }) => name === group) ? copyEnds : undefined,
   );
   for (const problem of problems) out.error(`x ${problem}`);
-  if (problems.length > 0) throw new Error("not all groups have their offsets; run it again");
+  if (problems.length > 0) throw new Error("the offsets of some groups were not set. Run the same command again");
   const staying = own.filter(({ name }) => !readsMovedOnly(name)).map(({ name }) => name);
-  out.line(`${pluralize(own.length, "consumer group")} may go on at ${names.to}, each at its next record`);
+  out.line(`${pluralize(own.length, "consumer group")} can continue at ${names.to}, each at its next record`);
   if (staying.length > 0)
     out.line(
       `${summarizeList(staying)} also ${staying.length === 1 ? "reads" : "read"} topics that stay at ${names.from}`,

@@ -90,6 +90,12 @@ export async function describeNewestRecords(
 
 const formatTimestamp = (time: number): string => new Date(time).toISOString();
 
+export interface DataLossReport {
+  readonly lost: readonly TopicDataLoss[];
+  /** When the source's end offsets were last recorded, in milliseconds since the epoch. */
+  readonly known: number | undefined;
+}
+
 /**
  * Prints which offsets of each topic were lost.
  * @param copied the first unreplicated offset of each partition when the flow stopped, keyed like `orders/0`
@@ -99,7 +105,7 @@ export async function reportDataLoss(
   { name, topics }: { readonly name: string; readonly topics: readonly string[] },
   copied: ReadonlyMap<string, number>,
   out: Reporter,
-): Promise<void> {
+): Promise<DataLossReport> {
   const snapshot = await readEndOffsetsSnapshot(clusters.to, name, clusters.retry());
   // Any other topic was created on this cluster and has nothing to lose.
   const mirroredTopics = new Set(
@@ -116,12 +122,12 @@ export async function reportDataLoss(
   const sum = missing.reduce((total, loss) => total + loss.missing, 0);
   const snapshotNote =
     snapshot.time === undefined
-      ? `nobody has noted where ${name} ended`
-      : `as ${name} was at ${formatTimestamp(snapshot.time)}; what came to it after that is not counted`;
+      ? `the end offsets of ${name} were never recorded`
+      : `records that reached ${name} after ${formatTimestamp(snapshot.time)} are not counted`;
   const summary =
     sum === 0
       ? "no record is known to be missing"
-      : `${pluralize(sum, "offset")} of ${summarizeList(missing.map(({ topic }) => topic))} missing, with markers of transactions`;
+      : `${pluralize(sum, "offset")} of ${summarizeList(missing.map(({ topic }) => topic))} missing, including transaction markers`;
   out.line(`${summary}: ${snapshotNote}`);
-  out.document({ outcome: "switched", lost: losses, known: snapshot.time });
+  return { lost: losses, known: snapshot.time };
 }

@@ -35,6 +35,7 @@ import {
 } from "./failoverContext.ts";
 import { selectTopicsByPatterns } from "./flow.ts";
 import { readMirroredGroups } from "./groups.ts";
+import { DRY_RUN_NOTICE, refuseMove, reportMove } from "./moveReport.ts";
 import { openPartitionLogs } from "./partition.ts";
 import { raiseProducerIds } from "./producerIds.ts";
 import { inferCutoverPoint } from "./recordSearch.ts";
@@ -74,33 +75,34 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
   const { yes, within } = options;
   const { flow, from: old, to: here, workers, sharedHost, retry, out } = failover;
   if (!(await isClusterReachable(old))) {
-    out.error(`refused: ${flow.from} doesn't answer`);
-    return AGENT_EXIT_CODES.refused;
+    return refuseMove(failover, [`${flow.from} does not answer`]);
   }
   const found = await fetchMirrorConnectors(workers);
   if (!hasFlowSwitchedOver(flow, found)) {
-    out.error(
-      `refused: the switchover from ${flow.from} is not complete: \`dr switch\` moves the other topics; \`dr switch --undo\` opens those again that nobody has written to at ${flow.to}`,
-    );
+    const code = refuseMove(failover, [
+      `the switchover from ${flow.from} is not complete. Run \`dr switchover\` to move the other topics, or \`dr switchover --undo\` to return the topics that nobody has written to at ${flow.to}`,
+    ]);
     if (sharedHost) out.line(`if a failback has just ended, ${formatDnsInstruction(sharedHost, flow.from)}`);
-    return AGENT_EXIT_CODES.refused;
+    return code;
   }
   const { topics, own } = await selectFailbackTopics(failover, options.topics);
   const connector = withExcludedTopics(options.connector, own);
   const change = failbackCutoverPlan(failover, connector, topics, within);
   const forks = await findForks(failover, topics, await change.noted());
   printFailbackPlan(failover, forks, topics);
-  for (const topic of own) out.line(`  ${topic}  stays at ${flow.to}: ${flow.from} never had it; --topics names it`);
+  for (const topic of own)
+    out.line(`  ${topic}  stays at ${flow.to}, because ${flow.from} never had it. To include it, add it to --topics`);
   const running = found.get(connector.name);
   const hasDifferentTopics = running && running.config["topics.exclude"] !== connector.config["topics.exclude"];
   const blockers = await findCutoverBlockers(change);
   if (sharedHost)
     blockers.push(...(await checkExternalClientReadiness(forwardCutoverPlan(failover, topics, 0))).problems);
-  if (hasDifferentTopics) blockers.push("a run before has begun with other topics: give --topics as it was then");
-  for (const line of blockers) out.error(`refused: ${line}`);
-  if (blockers.length > 0) return AGENT_EXIT_CODES.refused;
+  if (hasDifferentTopics)
+    blockers.push("an earlier failback started with other topics. Use the same --topics as that run");
+  if (blockers.length > 0) return refuseMove(failover, blockers);
   if (!yes) {
-    out.line("nothing was changed. Again with --yes does it");
+    out.line(DRY_RUN_NOTICE);
+    reportMove(failover, "planned", { topics });
     return AGENT_EXIT_CODES.ok;
   }
   // If the connector is already running, an earlier run created it, and it continues from its committed offsets.
@@ -113,15 +115,18 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
       workers,
       forks.flatMap(({ topic, index, next }) => toMirrorSourceOffsets(flow.to, topic, index, next)),
     );
-    out.line(`what is new at ${flow.to} is on its way to ${flow.from}`);
+    out.line(`replicating the new records of ${flow.to} to ${flow.from}`);
   }
   if (sharedHost) await raiseProducerIds(here, old, retry);
   await waitUntilCaughtUp(failover, topics, connector);
   // Ask to close the listener only now, because external clients would otherwise be blocked for the whole catch-up.
   const steps = sharedHost ? (await checkExternalClientReadiness(change)).steps : [];
   if (steps.length > 0) {
-    out.line(`${flow.from} has caught up, and the copy goes on. Do this, then run the same command again:`);
+    out.line(
+      `${flow.from} has caught up, and replication continues. Take these steps, then run the same command again:`,
+    );
     for (const step of steps) out.error(`  ${step}`);
+    reportMove(failover, "waiting", { topics, steps });
     return AGENT_EXIT_CODES.drift;
   }
   const result = await runCutover(change, out);
@@ -154,9 +159,9 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
   await excludeMovedGroups(flow, workers, () => []);
   await clearCutoverPoints(here, flow.from, topics, retry());
   await resumeMirrorFlow(flow, workers, positions);
-  out.line(`${flow.from} is copied to ${flow.to} again`);
+  out.line(`${flow.from} is replicated to ${flow.to} again`);
   if (sharedHost) out.line(formatDnsInstruction(sharedHost, flow.from));
-  out.document({ outcome: "back", topics, pauseMs: result.ms });
+  reportMove(failover, "back", { topics, pauseMs: result.ms });
   return AGENT_EXIT_CODES.ok;
 }
 
@@ -230,7 +235,7 @@ function printFailbackPlan(
     const [first, next] = alone;
     if (next > first)
       out.line(
-        `! ${topic}/${index}: ${flow.from} alone has offsets ${first} to ${next - 1}; they stay there, before what comes from ${flow.to}`,
+        `! ${topic}/${index}: ${flow.from} alone has offsets ${first} to ${next - 1}. They stay there, before the records from ${flow.to}`,
       );
   }
 }
@@ -260,7 +265,7 @@ async function allowMirrorMaker(
 ): Promise<void> {
   const opened = await removeDenyAcls(cluster, toDenyAclTargets("topic", topics), principal, { retry });
   if (opened > 0)
-    out.line(`${name} takes records of ${pluralize(opened, "topic")} again, so that the copy can write there`);
+    out.line(`${name} accepts writes to ${pluralize(opened, "topic")} again, so that MirrorMaker can write there`);
 }
 
 /** Waits until new records reach the original cluster about as fast as they are written. */
@@ -278,7 +283,9 @@ async function waitUntilCaughtUp(
       if (left.length === 0) break;
       const problem = findFlowProblem({ ...failover.flow, source }, await fetchMirrorConnectors(failover.workers));
       if (problem?.includes("FAILED"))
-        throw new Error(`${problem}: the log of the workers says why; the same command continues after that`);
+        throw new Error(
+          `${problem}. Fix the cause that the log of the MirrorMaker workers shows, then run the same command again`,
+        );
       failover.out.progress(`not copied back yet: ${summarizeList(left)}`);
     }
     if (Date.now() - startedAt < CAUGHT_UP_MS) return;

@@ -76,7 +76,7 @@ export function selectFailoverFlow(
   const [flow, another] = candidates;
   if (another) {
     const names = candidates.map(({ from }) => from).join(" or ");
-    throw new Error(`topics are copied here from several clusters: name one by --cluster ${names}`);
+    throw new Error(`topics are replicated here from several clusters. Choose one with --cluster ${names}`);
   }
   if (flow) return flow;
   const copies = found.map(({ from, to, prefix }) => `${from} to ${to}${prefix === "" ? "" : `, renamed ${prefix}…`}`);
@@ -93,7 +93,9 @@ function patternListMatcher(list: string | undefined): (name: string) => boolean
       return new RegExp(`^(?:${pattern})$`);
     } catch {
       // If the pattern were ignored, producers would keep writing to its topics on the source.
-      throw new Error(`found the pattern ${pattern}, which Java alone reads; expected one without Java's additions`);
+      throw new Error(
+        `found the pattern ${pattern}, which only Java supports; expected a pattern without Java's extensions`,
+      );
     }
   });
   return (name) => expressions.some((pattern) => pattern.test(name));
@@ -163,7 +165,7 @@ export function selectTopicsByPatterns(names: readonly string[], patternList: st
   const unmatched = patterns.filter((pattern) => !names.some(patternListMatcher(pattern)));
   if (unmatched.length === 0 && patterns.length > 0) return names.filter(patternListMatcher(patternList));
   throw new Error(
-    `--topics: ${unmatched.join(", ") || "it"} names no copied topic; expected some of ${names.join(", ") || "none"}`,
+    `--topics: ${unmatched.join(", ") || "it"} matches no replicated topic; expected some of ${names.join(", ") || "none"}`,
   );
 }
 

@@ -1,4 +1,4 @@
-/** Defines the agent commands behind `npm run dr`, which move clients to another cluster. */
+/** Defines the agent commands behind the `dr` command, which move clients to another cluster. */
 import type { Command } from "commander";
 import { readConnectorFolder } from "../../connect/job/connectorFolder.ts";
 import { type AgentCommandContext, defineCliCommand } from "../../shared/runtime/agentCommand.ts";

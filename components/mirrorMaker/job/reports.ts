@@ -32,7 +32,9 @@ export async function reportMirrorStatus(
   const isStandby = flow.to === here && flow.prefix === "";
   if (isStandby) await renewCutoverPoints(to, flow.from, retry());
   if (hasFlowSwitchedOver(flow, found)) {
-    out.line(`clients have moved from ${flow.from} to ${flow.to}: nothing is copied; \`dr back\` is the failback`);
+    out.line(
+      `clients have moved from ${flow.from} to ${flow.to}, so nothing is replicated. To return, run \`dr failback\``,
+    );
     // A lost cluster comes back with its listener open, and clients that still know its brokers would write to it.
     const shouldCheckListeners =
       failover.sharedHost &&
@@ -41,10 +43,12 @@ export async function reportMirrorStatus(
       (await isClusterReachable(from));
     const steps = shouldCheckListeners ? await listenerClosingSteps(from, flow.from, retry()) : [];
     for (const step of steps) out.error(`x ${step}`);
+    out.document({ from: flow.from, to: flow.to, state: "switched", outside: steps });
     return steps.length > 0 ? AGENT_EXIT_CODES.drift : AGENT_EXIT_CODES.ok;
   }
   if (!(await isClusterReachable(from))) {
-    out.error(`${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` says what is missing`);
+    out.error(`${flow.from} does not answer. If it is lost, \`dr failover\` continues with the replicated records`);
+    out.document({ from: flow.from, to: flow.to, state: "unreachable" });
     return AGENT_EXIT_CODES.failed;
   }
   const topics = await listMirroredTopics(from, flow, retry(), chosen);
@@ -68,7 +72,7 @@ export async function reportMirrorStatus(
   for (const line of await findRetentionMismatches(toMirrorClusterPair(failover, topics), flow)) out.line(line);
   // A user that is only meant for replication may lack the permission to describe ACLs.
   const notChecked = (error: unknown): string[] => {
-    out.line(`not checked whether topics are closed to writers at ${flow.from}: ${describeError(error)}`);
+    out.line(`could not check whether producers are blocked at ${flow.from}: ${describeError(error)}`);
     return [];
   };
   const moved = isStandby ? await listWriteDeniedTopics(failover, topics).catch(notChecked) : [];
@@ -84,10 +88,18 @@ export async function reportMirrorStatus(
   const hasUnintended = unmirrored.some(({ isUnmeant }) => isUnmeant);
   out.line(
     lagging.length === 0
-      ? `in sync: all of ${pluralize(rows.length, "topic")} at ${flow.from} is at ${flow.to}`
+      ? `in sync: ${flow.to} has all records of ${pluralize(rows.length, "topic")} at ${flow.from}`
       : `${lagging.length} of ${pluralize(rows.length, "topic")} not in sync`,
   );
-  out.document({ from: flow.from, to: flow.to, topics: rows, staying: unmirrored, problem, outside: unready });
+  out.document({
+    from: flow.from,
+    to: flow.to,
+    state: "replicating",
+    topics: rows,
+    staying: unmirrored,
+    problem,
+    outside: unready,
+  });
   return lagging.length === 0 && problem === undefined && !hasUnintended && unready.length === 0
     ? AGENT_EXIT_CODES.ok
     : AGENT_EXIT_CODES.drift;

@@ -70,13 +70,13 @@ const formatBrokerIds = (listeners: readonly ExternalListener[]): string =>
 
 function stepsToOpen(listeners: readonly ExternalListener[], name: string): string[] {
   const closed = listeners.filter(({ isClosed }) => isClosed);
-  const step = `${name} refuses clients outside (broker ${formatBrokerIds(closed)}): deploy its stack with externalAccess.closed=false`;
+  const step = `${name} rejects external clients (broker ${formatBrokerIds(closed)}): deploy its stack with externalAccess.closed=false`;
   return closed.length > 0 ? [step] : [];
 }
 
 function stepsToClose(listeners: readonly ExternalListener[], name: string): string[] {
   const open = listeners.filter(({ isClosed }) => !isClosed);
-  const step = `${name} still accepts clients outside (broker ${formatBrokerIds(open)}): deploy its stack with externalAccess.closed=true`;
+  const step = `${name} still accepts external clients (broker ${formatBrokerIds(open)}): deploy its stack with externalAccess.closed=true`;
   return open.length > 0 ? [step] : [];
 }
 
@@ -95,7 +95,7 @@ export const listenerOpeningSteps = async (
 ): Promise<string[]> => stepsToOpen(await readExternalListeners(cluster, name, retry), name);
 
 export const listenerClosedMessage = (name: string): string =>
-  `clients outside still wait: run this again, or deploy the stack of ${name} with externalAccess.closed=false`;
+  `external clients are still blocked. Run the same command again, or deploy the stack of ${name} with externalAccess.closed=false`;
 
 export interface ExternalClientReadiness {
   /** The reasons why clients cannot move through DNS at all. */
@@ -119,7 +119,7 @@ export async function checkExternalClientReadiness({
   const sharedAddresses = source
     .map((listener) => listener.advertised)
     .filter((address) => target.some(({ advertised }) => advertised === address));
-  const clash = `${names.from} and ${names.to} both advertise ${summarizeList(sharedAddresses)}; expected broker names of each cluster's own, as clients would take one cluster's broker for the other's and records would fail: change externalAccess.hostTemplate of one stack`;
+  const clash = `${names.from} and ${names.to} both advertise ${summarizeList(sharedAddresses)}; expected different broker names, because clients would confuse the clusters and writes would fail. Change externalAccess.hostTemplate of one stack`;
   const lockedOut = `MirrorMaker uses the listener of ${names.from}'s clients, which a switchover closes; expected another: set externalAccess.mirrorPort there, and that port in mirrorMaker.clusters.${names.from}.brokers`;
   return {
     problems: [

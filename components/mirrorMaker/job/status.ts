@@ -69,7 +69,7 @@ export const isMirrorInSync = ({ behind, isMissing }: MirroredTopicStatus): bool
 export function formatMirrorStatus(status: MirroredTopicStatus): string {
   const { topic, partitions, behind, behindMs, foreign, isMissing } = status;
   const size = `${topic}  ${pluralize(partitions, "partition")}`;
-  if (isMissing) return `x ${size}  is not there`;
+  if (isMissing) return `x ${size}  is missing at the target`;
   const written = foreign > 0 ? `; ${pluralize(foreign, "partition")} of the copy written to by others` : "";
   if (isMirrorInSync(status)) return `  ${size}  in sync${written}`;
   return `x ${size}  ${pluralize(behind, "offset")} and ${Math.ceil(behindMs / 1000)} s behind${written}`;
@@ -82,4 +82,4 @@ export const formatUnmirroredTopic = (
 ): string => `${isUnmeant ? "x" : " "} ${topic}  stays at ${from}: ${why}`;
 
 export const unmirroredRecordsMessage = ({ from }: ReplicationFlow, topics: readonly string[]): string =>
-  `${from} has records in ${topics.join(", ")}, which MirrorMaker leaves out or renames: move them by an application's own means, or give them up, and name the topics in mirrorMaker.clusters.${from}.config["topics.exclude"]`;
+  `${from} has records in ${topics.join(", ")}, which MirrorMaker skips or renames. Move these records yourself or give them up, then list the topics in mirrorMaker.clusters.${from}.config["topics.exclude"]`;

@@ -34,6 +34,7 @@ import {
 } from "./failoverContext.ts";
 import { sourceConnectorName } from "./flow.ts";
 import { readMirroredGroups } from "./groups.ts";
+import { DRY_RUN_NOTICE, refuseMove, reportMove } from "./moveReport.ts";
 import { openPartitionLogs } from "./partition.ts";
 import { raiseProducerIds } from "./producerIds.ts";
 import {
@@ -67,8 +68,6 @@ export interface SwitchoverOptions {
   readonly within: number;
 }
 
-const DRY_RUN_NOTICE = "nothing was changed. Again with --yes does it";
-
 function printDnsInstruction({ sharedHost, flow, out }: FailoverContext): void {
   if (sharedHost) out.line(formatDnsInstruction(sharedHost, flow.to, sharedHost.own));
 }
@@ -80,15 +79,15 @@ export async function runSwitchover(
   const { flow, from, workers, sharedHost, retry, out } = failover;
   const found = await fetchMirrorConnectors(workers);
   if (hasFlowSwitchedOver(flow, found)) {
-    out.line(`the switchover from ${flow.from} to ${flow.to} is done already; \`dr back\` is the failback`);
+    out.line(`the switchover from ${flow.from} to ${flow.to} is already done. To return, run \`dr failback\``);
     printDnsInstruction(failover);
+    reportMove(failover, "nothing");
     return AGENT_EXIT_CODES.ok;
   }
   if (!(await isClusterReachable(from))) {
-    out.error(
-      `refused: ${flow.from} doesn't answer; if it is lost, \`dr switch --source-lost\` fails over with what was copied`,
-    );
-    return AGENT_EXIT_CODES.refused;
+    return refuseMove(failover, [
+      `${flow.from} does not answer. If it is lost, \`dr failover\` continues with the replicated records`,
+    ]);
   }
   const topics = await listMirroredTopics(from, flow, retry(), chosen);
   const closed = await listWriteDeniedTopics(failover, topics);
@@ -118,27 +117,27 @@ export async function runSwitchover(
   // cluster.
   blockers.push(...problems, ...(yes ? steps : []));
   if (sharedHost && !isLast)
-    blockers.push(`${sharedHost.name} moves the clients of all topics: leave out --topics, or add --no-shared-host`);
+    blockers.push(`${sharedHost.name} moves the clients of all topics. Remove --topics, or add --no-shared-host`);
 
   for (const row of status.filter((topicStatus) => !isMirrorInSync(topicStatus))) out.line(formatMirrorStatus(row));
   for (const line of await findRetentionMismatches(plan, flow)) out.line(line);
   out.line(`plan: switchover from ${flow.from} to ${flow.to}`);
-  out.line(`  1. ${flow.from} takes no more records of ${pluralize(topics.length, "topic")}: ${summarizeList(topics)}`);
+  out.line(`  1. ${flow.from} rejects writes to ${pluralize(topics.length, "topic")}: ${summarizeList(topics)}`);
   out.line(
-    `  2. once all are at ${flow.to}, writers go on there; where that takes over ${within / 1000} s, at ${flow.from}`,
+    `  2. producers continue at ${flow.to} once it has all records, or at ${flow.from} if that takes over ${within / 1000} s`,
   );
   const names = groups.map(({ name }) => name);
   const follow = names.length === 1 ? "follows" : "follow";
   out.line(`  3. ${pluralize(names.length, "consumer group")} ${follow}: ${summarizeList(names) || "none"}`);
-  if (sharedHost) out.line(`  4. clients outside follow once the DNS record ${sharedHost.name} leads to ${flow.to}`);
+  if (sharedHost) out.line(`  4. external clients follow once the DNS record ${sharedHost.name} points to ${flow.to}`);
   for (const unmirroredTopic of unmirrored) out.line(formatUnmirroredTopic(flow, unmirroredTopic));
-  for (const line of blockers) out.error(`refused: ${line}`);
-  if (blockers.length > 0) return AGENT_EXIT_CODES.refused;
+  if (blockers.length > 0) return refuseMove(failover, blockers);
   // This also runs without --yes, while clients can still write, because closing a large gap takes minutes.
   if (sharedHost) await raiseProducerIds(from, failover.to, retry);
   if (!yes) {
     for (const step of steps) out.line(`before --yes: ${step}`);
     out.line(DRY_RUN_NOTICE);
+    reportMove(failover, "planned", { topics, groups: names, steps });
     return AGENT_EXIT_CODES.ok;
   }
   const result = await runCutover(plan, out);
@@ -148,7 +147,7 @@ export async function runSwitchover(
   }
   await stopFlowIfAllSwitched(failover, topics);
   printDnsInstruction(failover);
-  out.document({ outcome: "switched", topics, pauseMs: result.ms });
+  reportMove(failover, "switched", { topics, groups: names, pauseMs: result.ms });
   return AGENT_EXIT_CODES.ok;
 }
 
@@ -186,11 +185,11 @@ async function stopFlowIfAllSwitched(failover: FailoverContext, switched: readon
   const closed = await listWriteDeniedTopics(failover, all);
   const remaining = all.filter((name) => !switched.includes(name) && !closed.includes(name));
   if (remaining.length > 0) {
-    out.line(`still written to at ${flow.from}, and copied on: ${summarizeList(remaining)}`);
+    out.line(`still written to at ${flow.from}, and still replicated: ${summarizeList(remaining)}`);
     return;
   }
   await stopFlowPermanently(flow, workers);
-  out.line(`the copy from ${flow.from} has ended; \`dr back\` is the failback`);
+  out.line(`replication from ${flow.from} has stopped. To return, run \`dr failback\``);
 }
 
 /** Returns the topics that have moved in a partial switchover, or all selected topics otherwise. */
@@ -233,14 +232,14 @@ export async function undoSwitchover(
       if (isWritten) written.push(log.what);
     }
   if (written.length > 0) {
-    out.error(
-      `refused: ${flow.to} has records that ${flow.from} lacks, in ${summarizeList(written)}; after the switchover of all topics, a failback (\`dr back\`) takes them along`,
-    );
-    return AGENT_EXIT_CODES.refused;
+    return refuseMove(failover, [
+      `${flow.to} has records that ${flow.from} lacks, in ${summarizeList(written)}. To keep them, switch all topics over and then run \`dr failback\``,
+    ]);
   }
-  out.line(`plan: writers and consumer groups of ${pluralize(topics.length, "topic")} go on at ${flow.from}`);
+  out.line(`plan: producers and consumer groups of ${pluralize(topics.length, "topic")} continue at ${flow.from}`);
   if (!yes) {
     out.line(DRY_RUN_NOTICE);
+    reportMove(failover, "planned", { topics });
     return AGENT_EXIT_CODES.ok;
   }
   const { all } = await readMirroredGroups(clusters, forwardCutoverPlan(failover, topics, 0).isCopiedGroup);
@@ -271,14 +270,15 @@ export async function undoSwitchover(
   const patterns = returned.map(({ name }) => toLiteralPattern(name));
   await excludeMovedGroups(flow, workers, (before) => before.filter((pattern) => !patterns.includes(pattern)));
   if (hasFlowSwitchedOver(flow, now) || isFlowStopped(flow, now)) await resumeMirrorFlow(flow, workers, positions);
-  out.line(`clients may go on at ${flow.from}`);
+  out.line(`clients can continue at ${flow.from}`);
   if (failover.sharedHost) {
     out.line(
-      `if the DNS record has led to ${flow.to}, deploy that with externalAccess.closed=true until clients have left`,
+      `if the DNS record has pointed to ${flow.to}, deploy that stack with externalAccess.closed=true until clients have left`,
     );
     for (const step of await listenerOpeningSteps(from, flow.from, retry())) out.line(step);
     out.line(formatDnsInstruction(failover.sharedHost, flow.from));
   }
+  reportMove(failover, "undone", { topics, groups });
   return AGENT_EXIT_CODES.ok;
 }
 
@@ -292,22 +292,24 @@ export async function runFailover(failover: FailoverContext, { yes }: Switchover
     return false;
   });
   if (isRunning) {
-    out.error(`refused: ${flow.from} answers, so nothing has to be lost: leave out --source-lost`);
-    return AGENT_EXIT_CODES.refused;
+    return refuseMove(failover, [`${flow.from} answers, so no record has to be lost. Run \`dr switchover\` instead`]);
   }
   const topics = await listMirroredTopics(to, flow, retry());
   if (!yes) {
     for (const { topic, newest } of await describeNewestRecords(failover, topics))
       out.line(`  ${topic}  copied up to ${newest}`);
-    out.line(`plan: failover: the copy from ${flow.from} ends, and clients go on at ${flow.to} with what is there`);
-    out.line(`the end of the copy tells which offsets are missing; ${DRY_RUN_NOTICE}`);
+    out.line(
+      `plan: failover: replication from ${flow.from} stops, and clients continue at ${flow.to} with the replicated records`,
+    );
+    out.line(`the missing offsets are known only after replication has stopped; ${DRY_RUN_NOTICE}`);
+    reportMove(failover, "planned", { topics });
     return AGENT_EXIT_CODES.ok;
   }
   if (failover.sharedHost) await raiseProducerIds(to, to, retry);
   await stopFlowPermanently(flow, workers, true);
   const copied = await fetchMirroredOffsets(flow, workers);
   await saveCutoverPoints(to, flow.from, await failoverCutoverPoints(failover, topics, copied), retry());
-  await reportDataLoss(failover, { name: flow.from, topics }, copied, out);
+  const losses = await reportDataLoss(failover, { name: flow.from, topics }, copied, out);
   const { all } = await readMirroredGroups(
     { ...toMirrorClusterPair(failover, topics), from: to },
     forwardCutoverPlan(failover, topics, 0).isCopiedGroup,
@@ -320,16 +322,17 @@ export async function runFailover(failover: FailoverContext, { yes }: Switchover
     failover,
   );
   out.line(
-    `writers and ${pluralize(groups.length, "consumer group")} may go on at ${flow.to}: groups at their last copied offsets, ${summarizeList(groups) || "none"}`,
+    `producers and ${pluralize(groups.length, "consumer group")} can continue at ${flow.to}. Groups resume at their last replicated offsets: ${summarizeList(groups) || "none"}`,
   );
-  out.line(`when ${flow.from} is there again, \`dr back\` says which records it alone has`);
+  out.line(`when ${flow.from} is back, \`dr failback\` lists the records that were never replicated`);
   if (failover.sharedHost) {
     out.line(
-      `keep clients outside away from ${flow.from}, and deploy it with externalAccess.closed=true once it answers`,
+      `keep external clients away from ${flow.from}, and deploy it with externalAccess.closed=true once it answers`,
     );
     for (const step of await listenerOpeningSteps(to, flow.to, retry())) out.line(step);
   }
   printDnsInstruction(failover);
+  reportMove(failover, "switched", { topics, groups, ...losses });
   return AGENT_EXIT_CODES.ok;
 }
 

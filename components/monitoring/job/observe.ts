@@ -95,7 +95,7 @@ const partitionKey = ({ topic, partition }: Pick<GroupPartitionOffset, "topic" |
   formatTopicPartition(topic, partition);
 
 /** Returns the groups that a broker coordinates, because each broker lists only those. */
-async function fetchGroups(
+export async function fetchGroups(
   cluster: KafkaClusterClient,
   broker: Broker,
   isExcluded: (group: string) => boolean,

@@ -23,9 +23,13 @@ export interface AgentCommandContext {
   readonly deadline: number;
   /** Returns retry options whose deadline is `timeout` from now. */
   readonly retry: () => RetryOptions;
-  /** Connects to the brokers with the pod's credentials, runs `body`, and then disconnects. */
+  /**
+   * Connects to the brokers with the pod's credentials, runs `body`, and then disconnects.
+   * @param requestTimeout how long to wait for each response, in milliseconds; defaults to one minute
+   */
   readonly connected: <T>(
     body: (cluster: KafkaClusterClient, options: KafkaClusterClientOptions) => Promise<T>,
+    requestTimeout?: number,
   ) => Promise<T>;
   /** The path of the pod's client properties file, or undefined if the pod does not authenticate. */
   readonly clientConfig: string | undefined;

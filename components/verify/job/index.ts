@@ -25,6 +25,8 @@ export interface VerifyInput {
    * flag, because the agent of an earlier release rejects unknown flags but ignores unknown input.
    */
   readonly brokerZones?: BrokerZones;
+  /** Shortens the wait for each response, if a node is known to be down. The default is one minute. */
+  readonly requestTimeoutMs?: number;
 }
 
 export const verifyCommand = defineJsonCommand<VerifyInput, { roundTrip?: string; records: number; health?: boolean }>({
@@ -61,7 +63,7 @@ export const verifyCommand = defineJsonCommand<VerifyInput, { roundTrip?: string
         out.line(formatZoneReportLine(outcome));
       }
       return code;
-    });
+    }, input.requestTimeoutMs);
     if (probe) out.line(await probe);
     return exitCode;
   },

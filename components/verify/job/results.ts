@@ -13,10 +13,13 @@ export interface VerifyCheckResult {
   /** The finding of the check, or the reason why it failed or was skipped. */
   readonly detail: string;
   readonly milliseconds: number;
+  /** Marks a check that was skipped because the stack lacks its subject. The terminal output leaves it out. */
+  readonly isInapplicable?: true;
 }
 
 /** The result of a check that may have no duration, because it only evaluates what was read before. */
-export type UntimedCheckResult = Omit<VerifyCheckResult, "milliseconds"> & { readonly milliseconds?: number };
+export type UntimedCheckResult = Omit<VerifyCheckResult, "id" | "milliseconds"> &
+  Partial<Pick<VerifyCheckResult, "id" | "milliseconds">>;
 
 type Counts = Readonly<Record<VerifyCheckResult["state"], number>>;
 

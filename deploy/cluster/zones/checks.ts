@@ -71,7 +71,8 @@ function describeUnknownZones(unreadable: string | undefined, racks: BrokerZones
   const reason = unreadable ?? "the pods' Kubernetes nodes have no zone label";
   const names = [...new Set(Object.values(racks))].sort();
   const fallback = `, so only the brokers' racks are known (${names.join(", ")}). They were not compared with the nodes, and dedicated controllers and ZooKeeper were not checked`;
-  return result("zones", "zones", "skip", names.length > 0 ? `${reason}${fallback}` : reason);
+  const skipped = result("zones", "zones", "skip", names.length > 0 ? `${reason}${fallback}` : reason);
+  return unreadable === undefined && names.length === 0 ? { ...skipped, isInapplicable: true } : skipped;
 }
 
 /** Returns the brokers with their racks in place of the unknown zones. */

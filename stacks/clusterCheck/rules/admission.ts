@@ -134,7 +134,7 @@ function findRemedy(
     };
   return {
     path: "namespace.name",
-    remedy: `change the stack file as the message asks (docs/additions.md shows how to add labels and annotations to pods), or have namespace ${namespace.name} exempted from the policy`,
+    remedy: `change the stack file as the message asks (docs/additions.md shows how to add labels and annotations to pods), or ask an administrator to exempt namespace ${namespace.name} from the policy`,
   };
 }
 

@@ -161,7 +161,7 @@ function unsuitableClassProblems(
   }
   if (!used.bindsImmediately || zones < 2 || used.provisioner === STATIC_PROVISIONER) return [];
   const expected =
-    "WaitForFirstConsumer, because a volume that is created before its pod is placed decides the pod's zone";
+    "WaitForFirstConsumer, because a volume that is created before its pod is scheduled decides the pod's zone";
   return [
     {
       ...problem,

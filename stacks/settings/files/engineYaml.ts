@@ -128,7 +128,7 @@ const NUMBER_TAG: ScalarTag = {
     const date = parseTimestamp(text);
     if (date !== undefined) return Object.assign(new Scalar(date), { format: DATE });
     if (/^[-+]?\.(?:inf|Inf|INF)$|^\.(?:nan|NaN|NAN)$/.test(text))
-      onError(`${text} is no number that a setting can have`);
+      onError(`${text} is not a valid number for a setting`);
     return parseNumber(text) ?? text;
   },
 };

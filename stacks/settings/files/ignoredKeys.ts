@@ -34,8 +34,16 @@ export function findIgnoredKeys(
   const withoutDoubts = (...problems: SettingsProblem[]) => ({ problems, doubts: [] });
   const top = content ?? {};
   const fileProblem = (found: string, remedy: string): SettingsProblem => {
-    const expected = `config: and below it settings such as ${project}:preset`;
-    return { rule: "stack-file-unreadable", severity: "error", path: file, found, expected, remedy };
+    const expected = `config: with settings such as ${project}:preset below it`;
+    return {
+      rule: "stack-file-unreadable",
+      severity: "error",
+      message: `Pulumi would not find the settings in ${file}.`,
+      path: file,
+      found,
+      expected,
+      remedy,
+    };
   };
   if (!isJsonObject(top))
     return withoutDoubts(fileProblem(formatRedacted(top), "write a mapping that begins with config:"));
@@ -73,7 +81,7 @@ export function findIgnoredKeys(
     problems.push(fileProblem(`${project}: ${formatRedacted(nested)}`, remedy));
   }
   if (outside.length > 0) {
-    const remedy = "put config: on a line above, and indent them by two blanks";
+    const remedy = "add the line config: above them, and indent them by two spaces";
     problems.push(fileProblem(`${formatKeyList(outside)} outside of config:`, remedy));
   }
   // A file without settings is fine if it imports Pulumi environments, because the engine adds their settings.
@@ -81,10 +89,10 @@ export function findIgnoredKeys(
   if (problems.length > 0 || hasProjectSettings || usesSharedEnvironments) return { problems, doubts };
   const rest = [...others, ...foreign];
   if (rest.length > 0) {
-    const remedy = `write settings as ${project}:<key> below config:, and take out what is none`;
+    const remedy = `write settings as ${project}:<key> below config:, and remove the other keys`;
     return withoutDoubts(fileProblem(`only ${formatKeyList(rest)}`, remedy));
   }
-  const remedy = `write what is to run, or ${project}:preset: none for a platform of defaults, without topics`;
+  const remedy = `add your settings, or ${project}:preset: none for a default platform without topics`;
   return { problems, doubts: [fileProblem("no settings", remedy)] };
 }
 
@@ -137,8 +145,9 @@ const formatKeyList = (keys: readonly string[]): string =>
 const misspeltKeyProblem = (path: string, correct: string, value: unknown): SettingsProblem => ({
   rule: "unknown-key",
   severity: "error",
+  message: `Pulumi ignores the key ${path}.`,
   path,
   found: `${path}: ${formatRedacted(value)}`,
-  expected: `${correct}, as nothing reads ${path}`,
+  expected: correct,
   remedy: `did you mean ${correct}?`,
 });

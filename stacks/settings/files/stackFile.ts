@@ -65,9 +65,17 @@ export function readStackFile(
   });
   const doubled = [...keysBySetting].filter(([, keys]) => keys.length > 1);
   const duplicateProblems = doubled.map(([setting, keys]): SettingsProblem => {
-    const found = `${keys.join(" and ")}, which are one key`;
-    const remedy = `take one of the two out of ${file}`;
-    return { rule: "duplicate-key", severity: "error", path: setting, found, expected: "each key once", remedy };
+    const found = `${keys.join(" and ")}, which are the same setting`;
+    const remedy = `remove one of the two from ${file}`;
+    return {
+      rule: "duplicate-key",
+      severity: "error",
+      message: `${setting} is set twice.`,
+      path: setting,
+      found,
+      expected: "each key once",
+      remedy,
+    };
   });
   const { problems, doubts } = findIgnoredKeys(yaml, name, file);
   const empty = entries.filter(([key, value]) => value === "" && (key === "preset" || key === "environment"));
@@ -82,8 +90,16 @@ export function readStackFile(
 
 /** Reports an empty value, which typically comes from a template with an unset variable. */
 const emptyValueProblem = (path: string): SettingsProblem => {
-  const remedy = `write its name, or leave ${path} out for the default`;
-  return { rule: "invalid-value", severity: "error", path, found: "no text", expected: "a name", remedy };
+  const remedy = `write a name, or remove ${path} to use the default`;
+  return {
+    rule: "invalid-value",
+    severity: "error",
+    message: `${path} is empty.`,
+    path,
+    found: "no text",
+    expected: "a name",
+    remedy,
+  };
 };
 
 /**

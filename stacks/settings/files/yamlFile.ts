@@ -1,11 +1,14 @@
 /** Reads a YAML file of the project. If the file is invalid, it reports the faulty lines and how to fix them. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { resolve } from "node:path";
+
+import { existsSync, readFileSync } from "node:fs";
+import { basename, resolve } from "node:path";
 import { type Document, isAlias, isMap, isScalar, isSeq, LineCounter, visit, type YAMLError, YAMLMap } from "yaml";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { SettingsError, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
-import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
+import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { decodeYamlBytes, findNonStringKeys, parsePulumiYaml } from "./engineYaml.ts";
+import { listStackFileNames, stackNameOfFile, suggestStackName } from "./stackNames.ts";
 
 export interface ParsedYamlFile {
   readonly document: Document;
@@ -36,12 +39,12 @@ export function readYamlFile(dir: string, file: string, allowMissing = false): P
   const lineAt = (offset: number) => lines.linePos(offset).line;
   const keys = findNonStringKeys(document).map(({ text: key, offset }) => {
     const remedy = key.startsWith("{")
-      ? "put text with braces in quotes, and fill a template in first"
+      ? "quote text that contains braces; if this is a template, render it first"
       : `write "${key}": in quotes`;
     return unreadableProblem(`${file}:${lineAt(offset)}`, `the key ${key}`, "text as a key", remedy);
   });
   const aliases = findInvalidAliases(document).map(({ offset, found, remedy }) =>
-    unreadableProblem(`${file}:${lineAt(offset)}`, found, "an anchor that stands before it", remedy),
+    unreadableProblem(`${file}:${lineAt(offset)}`, found, "an anchor that is defined earlier", remedy),
   );
   const problems = [...syntaxProblems(document, text, file, lineAt), ...keys, ...aliases];
   if (problems.length > 0) throw new SettingsError(problems);
@@ -49,9 +52,9 @@ export function readYamlFile(dir: string, file: string, allowMissing = false): P
     return { document, content: document.toJS() };
   } catch (error) {
     if (!(error instanceof ReferenceError)) throw error;
-    const remedy = "write out what stands there, or take fewer anchors within others";
+    const remedy = "write the values out, or nest fewer anchors";
     throw new SettingsError([
-      unreadableProblem(file, "anchors that refer to each other a million times", "fewer", remedy),
+      unreadableProblem(file, "anchors that refer to each other a million times", "fewer nested anchors", remedy),
     ]);
   }
 }
@@ -61,17 +64,31 @@ function readBytes(dir: string, file: string): Uint8Array {
     return readFileSync(resolve(dir, file));
   } catch (error) {
     const reason = error instanceof Error && "code" in error ? String(error.code) : String(error);
-    const found = reason === "ENOENT" ? "no such file" : reason;
-    throw new SettingsError([unreadableProblem(file, found, "a stack file", suggestStack(dir, file))]);
+    if (reason === "ENOENT") throw new SettingsError([missingFileProblem(dir, file)]);
+    const remedy = "check that it is a file, and that you may read it";
+    throw new SettingsError([unreadableProblem(file, reason, "a readable file", remedy)]);
   }
 }
 
-function suggestStack(dir: string, file: string): string {
-  const stackIn = (name: string) => /^Pulumi\.(.+)\.yaml$/.exec(name)?.[1] ?? [];
-  const stacks = existsSync(dir) ? readdirSync(dir).flatMap(stackIn) : [];
-  const [closest] = suggestSimilarWords([stackIn(file)].flat().join(""), stacks);
-  if (closest !== undefined) return `did you mean ${closest}?`;
-  return `name a stack that has one${stacks.length === 0 ? "" : `: ${stacks.slice(0, 5).join(", ")}`}`;
+function missingFileProblem(dir: string, file: string): SettingsProblem {
+  const problem = (message: string, remedy: string): SettingsProblem => ({
+    ...unreadableProblem(file, "no such file", file === "Pulumi.yaml" ? "a project file" : "a stack file", remedy),
+    message,
+  });
+  if (file === "Pulumi.yaml")
+    return problem(
+      `${resolve(dir)} is not a Pulumi project.`,
+      "run the command in the folder that contains Pulumi.yaml",
+    );
+  const stacks = listStackFileNames(dir);
+  const choose = stacks.length === 0 ? "" : `use one of the stacks ${summarizeList(stacks, 5)}, or `;
+  const stack = basename(file) === file ? stackNameOfFile(file) : undefined;
+  if (stack === undefined) return problem(`The stack file ${file} does not exist.`, `${choose}correct the path`);
+  const closest = suggestStackName(stack, stacks);
+  return problem(
+    `Stack "${stack}" not found.${closest === undefined ? "" : ` Did you mean "${closest}"?`}`,
+    `${closest === undefined ? choose : `use ${closest}, or `}create the stack with \`${commandLine(`init ${stack}`)}\``,
+  );
 }
 
 /** Reports only the first error on each line, because the others follow from it. */
@@ -106,17 +123,17 @@ function explainSyntaxError(
   line: string,
 ): [found: string, expected: string, remedy: string] {
   const found = message.replace(/ at line \d+, column \d+:[^]*/, "");
-  if (code === "TAB_AS_INDENT") return [found, "YAML", "indent the line by blanks, as those around it"];
+  if (code === "TAB_AS_INDENT") return [found, "YAML", "indent the line with spaces"];
   if (code === "MULTIPLE_DOCS")
-    return ["a second document after ---", "one, as the engine reads no other", "take the line --- out"];
+    return ["a second document after ---", "one document, because Pulumi reads only the first", "remove the line ---"];
   if (code === "TAG_RESOLVE_FAILED")
-    return [found, "a value: nothing replaces what stands behind a tag", "write the value itself"];
-  if (line.includes("{{")) return [`${found}, in a line with {{`, "YAML", "fill the template in first"];
+    return [found, "a plain value, because Pulumi does not evaluate tags", "write the value itself"];
+  if (line.includes("{{")) return [`${found}, in a line with {{`, "YAML", "render the template first"];
   if (code === "MULTILINE_IMPLICIT_KEY" || code === "BLOCK_AS_IMPLICIT_KEY")
     return [
       found,
-      "a key, a colon, a blank and a value",
-      "put a blank after the colon, and indent keys of one mapping alike",
+      "a key, a colon, a space and a value",
+      "put a space after the colon, and give all keys of a mapping the same indentation",
     ];
   return [found, "YAML", "correct the line"];
 }
@@ -134,17 +151,17 @@ function findInvalidAliases(document: Document): { offset: number; found: string
         isMap(isAlias(source) ? (source.resolve(document) ?? new YAMLMap()) : source),
       );
       if (areMappings) return;
-      const remedy = "write the name of a mapping's anchor behind <<, as in <<: *name";
+      const remedy = "write a mapping's anchor after <<, as in <<: *name";
       invalid.push({ offset: key.range?.[0] ?? 0, found: "<< without a mapping", remedy });
     },
     Alias(_, alias, ancestors) {
       const anchor = alias.resolve(document);
       const offset = alias.range?.[0] ?? 0;
       if (anchor === undefined) {
-        const remedy = `write &${alias.source} before the value that is meant, or text with an asterisk in quotes`;
+        const remedy = `write &${alias.source} before the value that you refer to, or quote text that starts with an asterisk`;
         invalid.push({ offset, found: `*${alias.source}, and no &${alias.source} above it`, remedy });
       } else if (ancestors.includes(anchor)) {
-        invalid.push({ offset, found: `*${alias.source} within &${alias.source} itself`, remedy: "take it out" });
+        invalid.push({ offset, found: `*${alias.source} within &${alias.source} itself`, remedy: "remove the alias" });
       }
     },
   });
@@ -152,7 +169,15 @@ function findInvalidAliases(document: Document): { offset: number; found: string
 }
 
 function unreadableProblem(path: string, found: string, expected: string, remedy: string): SettingsProblem {
-  return { rule: "stack-file-unreadable", severity: "error", path, found, expected, remedy };
+  return {
+    rule: "stack-file-unreadable",
+    severity: "error",
+    message: `${path.replace(/:\d+$/, "")} cannot be read as a stack file.`,
+    path,
+    found,
+    expected,
+    remedy,
+  };
 }
 
 /** Reports a duplicate key with its path, which the parser's error does not include. */
@@ -175,9 +200,10 @@ function duplicateKeyProblem(document: Document, offset: number, file: string, l
   return {
     rule: isTopic ? "topic-duplicate" : "duplicate-key",
     severity: "error",
+    message: isTopic ? `Topic ${names[2] ?? ""} is declared twice.` : `${formatSettingPath(names)} is set twice.`,
     path: formatSettingPath(names),
     found: `the key a second time, in ${file} line ${line}`,
     expected: "each key once",
-    remedy: isTopic ? "merge the two topics into one, or rename one" : "take one of the two out",
+    remedy: isTopic ? "merge the two topics into one, or rename one" : "remove one of the two",
   };
 }

@@ -22,9 +22,9 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
   {
     at: /^$/,
     key: /^(?:entityOperator|topicOperator|userOperator)$/,
-    remedy: "take it out: topics.items and users.items do its work",
+    remedy: "remove it, and declare topics in topics.items and users in users.items",
   },
-  { at: /^$/, key: /^cruiseControl$/, remedy: "take it out: kafka.rebalance says how replicas move" },
+  { at: /^$/, key: /^cruiseControl$/, remedy: "remove it, and use kafka.rebalance to control how replicas move" },
   {
     at: /^(?:|kafka)$/,
     key: /^(?:provisioning|createTopics|KAFKA_CREATE_TOPICS)$/,
@@ -70,18 +70,18 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
   {
     at: /^topics$/,
     key: /^(?:partitions|defaultPartitions|numPartitions)$/,
-    remedy: "use kafka.defaultPartitions for all topics instead, or partitions of single ones",
+    remedy: "use kafka.defaultPartitions for all topics instead, or partitions for a single topic",
   },
   {
     at: /^topics$/,
     key: /^(?:retention|retentionBytes|replicationFactor|minInSyncReplicas|compression)$/,
-    remedy: "use kafka.{key} for all topics instead, or {key} of single ones",
+    remedy: "use kafka.{key} for all topics instead, or {key} for a single topic",
   },
   {
     at: /^topics$/,
     key: /^(?:defaults?|common)$/,
     remedy:
-      "use kafka.defaultPartitions, kafka.retention and the like instead; text that topics share stands outside of config:",
+      "use kafka.defaultPartitions, kafka.retention and similar settings instead; put YAML anchors outside of config:",
   },
   {
     at: /^topics\.items/,
@@ -91,25 +91,29 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
   { at: /^topics\.items/, key: /^(?:compact|compacted)$/, remedy: "use cleanupPolicy: compact instead" },
   { at: /^externalAccess$/, key: /^service$/, remedy: "use externalAccess.type instead" },
   { at: /^topics\.items/, key: /^minIsr$/i, remedy: "use minInSyncReplicas instead" },
-  { at: /^topics\.items/, key: /^(?:topicName|name)$/, remedy: "take it out: the topic's name is the key above" },
+  { at: /^topics\.items/, key: /^(?:topicName|name)$/, remedy: "remove it, because the key above is the topic's name" },
   {
     at: /^topics\.items/,
     key: /^(?:readers|writers)$/,
-    remedy: "take it out: topics that a team declares have readers and writers, as docs/teams.md shows",
+    remedy: "remove it; only a team's topics have readers and writers (docs/teams.md)",
   },
   { at: /^topics\.items/, key: /^description$/, remedy: "use purpose instead" },
   { at: /^topics\.items/, key: /^(?:owner|team)$/, remedy: "use contact instead" },
   { at: /^connect\.connectors/, key: /^connector\.class$/, remedy: "use class instead" },
   { at: /^connect\.connectors\.[^.]+$/, key: /\./, remedy: "move it under {at}.config" },
-  { at: /^connect$/, key: /^(?:image|build)$/, remedy: "name the images of plugins in connect.plugins" },
+  { at: /^connect$/, key: /^(?:image|build)$/, remedy: "list the plugins' images in connect.plugins" },
   { at: /^mirrorMaker\.clusters/, key: /^bootstrap\.?servers$/i, remedy: "use brokers instead" },
   {
     at: /^mirrorMaker$/,
     key: /^(?:source|target|sourceCluster|targetCluster|mirrors)$/,
-    remedy: "name the other cluster in mirrorMaker.clusters; direction says which way records go",
+    remedy: "add the other cluster to mirrorMaker.clusters, and set its direction",
   },
   { at: /^users\.items\..*quotas$/, key: /^controllerMutationRate$/, remedy: "did you mean mutationRate?" },
-  { at: /^users\.items/, key: /^authentication$/, remedy: "take it out: security.mode says how all users log in" },
+  {
+    at: /^users\.items/,
+    key: /^authentication$/,
+    remedy: "remove it, because security.mode decides how all users log in",
+  },
   { at: /^users\.items/, key: /^authorization$/, remedy: "use roles instead, or acls" },
 ];
 

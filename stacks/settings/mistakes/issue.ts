@@ -23,16 +23,30 @@ export function schemaIssueToProblem(
 ): SettingsProblem {
   // Redact the path too, because a value becomes part of the key if the space after its colon is missing.
   const problem = { severity: "error", path: redactSecretsInText(formatSettingPath(path)) } as const;
-  if (issue.code === "unrecognized_keys") return { ...problem, rule: "unknown-key", ...describeUnknownKey(path, tree) };
+  if (issue.code === "unrecognized_keys")
+    return {
+      ...problem,
+      rule: "unknown-key",
+      message: `${problem.path} is not a known setting.`,
+      ...describeUnknownKey(path, tree),
+    };
   const expected = describeExpected(issue);
   const value = getAtPath(tree, path);
   if (value === null && isMapEntryPath(path) && expected === TYPE_DESCRIPTIONS["object"]) {
     const remedy = `write ${String(path.at(-1))}: {}`;
-    return { ...problem, rule: ruleId(issue), found: "null", expected: "a mapping such as {}", remedy };
+    return {
+      ...problem,
+      rule: ruleId(issue),
+      message: `${problem.path} has no value.`,
+      found: "null",
+      expected: "a mapping such as {}",
+      remedy,
+    };
   }
   return {
     ...problem,
     rule: ruleId(issue),
+    message: `${problem.path} ${value === undefined ? "is missing" : "has an invalid value"}.`,
     found: formatRedacted(value, String(path.at(-1))),
     expected,
     remedy: chooseRemedy(issue, path, value, expected),
@@ -70,31 +84,31 @@ function chooseRemedy(
   const name = formatSettingPath(path);
   const word = guessEnumValue(issue, value);
   if (word !== undefined) return `did you mean ${word}?`;
-  if (value === ENCRYPTED) return `take what is encrypted out of ${name}: ${PASSWORD_ADVICE}`;
-  if (mayBeSecret(String(path.at(-1)), value)) return `take it out: ${PASSWORD_ADVICE}`;
+  if (value === ENCRYPTED) return `remove the encrypted value from ${name}, because ${PASSWORD_ADVICE}`;
+  if (mayBeSecret(String(path.at(-1)), value)) return `remove it, because ${PASSWORD_ADVICE}`;
   if (typeof value === "string" && /:\u00a0/.test(value) && expected === TYPE_DESCRIPTIONS["object"])
-    return "type an ordinary blank after the colon: this is a no-break space, as web pages have it";
-  if (value === undefined) return `add ${name}, or leave ${formatSettingPath(path.slice(0, -1))} out`;
+    return "replace the no-break space after the colon, which web pages often contain, with an ordinary space";
+  if (value === undefined) return `add ${name}, or remove ${formatSettingPath(path.slice(0, -1))}`;
   if (value === null && expected === TYPE_DESCRIPTIONS["object"])
-    return `write what belongs to ${name} below it, further to the right, or leave it out`;
+    return `indent the settings of ${name} below it, or remove it`;
   const intended = guessIntendedSettingValue(path, value);
   const key = path.at(-1);
   const text = intended === undefined ? "" : formatInlineYaml(typeof key === "string" ? { [key]: intended } : intended);
   // Don't suggest a line that is long or contains a secret.
   if (text !== "" && text.length <= 200 && !text.includes(REDACTED_PLACEHOLDER)) return `write ${text}`;
   if (Array.isArray(value) && (expected === TYPE_DESCRIPTIONS["record"] || expected === TYPE_DESCRIPTIONS["object"]))
-    return "write a mapping: each name as a key, with a colon behind it and no dash before it";
+    return "write a mapping, with a colon after each name and no dash before it";
   // Suggest quotes for any number, but for a boolean only in a free-form map. A label may well have the value "true",
   // whereas a setting such as a topic's name hardly does.
   const unquoted = (typeof value === "boolean" && isMapEntryPath(path)) || typeof value === "number";
   return unquoted && expected === TYPE_DESCRIPTIONS["string"]
     ? `write "${value}", in quotes`
-    : `give ${name} a value of that form, or leave it out`;
+    : `give ${name} a value of that form, or remove it`;
 }
 
 /** The placeholder for an encrypted value (see stacks/settings/files/stackFile.ts). */
 const ENCRYPTED = "[secret]";
-const PASSWORD_ADVICE = "the stack makes its passwords itself, and settings name the Secrets of others";
+const PASSWORD_ADVICE = "the stack generates its own passwords, and settings refer to other passwords by their Secret";
 
 function describeUnknownKey(
   path: readonly SettingPathSegment[],
@@ -113,8 +127,7 @@ function describeUnknownKey(
       value === null || (isJsonObject(value) && Object.keys(value).every((childKey) => entryKeys.includes(childKey)))
     );
   });
-  const fallback =
-    map === undefined ? "take it out" : `move it under ${formatSettingPath([...path.slice(0, -1), map])}`;
+  const fallback = map === undefined ? "remove it" : `move it under ${formatSettingPath([...path.slice(0, -1), map])}`;
   return {
     found: `${redactSecretsInText(key)}: ${formatRedacted(value, key)}`,
     expected: `one of ${known.join(", ")}`,

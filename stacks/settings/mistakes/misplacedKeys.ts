@@ -28,8 +28,8 @@ const DEPTH = { topic: 4, broker: 2 } as const;
 export function remedyForClientProperty(key: string): string | undefined {
   const clients = clientsSupportingKey(key);
   if (clients.length === 0) return undefined;
-  const [whose, where] = [clients.map((client) => `a ${client}'s`), clients.map((client) => `clients.${client}`)];
-  return `it is ${whose.join(" and ")}: move it to ${where.join(" or ")}, which recommends it to applications`;
+  const where = clients.map((client) => `clients.${client}`);
+  return `move it to ${where.join(" or ")}, because it is a ${clients.join(" and ")} property`;
 }
 
 /**
@@ -57,12 +57,12 @@ function remedyForUnsplitKey(path: readonly SettingPathSegment[], value: unknown
   const [parentPath, key] = [path.slice(0, -1).map(String), String(path.at(-1))];
   const [, name = "", valueText = ""] = /^([\w-]+):(\S+)$/.exec(key) ?? [];
   if (value === null && settingKeysAt(parentPath).includes(name))
-    return `put a blank after the colon: ${name}: ${redactPropertyValue(name, valueText)}`;
+    return `put a space after the colon: ${name}: ${redactPropertyValue(name, valueText)}`;
   const splitPath = key.includes(".") ? parseSetFlagPath([...parentPath, key].join("."), {}) : [];
   if (splitPath.length > path.length && isSettingPath(splitPath))
-    return `write each name on a line of its own, as in ${formatInlineYaml(withValueAtPath({}, splitPath.slice(parentPath.length), value))}, or set it by pulumi config set --path`;
+    return `nest the names, as in ${formatInlineYaml(withValueAtPath({}, splitPath.slice(parentPath.length), value))}, or use pulumi config set --path`;
   const isKafkaSetting = parentPath.length === 0 && settingKeysAt(["kafka"]).includes(key);
-  return isKafkaSetting ? "move it under kafka, further to the right" : undefined;
+  return isKafkaSetting ? "indent it under kafka" : undefined;
 }
 
 function remedyForKafkaProperty(path: readonly SettingPathSegment[]): string | undefined {
@@ -73,7 +73,7 @@ function remedyForKafkaProperty(path: readonly SettingPathSegment[]): string | u
   // Other tools, such as Strimzi, call a topic's replication factor `replicas`.
   if (location.kind === "topic" && key === "replicas") return "did you mean replicationFactor?";
   const [why, instead] = location.owned(key)?.split("; ") ?? [];
-  if (why !== undefined) return instead ?? `take it out: ${why}`;
+  if (why !== undefined) return instead ?? `remove it, because ${why}`;
   if (versionsSupportingKey(location.kind, key).length === 0) return remedyForClientProperty(key);
   const config = formatSettingPath([...path.slice(0, -1), "config"]);
   return key === writtenKey ? `move it under ${config}` : `write it as ${key} under ${config}`;

@@ -46,7 +46,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     id: "addition-without-pods",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "Additions name the label `app` of pods that the stack has: others would be added to nothing.",
+    summary: "An addition must refer to the label `app` of some of the stack's pods. Otherwise it has no effect.",
     check: (settings) =>
       Object.keys(settings.additions).flatMap((app) => {
         const apps = [...workloadsByApp(settings).keys()].sort();
@@ -58,7 +58,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
             path: formatSettingPath(["additions", app]),
             found: JSON.stringify(app),
             expected: `the label app of some of the stack's pods: ${apps.join(", ")}`,
-            remedy: closest === undefined ? "take it out, or enable its component" : `did you mean ${closest}?`,
+            remedy: closest === undefined ? "remove it, or enable its component" : `did you mean ${closest}?`,
           },
         ];
       }),
@@ -68,36 +68,37 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Additions replace no label, annotation, variable, volume, mount, container or port of the platform, nor a variable of its start scripts.",
+      "An addition must not replace a label, annotation, variable, volume, mount, container or port of the platform, or a variable of its start scripts.",
     check: forEachApp(findAdditionConflicts),
   },
   {
     id: "addition-volume-missing",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "An added mount names a volume that the pods have: Kubernetes rejects them otherwise.",
+    summary: "An added mount must refer to a volume of the pod, because Kubernetes rejects the pod otherwise.",
     check: forEachApp(findMountsWithoutVolume),
   },
   {
     id: "addition-without-fetcher",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "Only pods that download plugin archives take `pluginFetcher`, because it would have no effect on others.",
+    summary: "`pluginFetcher` has an effect only on pods that download plugin archives.",
     check: forEachApp(findMissingPluginFetcher),
   },
   {
     id: "addition-container-in-job",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "No container is added to the pods of Jobs: a Job ends only when all of its containers have.",
+    summary:
+      "A Job's pod must not get an additional container, because a Job finishes only when all its containers exit.",
     check: forEachApp((app, { containers = [] }, workloads) =>
       containers.length > 0 && workloads.every(({ isJob }) => isJob)
         ? [
             {
               path: formatSettingPath(["additions", app, "containers"]),
               found: containers.map(({ name }) => name).join(", "),
-              expected: "none, as these pods belong to Jobs, which would never end",
-              remedy: "take them out",
+              expected: "no additional container",
+              remedy: "remove the containers",
             },
           ]
         : [],
@@ -108,7 +109,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Added volumes and containers meet the namespace's Pod Security Standard: otherwise a node stops for its restart and gets no new pod.",
+      "Added volumes and containers must meet the namespace's Pod Security Standard. Otherwise a Kafka node stops for its restart and gets no new pod.",
     check: ({ additions, namespace: { podSecurity } }) =>
       podSecurity === "privileged"
         ? []

@@ -9,6 +9,8 @@ import type { SettingsProblem } from "../../../components/shared/settings/proble
 import type { DeepReadonly } from "../../../components/shared/settings/section.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 
+const DAY_MS = 24 * 60 * 60 * 1000;
+
 type Override = ParsedSettings["allowUnsafe"][number];
 
 /** The fields of a rule that are needed to validate an override. */
@@ -49,6 +51,28 @@ export function applyRuleOverrides(
   });
 }
 
+/**
+ * Adds the value of `allowUnsafe` that would override it to each error of an overridable rule.
+ * @param overrides the stack's current entries, which are kept
+ * @param today the date as `YYYY-MM-DD`, from which an expiry date is calculated
+ */
+export function suggestRuleOverrides(
+  problems: readonly SettingsProblem[],
+  overrides: readonly DeepReadonly<Override>[],
+  rules: readonly OverridableRule[],
+  today = new Date().toISOString().slice(0, 10),
+): SettingsProblem[] {
+  // Tomorrow rather than today, because dates are in UTC, where today may be almost over.
+  const tomorrow = new Date(Date.parse(today) + DAY_MS).toISOString().slice(0, 10);
+  return problems.map((problem) => {
+    const rule = rules.find(({ id }) => id === problem.rule);
+    if (problem.severity !== "error" || !rule?.overridable) return problem;
+    const entry = { rule: rule.id, reason: "accepted risk", ...(rule.expires === true ? { until: tomorrow } : {}) };
+    const entries = [...overrides.filter((override) => override.rule !== rule.id), entry];
+    return { ...problem, override: { key: "allowUnsafe", entries } };
+  });
+}
+
 function validateOverride(
   { rule: id, until }: Override,
   index: number,
@@ -63,12 +87,13 @@ function validateOverride(
     return {
       rule: "allow-unsafe-unknown",
       severity: "error",
+      message: `There is no rule named ${JSON.stringify(id)}.`,
       path: `${path}.rule`,
       found: JSON.stringify(id),
       expected: "the name of a rule that can be overridden",
       remedy:
         guess === undefined
-          ? "write the name that the problem has in brackets, or take the override out"
+          ? "use the name that the error shows in brackets, or remove the entry"
           : `did you mean ${guess}?`,
     };
   }
@@ -76,19 +101,21 @@ function validateOverride(
     return {
       rule: "allow-unsafe-refused",
       severity: "error",
+      message: `The rule ${id} cannot be overridden, because a stack that breaks it cannot work.`,
       path: `${path}.rule`,
       found: id,
-      expected: "a rule that can be overridden; the stack could not work without this one",
-      remedy: "keep to the rule and take the override out",
+      expected: "a rule that can be overridden",
+      remedy: "remove the entry, and fix the setting that breaks the rule",
     };
   }
   if (until === undefined && rule.expires === true) {
     return {
       rule: "allow-unsafe-open-ended",
       severity: "error",
+      message: `The override of ${id} must expire, so that it does not also allow later changes.`,
       path: `${path}.until`,
       found: "nothing",
-      expected: `a date: ${id} is about one change, and the next one like it must be refused again`,
+      expected: "a date",
       remedy: `set ${path}.until=${today}`,
     };
   }
@@ -96,9 +123,10 @@ function validateOverride(
   return {
     rule: "allow-unsafe-expired",
     severity: "error",
+    message: `The override of ${id} expired on ${until}.`,
     path: `${path}.until`,
     found: until,
     expected: `${today} or later`,
-    remedy: `keep to ${id} now, or set a new date and say why`,
+    remedy: `remove the entry, or set ${path}.until=${today} if you still need it`,
   };
 }

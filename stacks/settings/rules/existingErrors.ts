@@ -43,9 +43,13 @@ export function downgradeExistingErrors(
       (finding) => finding.path === path && finding.found === found,
     );
   };
-  return problems.map((problem) =>
-    problem.severity === "error" && isPreexisting(problem)
-      ? { ...problem, severity: "warning", remedy: `${problem.remedy}; the stack runs with it, so the change goes on` }
-      : problem,
-  );
+  return problems.map((problem): SettingsProblem => {
+    if (problem.severity !== "error" || !isPreexisting(problem)) return problem;
+    const { override: _unneeded, ...rest } = problem;
+    return {
+      ...rest,
+      severity: "warning",
+      remedy: `${problem.remedy}; this is only a warning, because the stack already runs with this value`,
+    };
+  });
 }

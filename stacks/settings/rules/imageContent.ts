@@ -39,7 +39,7 @@ function workerConfigs({ connect, mirrorMaker }: Settings): ConfigSection[] {
           {
             path: ["connect", "config"],
             config: Object.fromEntries(userEntries),
-            orElse: " name its plugin in connect.plugins,",
+            orElse: " add its plugin to connect.plugins,",
           },
         ]
       : []),
@@ -62,7 +62,7 @@ export const IMAGE_CONTENT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Classes that the config of brokers, Connect's workers and MirrorMaker names are in the image: Kafka's official image only has Kafka's own, and nothing would start with others.",
+      "A class in the config of brokers, Connect workers or MirrorMaker must be in the image, or the pods do not start. The official image has only Kafka's own classes.",
     check: (settings, { parsed }) =>
       // Check `kafka.config` as the user wrote it. The resolved config also has properties that the program adds, and
       // the program provides their classes itself.
@@ -73,7 +73,7 @@ export const IMAGE_CONTENT_RULES: readonly SettingsRule[] = [
               path: formatSettingPath([...path, key]),
               found: name,
               expected: `a class that is in ${settings.kafka.image}`,
-              remedy: `take it out,${orElse} or set kafka.image to an image of your own that adds its jar`,
+              remedy: `remove it,${orElse} or set kafka.image to your own image that adds its jar`,
             })),
           ),
       ),
@@ -82,7 +82,7 @@ export const IMAGE_CONTENT_RULES: readonly SettingsRule[] = [
     id: "jvm-flag-removed",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "JVM flags are supported by the image's Java: it doesn't start with others.",
+    summary: "JVM flags must be supported by the image's Java release, because the JVM does not start otherwise.",
     check: (settings) => {
       const {
         kafka: { version, jvmOptions },

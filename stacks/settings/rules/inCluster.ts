@@ -12,10 +12,26 @@ export const PREFLIGHT_RULE: OverridableRule & Pick<SettingsRule, "summary"> = {
   overridable: true,
   expires: true,
   summary:
-    "Before nodes restart, the quorum keeps its majority without one controller, all replicas are in sync and no partition is being reassigned: otherwise a rolling restart could stop writes or lose records.",
+    "Before nodes restart, the quorum must be able to lose a controller, all replicas must be in sync, and no reassignment may be running. Otherwise the restart could stop writes or lose records.",
 };
 
 export const IN_CLUSTER_RULES = [PREFLIGHT_RULE] as const;
+
+/** The warnings of stacks/state/manualChanges.ts. They only report what a deployment does, so they cannot be overridden. */
+export const MANUAL_CHANGE_RULES = [
+  {
+    id: "changed-by-hand",
+    severity: "warning",
+    summary:
+      "Fields that the stack manages should not be changed by hand, for example with `kubectl scale`, because a deployment overwrites them.",
+  },
+  {
+    id: "manual-changes-not-checked",
+    severity: "warning",
+    summary:
+      "The preview must be able to list the running objects. Otherwise it cannot show changes made by hand, and updating such a field fails with a conflict.",
+  },
+] as const;
 
 /** The rules that stacks/clusterCheck/ checks against the API server, each with the highest severity that it reports. */
 export const CLUSTER_RULES = [
@@ -23,106 +39,109 @@ export const CLUSTER_RULES = [
     id: "namespace-missing",
     severity: "error",
     overridable: true,
-    summary: "A namespace that the stack uses without creating it exists.",
+    summary: "A namespace that the stack does not create must already exist.",
   },
   {
     id: "permission-missing",
     severity: "error",
     overridable: true,
     summary:
-      "The account has the rights for the objects that the deployment adds. A preview with a read-only account is not refused.",
+      "The account must have the rights for the objects that the deployment adds. A read-only account can still preview.",
   },
   {
     id: "cert-manager-missing",
     severity: "error",
     overridable: true,
-    summary: "The cluster has cert-manager before the stack gets its first Certificate, unless the stack installs it.",
+    summary:
+      "The cluster must have cert-manager before the stack gets its first Certificate, unless the stack installs it.",
   },
   {
     id: "prometheus-operator-missing",
     severity: "error",
     overridable: true,
     summary:
-      "The cluster has the CRDs of Prometheus Operator before the stack gets a PodMonitor, PrometheusRule or AlertmanagerConfig.",
+      "The cluster must have the CRDs of Prometheus Operator before the stack gets a PodMonitor, PrometheusRule or AlertmanagerConfig.",
   },
   {
     id: "gateway-api-missing",
     severity: "error",
     overridable: true,
-    summary: "The cluster has Gateway API 1.5 or later before the stack gets its first TLSRoute.",
+    summary: "The cluster must have Gateway API 1.5 or later before the stack gets its first TLSRoute.",
   },
   {
     id: "storage-class-missing",
     severity: "error",
     overridable: true,
-    summary: "Each new claim has a StorageClass, the cluster's default class or a free PersistentVolume.",
+    summary: "Each new claim needs an existing StorageClass, the cluster's default class or a free PersistentVolume.",
   },
   {
     id: "storage-class-immediate",
     severity: "warning",
     overridable: true,
-    summary: "In a cluster with several zones, the StorageClass waits for the pod before it creates a volume.",
+    summary: "In a cluster with several zones, the StorageClass should wait for the pod before it creates a volume.",
   },
   {
     id: "storage-class-shared",
     severity: "warning",
     overridable: true,
-    summary: "The StorageClass provides block storage, and not a network file system such as NFS, EFS or Azure Files.",
+    summary:
+      "The StorageClass should provide block storage rather than a network file system such as NFS, EFS or Azure Files.",
   },
   {
     id: "hosts-too-few",
     severity: "warning",
     overridable: true,
-    summary: "With required anti-affinity, there is a Kubernetes node for each pod of a StatefulSet.",
+    summary: "With required anti-affinity, each pod of a StatefulSet needs its own Kubernetes node.",
   },
   {
     id: "host-spread-ignored",
     severity: "warning",
     overridable: true,
-    summary: "If small pods prefer separate hosts and separate zones, the Kubernetes nodes have a zone label.",
+    summary: "If small pods prefer separate hosts and separate zones, the Kubernetes nodes need a zone label.",
   },
   {
     id: "zones-too-few",
     severity: "error",
     overridable: true,
     summary:
-      "With rack awareness, the Kubernetes nodes are in three zones, or in one zone per pod. It is a warning if the stack file sets `rackAwareness.strict`, or the stack has volumes already.",
+      "Rack awareness needs Kubernetes nodes in three zones, or in one zone per pod. This is only a warning if the stack sets `rackAwareness.strict` or already has volumes.",
   },
   {
     id: "zones-without-room",
     severity: "warning",
     overridable: true,
-    summary: "With rack awareness, enough zones have a Kubernetes node with room for a pod.",
+    summary: "With rack awareness, enough zones must have a Kubernetes node with room for a pod.",
   },
   {
     id: "zones-not-strict",
     severity: "warning",
     overridable: true,
-    summary: "A new stack with rack awareness has strict limits per zone, or its stack file turns them off.",
+    summary:
+      "A new stack with rack awareness should have strict limits per zone, unless its stack file turns them off.",
   },
   {
     id: "priority-class-missing",
     severity: "error",
     overridable: true,
-    summary: "The PriorityClass in `scheduling.priorityClass` exists.",
+    summary: "The PriorityClass in `scheduling.priorityClass` must exist.",
   },
   {
     id: "admission-refused",
     severity: "error",
     overridable: true,
-    summary: "The cluster admits each new or changed workload, and a pod from its template, in a dry run.",
+    summary: "The cluster must admit each new or changed workload, and a pod from its template, in a dry run.",
   },
   {
     id: "admission-changes-resources",
     severity: "warning",
     overridable: true,
-    summary: "The cluster does not change the CPU or memory of a container when it admits the pod.",
+    summary: "The cluster should not change a container's CPU or memory when it admits the pod.",
   },
   {
     id: "cluster-check-skipped",
     severity: "warning",
     overridable: true,
-    summary: "The account has the rights to make every check.",
+    summary: "The account should have the rights for every check of the cluster.",
   },
 ] as const satisfies readonly (OverridableRule & { readonly severity: ProblemSeverity; readonly summary: string })[];
 

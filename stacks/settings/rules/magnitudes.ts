@@ -25,7 +25,7 @@ export const UNIT_MISTAKE_RULES: readonly SettingsRule[] = [
     id: "cores-over-node",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "A pod requests no more cores than a node has: a number without m counts whole cores.",
+    summary: "A pod must not request more cores than a Kubernetes node can have. A number without m means whole cores.",
     check: (settings) =>
       listLeafValues(settings).flatMap(([path, value]) => {
         const cores = path.slice(-2).join(".") === "requests.cpu" ? (parseCpuCores(String(value)) ?? 0) : 0;
@@ -46,7 +46,7 @@ export const UNIT_MISTAKE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Size limits and rates have a unit: a small bare number is of bytes, and keeps or lets through next to nothing.",
+      "Size limits and rates need a unit, because a bare number means bytes, and a small one allows almost nothing.",
     check: (_, { parsed: { kafka, topics, users, connect, mirrorMaker } }) =>
       listLeafValues({ kafka, topics, users, connect, mirrorMaker }).flatMap(([path, value]) => {
         const key = path.at(-1) ?? "";
@@ -84,7 +84,7 @@ export const UNIT_MISTAKE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Records are kept for 5 minutes at least, as brokers look for old ones that often; 1m is a minute, and no month.",
+      "Retention should be at least 5 minutes, because brokers check for old records only that often. Note that 1m is a minute, not a month.",
     check: ({ kafka: { config } }, { parsed: { kafka, topics } }) => {
       const checkIntervalMs = Number(config["log.retention.check.interval.ms"] ?? RETENTION_CHECK_INTERVAL_MS);
       const topicRetentions = Object.entries(topics.items).map(

@@ -30,22 +30,22 @@ const TOLERATION_CHECKS: readonly {
 }[] = [
   {
     broken: ({ key = "", operator }) => key === "" && operator !== "Exists",
-    expected: "a key, or operator Exists, which alone stands for every taint",
-    remedy: "name the key of the taint",
+    expected: "a key, or operator Exists to tolerate every taint",
+    remedy: "add the taint's key",
   },
   {
     broken: ({ operator, value = "" }) => operator === "Exists" && value !== "",
-    expected: "no value with operator Exists, which takes any",
-    remedy: "take the value out, or set operator to Equal",
+    expected: "no value, because operator Exists matches any value",
+    remedy: "remove the value, or set operator to Equal",
   },
   {
     broken: ({ effect, tolerationSeconds }) => tolerationSeconds !== undefined && effect !== "NoExecute",
-    expected: "tolerationSeconds with effect NoExecute alone, which evicts pods",
-    remedy: "set effect to NoExecute, or take tolerationSeconds out",
+    expected: "tolerationSeconds only with effect NoExecute",
+    remedy: "set effect to NoExecute, or remove tolerationSeconds",
   },
   {
     broken: ({ key = "", value = "" }) => (key !== "" && !isQualifiedName(key)) || !LABEL_VALUE.test(value),
-    expected: "key and value of a taint, spelt as those of a label",
+    expected: "a key and a value in the format of a label",
     remedy: "copy them from the node's taint",
   },
 ];
@@ -78,8 +78,7 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
     id: "label-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary:
-      "Labels are such as Kubernetes accepts: 63 characters of letters, digits, - _ . with a letter or digit at both ends.",
+    summary: "A label must be valid in Kubernetes.",
     check: (settings) =>
       labelMaps(settings).flatMap(({ path, map }) =>
         Object.entries(map)
@@ -88,7 +87,7 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
             path: formatSettingPath([...path, key]),
             found: formatRedacted(value, key),
             expected: "a label of at most 63 letters, digits, - _ . with a letter or digit at both ends",
-            remedy: "shorten or respell it",
+            remedy: "shorten it, or remove the other characters",
           })),
       ),
   },
@@ -96,7 +95,7 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
     id: "annotation-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Annotation keys have a form that Kubernetes accepts.",
+    summary: "An annotation's key must be valid in Kubernetes.",
     check: ({ externalAccess, additions }) =>
       [
         ...listExternalAnnotations(externalAccess),
@@ -111,7 +110,7 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
             path: formatSettingPath([...path, key]),
             found: JSON.stringify(key),
             expected: 'a key such as "external-dns.kubernetes.io/hostname"',
-            remedy: "respell the key",
+            remedy: "correct the key",
           })),
       ),
   },
@@ -119,7 +118,7 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
     id: "toleration-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A toleration has a key, or tolerates all taints by operator Exists: Kubernetes rejects pods with others.",
+    summary: "A toleration must be valid, because Kubernetes rejects the pods otherwise.",
     check: ({ scheduling: { tolerations } }) =>
       tolerations.flatMap((toleration, index) =>
         TOLERATION_CHECKS.filter(({ broken }) => broken(toleration)).map(({ expected, remedy }) => ({
@@ -134,8 +133,7 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
     id: "schedule-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary:
-      "A cron schedule is one that Kubernetes reads: five fields, each within its range, or a word such as @daily.",
+    summary: "A cron schedule must have five fields, each within its range, or be a word such as @daily.",
     check: ({ kafka, topics: { drift }, backup }) =>
       [
         { path: "topics.drift.schedule", schedule: drift.schedule, orNone: ", or null" },
@@ -153,7 +151,7 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
     id: "client-env-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Additional keys of a client namespace's ConfigMap are valid ConfigMap keys.",
+    summary: "The additional keys of a client namespace's ConfigMap must be valid ConfigMap keys.",
     check: ({ clients }) =>
       Object.entries(clients.namespaces).flatMap(([name, { env = {} }]) =>
         Object.keys(env)
@@ -162,7 +160,7 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
             path: formatSettingPath(["clients", "namespaces", name, "env", key]),
             found: JSON.stringify(key),
             expected: "letters, digits, - _ .",
-            remedy: "respell the key",
+            remedy: "correct the key",
           })),
       ),
   },

@@ -20,12 +20,12 @@ function nameFindings(path: string, name: string, remedy: Remedy): RuleFinding[]
   const found = JSON.stringify(name);
   if (/[^*]/.test(name) && name.includes("*")) {
     const prefix = prefixFromGlob(name);
-    const expected = 'whole names: Kafka takes the "*" for a part of this one';
+    const expected = 'whole names, because Kafka treats the "*" as part of the name';
     return [{ path, found, expected, remedy: prefix === undefined ? "write an entry for each name" : remedy(prefix) }];
   }
   return name === name.trim()
     ? []
-    : [{ path, found, expected: "a name without outer blanks", remedy: `write ${name.trim()}` }];
+    : [{ path, found, expected: "a name without surrounding spaces", remedy: `write ${name.trim()}` }];
 }
 
 /** The key of the prefix list that corresponds to each name list of a role. */
@@ -41,7 +41,7 @@ const userFindings = ({ users }: ParsedSettings): RuleFinding[] =>
             nameFindings(
               userSettingPath(user, "roles", index, key),
               name,
-              (prefix) => `take it out, and write ${PREFIX_LIST_KEYS[key]}: [${prefix}] beside it`,
+              (prefix) => `remove it, and add ${PREFIX_LIST_KEYS[key]}: [${prefix}] instead`,
             ),
           ),
         ),
@@ -52,7 +52,7 @@ const userFindings = ({ users }: ParsedSettings): RuleFinding[] =>
           : nameFindings(
               userSettingPath(user, "acls", index, "name"),
               name,
-              (prefix) => `write name: ${prefix}, and pattern: prefixed beside it`,
+              (prefix) => `write name: ${prefix} and pattern: prefixed`,
             ),
       ),
     ]);
@@ -72,7 +72,11 @@ function patternFindings(
     }
     if (isTrimmed || pattern === pattern.trim()) return [];
     return [
-      { ...location, expected: "a pattern without outer blanks", remedy: `write ${JSON.stringify(pattern.trim())}` },
+      {
+        ...location,
+        expected: "a pattern without surrounding spaces",
+        remedy: `write ${JSON.stringify(pattern.trim())}`,
+      },
     ];
   });
 }
@@ -98,7 +102,7 @@ export const NAME_LIST_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Lists of names have no star or outer blank, and patterns are regular expressions: `jobs-*` would fit no group but one of that very name.",
+      "Names must not contain a star or surrounding spaces, and patterns must be regular expressions. For example, `jobs-*` does not match `jobs-a`.",
     check: (settings, { parsed }) => [...userFindings(parsed), ...patternListFindings(settings)],
   },
 ];

@@ -2,6 +2,7 @@
 
 import { PRODUCTION_ONLY_ERROR, PRODUCTION_ONLY_WARNING, type SettingsRule } from "../../../components/rule.ts";
 import { enabledSecurityModes } from "../../../kafka/security/modes.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { formatDuration } from "../../../kafka/values/units.ts";
 
 /**
@@ -15,7 +16,8 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
     id: "prod-auto-create",
     severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
-    summary: "In production brokers don't create topics automatically: a misspelt name would become a topic.",
+    summary:
+      "In production, brokers must not create topics automatically, because a misspelt name would become a topic.",
     check: ({ kafka: { autoCreateTopics } }) =>
       autoCreateTopics
         ? [
@@ -23,7 +25,7 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
               path: "kafka.autoCreateTopics",
               found: "true",
               expected: "false",
-              remedy: "set kafka.autoCreateTopics=false, or name prod-auto-create in allowUnsafe with a reason",
+              remedy: "set kafka.autoCreateTopics=false",
             },
           ]
         : [],
@@ -32,7 +34,7 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
     id: "prod-plaintext",
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
-    summary: "In production connections are authenticated and encrypted.",
+    summary: "In production, connections should be authenticated and encrypted.",
     check: (settings) => {
       const { mode } = settings.security;
       const weakModes = enabledSecurityModes(settings).filter((openMode) => openMode !== "scram-tls");
@@ -42,8 +44,7 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
               path: mode === "scram-tls" ? "security.alongside" : "security.mode",
               found: weakModes.join(" and "),
               expected: "scram-tls",
-              remedy:
-                "bring scram-tls in by security.alongside; until then keep the pods behind security.networkPolicies",
+              remedy: `move a running stack to scram-tls with \`${commandLine("migrate <stack> security")}\`, and keep security.networkPolicies on until then`,
             },
           ]
         : [];
@@ -54,7 +55,7 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary:
-      "In production brokers have zones: replicas in the same zone are lost together, and existing replicas aren't moved later.",
+      "In production, brokers should be spread over zones, because replicas in one zone are lost together, and existing replicas are not moved later.",
     check: ({ rackAwareness: { enabled } }) =>
       enabled
         ? []
@@ -62,9 +63,9 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
             {
               path: "rackAwareness.enabled",
               found: "false",
-              expected: "true, before there are topics",
+              expected: "true, before the first topic is created",
               remedy:
-                "set rackAwareness.enabled=true, or name prod-without-zones in allowUnsafe where all nodes are in one zone",
+                "set rackAwareness.enabled=true, or add prod-without-zones to allowUnsafe if all Kubernetes nodes are in one zone",
             },
           ],
   },
@@ -72,7 +73,7 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
     id: "prod-unprotected",
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
-    summary: "In production what holds data is protected from deletion.",
+    summary: "In production, resources that hold data should be protected from deletion.",
     check: ({ deletionProtection }) =>
       deletionProtection
         ? []
@@ -81,7 +82,7 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
               path: "deletionProtection",
               found: "false",
               expected: "true",
-              remedy: "set deletionProtection=true; take it off for a planned tear-down only",
+              remedy: "set deletionProtection=true, and turn it off only for a planned removal",
             },
           ],
   },
@@ -89,7 +90,8 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
     id: "prod-shared-hosts",
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
-    summary: "In production no two brokers share a host: its failure would take two replicas at once.",
+    summary:
+      "In production, each broker needs its own Kubernetes node, so that one failure cannot take down two replicas.",
     check: ({ scheduling: { antiAffinity }, kafka: { replicas } }) =>
       antiAffinity === "required" || replicas === 1
         ? []
@@ -98,7 +100,7 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
               path: "scheduling.antiAffinity",
               found: antiAffinity,
               expected: "required",
-              remedy: "set scheduling.antiAffinity=required, with a node for each broker",
+              remedy: "set scheduling.antiAffinity=required, and provide a Kubernetes node for each broker",
             },
           ],
   },
@@ -106,7 +108,7 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
     id: "prod-short-grace",
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
-    summary: "In production a broker gets 300 s to stop: a killed one has to recover its log.",
+    summary: "In production, a broker needs 300 s to stop, because a killed broker has to recover its log.",
     check: ({ kafka: { terminationGrace } }) =>
       terminationGrace >= MIN_GRACE_MS
         ? []

@@ -22,9 +22,9 @@ const clashFindings = (settings: Settings, kinds: readonly TeamOwnershipConflict
     .filter(({ kind }) => kinds.includes(kind))
     .map(({ kind, team, value, other, otherValue }) => ({
       path: teamPath(team, kind),
-      found: `${value}, beside ${otherValue} of team ${other}`,
-      expected: "something that one team alone has",
-      remedy: `take it out of one of the two, or state other ${kind} for it`,
+      found: `${value}, which overlaps with ${otherValue} of team ${other}`,
+      expected: "a value that belongs to only one team",
+      remedy: `remove it from one of the two teams, or give that team other ${kind}`,
     }));
 
 /**
@@ -58,7 +58,8 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "team-name-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A team's name is a DNS label, and not `all`: it begins the names of its users, and names its namespace.",
+    summary:
+      "A team's name must be a DNS label other than `all`, because it is also its namespace and the prefix of its users.",
     check: (settings) =>
       listTeams(settings)
         .filter(({ name }) => name === ALL_TEAMS || !/^[a-z0-9](?:[-a-z0-9]{0,39}[a-z0-9])?$/.test(name))
@@ -66,7 +67,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
           path: teamPath(name),
           found: JSON.stringify(name),
           expected: "1 to 41 of a-z 0-9 - with a letter or digit at both ends, other than all",
-          remedy: "rename it, and state its older names under prefixes and namespaces",
+          remedy: "rename the team, and list its old names under prefixes and namespaces",
         })),
   },
   {
@@ -74,16 +75,16 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "No name belongs to two teams, nor to a team and the platform; `.` and `_` count as the same, as in Kafka's metrics.",
+      "A name must not belong to two teams, or to a team and the platform. `.` and `_` count as the same character, as in Kafka's metrics.",
     check: (settings) => [
       ...clashFindings(settings, ["prefixes", "names"]),
       ...listTeams(settings).flatMap(({ name, prefixes }) =>
         prefixes.flatMap((prefix) => {
           const platformTopic = enabledComponentTopics(settings).find((topic) => topic.name.startsWith(prefix));
           const path = teamPath(name, "prefixes");
-          const found = `${prefix}, beside the platform's topic ${platformTopic?.name ?? ""}`;
+          const found = `${prefix}, which matches the platform's topic ${platformTopic?.name ?? ""}`;
           return platformTopic
-            ? [{ path, found, expected: "another beginning", remedy: `state one such as team-${name}.` }]
+            ? [{ path, found, expected: "another prefix", remedy: `use a prefix such as "team-${name}."` }]
             : [];
         }),
       ),
@@ -93,7 +94,8 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "team-namespace-twice",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A namespace belongs to one team, and never the platform's own: its logins are there.",
+    summary:
+      "A namespace must belong to only one team, and must not be the platform's namespace, because a team can read the Secrets there.",
     check: (settings) => [
       ...clashFindings(settings, ["namespaces"]),
       ...listTeams(settings)
@@ -102,7 +104,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
           path: teamPath(name, "namespaces"),
           found: `${settings.namespace.name}, the platform's own`,
           expected: "a namespace of the team",
-          remedy: `set ${teamPath(name, "namespaces")} to where its applications run`,
+          remedy: `set ${teamPath(name, "namespaces")} to the namespaces of the team's applications`,
         })),
     ],
   },
@@ -110,7 +112,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "team-config-owned",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Teams are allowed topic configs that the platform doesn't set itself.",
+    summary: "Teams can be allowed only topic configs that the platform does not set itself.",
     check: (settings) =>
       listTeams(settings).flatMap(({ name, configs }) =>
         configs.flatMap((key) => {
@@ -118,7 +120,14 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
           const path = teamPath(name, "configs");
           return reason === undefined
             ? []
-            : [{ path, found: key, expected: `another one: ${reason}`, remedy: "take it out" }];
+            : [
+                {
+                  path,
+                  found: key,
+                  expected: `another key, because ${reason}`,
+                  remedy: "remove it",
+                },
+              ];
         }),
       ),
   },
@@ -128,8 +137,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "teams-without-login",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary:
-      "Teams need a security mode with authentication, and topics that are declared; else everybody may do everything.",
+    summary: "Teams need authentication and declared topics. Otherwise every client can do everything.",
     check: (settings) => {
       const found = !usesSasl(settings)
         ? "teams with security.mode plaintext"
@@ -138,7 +146,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
           : undefined;
       if (found === undefined || settings.teams === undefined) return [];
       const remedy = usesSasl(settings) ? "set kafka.autoCreateTopics=false" : "set security.mode=scram";
-      return [{ path: "teams.items", found, expected: "logins, and topics that are declared", remedy }];
+      return [{ path: "teams.items", found, expected: "authentication, and no automatically created topics", remedy }];
     },
   },
   {
@@ -146,7 +154,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A user of the stack file states its namespaces where a team's is among the client namespaces: else the team gets its password.",
+      "If a team's namespace is also a client namespace, each user in the stack file must set `namespaces`. Otherwise the team receives that user's password.",
     check: (settings, { parsed }) =>
       listTeams(settings).flatMap((team) => {
         const shared = team.namespaces.find((namespace) => Object.hasOwn(parsed.clients.namespaces, namespace));
@@ -154,7 +162,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
         if (shared === undefined) return [];
         return users.map(([user]) => ({
           path: formatSettingPath(["users", "items", user, "namespaces"]),
-          found: `all client namespaces, and so ${shared} of team ${team.name}`,
+          found: `all client namespaces, including ${shared} of team ${team.name}`,
           expected: "the namespaces of its applications",
           remedy: userNamespacesRemedy(settings, user),
         }));

@@ -14,7 +14,8 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "part-not-enabled",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A part with settings of its own in the stack file is enabled there, or switched off by enabled: false.",
+    summary:
+      "A component that has settings in the stack file must be enabled, or explicitly disabled with enabled: false.",
     check: (settings, { own }) =>
       Object.entries(settings).flatMap(([component, resolved]: [string, unknown]) => {
         const isOff =
@@ -26,8 +27,8 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
         return [
           {
             path: `${component}.enabled`,
-            found: `false by default, beside ${component}.${keys.join(`, ${component}.`)}`,
-            expected: "true, as nothing reads these before",
+            found: `false by default, although the stack file sets ${component}.${keys.join(`, ${component}.`)}`,
+            expected: "true, because these settings have no effect otherwise",
             remedy: `set ${component}.enabled=true, or false to keep them for later`,
           },
         ];
@@ -37,7 +38,8 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "ensemble-not-used",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A stack file with settings of ZooKeeper also sets coordination.mode: the default, kraft, ignores them.",
+    summary:
+      "A stack file with ZooKeeper settings must also set coordination.mode, because the default, kraft, ignores them.",
     check: ({ coordination }, { own }) => {
       const written = own(["zookeeper"]);
       const expectsZooKeeper =
@@ -46,9 +48,10 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
       return [
         {
           path: "coordination.mode",
-          found: "kraft by default, beside settings of zookeeper",
-          expected: "a word of the stack file's",
-          remedy: "take zookeeper out: Kafka 4 runs without; an older cluster's has coordination.mode zookeeper",
+          found: "kraft by default, although the stack file has zookeeper settings",
+          expected: "an explicit mode",
+          remedy:
+            "remove zookeeper, which Kafka 4 does not use; for an older cluster, set coordination.mode to zookeeper",
         },
       ];
     },
@@ -58,7 +61,7 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Settings of the controllers' pods need `controllers.mode: dedicated`: combined nodes use those of the brokers.",
+      "Settings for the controllers' pods need `controllers.mode: dedicated`, because combined nodes use the brokers' settings.",
     check: ({ coordination, controllers: { mode } }, { own }) => {
       const written = own(["controllers"]);
       const keys = isJsonObject(written) ? Object.keys(written).filter((key) => POD_SETTING_KEYS.has(key)) : [];
@@ -66,9 +69,9 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
       return [
         {
           path: "controllers.mode",
-          found: `combined, beside controllers.${keys.join(", controllers.")}`,
-          expected: "dedicated, as nothing reads these before",
-          remedy: `take them out, and set those of kafka; a new stack may have controllers.mode=dedicated`,
+          found: `combined, although the stack file sets controllers.${keys.join(", controllers.")}`,
+          expected: "dedicated, because these settings have no effect otherwise",
+          remedy: "move these settings to kafka; for a new stack, you can set controllers.mode=dedicated instead",
         },
       ];
     },
@@ -77,14 +80,14 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "user-without-rights",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A user has a role or an ACL: without any it can authenticate, and every request is denied.",
+    summary: "A user needs a role or an ACL. Without either, it can authenticate, but every request is denied.",
     check: (settings) =>
       listNonAbsentUsers(settings)
         .filter(({ user }) => user.team === undefined && user.grants.length === 0 && user.acls.length === 0)
         .map(({ name }) => ({
           path: userSettingPath(name, "roles"),
           found: "none",
-          expected: "what it may do, as the brokers refuse all else",
+          expected: "at least one role or ACL",
           remedy: "write roles, such as [{ role: consumer, topics: [orders] }]",
         })),
   },

@@ -65,7 +65,7 @@ function readTeamFiles(dir: string, folder: string, stack: string, isStack: (nam
         line: 1,
         found: "a link or a folder",
         expected: "a file",
-        remedy: "put the text itself there",
+        remedy: "replace it with a regular file",
       };
       return [{ ...file, text: "", unreadable }];
     }

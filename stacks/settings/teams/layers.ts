@@ -146,7 +146,7 @@ function unknownTeamProblem({ path, team }: TeamFile, teams: readonly Team[]): S
   // If the file's name starts with a known team, as shop-returns.yaml does, first suggest merging it into that team's
   // file. A new team `shop-returns` might not be allowed to own the topics in the file.
   const owner = teams.find(({ name }) => /^[-_]/.test(team.slice(name.length)) && team.startsWith(name));
-  const mergeAdvice = owner && `put its text into teams/${owner.name}.yaml; for a team of its own ${declare}`;
+  const mergeAdvice = owner && `move its contents into teams/${owner.name}.yaml; for a separate team, ${declare}`;
   return {
     rule: "team-file-unused",
     // If the stack has no teams at all, the files may be meant for other stacks.
@@ -180,8 +180,8 @@ function subfolderProblems({ path, team, isInSubfolder }: TeamFile, teams: reado
       severity: "warning",
       path,
       found,
-      expected: `one file of each team, ${expectedFile}`,
-      remedy: `put its text into ${expectedFile}`,
+      expected: `one file for each team, ${expectedFile}`,
+      remedy: `move its contents into ${expectedFile}`,
     },
   ];
 }
@@ -190,8 +190,8 @@ function subfolderProblems({ path, team, isInSubfolder }: TeamFile, teams: reado
 function duplicateFileProblems(file: TeamFile, index: number, files: readonly TeamFile[]): SettingsProblem[] {
   const other = files.slice(0, index).find(({ team, ofStack }) => team === file.team && ofStack === file.ofStack);
   if (other === undefined) return [];
-  const found = `a second file of team ${file.team}, whose values count before those of ${other.path}`;
-  const remedy = `put both into ${other.path}`;
+  const found = `a second file of team ${file.team}, whose values override the values in ${other.path}`;
+  const remedy = `merge both into ${other.path}`;
   return [{ rule: "team-file-unused", severity: "warning", path: file.path, found, expected: "one file", remedy }];
 }
 

@@ -15,7 +15,7 @@ export interface TopicOrUserRef {
 }
 
 /**
- * Rewrites a problem's path and remedy for the team's file.
+ * Rewrites a problem's path, message and remedy for the team's file.
  * @param teamOf returns the team that owns an item, or undefined if the stack file declares it
  * @param locate returns the file that declares an item, given its keys in that file
  */
@@ -31,7 +31,15 @@ export function relocateProblemToTeamFile(
   if (team === undefined) return problem;
   const keys = [map, map === "topics" ? name : name.slice(team.name.length + 1)];
   const [from, to] = [formatSettingPath([map, "items", name]), formatSettingPath(keys)];
-  return { ...problem, path: `${locate(team, keys)} ${to}${rest}`, remedy: problem.remedy.replaceAll(from, to) };
+  const message = problem.message
+    ?.replaceAll(from, to)
+    .replace("no longer in the stack file", `no longer declared by team ${team.name}`);
+  return {
+    ...problem,
+    ...(message === undefined ? {} : { message }),
+    path: `${locate(team, keys)} ${to}${rest}`,
+    remedy: problem.remedy.replaceAll(from, to),
+  };
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import type { Settings } from "../../../components/settings.ts";
 import { formatProblem, SettingsError, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
-import { applyRuleOverrides } from "../../settings/rules/allowUnsafe.ts";
+import { applyRuleOverrides, suggestRuleOverrides } from "../../settings/rules/allowUnsafe.ts";
 import { teamProblemRelocator } from "../../settings/teams/problemLocation.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, restoreAppliedSettings } from "../appliedSettings.ts";
 import type { PlatformIdentity } from "../identity.ts";
@@ -10,6 +10,7 @@ import { unfinishedNodeSettings } from "../interrupted.ts";
 import { assertUnchangedSincePreview } from "../previewGuard.ts";
 import type { PreviousUpdate } from "../read.ts";
 import { firstDeploymentWarnings } from "./firstDeployment.ts";
+import { THEN_OVERRIDE } from "./rule.ts";
 import { CHANGE_RULES, UNREADABLE_SETTINGS_RULE } from "./table.ts";
 
 /**
@@ -33,6 +34,7 @@ export function assertSafeChange(
  * @param previous the last applied values, or undefined for a stack that was never deployed
  * @param next the new settings, whose `allowUnsafe` entries have already been validated
  * @param unfinished the settings of interrupted deployments, which some nodes may already be running with
+ * @param today the date from which the expiry date of a suggested override is calculated
  * @returns the warnings, including errors that an `allowUnsafe` entry turned into warnings
  * @throws SettingsError that lists all problems
  */
@@ -40,6 +42,7 @@ export function enforceChangeRules(
   previous: AppliedSettingsByPath | undefined,
   next: Settings,
   unfinished: readonly AppliedSettingsByPath[] = [],
+  today?: string,
 ): readonly SettingsProblem[] {
   if (previous === undefined) return [];
   const appliedProblems = changeProblems(previous, next);
@@ -47,8 +50,8 @@ export function enforceChangeRules(
     [...appliedProblems, ...problemsFromUnfinished(unfinished, next, appliedProblems)],
     next.allowUnsafe,
   );
-  if (problems.some(({ severity }) => severity === "error")) throw new SettingsError(problems, "with the change");
-  return problems;
+  if (problems.every(({ severity }) => severity === "warning")) return problems;
+  throw new SettingsError(suggestRuleOverrides(problems, next.allowUnsafe, CHANGE_RULES, today), "with the change");
 }
 
 /**
@@ -65,20 +68,24 @@ function problemsFromUnfinished(
     .filter((problem) => !seen.has(formatProblem(problem)))
     .map((problem) => ({
       ...problem,
-      found: `${problem.found} by an interrupted up`,
-      remedy: `run that up again first; then ${problem.remedy}. Where it has touched no node, allow ${problem.rule} for a day`,
+      found: `${problem.found}, compared with an interrupted deployment`,
+      ...(problem.message === undefined
+        ? {}
+        : { message: `${problem.message} Some nodes may have the settings of an interrupted deployment.` }),
+      remedy: `finish the interrupted deployment with its settings first (if it changed no node, you can override this rule instead), and then ${problem.remedy}`,
     }));
 }
 
 function changeProblems(values: AppliedSettingsByPath, next: Settings): SettingsProblem[] {
   const previous = restoreAppliedSettings(values, next);
   if (previous instanceof Error) {
-    const expected = "the settings of the last up, a line each";
-    const remedy = `if another program wrote that output, compare by hand and allow ${UNREADABLE_SETTINGS_RULE.id} for a day`;
+    const expected = "the settings of the previous deployment, one per line";
+    const remedy = `if another program wrote this output, compare the settings by hand, ${THEN_OVERRIDE}`;
     return [
       {
         rule: UNREADABLE_SETTINGS_RULE.id,
         severity: "error",
+        summary: UNREADABLE_SETTINGS_RULE.summary,
         path: "appliedShape",
         found: previous.message,
         expected,
@@ -89,6 +96,8 @@ function changeProblems(values: AppliedSettingsByPath, next: Settings): Settings
   return CHANGE_RULES.flatMap((rule): SettingsProblem[] => {
     const severity = rule.severity[next.profile];
     if (severity === "off") return [];
-    return rule.check(previous, next).map((finding) => ({ rule: rule.id, severity, ...finding }));
+    return rule
+      .check(previous, next)
+      .map((finding) => ({ rule: rule.id, severity, summary: rule.summary, ...finding }));
   }).map(teamProblemRelocator(next));
 }

@@ -14,10 +14,11 @@ export function firstDeploymentWarnings(isDeployed: boolean, settings: Settings)
     {
       rule: "voters-changed",
       severity: "warning",
+      message: `${replicas === 1 ? "One node is" : `${replicas} nodes are`} both broker and controller, so the number of brokers cannot change after the first deployment.`,
       path: "controllers.mode",
       found: `combined: ${replicas === 1 ? "one node is" : `${replicas} nodes are`} broker and controller`,
-      expected: "as many brokers as the stack will ever need, since their number cannot change after the first up",
-      remedy: "for one that is to grow set controllers.mode=dedicated and controllers.replicas=3 now; else go on",
+      expected: "as many brokers as the stack will ever need",
+      remedy: "if the cluster must be able to grow, set controllers.mode=dedicated and controllers.replicas=3 now",
     },
   ];
 }

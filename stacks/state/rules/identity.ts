@@ -17,11 +17,13 @@ import {
   type ImmutableSetting,
   immutableSettingFindings,
   keepAppliedValueRemedy,
+  THEN_OVERRIDE,
 } from "./rule.ts";
 
 const VOLUMES_REASON = "PersistentVolumeClaims are named after it, so new pods would start with empty volumes";
-const ADDRESS_REASON = "it is part of every node's address, and Kubernetes lets no StatefulSet change it";
-const MOVE_REMEDY = "undo it; a cluster under another name is a new stack, to which data is mirrored";
+const ADDRESS_REASON = "it is part of every node's address, and a StatefulSet cannot change it";
+const MOVE_REMEDY =
+  "undo the change; to use another name, create a new stack and mirror the data to it (docs/migrate.md)";
 
 const immutableName = (key: string, why: string): ImmutableSetting => ({
   path: ["names", key],
@@ -36,10 +38,11 @@ const immutableName = (key: string, why: string): ImmutableSetting => ({
 function removedClientObjects(previous: AppliedSettings, next: Settings): RuleFinding[] {
   const stays = (namespace: string) => Object.hasOwn(next.clients.namespaces, namespace);
   const finding = (path: string, namespace: string) => ({
+    message: `The change removes the stack's ConfigMaps or Secrets from namespace ${namespace}, where applications may still mount them.`,
     path,
-    found: `without ${namespace}, applied is with it`,
-    expected: `${namespace} as well: applications there mount what the stack has put there`,
-    remedy: "move them away first; then allow this rule until a date",
+    found: `without ${namespace} (previously with it)`,
+    expected: `${namespace} as well`,
+    remedy: `keep ${namespace}, or move its applications first, ${THEN_OVERRIDE}`,
   });
   const namespaces = Object.entries(previous.clients.namespaces)
     // Skip namespaces that the stack created, because the rule `client-namespace-removed` reports those.
@@ -49,10 +52,11 @@ function removedClientObjects(previous: AppliedSettings, next: Settings): RuleFi
     account && stays(name) && next.clients.namespaces[name]?.serviceAccount !== account
       ? [
           {
+            message: `The change deletes ServiceAccount ${account} in namespace ${name}, and Kubernetes cannot create pods whose account is gone.`,
             path: formatSettingPath(["clients", "namespaces", name, "serviceAccount"]),
             found: formatNewAndAppliedValue(next.clients.namespaces[name]?.serviceAccount, account),
-            expected: `${account}: Kubernetes makes no pod whose account is gone`,
-            remedy: "give the pods there another account first; then allow this rule until a date",
+            expected: account,
+            remedy: `give the pods another ServiceAccount first, ${THEN_OVERRIDE}`,
           },
         ]
       : [],
@@ -83,10 +87,11 @@ function teamSecretRemoval(next: Settings, user: string, namespace: string, team
   const isAllowed = next.allowUnsafe.some(({ rule }) => rule === "address-removed");
   return {
     ...(isAllowed ? {} : { severity: "warning" }),
+    message: `Secret ${userSecretName(next.names.client, user)} is deleted from ${namespace}, a namespace of team ${team}.`,
     path: formatSettingPath(["users", "items", user, "namespaces"]),
     found: `without ${namespace}, so Secret ${userSecretName(next.names.client, user)} is deleted from this namespace of team ${team}`,
-    expected: "that no application there uses the Secret",
-    remedy: `if an application does, ask team ${team} to declare its own user for that application first`,
+    expected: "no application there that uses the Secret",
+    remedy: `if an application there uses the Secret, first ask team ${team} to declare its own user for that application`,
   };
 }
 
@@ -96,7 +101,7 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "identity-changed",
     severity: ALWAYS_ERROR,
     summary:
-      "Namespace, StatefulSets, headless Services and the cluster's domain keep their names: volumes and addresses depend on them.",
+      "The namespace, the StatefulSets, the headless Services and the cluster domain must keep their names, because volumes and addresses depend on them.",
     check: (previous, next) =>
       immutableSettingFindings(previous, next, [
         {
@@ -115,7 +120,7 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
           ? [
               {
                 path: ["zookeeper", "chroot"],
-                why: "the cluster's metadata is there",
+                why: "the cluster's metadata is stored under that path",
                 remedy: keepAppliedValueRemedy("zookeeper.chroot", previous.zookeeper.chroot),
               },
             ]
@@ -126,7 +131,8 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "namespace-taken-over",
     severity: ALWAYS_ERROR,
-    summary: "A namespace that existed before stays unmanaged: a stack deletes what it created, and others may use it.",
+    summary:
+      "A stack must not take over a namespace that existed before, because destroying the stack would delete the namespace.",
     check: (previous, next) => {
       const clients = Object.entries(next.clients.namespaces).map(([name, client]) => ({
         path: formatSettingPath(["clients", "namespaces", name, "create"]),
@@ -141,9 +147,11 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
       return [platformNamespace, ...clients]
         .filter(({ adopted, made }) => adopted && made)
         .map(({ path }) => ({
+          message:
+            "The namespace existed before the stack. If the stack takes it over, destroying the stack deletes the namespace with everything in it.",
           path,
-          found: "true, applied is false",
-          expected: "false: the namespace was there before the stack, and would now go with it",
+          found: formatNewAndAppliedValue(true, false),
+          expected: "false",
           remedy: keepAppliedValueRemedy(path, false),
         }));
     },
@@ -152,10 +160,11 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "address-removed",
     severity: ALWAYS_ERROR,
-    summary: "What applications reference stays: the client Service, its aliases, the clients' ConfigMap and Secret.",
+    summary:
+      "The client Service, its aliases, and the clients' ConfigMap and Secret must stay, because applications refer to them.",
     check: (previous, next) => {
       const why = "applications are configured with this name";
-      const remedy = "keep the name; a further one is added by names.aliases";
+      const remedy = "keep the name, and add the new name to names.aliases";
       const removedAliases = previous.names.aliases.filter((alias) => !next.names.aliases.includes(alias));
       return [
         ...immutableSettingFindings(previous, next, [
@@ -169,13 +178,14 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
           : []),
         ...removedClientObjects(previous, next),
         ...removedAliases.map((alias) => ({
+          message: `The change removes the Service ${alias}, which applications may still connect to.`,
           path: "names.aliases",
           found: formatNewAndAppliedValue(
             next.names.aliases.length === 0 ? null : next.names.aliases.join(", "),
             alias,
           ),
-          expected: `${alias} among them: ${why}`,
-          remedy: "move its clients away first; then allow this rule until a date",
+          expected: `${alias} among the aliases`,
+          remedy: `keep the alias, or move its clients first, ${THEN_OVERRIDE}`,
         })),
       ];
     },
@@ -184,7 +194,8 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "client-namespace-removed",
     severity: ALWAYS_ERROR,
-    summary: "A client namespace that the stack created isn't removed: everything in it would be deleted.",
+    summary:
+      "A client namespace that the stack created must be handed over before you remove it, because everything in it would be deleted.",
     check: (previous, next) =>
       Object.entries(previous.clients.namespaces)
         .filter(([name, client]) => client.create === true && name !== previous.namespace.name)
@@ -192,10 +203,11 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
         .map(([name]) => {
           const path = formatSettingPath(["clients", "namespaces", name]);
           return {
+            message: `Namespace ${name} is no longer in the stack file, so it would be deleted with everything that applications keep in it.`,
             path,
-            found: "nothing, applied is a namespace that the stack has made",
-            expected: "an entry: the namespace would go, with all that applications keep in it",
-            remedy: `set ${path}.create=false first, which hands the namespace over; leave it out in the next up, with address-removed allowed for a day`,
+            found: "no entry (previously a namespace that the stack created)",
+            expected: "an entry",
+            remedy: `set ${path}.create=false and deploy, which hands the namespace over; then remove the entry, and override address-removed for that deployment`,
           };
         }),
   },

@@ -15,12 +15,13 @@ import {
   hasKraftVoters,
   immutableSettingFindings,
   keepAppliedValueRemedy,
+  THEN_OVERRIDE,
 } from "./rule.ts";
 
 const PORT_REASONS = {
-  client: "applications have it in their configuration",
-  replication: "brokers that have rolled and brokers that have not must reach each other",
-  controller: "voters that have rolled would wait for the others at ports where these do not listen",
+  client: "applications are configured with this port",
+  replication: "restarted brokers could not reach the other brokers",
+  controller: "restarted voters would look for the other voters on the wrong port",
 } as const;
 
 /**
@@ -55,7 +56,7 @@ function findNarrowedAccess(
     )
       return [];
     const path = formatSettingPath(["clients", "namespaces", name, "labels", "name"]);
-    return [{ path, found: name, remedy: `leave ${path} out, and set it in an up of its own` }];
+    return [{ path, found: name, remedy: `remove ${path} for now, and set it in a separate deployment` }];
   });
   return [...ranges, ...labels];
 }
@@ -70,7 +71,7 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "listener-port-changed",
     severity: ALWAYS_ERROR,
     summary:
-      "Listeners keep their ports: during a rolling restart nodes with the old and the new port couldn't connect.",
+      "Listeners must keep their ports, because nodes with the old and the new port could not connect during a rolling restart.",
     check: (previous, next) => {
       // Skip a change of security mode, because each mode has its own ports. The rule `security-in-one-step` checks it.
       if (previous.security.mode !== next.security.mode) return [];
@@ -81,7 +82,7 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
         LISTENER_SETTING_KEYS.filter((name) => name !== "controller" || hasKraftVoters(previous)).map((name) => ({
           path: ["listeners", name, "port"],
           why: PORT_REASONS[name],
-          remedy: "keep the port; another one comes with another security mode, by security.alongside",
+          remedy: "keep the port; ports can change only together with the security mode, through security.alongside",
         })),
       );
     },
@@ -91,7 +92,7 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "policy-narrowed-amid-others",
     severity: ALWAYS_ERROR,
     summary:
-      "Narrower network policies are an `up` of their own: during a rolling restart in between clients would be refused.",
+      "A change that narrows the network policies must be deployed alone, because clients would be blocked while the other changes roll out.",
     check: (previous, next) => {
       if (!next.security.networkPolicies) return [];
       const values = flattenAppliedSettings(next);
@@ -103,7 +104,7 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
         const other = changedPaths.find((changedPath) => !changedPath.startsWith(`${section}.`));
         return other === undefined
           ? []
-          : [{ path, found: `${found}, together with ${other}`, expected: "an up of its own", remedy }];
+          : [{ path, found: `${found}, together with ${other}`, expected: "a separate deployment", remedy }];
       });
     },
   },
@@ -111,24 +112,27 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "external-access-removed",
     severity: ALWAYS_ERROR,
-    summary: "External clients keep the addresses that they use.",
+    summary: "The addresses that external clients use must stay the same.",
     check: (previous, next) => {
       if (!previous.externalAccess.enabled) return [];
-      const why = "clients outside the cluster are configured with it";
-      const remedy = "move those clients away first; then allow this rule until a date";
+      const why = "external clients are configured with it";
+      const remedy = `undo the change, or move the external clients first, ${THEN_OVERRIDE}`;
       const [before, after] = [previous.externalAccess, next.externalAccess];
       const immutable = (key: string, customRemedy = remedy) => ({
         path: ["externalAccess", ...key.split(".")],
         why,
         remedy: customRemedy,
       });
-      if (!after.enabled) return immutableSettingFindings(previous, next, [immutable("enabled")]);
+      if (!after.enabled)
+        return immutableSettingFindings(previous, next, [
+          { ...immutable("enabled"), why: "external clients would lose their addresses" },
+        ]);
       const gateways = { before: gatewayName(previous), after: gatewayName(next) };
       // If a gateway is used both before and after the change, `type` may change. The gateway's routes keep serving the
       // same hosts and port, whether or not there are also load balancers.
       const isRouted = gateways.before !== undefined && gateways.after !== undefined;
       const routesFirst =
-        "keep loadBalancer and set externalAccess.gateway; once DNS leads to the gateway, change the type";
+        "keep loadBalancer and set externalAccess.gateway; change the type once DNS points to the gateway";
       const toGateway = before.type === "loadBalancer" && after.type === "gateway";
       const immutableKeys = [
         "port",
@@ -148,8 +152,9 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
       // Refuse to change or remove the gateway even if load balancers exist too, because DNS may already point to it.
       if (gateways.before === undefined || gateways.before === gateways.after) return found;
       const moved = formatNewAndAppliedValue(gateways.after ?? "none", gateways.before);
-      const expected = `${gateways.before}: DNS leads clients outside the cluster to it`;
-      return [...found, { path: "externalAccess.gateway", found: moved, expected, remedy }];
+      const expected = gateways.before;
+      const message = `DNS may still send external clients to the gateway ${gateways.before}, which would no longer route them.`;
+      return [...found, { message, path: "externalAccess.gateway", found: moved, expected, remedy }];
     },
   },
 ];

@@ -20,7 +20,7 @@ export const MEMORY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "heap-lowered-too-soon",
     severity: ALWAYS_ERROR,
     summary:
-      "A smaller heap is applied after the log cleaner's smaller buffer, which is a dynamic update after the restart.",
+      "The log cleaner's buffer must be lowered before the heap, because brokers restart with the new heap before the buffer is updated.",
     check: (previous, next) => {
       const { config, heap } = previous.kafka;
       const buffer = config[LOG_CLEANER_BUFFER.key];
@@ -35,7 +35,7 @@ export const MEMORY_CHANGE_RULES: readonly ChangeRule[] = [
           path: HEAP,
           found: formatNewAndAppliedValue(next.kafka.heap, heap),
           expected: `${heap} until ${LOG_CLEANER_BUFFER.key} is no longer ${buffer}`,
-          remedy: `${keepAppliedValueRemedy(HEAP, heap)} now, and lower it in the next up`,
+          remedy: `${keepAppliedValueRemedy(HEAP, heap)} now, and lower it in the next deployment`,
         },
       ];
     },

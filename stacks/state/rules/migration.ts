@@ -33,12 +33,11 @@ const isUnderWay = (stage: MigrationStage): boolean => stage !== "zookeeper" && 
 export const isMigrating = (previous: AppliedSettings, next: Settings): boolean =>
   isUnderWay(migrationStage(previous)) || isUnderWay(migrationStage(next));
 
-const FROZEN_REASON =
-  "the way from ZooKeeper to KRaft goes through its phases with the same nodes and the same release";
+const FROZEN_REASON = "the migration from ZooKeeper to KRaft needs the same nodes and the same release in all phases";
 const frozenSetting = (...path: string[]): ImmutableSetting => ({
   path,
   why: FROZEN_REASON,
-  remedy: `keep it until coordination.mode=kraft is applied`,
+  remedy: "undo the change until coordination.mode=kraft is deployed",
 });
 
 /**
@@ -50,7 +49,8 @@ function protocolChangeFindings(previous: AppliedSettings, next: Settings): Rule
   const [before, after] = [previous, next].map(({ kafka }) => kafka.config["inter.broker.protocol.version"] ?? null);
   if (before === after) return [];
   const found = formatNewAndAppliedValue(after, before);
-  return [{ path: formatSettingPath(key), found, expected: `${formatSettingValue(before)}: ${why}`, remedy }];
+  const message = `inter.broker.protocol.version cannot change now, because ${why}.`;
+  return [{ message, path: formatSettingPath(key), found, expected: formatSettingValue(before), remedy }];
 }
 
 export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
@@ -59,7 +59,7 @@ export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "coordination-jump",
     severity: ALWAYS_ERROR,
     summary:
-      "Metadata moves from ZooKeeper to KRaft a phase at a time: a jump would start an empty cluster on full disks.",
+      "The migration from ZooKeeper to KRaft must go one phase at a time, because skipping a phase would start an empty cluster on the existing volumes.",
     check: (previous, next) => {
       const [from, to] = [migrationStage(previous), migrationStage(next)];
       const { forward, back } = MIGRATION_TRANSITIONS[from];
@@ -72,7 +72,7 @@ export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
       return [
         {
           path,
-          found: `${formatStageSetting(to)}, applied is ${formatStageSetting(from)}`,
+          found: formatNewAndAppliedValue(formatStageSetting(to), formatStageSetting(from)),
           expected: [from, ...steps].map(formatStageSetting).join(" or "),
           remedy:
             from === "done"
@@ -86,7 +86,8 @@ export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "migration-not-alone",
     severity: ALWAYS_ERROR,
-    summary: "During a migration from ZooKeeper to KRaft brokers, voters and release don't change.",
+    summary:
+      "The brokers, the voters and the Kafka release must not change during a migration from ZooKeeper to KRaft.",
     check: (previous, next) =>
       isMigrating(previous, next)
         ? [

@@ -16,7 +16,7 @@ export const NAMESPACE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "ceiling-lowered-too-soon",
     severity: ALWAYS_ERROR,
     summary:
-      "A lower quota or LimitRange is applied after the smaller pods, not with them: until then no Job starts, and no lost pod is recreated.",
+      "The pods must shrink before the quota or LimitRange is lowered. Otherwise no Job can start, and a lost pod is not recreated.",
     check: (previous, next) => {
       const running: Settings = { ...next, ...previous };
       // Ignore limits that are already too low for the old settings alone or for the new settings alone. The rules
@@ -26,10 +26,11 @@ export const NAMESPACE_CHANGE_RULES: readonly ChangeRule[] = [
       );
       return ignoreObjectGenerationError(() => limitProblems({ ...running, namespace: next.namespace }))
         .filter(({ path }) => !known.has(path))
-        .map((problem) => ({
-          ...problem,
-          expected: `${problem.expected} while the pods of before still run`,
-          remedy: "bring up the smaller nodes first, and lower it in the next up",
+        .map(({ path, found, expected }) => ({
+          path,
+          found,
+          expected: `${expected} while the old pods still run`,
+          remedy: "deploy the smaller pods first, and lower this limit in the next deployment",
         }));
     },
   },

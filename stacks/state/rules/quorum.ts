@@ -4,6 +4,7 @@ import { effectiveReplication } from "../../../components/brokers/config/serverP
 import { listNonAbsentTopics } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { isDynamicQuorum, majoritySize, QUORUM_KINDS, type QuorumKind } from "../../../kafka/quorum.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import {
   ALWAYS_ERROR,
@@ -20,9 +21,9 @@ import {
 } from "./rule.ts";
 import { REPLICATION_CHANGED_RULE_ID } from "./topics.ts";
 
-const STATIC_REASON = "the quorum is a fixed set, and nodes that disagree about it can elect two leaders";
+const STATIC_REASON = "the quorum is static, and nodes that disagree about its voters can elect two leaders";
 
-const NO_WAY_BACK = "brokers don't take the quorum over from dedicated controllers";
+const NO_WAY_BACK = "brokers cannot take the quorum over from dedicated controllers";
 
 /** Returns the highest replication factor among the topics that the stack knows about. */
 function highestReplicationFactor(previous: AppliedSettings, next: Settings): { what: string; factor: number } {
@@ -57,8 +58,8 @@ const FROZEN_WHILE_VOTERS_CHANGE: readonly ImmutableSetting[] = [
   ["security", "betweenNodes"],
 ].map((path) => ({
   path,
-  why: "voters join and leave in an up of their own",
-  remedy: "change the number of voters first, and this with the next up",
+  why: "the number of voters changes in the same deployment",
+  remedy: "change the number of voters first, and this setting in the next deployment",
 }));
 
 export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
@@ -66,7 +67,8 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "quorum-kind-changed",
     severity: ALWAYS_ERROR,
-    summary: "A static quorum becomes dynamic in two steps, by way of `prepared`, and never static again.",
+    summary:
+      "A static quorum must become `prepared` and then `dynamic`, and cannot go back. Otherwise nodes look for the voters in different places and cannot elect a leader.",
     check: (previous, next) => {
       const [before, after] = [quorumKind(previous), quorumKind(next)];
       const step = QUORUM_KINDS[QUORUM_KINDS.indexOf(before) + 1];
@@ -76,7 +78,7 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
         {
           path,
           found: formatNewAndAppliedValue(after, before),
-          expected: `${before}${step === undefined ? "" : ` or ${step}`}: nodes that look for the voters elsewhere can't elect a leader`,
+          expected: `${before}${step === undefined ? "" : ` or ${step}`}`,
           remedy: step === undefined ? keepAppliedValueRemedy(path, before) : `set ${path}=${step}`,
         },
       ];
@@ -86,17 +88,18 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "quorum-for-good",
     severity: ALWAYS_WARNING,
-    summary: "A quorum that was prepared can't become static again.",
+    summary: "A prepared quorum cannot become static again.",
     check: (previous, next) => {
       const [before, after] = [quorumKind(previous), quorumKind(next)];
       if (!hasKraftVoters(previous) || before !== "static" || after !== "prepared") return [];
       const path = "coordination.quorum";
       return [
         {
+          message: "The quorum changes from static to prepared, and there is no way back.",
           path,
           found: formatNewAndAppliedValue(after, before),
-          expected: "a decision: there is no way back from it",
-          remedy: `go on with the next up, which sets ${path}=dynamic`,
+          expected: "static, unless you want a dynamic quorum",
+          remedy: `after this deployment, set ${path}=dynamic and deploy again`,
         },
       ];
     },
@@ -105,7 +108,7 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "voters-amid-others",
     severity: ALWAYS_ERROR,
-    summary: "The number of voters changes in an `up` without a new release or security mode.",
+    summary: "The number of voters must not change in the same deployment as the Kafka release or the security mode.",
     check: (previous, next) =>
       votersCanChange(previous, next) && String(voterCount(previous)) !== String(voterCount(next))
         ? immutableSettingFindings(previous, next, FROZEN_WHILE_VOTERS_CHANGE)
@@ -115,7 +118,8 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "voters-changed",
     severity: ALWAYS_ERROR,
-    summary: "The KRaft voters of a static quorum stay the same; those of a dynamic one stay brokers, or controllers.",
+    summary:
+      "The voters of a static quorum must stay the same. The voters of a dynamic quorum can move only from brokers to dedicated controllers, in two steps.",
     check: (previous, next) => {
       if (!hasKraftVoters(previous) || !hasKraftVoters(next)) return [];
       const [before, after] = [previous.controllers.mode, next.controllers.mode];
@@ -124,46 +128,51 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
         const canMove = votersCanChange(previous, next) && after === "dedicated";
         if (canMove && next.controllers.joining === true) return [];
         const remedy = canMove
-          ? "set controllers.joining=true for this up, and take it out for the next one"
+          ? "set controllers.joining=true for this deployment, and remove it for the next deployment"
           : keepAppliedValueRemedy(path, before);
         const isBackToCombined = votersCanChange(previous, next);
         const why = canMove
-          ? "controllers that join the quorum before brokers leave it"
+          ? "the controllers must join the quorum before the brokers leave it"
           : isBackToCombined
             ? NO_WAY_BACK
             : STATIC_REASON;
-        return [{ path, found: formatNewAndAppliedValue(after, before), expected: `${before}: ${why}`, remedy }];
+        const message = `The controllers cannot change from ${before} to ${after}${canMove ? " in one step" : ""}, because ${why}.`;
+        return [{ message, path, found: formatNewAndAppliedValue(after, before), expected: before, remedy }];
       }
       if (previous.controllers.joining === true && after === "combined")
         return [
           {
+            message: "Dedicated controllers have begun to take over, so the brokers may already have left the quorum.",
             path: "controllers.mode",
-            found: "combined, and dedicated controllers have begun to take over",
-            expected: "dedicated: brokers may have left the quorum",
-            remedy: "set controllers.mode=dedicated and controllers.joining=true, and go on",
+            found: "combined",
+            expected: "dedicated",
+            remedy: "set controllers.mode=dedicated and controllers.joining=true, and finish the move",
           },
         ];
       if (next.controllers.joining === true && previous.controllers.joining !== true)
         return [
           {
+            message:
+              "controllers.joining applies only while the quorum moves from the brokers to dedicated controllers.",
             path: "controllers.joining",
-            found: "true, where no broker votes",
-            expected: "nothing",
-            remedy: "take it out",
+            found: "true",
+            expected: "no value",
+            remedy: "remove controllers.joining",
           },
         ];
       const [[, old], [path, count]] = [voterCount(previous), voterCount(next)];
       if (old === count || votersCanChange(previous, next)) return [];
       const isCombined = !hasDedicatedControllers(next);
-      const voters = isCombined ? " brokers that are the voters" : "";
+      const voters = isCombined ? " (the brokers are the voters)" : "";
       const growthHint = isCombined
-        ? "; a stack that is to grow has controllers.mode=dedicated and controllers.replicas=3 from its first up on"
+        ? "; a stack that must be able to grow needs controllers.mode=dedicated from its first deployment"
         : "";
       return [
         {
+          message: `The number of voters cannot change from ${old} to ${count}, because ${STATIC_REASON}.`,
           path,
           found: formatNewAndAppliedValue(count, old),
-          expected: `${old}${voters}: ${STATIC_REASON}`,
+          expected: `${old}${voters}`,
           remedy: `${keepAppliedValueRemedy(path, old)}${growthHint}`,
         },
       ];
@@ -173,17 +182,18 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "brokers-below-copies",
     severity: ALWAYS_ERROR,
-    summary: "Scale-down leaves at least as many brokers as the highest replication factor.",
+    summary: "After a scale-down, there must be at least as many brokers as the highest replication factor.",
     check: (previous, next) => {
       const [old, count] = [previous.kafka.replicas, next.kafka.replicas];
       const { what, factor } = highestReplicationFactor(previous, next);
       if (count >= old || count >= factor) return [];
       return [
         {
+          message: `${pluralize(count, "broker")} cannot hold the ${factor} replicas of ${what}.`,
           path: "kafka.replicas",
           found: formatNewAndAppliedValue(count, old),
-          expected: `at least ${factor}, the replication factor of ${what}`,
-          remedy: `${keepAppliedValueRemedy("kafka.replicas", Math.min(old, factor))}, or lower replicationFactor in an up before, with ${REPLICATION_CHANGED_RULE_ID} allowed`,
+          expected: `at least ${factor}`,
+          remedy: `${keepAppliedValueRemedy("kafka.replicas", Math.min(old, factor))}, or first lower replicationFactor in a separate deployment, for which you override ${REPLICATION_CHANGED_RULE_ID}`,
         },
       ];
     },
@@ -192,21 +202,22 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "ensemble-resized",
     severity: ALWAYS_ERROR,
-    summary: "A ZooKeeper ensemble only grows, by fewer nodes than a new majority: empty nodes alone must not elect.",
+    summary:
+      "A ZooKeeper ensemble can only grow, and the new nodes must not form a majority, because they could elect a leader that has no data.",
     check: (previous, next) => {
       if (!hasZooKeeperEnsemble(previous) || !hasZooKeeperEnsemble(next)) return [];
       const [old, count] = [previous.zookeeper.replicas, next.zookeeper.replicas];
       const path = "zookeeper.replicas";
       const found = formatNewAndAppliedValue(count, old);
       if (count < old) {
-        const why = "those that stay may lack what the others have agreed on";
-        return [{ path, found, expected: `at least ${old}: ${why}`, remedy: keepAppliedValueRemedy(path, old) }];
+        const message = `ZooKeeper cannot shrink from ${old} to ${count} nodes, because the remaining nodes may lack committed writes.`;
+        return [{ message, path, found, expected: `at least ${old}`, remedy: keepAppliedValueRemedy(path, old) }];
       }
       if (count - old < majoritySize(count)) return [];
       const step = old === 1 ? undefined : 2 * old - 1;
       const remedy =
         step === undefined
-          ? `${keepAppliedValueRemedy(path, old)}; a single node is replaced by copying its data to the others`
+          ? `${keepAppliedValueRemedy(path, old)}; to replace a single node, you must copy its data to the new nodes`
           : `set ${path}=${step}`;
       return [{ path, found, expected: `fewer than ${majoritySize(count)} new nodes, a majority of ${count}`, remedy }];
     },

@@ -32,17 +32,21 @@ export const CHANGE_RULE_DEFAULTS = { overridable: true, expires: true } as cons
 export const formatSettingValue = (value: unknown): string =>
   typeof value === "string" ? value : value === null ? "null" : formatRedacted(value);
 
-/** Formats a new value together with the applied value, for example `3, applied is 5`. */
+/** Formats a new value together with the applied value, for example `3 (previously 5)`. */
 export const formatNewAndAppliedValue = (next: unknown, previous: unknown): string =>
-  `${formatSettingValue(next)}, applied is ${formatSettingValue(previous)}`;
+  `${formatSettingValue(next)} (previously ${formatSettingValue(previous)})`;
 
 /** Returns the remedy that always works, which is to keep the applied value. */
 export const keepAppliedValueRemedy = (path: string, value: unknown): string =>
   `keep ${path}=${formatSettingValue(value)}`;
 
+/** Ends a remedy whose change is allowed once the user has prepared for it. */
+export const THEN_OVERRIDE = "and then override this rule with allowUnsafe";
+
 /** A setting that must not change, with the reason and the remedy. */
 export interface ImmutableSetting {
   readonly path: readonly string[];
+  /** A clause that follows "because". */
   readonly why: string;
   readonly remedy: string;
 }
@@ -58,9 +62,10 @@ export function immutableSettingFindings(
     if (before === undefined || before === after) return [];
     return [
       {
+        message: `${formatSettingPath(path)} cannot change from ${formatSettingValue(before)} to ${formatSettingValue(after)}, because ${why}.`,
         path: formatSettingPath(path),
         found: formatNewAndAppliedValue(after, before),
-        expected: `${formatSettingValue(before)}: ${why}`,
+        expected: formatSettingValue(before),
         remedy,
       },
     ];

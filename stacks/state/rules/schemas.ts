@@ -11,6 +11,7 @@ import {
   type ChangeRule,
   formatNewAndAppliedValue,
   keepAppliedValueRemedy,
+  THEN_OVERRIDE,
 } from "./rule.ts";
 
 const hasRegistry = (settings: AppliedSettings | Settings): boolean => settings.schemaRegistry.enabled;
@@ -24,12 +25,11 @@ function incompatibleSchemas(previous: AppliedSettings, next: Settings): RuleFin
     // An invalid schema cannot be compared. The rule `schema-unreadable` reports it.
     if ([before, after].some((schema) => findAvroSchemaProblem(schema) !== undefined)) return [];
     return findAvroIncompatibilities(before, after, compatibility).map(({ field, why, remedy }) => ({
+      message: `The new schema of ${subject} is not ${compatibility} compatible, so consumers could get records that they cannot read.`,
       path: formatSettingPath(["schemaRegistry", "schemas", subject]),
       found: `${field === "" ? "the schema" : `field ${field}`} ${why}`,
-      expected: `a version that is ${compatibility} compatible with the one that was applied`,
-      remedy:
-        remedy ??
-        "leave it as it is, and add a field with a default beside it; or begin a topic and subject of another name",
+      expected: `a version that is ${compatibility} compatible with the deployed version`,
+      remedy: remedy ?? "keep the field and add a new field with a default, or use a new topic and subject",
     }));
   });
 }
@@ -42,14 +42,15 @@ export const SCHEMA_CHANGE_RULES: readonly ChangeRule[] = [
     // An override would not help, because the registry would reject the schema too.
     overridable: false,
     summary:
-      "A new schema version is compatible with the former one, by schemaRegistry.compatibility: otherwise consumers get records that they can't read.",
+      "A new schema version must be compatible with the previous version, as schemaRegistry.compatibility specifies. Otherwise consumers get records that they cannot read.",
     check: incompatibleSchemas,
   },
   {
     ...CHANGE_RULE_DEFAULTS,
     id: "schema-registry-exchanged",
     severity: ALWAYS_ERROR,
-    summary: "Another registry distribution needs the same schema ids: records reference their schema by id.",
+    summary:
+      "Another registry distribution must have the same schema ids, because records refer to their schema by id.",
     check: (previous, next) => {
       const [before, after] = [previous.schemaRegistry, next.schemaRegistry];
       const hadSchemas = Object.keys(before.schemas).length > 0 || before.applicationsRegister;
@@ -57,10 +58,11 @@ export const SCHEMA_CHANGE_RULES: readonly ChangeRule[] = [
         return [];
       return [
         {
+          message: `The ${after.distribution} registry would start without schemas and assign other ids, but existing records refer to their schema by id.`,
           path: "schemaRegistry.distribution",
           found: formatNewAndAppliedValue(after.distribution, before.distribution),
-          expected: `${before.distribution}: the other one begins without schemas and would give out other ids`,
-          remedy: `${keepAppliedValueRemedy("schemaRegistry.distribution", before.distribution)}; or copy the schemas with their ids as docs/schema-registry.md says, and allow this rule until a date`,
+          expected: before.distribution,
+          remedy: `${keepAppliedValueRemedy("schemaRegistry.distribution", before.distribution)}, or copy the schemas with their ids (docs/schema-registry.md), ${THEN_OVERRIDE}`,
         },
       ];
     },

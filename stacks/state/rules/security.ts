@@ -16,6 +16,7 @@ import {
   listenerModeState,
   nextSecurityStep,
 } from "../../../kafka/security/steps.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { isMigrating } from "./migration.ts";
 import {
@@ -25,6 +26,7 @@ import {
   type ChangeRule,
   formatNewAndAppliedValue,
   immutableSettingFindings,
+  THEN_OVERRIDE,
 } from "./rule.ts";
 
 export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
@@ -33,7 +35,7 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "security-in-one-step",
     severity: ALWAYS_ERROR,
     summary:
-      "The security mode is changed in steps: additional listeners, then the new mode in use, then the former listeners removed.",
+      "The security mode must change in three steps: add the new listeners, switch the nodes to them, and remove the old listeners.",
     check: (previous, next) => {
       const [before, after] = [listenerModeState(previous), listenerModeState(next)];
       const between = usesTls(previous) && usesTls(next) ? [BETWEEN_NODES] : [];
@@ -47,18 +49,18 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "clients-cut-off",
     severity: ALWAYS_WARNING,
-    summary: "Clients of a removed listener are disconnected until it is restored.",
+    summary: "Removing a listener disconnects the clients that still use it.",
     check: (previous, next) => {
       const { alongside } = listenerModeState(previous);
       if (alongside === null || listenerModeState(next).alongside !== null) return [];
       const { port } = alongside.listeners.client;
       return [
         {
+          message: `The ${alongside.mode} listener on port ${port} closes, which disconnects the clients that still use it.`,
           path: "security.alongside",
           found: formatNewAndAppliedValue(null, `${alongside.mode} on port ${port}`),
-          expected:
-            "no client that still uses it: it would be disconnected until the former settings are applied again",
-          remedy: "list them by `npm run deploy -- connections <stack>`, and move them first",
+          expected: "no client that still uses the listener",
+          remedy: `list the clients with \`${commandLine("connections <stack>")}\`, and move them first`,
         },
       ];
     },
@@ -67,18 +69,19 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "authority-replaced",
     severity: ALWAYS_ERROR,
-    summary: "Certificates keep being issued by the same CA, the only one that nodes and clients trust.",
+    summary: "The same CA must keep issuing the certificates, because nodes and clients trust no other CA.",
     check: (previous, next) => {
       if (!usesTls(previous) || !usesTls(next)) return [];
       const [before, after] = [previous, next].map(({ certificates }) => describeIssuer(certificates.issuer));
       if (before === after) return [];
       return [
         {
+          message:
+            "The certificates would come from another CA, so clients and the other nodes would reject each restarted node.",
           path: "certificates.issuer",
           found: formatNewAndAppliedValue(after, before),
-          expected: `${before}: nodes with a certificate of the new CA would be rejected by all others, and by clients`,
-          remedy:
-            "keep it; the cluster CA is replaced by certificates.authority, with a time in which both are trusted",
+          expected: `${before}`,
+          remedy: `keep the issuer; to replace the stack's own CA, run \`${commandLine("rotate <stack> ca")}\`, during which both are trusted`,
         },
       ];
     },
@@ -87,7 +90,7 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "outside-authority-changed",
     severity: ALWAYS_ERROR,
-    summary: "Clients outside the cluster trust the next CA of the external listener before it serves its certificate.",
+    summary: "External clients must trust the new CA before the external listener serves a certificate from it.",
     check: (previous, next) => {
       if (![previous, next].every((settings) => settings.externalAccess.enabled && usesTls(settings))) return [];
       const [before, after] = [previous, next].map(({ externalAccess, certificates }) =>
@@ -98,11 +101,12 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
       if (before === after || !(previous.externalAccess.certificate ?? next.externalAccess.certificate)) return [];
       return [
         {
+          message:
+            "The external listener would serve a certificate from another CA. That locks out clients that trust only the old CA, and Java clients do not retry.",
           path: "externalAccess.certificate",
           found: `issuer ${formatNewAndAppliedValue(after, before)}`,
-          expected: `${before}: clients outside that trust only its CA would be locked out, and Java's don't retry`,
-          remedy:
-            "have them trust both CAs first, MirrorMaker of other clusters included; then allow this rule until a date",
+          expected: `${before}`,
+          remedy: `make all external clients trust both CAs first, including MirrorMaker in other clusters, ${THEN_OVERRIDE}`,
         },
       ];
     },
@@ -111,12 +115,12 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "authority-rotated-at-once",
     severity: ALWAYS_ERROR,
-    summary: "The cluster CA is replaced in steps: trusted next to the former one, then signing, then the only one.",
+    summary:
+      "The cluster CA must be replaced in three deployments, because nodes and clients must trust the new CA before it signs, and the old CA until then.",
     check: (previous, next) => {
       if (!usesTls(previous) || !usesTls(next) || next.certificates.issuer !== null) return [];
       const [before, after] = [previous.certificates.authority, next.certificates.authority];
-      const remedy =
-        "one up for each step: nodes and clients have to trust the new CA before it signs, and the former one until then";
+      const remedy = `undo the change, and run \`${commandLine("rotate <stack> ca")}\` once for each step`;
       return rotationOrderFindings("certificates.authority", remedy, {
         before,
         after,
@@ -129,12 +133,11 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "platform-passwords-at-once",
     severity: ALWAYS_ERROR,
     summary:
-      "The platform's passwords are replaced in steps: valid next to the former ones, then used, then the only ones.",
+      "The platform's passwords must be replaced in three deployments, because nodes must accept the new passwords before they are used, and the old passwords until then.",
     check: (previous, next) => {
       if (!usesSasl(previous) || !usesSasl(next)) return [];
       const [before, after] = [currentPasswordRotation(previous), currentPasswordRotation(next)];
-      const remedy =
-        "one up for each step: nodes have to accept the new passwords before any of them is used, and the former ones until then";
+      const remedy = `undo the change, and run \`${commandLine("rotate <stack> passwords")}\` once for each step`;
       return rotationOrderFindings("security.platformPasswords", remedy, {
         before,
         after,
@@ -146,18 +149,19 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "cert-manager-removed",
     severity: ALWAYS_ERROR,
-    summary: "cert-manager stays where this stack installed it: without it no certificate of the cluster is renewed.",
+    summary:
+      "A stack that installed cert-manager must keep it, because no certificate in the Kubernetes cluster is renewed without it.",
     check: (previous, next) => {
       if (!installsCertManager(previous) || installsCertManager(next)) return [];
       const path = "certificates.certManager";
       const { certManager } = next.certificates;
       return [
         {
+          message: "The change uninstalls cert-manager, so the cluster's Certificates would stay but never be renewed.",
           path,
           found: `${formatNewAndAppliedValue(certManager, "install")}${usesTls(next) ? "" : `, with security.mode ${next.security.mode}`}`,
-          expected:
-            "install: the release would be uninstalled, so the cluster's Certificates would stay but never be renewed",
-          remedy: `${CERT_MANAGER_REMEDY}; then allow this rule for a day`,
+          expected: "install",
+          remedy: `${CERT_MANAGER_REMEDY}, ${THEN_OVERRIDE}`,
         },
       ];
     },
@@ -168,7 +172,7 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
 const installsCertManager = (settings: Pick<Settings, "certificates" | "security" | "listeners">): boolean =>
   usesTls(settings) && settings.certificates.certManager === "install";
 const CERT_MANAGER_REMEDY =
-  "keep it; to hand the release over, take it out of this stack's state by `pulumi state delete`, which leaves it running";
+  "undo the change; to leave cert-manager running without this stack, remove its release from the state with `pulumi state delete`";
 
 interface RotationStep {
   readonly before: RotationState<string>;
@@ -181,11 +185,11 @@ function rotationOrderFindings(path: string, remedy: string, { before, after, al
   return [{ path, found, expected: allowed.map(formatRotationState).join(" or "), remedy }];
 }
 
-const MISMATCH_REASON = "brokers that have restarted and brokers that haven't would reject each other";
+const MISMATCH_REASON = "restarted brokers and the other brokers would reject each other";
 const BETWEEN_NODES = {
   path: ["security", "betweenNodes"],
   why: MISMATCH_REASON,
-  remedy: "keep it; a stack in plaintext or scram may take another value before it goes on to scram-tls",
+  remedy: "undo the change; you can choose another value only in plaintext or scram mode, before you move to scram-tls",
 };
 
 function stepProblems(before: ListenerModeState, after: ListenerModeState, migrating: boolean): RuleFinding[] {
@@ -200,12 +204,13 @@ function stepProblems(before: ListenerModeState, after: ListenerModeState, migra
       formatModes(before) === formatModes(after)
     )
       return [];
-    const remedy = "keep it until coordination.mode=kraft is applied";
+    const remedy = "undo the change until coordination.mode=kraft is deployed";
     return [
       {
+        message: "The security mode cannot change during the migration from ZooKeeper to KRaft.",
         path,
-        found: `${formatModes(after)}, applied is ${formatModes(before)}`,
-        expected: `${formatModes(before)}: nodes are on their way from ZooKeeper to KRaft`,
+        found: formatNewAndAppliedValue(formatModes(after), formatModes(before)),
+        expected: formatModes(before),
         remedy,
       },
     ];
@@ -214,10 +219,11 @@ function stepProblems(before: ListenerModeState, after: ListenerModeState, migra
     after.used.mode === before.used.mode ? (after.alongside?.mode ?? before.used.mode) : after.used.mode;
   return [
     {
+      message: `The listeners cannot change from ${formatModes(before)} to ${formatModes(after)} in one deployment, because ${MISMATCH_REASON}.`,
       path,
-      found: `${formatModes(after)}, applied is ${formatModes(before)}`,
-      expected: `a step at a time: ${MISMATCH_REASON}`,
-      remedy: `next set ${formatListenerModeState(nextSecurityStep(before, targetMode))}`,
+      found: formatNewAndAppliedValue(formatModes(after), formatModes(before)),
+      expected: "one step at a time",
+      remedy: `as the next step, set ${formatListenerModeState(nextSecurityStep(before, targetMode))}`,
     },
   ];
 }
@@ -230,7 +236,7 @@ const formatModes = ({ used, alongside }: ListenerModeState): string =>
  * because issuers in two groups may have the same kind and name.
  */
 function describeIssuer(issuer: AppliedSettings["certificates"]["issuer"]): string {
-  if (issuer === null) return "the stack's own";
+  if (issuer === null) return "the stack's own CA";
   const { kind, name, group = DEFAULT_ISSUER_GROUP } = issuer;
   return `${kind} ${name}${group === DEFAULT_ISSUER_GROUP ? "" : ` of ${group}`}`;
 }

@@ -2,6 +2,7 @@
 
 import { sizeInBytes } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import {
   ALWAYS_ERROR,
@@ -44,15 +45,15 @@ function storageChanges(previous: AppliedSettings, next: Settings): StorageChang
 
 const moveDataHint = (path: string): string =>
   path === "kafka.storage"
-    ? "`npm run deploy -- next <stack> volumes` moves the brokers to other volumes, one at a time"
-    : "docs/runbooks/volumes.md shows how data is copied over to other volumes, a node at a time";
+    ? `run \`${commandLine("migrate <stack> volumes")}\`, which moves the brokers to new volumes one at a time`
+    : "copy the data to new volumes, one node at a time (docs/runbooks/volumes.md)";
 
 export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
   {
     ...CHANGE_RULE_DEFAULTS,
     id: "volume-shrunk",
     severity: ALWAYS_ERROR,
-    summary: "A volume does not shrink: no file system below Kafka does that in place.",
+    summary: "A volume must not shrink, because Kubernetes can only expand volumes.",
     check: (previous, next) =>
       storageChanges(previous, next).flatMap(({ path, before, after }) =>
         (["data", "logs"] as const).flatMap((volume) => {
@@ -61,6 +62,7 @@ export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
           const volumePath = `${path}.${volume}`;
           return [
             {
+              message: `A volume cannot shrink from ${old} to ${size}, because Kubernetes can only expand volumes.`,
               path: volumePath,
               found: formatNewAndAppliedValue(size, old),
               expected: `at least ${old}`,
@@ -74,14 +76,15 @@ export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "storage-class-changed",
     severity: ALWAYS_ERROR,
-    summary: "Volumes keep their StorageClass: Kubernetes can't change that of an existing PersistentVolumeClaim.",
+    summary:
+      "Volumes must keep their StorageClass, because Kubernetes cannot change the class of an existing PersistentVolumeClaim.",
     check: (previous, next) =>
       storageChanges(previous, next)
         .filter(({ before, after }) => before.class !== after.class)
         .map(({ path, before, after }) => ({
           path: `${path}.class`,
           found: formatNewAndAppliedValue(after.class, before.class),
-          expected: `${formatSettingValue(before.class)}: the class of an existing PersistentVolumeClaim can't change`,
+          expected: formatSettingValue(before.class),
           remedy: `${keepAppliedValueRemedy(`${path}.class`, before.class)}; for another class, ${moveDataHint(path)}`,
         })),
   },
@@ -89,14 +92,14 @@ export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "volume-added-or-removed",
     severity: ALWAYS_ERROR,
-    summary: "Nodes keep their volumes: a StatefulSet's volumeClaimTemplates are immutable.",
+    summary: "Nodes must keep their number of volumes, because a StatefulSet's volumeClaimTemplates are immutable.",
     check: (previous, next) =>
       storageChanges(previous, next)
         .filter(({ before, after }) => Boolean(before.logs) !== Boolean(after.logs))
         .map(({ path, before, after }) => ({
           path: `${path}.logs`,
           found: formatNewAndAppliedValue(after.logs ?? null, before.logs ?? null),
-          expected: `${before.logs ? "a volume" : "none"}: a StatefulSet's volumeClaimTemplates are immutable`,
+          expected: before.logs ? "a volume" : "no volume",
           remedy: `${keepAppliedValueRemedy(`${path}.logs`, before.logs ?? null)}; docs/runbooks/volumes.md shows how to recreate a StatefulSet without stopping its pods`,
         })),
   },

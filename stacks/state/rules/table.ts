@@ -20,7 +20,7 @@ export const UNREADABLE_SETTINGS_RULE: ChangeRule = {
   ...CHANGE_RULE_DEFAULTS,
   id: "applied-shape-unreadable",
   severity: ALWAYS_ERROR,
-  summary: "The settings that were applied last can be read: without them no change can be judged.",
+  summary: "The settings of the previous deployment must be readable, because every change is checked against them.",
   // The check is empty, because a check needs readable settings. `changeProblems` in check.ts reports this problem.
   check: () => [],
 };

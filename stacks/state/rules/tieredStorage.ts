@@ -43,17 +43,19 @@ export const TIERED_STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "tiered-store-changed",
     severity: ALWAYS_ERROR,
-    summary: "The store of tiered storage stays while topics use it: their older records are nowhere else.",
+    summary: "The remote store must stay the same while topics use it, because their older records exist only there.",
     check: (previous, next) => {
       const change = findTieredStoreChange(previous, next);
       if (change === undefined) return [];
       const { before, after, topics } = change;
       return [
         {
+          message: `The remote store would change, but it holds the only copy of the older records of ${summarizeList(topics)}.`,
           path: "tieredStorage",
           found: formatNewAndAppliedValue(after, before),
-          expected: `${before}, which holds records of ${summarizeList(topics)}`,
-          remedy: "keep it until an earlier up has taken every topic off it, see docs/tiered-storage.md",
+          expected: before,
+          remedy:
+            "keep the store until an earlier deployment has turned tiering off for every topic (docs/tiered-storage.md)",
         },
       ];
     },
@@ -62,15 +64,16 @@ export const TIERED_STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "tiered-topic-left",
     severity: ALWAYS_ERROR,
-    summary: "A topic leaves tiered storage only where its config says that its remote records are to be deleted.",
+    summary: "A topic can leave tiered storage only if its config confirms that its remote records are deleted.",
     check: (previous, next) =>
       topicsLeavingTier(previous, next)
         .filter(({ config }) => !parseKafkaBoolean(config[DELETE_ON_DISABLE]))
         .map(({ name }) => ({
+          message: `Turning tiering off deletes the records of ${name} that exist only in the remote store.`,
           path: topicSettingPath(name, "tiered"),
           found: formatNewAndAppliedValue(false, true),
-          expected: "true or stopped, as the records that have left the brokers would be deleted",
-          remedy: `set ${topicSettingPath(name, "tiered")}=stopped until its retention has passed; to delete them, give it config: { ${TIERED_STORAGE_KEYS.topic}: false, ${DELETE_ON_DISABLE}: true }`,
+          expected: "true or stopped",
+          remedy: `set ${topicSettingPath(name, "tiered")}=stopped until its retention has passed; to delete the records, give the topic config: { ${TIERED_STORAGE_KEYS.topic}: false, ${DELETE_ON_DISABLE}: true }`,
         })),
   },
 ];

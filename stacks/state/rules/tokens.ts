@@ -27,10 +27,11 @@ function selfServiceWarnings(previous: AppliedSettings, next: Settings): RuleFin
   const command = `kubectl get configmaps -A -l ${TEAM_REQUEST_LABEL}=${previous.namespace.name} -o yaml | grep account:`;
   return [
     {
+      message: `Brokers stop accepting tokens from ${before.issuer}. The preview cannot see whether these self-service teams still use tokens: ${teams.join("; ")}.`,
       path: "security.tokens.client",
-      found: `nothing, applied is ${before.issuer}, with teams that ask in their own namespaces: ${teams.join("; ")}`,
-      expected: "none of their users to have an account, which a preview can't see: brokers would reject its pods",
-      remedy: `look with \`${command}\`, and have the teams take account out first`,
+      found: `no issuer (previously ${before.issuer})`,
+      expected: "no team user with an account",
+      remedy: `check with \`${command}\`, and ask the teams to remove account from their users first`,
       severity: "warning",
     },
   ];
@@ -41,7 +42,7 @@ export const TOKEN_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "tokens-in-use",
     severity: ALWAYS_ERROR,
-    summary: "Brokers accept an issuer's tokens until no user has had such clients for one `up`.",
+    summary: "Brokers must accept an issuer's tokens until a deployment has removed all users' need for them.",
     check: (previous, next) => [
       ...TOKEN_KINDS.flatMap(({ of, key }) => {
         const before = previous.security.tokens?.[of];
@@ -52,10 +53,11 @@ export const TOKEN_CHANGE_RULES: readonly ChangeRule[] = [
         if (holders.length === 0) return [];
         return [
           {
+            message: `Brokers would reject tokens from ${before.issuer}, but these users still have ${key}: ${holders.map(([name]) => name).join(", ")}.`,
             path: `security.tokens.${of}`,
-            found: `nothing, applied is ${before.issuer}, with ${key} of ${holders.map(([name]) => name).join(", ")}`,
-            expected: "it to stay while applications may use it: each broker would reject them from its restart on",
-            remedy: `keep it and take ${key} out now; take it out in the next up`,
+            found: `no issuer (previously ${before.issuer})`,
+            expected: before.issuer,
+            remedy: `keep the issuer and remove the users' ${key} now; remove the issuer in the next deployment`,
           },
         ];
       }),
@@ -66,7 +68,8 @@ export const TOKEN_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "password-before-token",
     severity: ALWAYS_ERROR,
-    summary: "A user's password is revoked after its clients could authenticate by tokens for one `up`.",
+    summary:
+      "A user's clients must be able to authenticate with tokens for one deployment before the password is revoked.",
     check: (previous, next) =>
       Object.entries(next.users.items).flatMap(([name, { state, password }]) => {
         const before = appliedUsers(previous)[name];
@@ -76,10 +79,11 @@ export const TOKEN_CHANGE_RULES: readonly ChangeRule[] = [
         const path = formatSettingPath(["users", "items", name, "password"]);
         return [
           {
+            message: `The password of user ${name} would be revoked before its applications could switch to tokens.`,
             path,
-            found: "false, applied is a password, and no tokens",
-            expected: "both to be valid for one up, in which applications change over",
-            remedy: `leave ${path} out now, and set it in the next up`,
+            found: "false (previously a password and no tokens)",
+            expected: "both the password and tokens for one deployment",
+            remedy: `remove ${path} for now, and set it in the next deployment`,
           },
         ];
       }),

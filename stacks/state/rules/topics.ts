@@ -10,6 +10,7 @@ import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { createTeamOwnerLookup } from "../../../components/teams/request/owner.ts";
 import { enablesCompaction, startsDeletingCompactedRecords } from "../../../kafka/cleanupPolicy.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
 import { formatBytes, formatDuration, parseQuantityBytes } from "../../../kafka/values/units.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import {
@@ -34,8 +35,22 @@ const formatPartitionCount = (topics: readonly { readonly after: TopicSettings }
   const sum = topics.reduce((all, { after }) => all + after.partitions, 0);
   return `${sum} partition${sum === 1 ? "" : "s"}`;
 };
-const reassignmentHint = (what: string): string =>
-  `or allow one up to reassign the replicas of ${what}, throttled by kafka.rebalance: allowUnsafe: [{ rule: ${REPLICATION_CHANGED_RULE_ID}, reason: …, until: … }]`;
+const REASSIGNMENT_HINT = "or override this rule to reassign the replicas, throttled by kafka.rebalance";
+const NUMBER_WORDS: Readonly<Record<number, string>> = { 1: "One", 2: "Two", 3: "Three" };
+
+/** Describes a new replication factor, for example `from 1 to 3, which copies 6 partitions`. */
+const describeFactorChange = (old: number, factor: number, what: string): string =>
+  `from ${old} to ${factor}, which ${factor > old ? "copies" : "deletes replicas of"} ${what}`;
+
+/** Starts the sentence about a new default factor with its cause, because the user may only have changed the number of brokers. */
+function describeFactorCause(previous: AppliedSettings, next: Settings, isRaised: boolean): string {
+  const { replicas } = next.kafka;
+  const verb = isRaised ? "raise" : "lower";
+  const followsBrokers = ({ kafka }: AppliedSettings | Settings): boolean =>
+    kafka.replicationFactor === Math.min(kafka.replicas, 3);
+  if (!followsBrokers(previous) || !followsBrokers(next)) return `The change ${verb}s`;
+  return `${NUMBER_WORDS[replicas] ?? replicas} ${replicas === 1 ? `broker ${verb}s` : `brokers ${verb}`}`;
+}
 
 /** Returns the old and the new entry of each topic that is present both before and after the change. */
 function remainingTopics(previous: AppliedSettings, next: Settings): { before: TopicSettings; after: TopicSettings }[] {
@@ -55,14 +70,14 @@ function defaultFactorFindings(
   const [old, factor] = [effectiveReplication(previous.kafka).factor, effectiveReplication(next.kafka).factor];
   if (old === factor) return [];
   const path = "kafka.replicationFactor";
-  const topicCount = topics.length === 0 ? "" : ` and ${topics.length} of the topics`;
   const partitionCount = topics.length === 0 ? "" : `${formatPartitionCount(topics)} and `;
   return [
     {
+      message: `${describeFactorCause(previous, next, factor > old)} the replication factor ${describeFactorChange(old, factor, `${partitionCount}the internal topics`)}.`,
       path,
       found: formatNewAndAppliedValue(factor, old),
-      expected: `${old}: Kafka's internal topics${topicCount} keep the replication factor that they were created with`,
-      remedy: `set ${path}=${old}, ${reassignmentHint(`${partitionCount}Kafka's internal topics`)}`,
+      expected: String(old),
+      remedy: `set ${path}=${old}, ${REASSIGNMENT_HINT}`,
     },
   ];
 }
@@ -116,10 +131,11 @@ function defaultPolicyFindings(
   const path = formatSettingPath(["kafka", "config", BROKER_CLEANUP_POLICY]);
   return [
     {
+      message: `Topics without an entry in the stack file switch from cleanup policy ${formatSettingValue(before[POLICY])} to ${formatSettingValue(after[POLICY])} at once, and lose records.`,
       path,
       found: formatNewAndAppliedValue(after[POLICY], before[POLICY]),
-      expected: `${formatSettingValue(before[POLICY])}: topics without an entry here follow it at once, and lose records`,
-      remedy: `${keepAppliedValueRemedy(path, before[POLICY])}, and state cleanupPolicy in the entries of topics that are to have another one`,
+      expected: formatSettingValue(before[POLICY]),
+      remedy: `${keepAppliedValueRemedy(path, before[POLICY])}, and set cleanupPolicy on the topics that need another policy`,
     },
   ];
 }
@@ -130,13 +146,14 @@ function defaultRetentionFindings(previous: AppliedSettings, next: Settings): Ru
   const [before, after] = [{ config: undeclaredTopicConfig(previous) }, { config: undeclaredTopicConfig(next) }];
   return LIMITS.filter((key) => retentionLimit(next, after, key) < retentionLimit(previous, before, key)).map(
     (key) => ({
+      message: `Automatically created topics keep ${formatLimit(key, retentionLimit(next, after, key))} instead of ${formatLimit(key, retentionLimit(previous, before, key))}, so their older records are deleted.`,
       path: `kafka.${LIMIT_SETTINGS[key]}`,
       found: formatNewAndAppliedValue(
         formatLimit(key, retentionLimit(next, after, key)),
         formatLimit(key, retentionLimit(previous, before, key)),
       ),
-      expected: "no less, as topics that were made on their first use follow it",
-      remedy: "give those of them that are to keep more an entry of their own first",
+      expected: "no less than before",
+      remedy: "if one of these topics must keep more, first add it to topics.items",
     }),
   );
 }
@@ -146,7 +163,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "topic-keeps-less",
     severity: ALWAYS_WARNING,
-    summary: "Lower retention deletes older records at once, and `kafka.retention` applies to many topics.",
+    summary: "A lower retention deletes older records at once, and `kafka.retention` applies to many topics.",
     check: (previous, next) => [
       ...defaultRetentionFindings(previous, next),
       ...remainingTopics(previous, next).flatMap(({ before, after }) =>
@@ -156,10 +173,11 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
             formatLimit(key, retentionLimit(previous, before, key)),
           ];
           return {
+            message: `Topic ${after.name} keeps ${formatLimit(key, retentionLimit(next, after, key))} instead of ${old}, so its older records are deleted.`,
             path,
             found: formatNewAndAppliedValue(formatLimit(key, retentionLimit(next, after, key)), old),
-            expected: "no less, unless the older records aren't needed",
-            remedy: `${keepAppliedValueRemedy(path, old)} where they are needed`,
+            expected: `no less than before, unless the older records are not needed`,
+            remedy: `if you still need these records, ${keepAppliedValueRemedy(path, old)}`,
           };
         }),
       ),
@@ -170,7 +188,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: COMPACTION_ENDED_RULE_ID,
     severity: ALWAYS_ERROR,
     summary:
-      "A topic that keeps the last record of every key stays compacted: else brokers delete it by age. An `up` ends that only where this rule is allowed for it.",
+      "A compacted topic must stay compacted, because brokers would otherwise delete the last record of a key by age or size. Overriding this rule makes the deployment end the compaction.",
     check: (previous, next) => [
       ...defaultPolicyFindings(previous, next, startsDeletingCompactedRecords),
       ...remainingTopics(previous, next)
@@ -178,10 +196,11 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
           startsDeletingCompactedRecords(configWithSizeLimit(previous, before), configWithSizeLimit(next, after)),
         )
         .map(({ before, after: { name, config } }) => ({
+          message: `Topic ${name} would no longer keep the last record of every key, because brokers would delete records by age or size.`,
           path: topicSettingPath(name, "cleanupPolicy"),
           found: formatNewAndAppliedValue(config[POLICY], before.config[POLICY]),
           expected: "compact, or compact,delete with retention and retentionBytes unlimited",
-          remedy: `${keepAppliedValueRemedy(topicSettingPath(name, "cleanupPolicy"), before.config[POLICY])}, or have one up end it: allowUnsafe: [{ rule: ${COMPACTION_ENDED_RULE_ID}, reason: …, until: … }]`,
+          remedy: `${keepAppliedValueRemedy(topicSettingPath(name, "cleanupPolicy"), before.config[POLICY])}, or override this rule to end the compaction`,
         })),
     ],
   },
@@ -190,15 +209,16 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: "compaction-begins",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
     summary:
-      "A topic that becomes compacted loses all but the last record of each key, and producers that send none are refused.",
+      "A topic that becomes compacted loses all but the last record of each key, and rejects records without a key.",
     check: (previous, next) => [
       ...defaultPolicyFindings(previous, next, enablesCompaction),
       ...remainingTopics(previous, next)
         .filter(({ before, after }) => enablesCompaction(before.config, after.config))
         .map(({ before, after: { name, config } }) => ({
+          message: `Topic ${name} becomes compacted, so it loses all but the last record of each key, and rejects records without a key.`,
           path: topicSettingPath(name, "cleanupPolicy"),
           found: formatNewAndAppliedValue(config[POLICY], before.config[POLICY]),
-          expected: `${before.config[POLICY] ?? "delete"}, or records whose keys say all`,
+          expected: `${before.config[POLICY] ?? "delete"}, unless only the last record of each key matters`,
           remedy: `${keepAppliedValueRemedy(topicSettingPath(name, "cleanupPolicy"), before.config[POLICY])}, or write to a new topic that is compacted`,
         })),
     ],
@@ -208,7 +228,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: "default-partitions-changed",
     severity: ALWAYS_ERROR,
     summary:
-      "Existing topics set their partitions before the default changes: they would get more, and can't get fewer again.",
+      "Existing topics must set their own partitions before you raise the default, because added partitions cannot be removed again.",
     check: (previous, next) => {
       const [old, count] = [previous.kafka.defaultPartitions, next.kafka.defaultPartitions];
       const grown = remainingTopics(previous, next).filter(
@@ -218,10 +238,11 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
       if (!first) return [];
       return [
         {
+          message: `The new default grows ${pluralize(grown.length, "topic")}, such as ${first.after.name}, from ${old} to ${count} partitions. This cannot be undone, and it sends keys to other partitions.`,
           path: "kafka.defaultPartitions",
           found: formatNewAndAppliedValue(count, old),
-          expected: `${old}, or partitions stated by the ${grown.length} topics that follow it, such as ${first.after.name}`,
-          remedy: `set ${topicSettingPath(first.after.name, "partitions")}=${old}: with more, records of a key go to another partition`,
+          expected: `${old}, or topics that set their own partitions`,
+          remedy: `set ${topicSettingPath(first.after.name, "partitions")}=${old}${grown.length > 1 ? ", and do the same for the other topics" : ""}`,
         },
       ];
     },
@@ -230,22 +251,24 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "partitions-decreased",
     severity: ALWAYS_ERROR,
-    summary: "A topic never loses partitions, unless it has recreate=true: Kafka could only delete and recreate it.",
+    summary:
+      "A topic must not lose partitions unless it has recreate=true, because Kafka can only delete and recreate it.",
     check: (previous, next) =>
       remainingTopics(previous, next)
         .filter(({ before, after }) => after.partitions < before.partitions && !after.recreate)
         .map(({ before, after: { name, partitions } }) => ({
+          message: `Topic ${name} cannot shrink from ${before.partitions} to ${pluralize(partitions, "partition")}, because Kafka can only add partitions.`,
           path: topicSettingPath(name, "partitions"),
           found: formatNewAndAppliedValue(partitions, before.partitions),
           expected: `at least ${before.partitions}`,
-          remedy: `${keepAppliedValueRemedy(topicSettingPath(name, "partitions"), before.partitions)}; a smaller topic has another name, or recreate=true, which deletes every record`,
+          remedy: `${keepAppliedValueRemedy(topicSettingPath(name, "partitions"), before.partitions)}, or set ${topicSettingPath(name, "recreate")}=true, which deletes every record`,
         })),
   },
   {
     ...CHANGE_RULE_DEFAULTS,
     id: "topic-deletion-off",
     severity: ALWAYS_ERROR,
-    summary: "Topics are only deleted or recreated where brokers allow it (delete.topic.enable).",
+    summary: "A topic can be deleted or recreated only if the brokers allow it (delete.topic.enable).",
     check: (previous, next) => {
       if (next.kafka.config[DELETION]?.toLowerCase() !== "false") return [];
       const old = new Map(previous.topics.items.map((topic) => [topic.name, topic]));
@@ -255,10 +278,11 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
           return before?.state === "present" && (state === "absent" || (recreate && partitions < before.partitions));
         })
         .map(({ name, state }) => ({
+          message: `Topic ${name} cannot be deleted, because the brokers have ${DELETION}=false.`,
           path: topicSettingPath(name, state === "absent" ? "state" : "partitions"),
           found: `a topic to delete, with ${DELETION}=false`,
-          expected: "brokers that let topics be deleted",
-          remedy: `keep the topic, or take ${formatSettingPath(["kafka", "config", DELETION])} out for this up`,
+          expected: "brokers that allow deleting topics",
+          remedy: `keep the topic, or remove ${formatSettingPath(["kafka", "config", DELETION])} for this deployment`,
         }));
     },
   },
@@ -267,15 +291,16 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: "recreate-kept",
     severity: ALWAYS_WARNING,
     summary:
-      "A topic's `recreate` is for one `up`: later ones would delete the topic as soon as somebody adds partitions by hand.",
+      "A topic's `recreate` is meant for one deployment. If it stays, a later deployment deletes the topic as soon as somebody adds partitions by hand.",
     check: (previous, next) =>
       remainingTopics(previous, next)
         .filter(({ before, after }) => before.recreate && after.recreate)
         .map(({ after: { name } }) => ({
+          message: `Topic ${name} still has recreate: true, so a later deployment deletes its records if somebody adds partitions by hand.`,
           path: topicSettingPath(name, "recreate"),
-          found: "true, as in the up before",
-          expected: "an entry without it",
-          remedy: "take it out: that changes nothing of the topic",
+          found: "true, as in the previous deployment",
+          expected: "no value",
+          remedy: "remove recreate, which does not change the topic",
         })),
   },
   {
@@ -283,7 +308,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: REPLICATION_CHANGED_RULE_ID,
     severity: ALWAYS_ERROR,
     summary:
-      "Another replication factor moves data, which can take long: an `up` only does it where this rule is allowed.",
+      "A new replication factor moves data, which can take a long time, so a deployment applies it only if you override this rule.",
     check: (previous, next) => {
       const topics = remainingTopics(previous, next).filter(
         ({ before, after }) => before.replicationFactor !== after.replicationFactor,
@@ -296,10 +321,11 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
         ...topics
           .filter((topic) => !usesDefaultFactor(topic))
           .map(({ before: { replicationFactor: old }, after }) => ({
+            message: `The replication factor of topic ${after.name} changes ${describeFactorChange(old, after.replicationFactor, formatPartitionCount([{ after }]))}.`,
             path: topicSettingPath(after.name, "replicationFactor"),
             found: formatNewAndAppliedValue(after.replicationFactor, old),
-            expected: `${old}: the topic's replication factor`,
-            remedy: `${keepAppliedValueRemedy(topicSettingPath(after.name, "replicationFactor"), old)}, ${reassignmentHint(formatPartitionCount([{ after }]))}`,
+            expected: String(old),
+            remedy: `${keepAppliedValueRemedy(topicSettingPath(after.name, "replicationFactor"), old)}, ${REASSIGNMENT_HINT}`,
           })),
       ];
     },
@@ -309,7 +335,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: "topic-name-taken",
     severity: ALWAYS_ERROR,
     summary:
-      "A new topic's name differs from existing ones by more than `.` and `_`: their metric names collide, so Kafka rejects it.",
+      "A new topic's name must differ from existing names by more than `.` and `_`, because Kafka rejects topics whose metric names collide.",
     check: (previous, next) => {
       const declared = new Map(next.topics.items.map((topic) => [topic.name, topic]));
       const unmanaged = previous.topics.items.filter(({ name, state }) => state === "present" && !declared.has(name));
@@ -319,10 +345,11 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
         if (state !== "present" || other === undefined) return [];
         return [
           {
+            message: `Kafka would reject topic ${name}, because its metric names collide with those of ${other}, which is no longer in the stack file but stays in Kafka.`,
             path: formatSettingPath(["topics", "items", name]),
-            found: `a new topic beside ${other}, which stays when it leaves the settings`,
+            found: name,
             expected: "a name that differs by more than . and _",
-            remedy: `keep ${other}, or copy its records to a topic of another name`,
+            remedy: `keep ${other}, or copy its records to a topic with another name`,
           },
         ];
       });
@@ -332,7 +359,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "topic-left-out",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
-    summary: "A topic is removed by state absent, which deletes it; left out of the settings, it stays, unmanaged.",
+    summary: "To delete a topic, set its state to absent. A topic that is only omitted stays in Kafka.",
     check: (previous, next) => {
       const declared = new Set(next.topics.items.map(({ name }) => name));
       const ownerOf = createTeamOwnerLookup(Object.values(next.teams?.items ?? {}));
@@ -342,10 +369,11 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
       return previous.topics.items
         .filter(({ name, state }) => state === "present" && !declared.has(name) && !isSelfService(name))
         .map(({ name }) => ({
+          message: `Topic ${name} is no longer in the stack file; it stays in Kafka.`,
           path: formatSettingPath(["topics", "items", name]),
-          found: "nothing, applied is a topic",
-          expected: "an entry; a renamed topic would be a second, empty one",
-          remedy: `keep it, or set ${topicSettingPath(name, "state")}=absent, which deletes its records`,
+          found: "no entry (previously a topic)",
+          expected: "an entry, because renaming a topic creates a second, empty topic",
+          remedy: `put the topic back, or set ${topicSettingPath(name, "state")}=absent, which deletes its records`,
         }));
     },
   },

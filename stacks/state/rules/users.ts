@@ -51,7 +51,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "password-replaced-at-once",
     severity: ALWAYS_ERROR,
-    summary: "A password in use is only revoked after its replacement has been valid for one `up`.",
+    summary: "A password that is in use must stay valid for one deployment after its replacement is created.",
     check: (previous, next) =>
       remainingUsers(previous, next).flatMap(({ name, before, after, isInUse }) => {
         const validGenerations = validPasswordGenerations(after);
@@ -59,12 +59,13 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
         const setting = userPath(name, "credential", "generation");
         return [
           {
+            message: `The password of user ${name} would be revoked before its clients have the new password.`,
             path: setting,
             found: formatNewAndAppliedValue(after.generation, before.generation),
-            expected: `generation ${before.generation} to stay valid for one more up`,
+            expected: `generation ${before.generation} to stay valid for one more deployment`,
             remedy:
-              `set ${setting}=${before.generation + 1} and ${userPath(name, "credential", "keepPrevious")}=true, let clients take the ` +
-              "new Secret, and set keepPrevious=false in the next up",
+              `set ${setting}=${before.generation + 1} and ${userPath(name, "credential", "keepPrevious")}=true; once all clients use the ` +
+              "new Secret, set keepPrevious=false and deploy again",
           },
         ];
       }),
@@ -74,7 +75,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "password-known-elsewhere",
     severity: ALWAYS_WARNING,
     summary:
-      "A user whose Secret is removed from a namespace gets another password: applications there still know this one.",
+      "If a user's Secret is removed from a namespace, the user needs a new password, because applications there still know the old password.",
     check: (previous, next) =>
       remainingUsers(previous, next).flatMap(({ name, before, after }) => {
         const nextNamespaces = next.users.items[name]?.namespaces ?? [];
@@ -85,10 +86,11 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
           return [];
         return [
           {
+            message: `User ${name} loses its Secret in namespace ${lost}, but applications there still know the password.`,
             path: userPath(name, "namespaces"),
-            found: `without ${lost}, applied is with it, and the same password`,
-            expected: "another password",
-            remedy: `set ${userPath(name, "credential")}={ generation: ${before.generation + 1}, keepPrevious: true }, and keepPrevious=false in the next up`,
+            found: `without ${lost} (previously with it), and the same password`,
+            expected: "a new password",
+            remedy: `set ${userPath(name, "credential")}={ generation: ${before.generation + 1}, keepPrevious: true }, and keepPrevious=false in the next deployment`,
           },
         ];
       }),
@@ -97,7 +99,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "user-secret-taken-over",
     severity: ALWAYS_ERROR,
-    summary: "A user whose Secret has the same name as a former user's is created after that one is deleted.",
+    summary: "If a new user's Secret has the same name as an old user's Secret, the old user must be deleted first.",
     check: (previous, next) => {
       const existsIn = (settings: AppliedSettings) => (name: string) =>
         (appliedUsers(settings)[name]?.state ?? "absent") !== "absent";
@@ -112,10 +114,11 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
           if (previousOwner === undefined) return [];
           return [
             {
+              message: `User ${name} would take over Secret ${userSecret(name)} from user ${previousOwner}.`,
               path: userPath(name),
               found: `a user with the Secret of ${previousOwner}`,
-              expected: `${previousOwner} to be gone before`,
-              remedy: `set ${userPath(previousOwner, "state")}=absent now, and name ${name} in the next up`,
+              expected: `${previousOwner} to be deleted first`,
+              remedy: `set ${userPath(previousOwner, "state")}=absent now, and add ${name} in the next deployment`,
             },
           ];
         });
@@ -125,8 +128,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "user-changes-hands",
     severity: ALWAYS_ERROR,
-    summary:
-      "A user stays where it is declared, in the stack file or with its team: each draws passwords in its own way.",
+    summary: "A user must not move between the stack file and a team, because its password would change at once.",
     check: (previous, next) =>
       remainingUsers(previous, next)
         .filter(({ name }) => appliedUsers(previous)[name]?.team !== next.users.items[name]?.team)
@@ -135,10 +137,12 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
             team === undefined ? "the stack file" : `team ${team}`,
           );
           return {
+            message: `User ${name} cannot move from ${from ?? ""} to ${to ?? ""}, because its password would change at once.`,
             path: userPath(name),
-            found: `a user of ${to ?? ""}, applied is one of ${from ?? ""}`,
-            expected: "the same place: its password would be another at once",
-            remedy: "declare one of another name there, let clients take its login, and set this one's state to absent",
+            found: `a user of ${to ?? ""} (previously of ${from ?? ""})`,
+            expected: `a user of ${from ?? ""}`,
+            remedy:
+              "declare a user with another name there, move the clients to it, and then set the old user's state to absent",
           };
         }),
   },
@@ -146,7 +150,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "user-left-out",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
-    summary: "A user is removed by state absent; left out of the settings, its password and ACLs stay, unmanaged.",
+    summary: "To remove a user, set its state to absent. A user that is only omitted keeps its password and ACLs.",
     check: (previous, next) =>
       Object.entries(appliedUsers(previous))
         .filter(([name, { state }]) => state !== "absent" && !Object.hasOwn(next.users.items, name))
@@ -155,10 +159,11 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
         // unnoticed.
         .filter(([, { team = "" }]) => next.teams?.items[team]?.requests !== true)
         .map(([name]) => ({
+          message: `User ${name} is no longer in the stack file; its password and ACLs stay in Kafka.`,
           path: userPath(name),
-          found: "nothing, applied is a user",
+          found: "no entry (previously a user)",
           expected: "an entry",
-          remedy: `keep it, or set ${userPath(name, "state")}=absent, which revokes its password and deletes its ACLs`,
+          remedy: `put the user back, or set ${userPath(name, "state")}=absent, which revokes its password and deletes its ACLs`,
         })),
   },
 ];

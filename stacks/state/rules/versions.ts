@@ -52,7 +52,8 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "zookeeper-downgraded",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
-    summary: "ZooKeeper isn't downgraded: an older release may not read what the newer one has written.",
+    summary:
+      "ZooKeeper must not be downgraded, because an older release may be unable to read the newer release's data.",
     check: (previous, next) => {
       if (!hasZooKeeperEnsemble(previous) || !hasZooKeeperEnsemble(next)) return [];
       const [old, version] = [previous.zookeeper.version, next.zookeeper.version];
@@ -73,16 +74,18 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "distribution-changed",
     severity: ALWAYS_WARNING,
     summary:
-      "Another distribution goes on with the data, and has its tools, its log lines and some keys of kafka.config elsewhere.",
+      "Another Kafka distribution keeps the data, but its tool paths, its log format and some keys of kafka.config differ.",
     check: (previous, next) => {
       const [old, distribution] = [previous.kafka.distribution, next.kafka.distribution];
       if (old === distribution) return [];
       return [
         {
+          message: `The distribution changes from ${old} to ${distribution}. The data stays, but tools have other paths, and the log format differs.`,
           path: "kafka.distribution",
           found: formatNewAndAppliedValue(distribution, old),
-          expected: `${old}, or scripts and alerts that know the other one`,
-          remedy: "roll a copy of the stack first, such as staging; what runs in pods by hand has other paths",
+          expected: `${old}, or scripts and alerts that support ${distribution}`,
+          remedy:
+            "try the change on another stack first, such as staging, and check the scripts that you run in the pods",
         },
       ];
     },
@@ -92,15 +95,16 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "own-topics-partitions",
     severity: ALWAYS_WARNING,
     summary:
-      "Kafka's internal topics keep the partitions that they were created with, whatever kafka.config says later.",
+      "Kafka's internal topics keep the number of partitions that they were created with, even if kafka.config changes.",
     check: (previous, next) =>
       INTERNAL_PARTITION_CONFIGS.filter((key) => previous.kafka.config[key] !== next.kafka.config[key]).map((key) => {
         const [path, old] = [formatSettingPath(["kafka", "config", key]), previous.kafka.config[key]];
         return {
+          message: `Changing ${key} to ${next.kafka.config[key] ?? "its default"} restarts the brokers for nothing, because the internal topic keeps its partitions.`,
           path,
           found: formatNewAndAppliedValue(next.kafka.config[key] ?? "nothing", old ?? "nothing"),
-          expected: "what was there when the cluster began: brokers would restart for nothing",
-          remedy: old === undefined ? "take it out" : keepAppliedValueRemedy(path, old),
+          expected: "the value that the cluster was created with",
+          remedy: old === undefined ? `remove ${path}` : keepAppliedValueRemedy(path, old),
         };
       }),
   },
@@ -108,7 +112,7 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "kafka-downgraded",
     severity: ALWAYS_ERROR,
-    summary: "Kafka is only downgraded to a release that can read the finalized metadata version.",
+    summary: "Kafka can be downgraded only to a release that can read the finalized metadata version.",
     check: (previous, next) => {
       const [old, version] = [previous.kafka.version, next.kafka.version];
       if (releaseLineIndex(version) >= releaseLineIndex(old)) return [];
@@ -117,9 +121,10 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
       if (finalised === undefined || maxReadable === undefined || !isBelow(maxReadable, finalised)) return [];
       return [
         {
+          message: `Kafka ${version} cannot read the cluster's metadata version ${finalised}, because it supports at most ${maxReadable}.`,
           path: VERSION,
           found: formatNewAndAppliedValue(version, old),
-          expected: `a release that reads metadata version ${finalised}; ${version} ends at ${maxReadable}`,
+          expected: `a release that reads metadata version ${finalised}`,
           remedy: keepAppliedValueRemedy(VERSION, old),
         },
       ];
@@ -129,7 +134,7 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "formatted-by-newer",
     severity: ALWAYS_WARNING,
-    summary: "A cluster that Kafka 4.4 has formatted starts there once before it goes back to an older release.",
+    summary: "A cluster that was formatted by Kafka 4.4 must start once on 4.4 before you downgrade it.",
     check: (previous, next) => {
       const [old, version] = [previous.kafka.version, next.kafka.version];
       const [since, isReadable] = [
@@ -139,10 +144,11 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
       if (releaseLineIndex(old) < since || releaseLineIndex(version) >= since || !isReadable) return [];
       return [
         {
+          message: `If a node was formatted by Kafka ${old} but never started, Kafka ${version} cannot find its initial users and features.`,
           path: VERSION,
           found: formatNewAndAppliedValue(version, old),
-          expected: `nodes that have all been Ready with ${old}: ${version} doesn't find the first users and features of others`,
-          remedy: `${keepAppliedValueRemedy(VERSION, old)} until they are, or delete volumes that never had a record`,
+          expected: `nodes that have all been Ready with ${old}`,
+          remedy: `${keepAppliedValueRemedy(VERSION, old)} until all nodes have been Ready, or delete the volumes that never had a record`,
         },
       ];
     },
@@ -152,20 +158,20 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "upgrade-in-one-step",
     severity: ALWAYS_ERROR,
     summary:
-      "A new release, its metadata version and the migration from ZooKeeper are separate steps, so that each can be rolled back.",
+      "A new release, its metadata version and the migration from ZooKeeper must be separate deployments, so that each can be rolled back.",
     check: (previous, next) => {
       const [old, version] = [previous.kafka.version, next.kafka.version];
       if (releaseLineIndex(old) === releaseLineIndex(version)) return [];
       const found = formatNewAndAppliedValue(version, old);
       const [phase, after] = [previous.coordination, next.coordination];
       if (phase.mode !== after.mode || phase.phase !== after.phase) {
-        const expected = `${old} while coordination moves`;
+        const expected = `${old} while the migration to KRaft takes a step`;
         return [
           {
             path: VERSION,
             found,
             expected,
-            remedy: `${keepAppliedValueRemedy(VERSION, old)}, and upgrade in an up of its own`,
+            remedy: `${keepAppliedValueRemedy(VERSION, old)}, and upgrade in a separate deployment`,
           },
         ];
       }
@@ -174,10 +180,11 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
         return [];
       return [
         {
+          message: `The upgrade to Kafka ${version} would also change the metadata version, after which you could not go back to ${old}.`,
           path: METADATA,
           found: formatNewAndAppliedValue(wanted, finalised),
-          expected: `${finalised} until every node runs ${version}: there is no way back from a newer one`,
-          remedy: `set ${METADATA}=${finalised} now, and take it out in the next up`,
+          expected: `${finalised} until every node runs ${version}`,
+          remedy: `set ${METADATA}=${finalised} now, and remove it in the next deployment`,
         },
       ];
     },
@@ -186,7 +193,8 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "topic-value-before-upgrade",
     severity: ALWAYS_ERROR,
-    summary: "A topic config that the new release rejects is changed before the upgrade: no broker would start.",
+    summary:
+      "A topic config that the new release rejects must be changed before the upgrade, because no broker would start.",
     check: (previous, next) => {
       const [old, version] = [previous.kafka.version, next.kafka.version];
       if (releaseLineIndex(version) <= releaseLineIndex(old)) return [];
@@ -198,10 +206,11 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
           const found = `${version} while ${path} is ${value}`;
           return [
             {
+              message: `Kafka ${version} rejects ${key}=${value} of topic ${name}, so no broker would start.`,
               path: VERSION,
               found,
-              expected: `${old} until that is ${expected}`,
-              remedy: `${keepAppliedValueRemedy(VERSION, old)}, and upgrade in the next up`,
+              expected: `${old} until that config is ${expected}`,
+              remedy: `${keepAppliedValueRemedy(VERSION, old)} while you correct the config, and upgrade in the next deployment`,
             },
           ];
         }),
@@ -212,7 +221,7 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "metadata-downgraded",
     severity: ALWAYS_ERROR,
-    summary: "The metadata version is never lowered: brokers refuse a lossy downgrade.",
+    summary: "The metadata version must not be lowered, because Kafka rejects a downgrade that could lose metadata.",
     check: (previous, next) => {
       const [finalised, wanted] = [finalizedMetadataVersion(previous), finalizedMetadataVersion(next)];
       if (finalised === undefined || wanted === undefined || !isBelow(wanted, finalised)) return [];

@@ -4,6 +4,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { zoneLimitFor } from "../../../components/shared/scheduling/zoneLimit.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { listStatefulNodeSets, type StatefulNodeSet } from "../../../components/statefulNodes.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import {
@@ -13,6 +14,7 @@ import {
   type ChangeRule,
   formatNewAndAppliedValue,
   keepAppliedValueRemedy,
+  THEN_OVERRIDE,
 } from "./rule.ts";
 
 type Zones = Settings["rackAwareness"];
@@ -20,8 +22,8 @@ type Zones = Settings["rackAwareness"];
 const ENABLED_PATH = "rackAwareness.enabled";
 const ZONES_PATH = "rackAwareness.zones";
 const STRICT_PATH = "rackAwareness.strict";
-const EXPECTED = "the zones that the brokers have";
-const REASSIGN_HINT = "a broker that really is elsewhere now has its replicas reassigned afterwards";
+const EXPECTED = "the brokers' current zones";
+const REASSIGN_HINT = "if a broker has really moved, reassign its replicas afterwards";
 
 /**
  * Reports that rack awareness is turned off, or that the brokers' zones switch between the Kubernetes nodes' labels and
@@ -34,18 +36,18 @@ function sourceChanged(before: Zones, after: Zones): RuleFinding | undefined {
       path: ENABLED_PATH,
       found,
       expected: EXPECTED,
-      remedy: `${keepAppliedValueRemedy(ENABLED_PATH, true)}, or allow this rule for a day`,
+      remedy: keepAppliedValueRemedy(ENABLED_PATH, true),
     };
   }
   const [oldSource, newSource] = [before, after].map(({ zones }) =>
-    zones.length === 0 ? "those of the nodes" : "a list",
+    zones.length === 0 ? "the Kubernetes nodes' labels" : "a list",
   );
   if (oldSource === newSource) return undefined;
   return {
     path: ZONES_PATH,
-    found: `${newSource}, applied is ${oldSource}`,
+    found: formatNewAndAppliedValue(newSource, oldSource),
     expected: EXPECTED,
-    remedy: `keep it; where both say the same of every broker, allow this rule for a day; ${REASSIGN_HINT}`,
+    remedy: `undo the change, or check that both give every broker the same zone, ${THEN_OVERRIDE}; ${REASSIGN_HINT}`,
   };
 }
 
@@ -59,7 +61,7 @@ function brokerMoved(brokers: number, before: Zones, after: Zones): RuleFinding 
   return {
     path: ZONES_PATH,
     found: `${formatNewAndAppliedValue(zone(after, moved), zone(before, moved))} for broker ${moved}`,
-    expected: `${EXPECTED}; further ones come after them`,
+    expected: `${EXPECTED}, followed by any new zones`,
     remedy: `keep the order; ${REASSIGN_HINT}`,
   };
 }
@@ -96,9 +98,9 @@ function narrowedZoneLimits(previous: AppliedSettings, next: Settings): RuleFind
   });
   return [...groupBy(narrowed, ({ path }) => path)].map(([path, sets]) => ({
     path,
-    found: "a lower limit of pods per zone than applied",
+    found: "a lower limit of pods per zone than before",
     expected: `no zone with more than ${sets.map(({ expected }) => expected).join(", or ")}`,
-    remedy: `check the zones with \`npm run deploy -- verify <stack>\` first. If a zone has more, set ${STRICT_PATH}=false until you have moved a pod (docs/platforms/zones.md)`,
+    remedy: `check the zones with \`${commandLine("verify <stack>")}\` first; if a zone has more, set ${STRICT_PATH}=false until you have moved a pod (docs/platforms/zones.md)`,
   }));
 }
 
@@ -108,13 +110,13 @@ export const ZONE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "placement-narrowed",
     severity: ALWAYS_WARNING,
     summary:
-      "Scheduling rules still admit the nodes that have the pods' volumes: otherwise a pod stays pending, and the rolling restart with it.",
+      "Stricter scheduling must still allow each pod on a Kubernetes node that can reach its volume. Otherwise the pod stays Pending and blocks the rolling restart.",
     check: (previous, next) =>
       stricterSchedulingKeys(previous, next).map((key) => ({
         path: `scheduling.${key}`,
-        found: "stricter than applied",
-        expected: "nodes that fit where each pod is now",
-        remedy: "see `kubectl get pods -o wide` first",
+        found: "a stricter value than before",
+        expected: "a value that allows each pod where it is now",
+        remedy: `first check where the pods run, with \`kubectl -n ${next.namespace.name} get pods -o wide\``,
       })),
   },
   {
@@ -129,7 +131,8 @@ export const ZONE_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "zone-changed",
     severity: ALWAYS_ERROR,
-    summary: "A broker keeps its zone: replicas were assigned by it, and aren't moved when it changes.",
+    summary:
+      "A broker must keep its zone, because its replicas were assigned by zone and do not move when the zone changes.",
     check: ({ kafka, rackAwareness: before }, { kafka: { replicas }, rackAwareness: after }) => {
       if (!before.enabled || kafka.replicas === 1) return [];
       // Compare only the brokers that remain. A removed broker is drained first, so its zone does not matter.

@@ -103,6 +103,13 @@ describe("three brokers: SelfMonitor's staging case", function () {
     assert.doesNotMatch(log, /disks have room|not throttled/, "a deployment must be able to repair a full disk");
   });
 
+  it("`status` sees the nodes, the quorum and the disks through port-forwards", async () => {
+    const { health, problems, unseen, nodes, quorums } = await platform().stack.status();
+    assert.deepEqual({ health, problems, unseen }, { health: "healthy", problems: [], unseen: [] });
+    assert.equal(nodes.filter(({ disk, zone }) => disk && zone).length, 3);
+    assert.deepEqual(quorums[0]?.members, ["kafka-controller-0", "kafka-controller-1", "kafka-controller-2"]);
+  });
+
   it("R-VAL-18 `npm run deploy -- verify` says the same at any time, and what is wrong as soon as something is", async () => {
     const { healthy, lines } = await platform().stack.verify();
     assert.ok(healthy, lines.join("\n"));

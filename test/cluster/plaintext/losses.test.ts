@@ -21,12 +21,15 @@ describe("three brokers under load", function () {
     await platform().pods.kill("kafka-2");
     await load.more(1200, 120);
     assert.equal((await platform().pods.list("kafka")).length, 2, "the broker came back too early to prove anything");
+    const { problems, partitions } = await platform().stack.status();
     await platform().pods.scale("kafka", 3);
     await platform().pods.untilReady("kafka", 3);
     await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
     const report = await load.stop();
     assertIntactDelivery(report, 1800, "a broker lost and away, then back");
     assert.ok(report.longestGapMs < 45_000, `a partition took no records for ${report.longestGapMs} ms`);
+    assert.equal(problems[0]?.message, "kafka-2 is not ready: StatefulSet kafka is scaled to 2 pods.");
+    assert.ok(partitions && partitions.underReplicated.count > 0, "`status` shows no under-replicated partition");
   });
 
   it("R-BRK-26 R-VAL-27 a broker process killed under load: nothing lost, nothing twice, in order per key", async () => {

@@ -130,4 +130,13 @@ describe("a whole platform", function () {
     await runBackupCli(platform(), "now");
     assert.match(await runBackupCli(platform(), "show"), /user\.events/);
   });
+
+  it("`status` logs in over TLS, and sees its consumer groups, certificates, backups and components", async () => {
+    const { unseen, lag, certificates, backups, components } = await platform().stack.status();
+    assert.deepEqual(unseen, []);
+    assert.ok(lag && lag.groups > 0, "no consumer group");
+    assert.ok(certificates.some(({ name, expiresAt }) => name === "kafka-certificate" && expiresAt !== null));
+    assert.equal(backups[0]?.cronJob, "kafka-backup");
+    assert.ok(components.length >= 3, JSON.stringify(components));
+  });
 });

@@ -27,6 +27,16 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     assert.equal((await platform().pods.jobLog("kafka-verify")).succeeded, true);
   });
 
+  it("`status` shows the ensemble's leader and no KRaft quorum", async () => {
+    const { health, problems, unseen, quorums } = await platform().stack.status();
+    assert.deepEqual({ health, problems, unseen }, { health: "healthy", problems: [], unseen: [] });
+    assert.deepEqual(
+      quorums.map(({ kind, behind }) => [kind, behind]),
+      [["zookeeper", []]],
+    );
+    assert.match(quorums[0]?.leader ?? "", /^zookeeper-\d$/);
+  });
+
   it("R-CRD-14 R-VAL-34 every member answers ruok with imok, and the words of health and metrics, but no others", async () => {
     for (const member of [0, 1, 2]) {
       assert.equal((await fourLetterWordInPod(platform().pods, member, "ruok")).trim(), "imok");

@@ -108,8 +108,8 @@ describe("what was drawn for a stack", function () {
     const { outputs } = await run({ look: () => Promise.resolve(before), preview: true });
     assert.deepEqual(outputs["volumePlan"], again.outputs["volumePlan"]);
     assert.deepEqual(outputs["volumePlan"], [
-      "there already: data-kafka-0; used again, with all records",
-      `cluster id ${ID}, and passwords as in Secret kafka-identity`,
+      "existing claims: data-kafka-0; they are reused with all their records",
+      `cluster id ${ID}, and passwords from Secret kafka-identity`,
     ]);
   });
 
@@ -184,7 +184,7 @@ describe("volumes of a cluster that nothing is known of", function () {
       ["volumes-of-before coordination.clusterId"],
     );
     assert.match(warnings[0]?.found ?? "", /: data-kafka-0$/);
-    assert.match(volumePlan.join("\n"), /refuse volumes of another one/);
+    assert.match(volumePlan.join("\n"), /reject the volumes of another cluster/);
     const silent = await findClusterIdentity({}, settings, () => Promise.reject(new Error("connect ECONNREFUSED")));
     assert.match(silent.warnings[0]?.found ?? "", /ECONNREFUSED/);
   });
@@ -204,7 +204,7 @@ describe("volumes of a cluster that nothing is known of", function () {
     const look: VolumeLookup = () =>
       Promise.resolve({ drawn: { "cluster-id": ID, quorum: "dynamic" }, claims: brokers });
     const { warnings } = await findClusterIdentity({}, dynamic, look);
-    assert.match(warnings.map(({ expected }) => expected).join(), /without them none can lead/);
+    assert.match(warnings.map(({ message }) => message).join(), /no leader can be elected/);
   });
 
   it("go on in a quorum of the kind that they are of", async () => {
@@ -237,7 +237,7 @@ describe("volumes of a cluster that nothing is known of", function () {
     await assert.rejects(run({ stack: other, last: up.outputs, state: stateAfter(up) }), (error: Error) => {
       assert.match(
         error.message,
-        /\[cluster-id-changed\] coordination\.clusterId: found dbM[^\n]* leave coordination\.clusterId out/,
+        /\[cluster-id-changed\] coordination\.clusterId.*\n +Found: +dbM[^]* remove coordination\.clusterId/,
       );
       assert.equal((error as { __pulumiRunError?: boolean }).__pulumiRunError, true, "shown without a stack trace");
       return true;
@@ -321,7 +321,7 @@ describe("a first up where brokers run", function () {
   afterEach(() => Reflect.deleteProperty(process.env, "PULUMI_K8S_UPSERT_EXISTING_OBJECTS"));
 
   it("is refused with the ways on, also where they have another name", async () => {
-    await assert.rejects(beside("kafka"), /\[platform-runs-already\].*StatefulSet kafka runs.*The state is gone/);
+    await assert.rejects(beside("kafka"), /\[platform-runs-already\].*StatefulSet kafka runs.*The state is gone/s);
     await assert.rejects(beside("other", { preview: true }), /StatefulSet other runs.*another namespace\.name$/m);
   });
 

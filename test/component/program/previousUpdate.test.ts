@@ -60,8 +60,16 @@ describe("the state of a release", function () {
       ["12e4443", stateOf({ steps, applied: finished })],
     ] as const) {
       const next = (change: SettingsInput) => run(change, whole.outputs, state);
-      await assert.rejects(next(stack(9292)), /\[security-in-one-step\] [^\n]* by an interrupted up/, release);
-      await assert.rejects(next(stack(9192, "10Gi")), /\[volume-shrunk\] kafka\.storage\.data: found 10Gi/, release);
+      await assert.rejects(
+        next(stack(9292)),
+        /\[security-in-one-step\] .*\n +Found: .* compared with an interrupted deployment/,
+        release,
+      );
+      await assert.rejects(
+        next(stack(9192, "10Gi")),
+        /\[volume-shrunk\] kafka\.storage\.data.*\n +Found: +10Gi/,
+        release,
+      );
       const again = stashOf(await next(stack(9192)), "steps") as RolloutRecord;
       assert.deepEqual([again.number, again.resumed, again.begun], [steps.number + 1, 1, steps.begun], release);
     }

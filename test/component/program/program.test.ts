@@ -153,7 +153,10 @@ describe("a change", function () {
     const { outputs } = await runProgram(engineConfig("dev"));
     const constructed: string[] = [];
     await assert.rejects(runProgram(engineConfig("dev", smaller), constructed, outputs), (error: Error) => {
-      assert.match(error.message, /^1 problem with the change\n\[volume-shrunk\] kafka\.storage\.data: found 1Gi/);
+      assert.match(
+        error.message,
+        /^1 problem with the change\n\nerror: .*\n +\[volume-shrunk\] kafka\.storage\.data.*\n +Found: +1Gi/,
+      );
       assert.equal((error as { __pulumiRunError?: boolean }).__pulumiRunError, true, "shown without a stack trace");
       return true;
     });
@@ -203,7 +206,7 @@ describe("a change", function () {
     const constructed: string[] = [];
     await assert.rejects(
       runProgram(engineConfig("dev", beside(9292)), constructed, outputs, false, record),
-      /\[security-in-one-step\] security\.alongside: [^\n]* by an interrupted up/,
+      /\[security-in-one-step\] security\.alongside.*\n +Found: .* compared with an interrupted deployment/,
     );
     assert.deepEqual(constructed, []);
     for (const change of [{}, beside(9192)]) {
@@ -224,7 +227,10 @@ describe("a change", function () {
     const applied = await runProgram(rotated("use"));
     const targeted = record(await runProgram(rotated("done"), [], applied.outputs, false, record(applied)));
     const left = { ...applied.outputs, stepsFinished: targeted };
-    await assert.rejects(runProgram(rotated("trust"), [], left, false, record(applied)), /by an interrupted up/);
+    await assert.rejects(
+      runProgram(rotated("trust"), [], left, false, record(applied)),
+      /compared with an interrupted deployment/,
+    );
     const whole = await runProgram(rotated("done"), [], left, false, record(applied));
     assert.equal(whole.outputs["stepsFinished"], record(whole).number);
     assert.ok(record(whole).number > targeted.number);
@@ -310,7 +316,7 @@ describe("the restart plan", function () {
     const after = async (change: Record<string, unknown>, preview: boolean, before = last) =>
       (await runProgram(engineConfig("dev", change), [], before, preview)).outputs["restartPlan"];
     const [line = "", ...because] = (await after(larger, true)) as string[];
-    assert.match(line, /^brokers: kafka-0 restarts, with no other to serve meanwhile, because of$/);
+    assert.match(line, /^brokers: kafka-0 restarts, with downtime, because of$/);
     assert.ok(
       because.some((why) => /kafka\.terminationGrace: \d+ → 301000/.test(why)),
       because.join("\n"),

@@ -182,7 +182,7 @@ spec:
       const { resources } = parse(text) as { resources: string[] };
       const secrets = files.filter((file) => file.startsWith("secret-"));
       const later = "configmap-kafka-kafka-voters.yaml";
-      assert.match(text, new RegExp(`apply it once all are Ready[^]*^# {3}${later}$`, "m"));
+      assert.match(text, new RegExp(`Once all are Ready, apply it[^]*^# {3}${later}$`, "m"));
       assert.deepEqual(
         resources,
         files.filter((file) => ![later, "kustomization.yaml", ...secrets].includes(file)),
@@ -218,7 +218,7 @@ spec:
     it("is refused when it holds files that no rendering wrote, and left as it is", async () => {
       const path = folder();
       writeFileSync(join(path, "mine.txt"), "mine");
-      await assert.rejects(write(path), /found a folder with files that no rendering wrote/);
+      await assert.rejects(write(path), /found a folder with other files/);
       assert.deepEqual(readdirSync(path), ["mine.txt"]);
     });
 
@@ -249,10 +249,7 @@ spec:
       const agent = readdirSync(path).find((file) => file.startsWith("configmap-kafka-kafka-agent-"));
       assert.ok(readFileSync(join(path, agent ?? ""), "utf8").length > 100_000);
       assert.match(readFileSync(join(path, "statefulset-kafka-kafka.yaml"), "utf8"), /value: REPLACE-WITH-CLUSTER-ID/);
-      assert.match(
-        readFileSync(join(path, "kustomization.yaml"), "utf8"),
-        /# Before the first apply: put a cluster id/,
-      );
+      assert.match(readFileSync(join(path, "kustomization.yaml"), "utf8"), /# Before the first apply, replace/);
       assert.match(readFileSync(join(path, "configmap-kafka-kafka-config.yaml"), "utf8"), /is a placeholder/);
     });
 
@@ -295,7 +292,14 @@ spec:
       };
       // The placeholder is an id for a cluster that has begun under it.
       const id = ["--cluster-id", "REPLACE-WITH-CLUSTER-ID"];
-      await fails(/^1 problem in the settings\n\[[\w-]+\] /m, "--stack", "dev", "--set", "kafka.replicas=0", ...id);
+      await fails(
+        /^1 problem in the settings\n\nerror: .*\n +\[[\w-]+\] /m,
+        "--stack",
+        "dev",
+        "--set",
+        "kafka.replicas=0",
+        ...id,
+      );
       await fails(/name a stack with --stack/);
       assert.throws(() => readdirSync(path), /ENOENT/);
     });

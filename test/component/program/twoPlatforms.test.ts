@@ -66,7 +66,7 @@ describe("platforms in a program of one's own", function () {
     assert.equal(inputAt(next.one("Stash", "b-steps"), "input.number"), 1);
     await assert.rejects(
       runWithMocks(platforms({ ...both, b: inNamespace("b", volume("15Gi")) }), { state }),
-      /Platform "b" is refused:\n1 problem with the change\n\[volume-shrunk\] [^\n]*15Gi/,
+      /Platform "b" is refused:\n1 problem with the change\n\nerror: .*\n +\[volume-shrunk\] .*\n +Found: +15Gi/,
     );
   });
 
@@ -88,7 +88,7 @@ describe("platforms in a program of one's own", function () {
 
   it("are refused with one name, or where both would create the same in one cluster", async () => {
     const twice = () => ["a", "a"].map((name) => new KafkaPlatform(name, both.a, { provider: offline("cluster") }));
-    await assert.rejects(runWithMocks(twice), /\[platform-twice\] name: found platform "a" twice/);
+    await assert.rejects(runWithMocks(twice), /\[platform-twice\] name\n +Found: +platform "a" twice/);
     await assert.rejects(runWithMocks(platforms({ "a::b": both.a })), /\[platform-name\]/);
     const apps = (create: boolean) => ({ clients: { namespaces: { apps: { create } } } });
     const tls: SettingsInput = { security: { mode: "scram-tls" }, certificates: { certManager: "install" } };
@@ -234,11 +234,11 @@ describe("platforms in a program of one's own", function () {
     assert.equal(inputAt((await run(() => pulumi.output("given"))).one("Namespace"), "metadata.name"), "given");
     await assert.rejects(
       run(() => pulumi.secret("hidden")),
-      ({ message }: Error) => message.includes("[setting-is-secret] namespace.name: ") && !message.includes("hidden"),
+      ({ message }: Error) => message.includes("[setting-is-secret] namespace.name\n") && !message.includes("hidden"),
     );
     await assert.rejects(
       run(() => new k8s.core.v1.Namespace("new").id),
-      /\[setting-not-known\] namespace\.name: /,
+      /\[setting-not-known\] namespace\.name\n/,
     );
   });
 });

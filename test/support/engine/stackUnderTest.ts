@@ -28,6 +28,8 @@ import { replaceStackVolumes } from "../../../deploy/commands/nextVolumes.ts";
 import { openPulumiStack } from "../../../deploy/engine/engine.ts";
 import * as deploy from "../../../deploy/index.ts";
 import { buildStackWorkingCopy } from "../../../deploy/start/workingCopy.ts";
+import type { PlatformStatus } from "../../../deploy/status/report.ts";
+import { status } from "../../../deploy/status/status.ts";
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../../local/index.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
@@ -220,6 +222,11 @@ export class StackUnderTest {
   /** Whether what runs is healthy. */
   verify(): Promise<deploy.Verification> {
     return deploy.verify(this.name, this.#options);
+  }
+
+  /** The timeout is generous, because tests share the machine with the brokers. */
+  status(): Promise<PlatformStatus> {
+    return status(this.name, { ...this.#options, timeoutMs: 15_000 });
   }
 
   destroy(options: deploy.DeployOptions = {}): Promise<deploy.OperationResult> {

@@ -318,6 +318,7 @@ export async function mirroredClusters() {
   const [flow] = parseReplicationFlows(declared);
   if (!flow) throw new Error("no copy");
   const said: string[] = [];
+  const documents: unknown[] = [];
   const say = (text: string) => {
     said.push(text);
   };
@@ -329,7 +330,13 @@ export async function mirroredClusters() {
     retry,
     workers: { api: workers.api, retry },
     copiers: { from: "User:mover", to: "User:mirror" },
-    out: { line: say, error: say, progress: () => undefined, document: () => undefined, terminationMessage: [] },
+    out: {
+      line: say,
+      error: say,
+      progress: () => undefined,
+      document: (value) => documents.push(value),
+      terminationMessage: [],
+    },
   };
-  return { old, here, workers, scene, said };
+  return { old, here, workers, scene, said, documents };
 }

@@ -6,6 +6,7 @@ import { mock } from "node:test";
 import { PROGRAM_ENTRY_SOURCE } from "../../../deploy/engine/programProcess.ts";
 import * as deploy from "../../../deploy/index.ts";
 import { readServiceConfig } from "../../../examples/deploy-service/config.ts";
+import type { DeployProposal } from "../../../examples/deploy-service/proposal.ts";
 import { pollUntil } from "../../support/cluster/kube.ts";
 import { CI_TOKEN, PROXY_SECRET, proxyHeaders } from "../../support/deployService/fixtures.ts";
 import { ServiceUnderTest, stackFileWithHeap } from "../../support/deployService/serviceUnderTest.ts";
@@ -18,6 +19,23 @@ const STEP: deploy.Step = {
   diff: [],
   replaceKeys: [],
 };
+
+function affectedClients(name: string): deploy.Affected {
+  const group = {
+    kind: "group",
+    name,
+    effect: "120 unread records",
+    team: "billing",
+    contact: "#billing-oncall",
+  } as const;
+  const deletion = (subject: string) =>
+    ({ kind: "topic-deleted", subject, title: `Topic ${subject} is deleted` }) as const;
+  const changes = [
+    { ...deletion("orders"), clients: [group], isComplete: true },
+    { ...deletion("refunds"), clients: [], isComplete: false },
+  ];
+  return { changes, notes: ["A note."], checkedAt: new Date().toISOString(), seconds: 1 };
+}
 
 async function refused(answer: Promise<Response>, status: number, why: RegExp): Promise<void> {
   const response = await answer;
@@ -43,7 +61,11 @@ describe("the deploy service", () => {
   describe("approvals", () => {
     it("applies the plan that somebody else approved, with the stack's own credentials", async () => {
       const one = await service.propose("alice", { text: stackFileWithHeap("3g") });
-      await refused(service.post("alice", "/proposals/1/apply"), 409, /is waiting; this needs it to be approved/);
+      await refused(
+        service.post("alice", "/proposals/1/apply"),
+        409,
+        /is waiting, but for this action it must be approved/,
+      );
       const up = await service.apply(one);
       assert.deepEqual(
         [up.approved, up.dataLoss, { ...up.env }],
@@ -98,6 +120,26 @@ describe("the deploy service", () => {
       assert.equal((await service.apply(one)).dataLoss, "allow");
     });
 
+    it("can be discarded only by the proposer or an approver", async () => {
+      await service.approve("bob", await service.propose("alice"));
+      await refused(service.post("carol", "/proposals/1/close"), 403, /Only alice@example\.com and members of/);
+      assert.doesNotMatch(await service.page("carol", "/proposals/1"), /\/close/);
+      // The same plan takes over the approval, but not the right to discard it.
+      assert.equal((await service.propose("carol")).state, "approved");
+      await refused(service.post("carol", "/proposals/2/close"), 403, /Only alice@example\.com/);
+      assert.equal((await service.post("dana", "/proposals/2/close")).status, 303);
+      await service.propose("carol");
+      await service.post("Carol", "/proposals/3/close", {}, { "x-forwarded-groups": "staff" });
+      assert.equal((await service.get(3)).state, "closed");
+    });
+
+    it("are not accepted from a header that a proxy has folded into one line", async () => {
+      const { review } = await service.propose("alice");
+      const folded = { "x-forwarded-email": "alice@example.com, alice@example.com" };
+      const form = { fingerprint: review?.fingerprint ?? "" };
+      await refused(service.post("alice", "/proposals/1/approve", form, folded), 401, /found several addresses/);
+    });
+
     it("end after their hours", async () => {
       await service.approve("bob", await service.propose("alice"));
       const later = Date.now() + 8.01 * 3_600_000;
@@ -143,7 +185,10 @@ describe("the deploy service", () => {
         await service.page("carol", "/proposals/1"),
         /value="1" max="2".*StatefulSet kafka.*updated StatefulSet first/s,
       );
-      await service.post("carol", "/proposals/1/stop");
+      await refused(service.post("carol", "/proposals/1/stop"), 403, /Only alice@example\.com and members of/);
+      assert.doesNotMatch(await service.page("carol", "/proposals/1"), /\/stop/);
+      assert.equal(up.signal?.aborted, false);
+      await service.post("bob", "/proposals/1/stop");
       assert.match((await service.settled(1)).error ?? "", /was stopped/);
     });
 
@@ -159,7 +204,10 @@ describe("the deploy service", () => {
         step: STEP,
       });
       await service.start();
-      assert.match(await service.page("bob", "/proposals/1"), /ended in the middle.*StatefulSet kafka.*was under way/s);
+      assert.match(
+        await service.page("bob", "/proposals/1"),
+        /exited during this update.*StatefulSet kafka.*was in progress/s,
+      );
       await service.post("bob", "/proposals/1/again");
       assert.equal((await service.settled(1)).state, "waiting");
       assert.equal(readFileSync(service.previews.at(-1)?.configFile ?? "", "utf8"), stackFileWithHeap("3g"));
@@ -197,6 +245,14 @@ describe("the deploy service", () => {
       assert.equal(read("index.mjs"), PROGRAM_ENTRY_SOURCE);
     });
 
+    it("an abbreviated hash or a branch's name is enough", async () => {
+      const commit = service.repository.pullRequest(7, { "Pulumi.prod.yaml": stackFileWithHeap("3g") });
+      service.repository.git("branch", "topics/refunds", commit);
+      for (const form of [{ commit: commit.slice(0, 7) }, { branch: "topics/refunds" }])
+        assert.deepEqual((await service.propose("bob", form)).source, { commit, authors: ["alice@example.com"] });
+      assert.match((await service.propose("bob", { commit: "0000000" })).error ?? "", /Use the full hash/);
+    });
+
     it("a link, or another kubeconfig, is refused before any preview", async () => {
       mkdirSync(join(service.repository.folder, "teams"));
       symlinkSync("../Pulumi.yaml", join(service.repository.folder, "teams", "shop.yaml"));
@@ -217,7 +273,107 @@ describe("the deploy service", () => {
     });
   });
 
+  describe("a proposal's page", () => {
+    const diffOf = ({ files }: DeployProposal) => files?.diff.filter((line) => !/^[ @]/.test(line));
+
+    it("shows losses, who is affected, the other changes, and last the collapsed objects", async () => {
+      const part = (kind: deploy.PlanPart["kind"], title: string) => ({ kind, title, lines: ["a line"] });
+      const parts = [part("danger", "Data that is lost"), part("change", "Restarts"), part("detail", "Objects")];
+      service.review = { parts, affected: affectedClients("invoices") };
+      await service.propose("alice");
+      const page = await service.page("bob", "/proposals/1");
+      assert.match(page, /Data that is lost.*Who is affected.*<h3>Restarts.*<summary>Objects.*\/approve/s);
+      assert.match(page, /orders is deleted.*invoices.*120 unread.*billing.*#billing-oncall/s);
+      assert.match(page, /refunds is deleted<\/h4><p>The clients could not be checked.*A note/s);
+    });
+
+    it("looks up the affected clients again on request", async () => {
+      service.review = { affected: affectedClients("invoices") };
+      await service.propose("alice");
+      assert.match(await service.page("bob", "/proposals/1"), /looked up <time.*\/again/s);
+      service.review = { affected: affectedClients("reports") };
+      await service.post("bob", "/proposals/1/again");
+      assert.equal((await service.settled(1)).review?.affected?.changes[0]?.clients[0]?.name, "reports");
+    });
+
+    it("shows a diff of the settings, and lists the changed files that the preview left out", async () => {
+      const changed = { "Pulumi.prod.yaml": stackFileWithHeap("3g"), "teams/shop.yaml": "topics: {}\n" };
+      service.repository.pullRequest(7, { ...changed, "package.json": "{}", "index.mjs": "" });
+      service.repository.commit({ "notes.md": "only on main" }, "bob");
+      const proposal = await service.propose("alice", { pullRequest: "7" });
+      assert.deepEqual(proposal.files?.leftOut, ["index.mjs", "package.json"]);
+      assert.deepEqual(diffOf(proposal), [
+        "Pulumi.prod.yaml",
+        "-  heap: 2g",
+        "+  heap: 3g",
+        "teams/shop.yaml",
+        "+topics: {}",
+      ]);
+      assert.match(
+        await service.page("bob", "/proposals/1"),
+        /"added">\+ {2}heap: 3g.*not in this plan.*package\.json/s,
+      );
+      const comment = await service.api("/proposals/1", undefined, { accept: "text/markdown" });
+      assert.match(await comment.text(), /Other files have changed too/);
+    });
+
+    it("compares a merged change with the last deployment", async () => {
+      (await service.apply(await service.propose("alice"))).end();
+      await service.settled(1);
+      service.repository.commit({ "Pulumi.prod.yaml": stackFileWithHeap("3g"), "notes.md": "a" }, "dana");
+      const proposal = await service.propose("alice");
+      assert.deepEqual(diffOf(proposal), ["Pulumi.prod.yaml", "-  heap: 2g", "+  heap: 3g"]);
+      assert.deepEqual(proposal.files?.leftOut, []);
+    });
+
+    it("has no secret in the diff, and no diff of refused settings", async () => {
+      const secrets = [
+        "kafka-platform:kubernetes: { kubeconfig: hidden-1 }",
+        "aws:profile: hidden-2",
+        "kafka-platform:ui: { password: hidden-3, image: { secure: hidden-4 } } # hidden-5",
+      ].map((line) => `  ${line}\n`);
+      const file = (heap: string) =>
+        `encryptionsalt: hidden-6\nconfig:\n${secrets[0]}${secrets[1]}  kafka-platform:kafka: { heap: ${heap} }\n`;
+      service.repository.commit({ "Pulumi.prod.yaml": file("2g") }, "bob");
+      const proposal = await service.propose("alice", { text: `${file("3g")}${secrets[2]}` });
+      assert.match(proposal.files?.diff.join("\n") ?? "", /kubernetes: \(not shown\).*\+ {2}heap: 3g.*secure/s);
+      assert.doesNotMatch(JSON.stringify(proposal), /hidden/);
+      service.review = { outcome: "refused" };
+      assert.deepEqual(diffOf(await service.propose("alice", { text: file("4g") })), []);
+    });
+
+    it("links to the pull request, without the repository's token", async () => {
+      await service.start({ REPOSITORY_PAGE: "https://git.example.com/shop/platform/" });
+      service.repository.pullRequest(7, { "Pulumi.prod.yaml": stackFileWithHeap("3g") });
+      await service.propose("alice", { pullRequest: "7" });
+      assert.match(
+        await service.page("bob", "/proposals/1"),
+        /href="https:\/\/git\.example\.com\/shop\/platform\/pull\/7"/,
+      );
+      const env = { PUBLIC_URL: service.url, PROXY_SECRET, STACKS: service.home };
+      const addresses = ["https://ci:token@git.example.com/a/b.git?token=1", "git@git.example.com:a/b.git", "/a/b"];
+      assert.deepEqual(
+        addresses.map((address) => readServiceConfig({ ...env, REPOSITORY: address }).repositoryPage),
+        ["https://git.example.com/a/b", "https://git.example.com/a/b", undefined],
+      );
+    });
+  });
+
   describe("callers", () => {
+    it("get Markdown if they prefer it to JSON", async () => {
+      await service.propose("alice");
+      for (const [accept, type] of Object.entries({
+        "text/markdown, */*": "text/markdown",
+        "application/json;q=0.5, Text/Markdown; charset=utf-8": "text/markdown",
+        "application/json, text/markdown;q=0.9": "application/json",
+        "text/markdown;q=0": "application/json",
+        "*/*": "application/json",
+      })) {
+        const { headers } = await service.api("/proposals/1", undefined, { accept });
+        assert.equal(headers.get("content-type"), `${type}; charset=utf-8`, accept);
+      }
+    });
+
     it("are believed only beside the proxy's password", async () => {
       const { authorization = "", ...claimed } = proxyHeaders("bob");
       const token = { ...claimed, authorization: `Bearer ${CI_TOKEN}` };
@@ -257,11 +413,17 @@ describe("the deploy service", () => {
       for (const [change, why] of [
         [{ stack: "../prod" }, /stack: found .*expected one of dev, prod/],
         [{ title: "a".repeat(201) }, /title: .*at most 200/],
-        [{ commit: "--all" }, /commit: .*full hash/],
+        [{ commit: "--all" }, /commit: .*hash of a commit/],
+        [{ commit: "abc123" }, /commit: .*7 or more/],
+        [{ branch: "--all" }, /branch: /],
+        [{ branch: "a..b" }, /branch: /],
+        [{ branch: "main:refs/heads/reviewed" }, /branch: /],
+        [{ branch: "*" }, /branch: /],
+        [{ branch: "main", pullRequest: 7 }, /several sources/],
         [{ commit: "main:refs/heads/reviewed" }, /commit: /],
         [{ pullRequest: "7/head" }, /pullRequest: /],
         [{ pullRequest: 7, commit: "a".repeat(40) }, /several sources/],
-        [{ text: stackFileWithHeap("3g") }, /a pipeline proposes a commit/],
+        [{ text: stackFileWithHeap("3g") }, /a pipeline must propose a pull request/],
         [{ apply: "yes" }, /apply: /],
         [{ by: "bob" }, /Found the key by/],
       ] as const)
@@ -273,8 +435,10 @@ describe("the deploy service", () => {
 
     it("cannot put markup into a page", async () => {
       const markup = `"'><img src=x>`;
-      service.review = { fingerprint: markup, parts: [{ kind: "danger", title: markup, lines: [markup] }] };
-      await service.propose("alice", { title: markup });
+      const parts = [{ kind: "danger", title: markup, lines: [markup] }] as const;
+      service.review = { fingerprint: markup, parts, affected: affectedClients(markup) };
+      service.repository.pullRequest(7, { [markup]: "", "teams/shop.yaml": markup });
+      await service.propose("alice", { title: markup, pullRequest: "7" });
       const error = await (await service.post("alice", "/proposals", { [markup]: "a" })).text();
       for (const page of [await service.page("bob", "/"), await service.page("bob", "/proposals/1"), error]) {
         assert.ok(page.includes("&#34;&#39;&#62;&#60;img src=x&#62;"));
@@ -285,7 +449,8 @@ describe("the deploy service", () => {
 
   it("does not start with a weak secret, and does not print it", () => {
     assert.throws(
-      () => readServiceConfig({ PUBLIC_URL: "https://deploys.example.com", PROXY_SECRET: "short" }),
+      () =>
+        readServiceConfig({ PUBLIC_URL: "https://deploys.example.com", REPOSITORY: "/project", PROXY_SECRET: "short" }),
       /^Error: PROXY_SECRET: found another value, expected 32 or more/,
     );
   });

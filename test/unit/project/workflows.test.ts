@@ -1,9 +1,19 @@
-/** The workflows of GitHub, and their scripts with `deploy` and `gh` played by the test. */
+/** The workflows of GitHub, and their scripts with stand-ins for `kafka-platform` and `gh`. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { parse } from "yaml";
 import { type Review, reviewMarkdown } from "../../../deploy/index.ts";
 import { describeOnLinux } from "../../support/linuxOnly.ts";
@@ -19,11 +29,24 @@ interface Job {
   readonly permissions?: object;
   readonly environment?: string;
   readonly strategy?: { readonly matrix: { readonly stack: readonly string[] } };
-  readonly steps: readonly { readonly run?: string; readonly with?: Readonly<Record<string, unknown>> }[];
+  readonly needs?: string;
+  readonly uses?: string;
+  readonly steps: readonly Step[];
+}
+interface Step {
+  readonly name?: string;
+  readonly uses?: string;
+  readonly shell?: string;
+  readonly run?: string;
+  readonly with?: Readonly<Record<string, unknown>>;
 }
 
 const GITHUB = projectPath(".github");
 const workflow = (name: string): Workflow => parse(readFileSync(join(GITHUB, "workflows", name), "utf8")) as Workflow;
+const findStep = (file: string, name: string): Step | undefined =>
+  Object.values(workflow(file).jobs)
+    .flatMap(({ steps }) => steps)
+    .find((step) => step.name === name);
 const STACKS = ["dev", "staging", "prod"];
 
 describe("workflows", () => {
@@ -31,7 +54,38 @@ describe("workflows", () => {
     const { on, jobs } = workflow("preview.yml");
     assert.deepEqual(Object.keys(on), ["pull_request"]);
     assert.deepEqual(jobs["preview"]?.strategy?.matrix.stack, STACKS);
-    assert.equal(jobs["preview"].steps.at(-1)?.run, ".github/scripts/comment.sh");
+    assert.equal(jobs["preview"].uses, "./.github/workflows/preview-stack.yml");
+  });
+
+  it("do nothing with a stack until their switch is set", () => {
+    const switches = {
+      preview: "PREVIEW_PULL_REQUESTS",
+      teams: "PREVIEW_PULL_REQUESTS",
+      drift: "DETECT_DRIFT",
+      apply: "APPLY_AFTER_MERGE",
+    };
+    for (const [name, variable] of Object.entries(switches)) {
+      for (const job of Object.values(workflow(`${name}.yml`).jobs)) {
+        // A job without a condition is skipped together with the job that it needs.
+        if (job.needs === undefined || job.if !== undefined)
+          assert.match(job.if ?? "", new RegExp(`^vars\\.${variable} == 'true'(?: && [^|]+)?$`), name);
+      }
+    }
+  });
+
+  it("give the token that writes comments only to a job without the pull request's code", () => {
+    const { preview, comment } = workflow("preview-stack.yml").jobs;
+    assert.deepEqual(preview?.permissions, { contents: "read" });
+    assert.match(String(comment?.steps[0]?.with?.["ref"]), /repository\.default_branch/);
+    assert.doesNotMatch(JSON.stringify(comment), /npm|"\.\/|secrets\.|environment/);
+  });
+
+  it("pin every action of another repository to a commit", () => {
+    const lines = globSync("**/*.yml", { cwd: GITHUB }).flatMap(
+      (file) => readFileSync(join(GITHUB, file), "utf8").match(/uses: (?!\.\/).*/g) ?? [],
+    );
+    assert.ok(lines.length > 10);
+    for (const line of lines) assert.match(line, /@[0-9a-f]{40} # v\d+\.\d+\.\d+$/);
   });
 
   it("keep a fork's code away from credentials", () => {
@@ -39,15 +93,15 @@ describe("workflows", () => {
       // That of teams takes no code of a pull request, as test/unit/components/teams/workflow.test.ts proves.
       assert.equal("pull_request_target" in workflow(name).on, name === "teams.yml", name);
     }
-    assert.match(workflow("preview.yml").jobs["preview"]?.if ?? "", /head\.repo\.full_name == github\.repository/);
+    for (const name of ["preview.yml", "teams.yml"])
+      assert.match(workflow(name).jobs["preview"]?.if ?? "", /head\.repo\.full_name == github\.repository/);
   });
 
   it("look for drift by night: a refreshed preview of every stack that expects no changes", () => {
     const { on, jobs } = workflow("drift.yml");
     assert.ok("schedule" in on);
     assert.deepEqual(jobs["drift"]?.strategy?.matrix.stack, STACKS);
-    const inputs = jobs["drift"].steps.at(-1)?.with ?? {};
-    assert.deepEqual([inputs["command"], inputs["refresh"], inputs["expect-no-changes"]], ["preview", true, true]);
+    assert.match(jobs["drift"].steps.at(-1)?.run ?? "", / preview "\$STACK" --refresh --expect-no-changes$/);
   });
 
   it("run the commands of README's quick start as they are printed", () => {
@@ -71,7 +125,7 @@ describe("workflows", () => {
     assert.deepEqual(Object.keys(workflow("apply.yml").jobs), STACKS);
     const { apply } = workflow("apply-stack.yml").jobs;
     assert.match(apply?.environment ?? "", /^apply-/);
-    assert.match(apply?.steps.at(-1)?.run ?? "", /deploy up "\$STACK" --approved "\$FINGERPRINT"/);
+    assert.match(apply?.steps.at(-1)?.run ?? "", / up "\$STACK" --approved "\$FINGERPRINT"/);
   });
 });
 
@@ -101,14 +155,31 @@ describeOnLinux("the workflows' scripts", () => {
     steps: 1,
   };
   const REFUSAL: Review = { ...PLAN, outcome: "refused" };
+  const PACKAGE_COMMAND = "node_modules/.bin/kafka-platform";
 
-  /** @param comments what `gh` finds among the pull request's comments */
-  function run(script: string, review: Review | undefined, exit: number, comments = "") {
+  /** Runs a step's text as GitHub does, in a project whose only program is `command`. */
+  function run(
+    step: Step | undefined,
+    review: Review | undefined,
+    variables: Readonly<Record<string, string>> = {},
+    command = PACKAGE_COMMAND,
+  ) {
     const dir = mkdtempSync(join(tmpdir(), "kafka-platform-workflow-"));
     const read = (name: string) => (existsSync(join(dir, name)) ? readFileSync(join(dir, name), "utf8") : "");
-    const gh = 'case "$*" in *--method*) echo "$4 $5" > sent ;; */pulls*) echo 7 ;; *) printf %s "$COMMENTS" ;; esac';
-    for (const [name, text] of Object.entries({ node: `printf %s "$PRINTED"; exit ${exit}`, gh }))
-      writeFileSync(join(dir, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+    const gh =
+      'case "$*" in *--method*) echo "$4 $5" > sent ;; */pulls*) echo 7 ;; *) printf %s "$FOUND"; printf %s "$HEADING" > heading ;; esac';
+    const platform = `require("fs").writeFileSync("words", process.argv.slice(2).join(" "));
+      process.stdout.write(require("fs").readFileSync("printed")); process.exitCode = ${review?.outcome === "refused" ? 3 : 0};`;
+    const programs = {
+      gh: `#!/bin/sh\n${gh}\n`,
+      [command]: `#!/usr/bin/env node\n${command.endsWith(".mjs") ? "const require = process.getBuiltinModule;" : ""}${platform}`,
+    };
+    for (const [name, text] of Object.entries(programs)) {
+      mkdirSync(dirname(join(dir, name)), { recursive: true });
+      writeFileSync(join(dir, name), text, { mode: 0o755 });
+    }
+    symlinkSync(GITHUB, join(dir, ".github"));
+    if (review) writeFileSync(join(dir, "printed"), reviewMarkdown(review));
     const env = {
       ...Object.fromEntries(
         ["WORKFLOW", "SERVER_URL", "REPOSITORY", "RUN_ID", "SHA", "OUTPUT", "STEP_SUMMARY"].map((name) => [
@@ -119,53 +190,95 @@ describeOnLinux("the workflows' scripts", () => {
       PATH: [dir, process.env["PATH"]].join(delimiter),
       RUNNER_TEMP: dir,
       STACK: PLAN.stack,
+      PLAN_FILE: "printed",
       NUMBER: "7",
       SHA: "abc",
-      PRINTED: review ? reviewMarkdown(review) : "",
-      COMMENTS: comments,
+      ...variables,
     };
-    const { status, stdout: log } = spawnSync(join(GITHUB, "scripts", script), { cwd: dir, env, encoding: "utf8" });
+    const args = ["-e", ...(step?.shell === "bash" ? ["-o", "pipefail"] : []), "-c", step?.run ?? "exit 9"];
+    const { status, stdout, stderr } = spawnSync("bash", args, { cwd: dir, env, encoding: "utf8" });
     const left = {
+      words: read("words"),
+      plan: read("plan.md"),
       sent: read("sent"),
       comment: read("comment.md"),
+      heading: read("heading"),
       output: read("OUTPUT"),
       summary: read("STEP_SUMMARY"),
     };
     rmSync(dir, { recursive: true });
-    return { status, log, ...left };
+    return { status, log: stdout + stderr, ...left };
   }
+  const [preview, comment] = ["Preview", "Comment"].map((name) => findStep("preview-stack.yml", name));
+  const [plan, apply] = ["Plan", "Apply"].map((name) => findStep("apply-stack.yml", name));
 
-  it("comment once, and put a refusal or a failure in the place of the former plan", () => {
-    const first = run("comment.sh", PLAN, 0);
+  it("run the installed package or the checkout, and never download a package", () => {
+    for (const command of [PACKAGE_COMMAND, "deploy/command.mjs"]) {
+      const result = run(preview, PLAN, {}, command);
+      assert.deepEqual(
+        [result.status, result.words, result.plan],
+        [0, "preview a/b/prod --markdown", reviewMarkdown(PLAN)],
+      );
+    }
+    const { status, log } = run(preview, PLAN, {}, "other");
+    assert.match(log, /kafka-platform is not installed/);
+    assert.equal(status, 1);
+  });
+
+  it("fail the preview on a refusal, and keep its text for the comment", () => {
+    const result = run(preview, REFUSAL);
+    assert.deepEqual([result.status, result.plan], [3, reviewMarkdown(REFUSAL)]);
+  });
+
+  it("comment once, and replace the previous plan with a refusal or a failure", () => {
+    const first = run(comment, PLAN, { STACK: "prod" });
     assert.deepEqual([first.status, first.sent], [0, "POST repos/REPOSITORY/issues/7/comments\n"]);
-    assert.match(
-      first.comment,
-      /^<!-- WORKFLOW a\/b\/prod -->\n### prod: changes\n\nFingerprint: `1\.a-b\.c_d`\n\nAt abc/,
-    );
-    const refused = run("comment.sh", REFUSAL, 3, "42");
-    assert.deepEqual([refused.status, refused.sent], [3, "PATCH repos/REPOSITORY/issues/comments/42\n"]);
+    assert.match(first.comment, /^<!-- WORKFLOW prod -->\n### prod: changes\n\nFingerprint: `1\.a-b\.c_d`\n\nAt abc/);
+    const refused = run(comment, REFUSAL, { STACK: "prod", FOUND: "42" });
+    assert.equal(refused.sent, "PATCH repos/REPOSITORY/issues/comments/42\n");
     assert.match(refused.comment, /### prod: refused/);
-    assert.match(run("comment.sh", undefined, 1, "42").comment, /### prod: the preview failed/);
+    assert.match(run(comment, undefined, { STACK: "prod" }).comment, /### prod: the preview failed/);
   });
 
   it("refer to the log, which has all losses, if these are too many for a comment", () => {
     const lines = Array.from({ length: 2000 }, (_, index) => `payments-${index}: deleted, with all its records`);
     const review: Review = { ...PLAN, losesData: true, parts: [{ kind: "danger", title: "Data that is lost", lines }] };
-    const { status, comment, log } = run("comment.sh", review, 0);
-    assert.equal(status, 0);
-    assert.match(comment, /^<!--.*\n### prod: changes, with data loss\n\n.*too long for a comment.*\n\nAt abc.*\n$/);
-    for (const text of [log, run("plan.sh", review, 0).log]) assert.ok(text.includes(lines.join("\n")));
+    assert.match(
+      run(comment, review).comment,
+      /^<!--.*\n### prod: changes, with data loss\n\n.*too long for a comment.*\n\nAt abc.*\n$/,
+    );
+    for (const step of [preview, plan]) assert.ok(run(step, review).log.includes(lines.join("\n")));
   });
 
-  it("hand the fingerprint on, and tell the reviewer whether the pull request showed it", () => {
-    const same = run("plan.sh", PLAN, 0, reviewMarkdown(PLAN));
+  it("pass the fingerprint on, and tell the reviewer whether this stack's comment showed it", () => {
+    const same = run(plan, PLAN, { FOUND: "42" });
     assert.equal(same.output, "fingerprint=1.a-b.c_d\n");
-    assert.match(same.summary, /### prod: changes.*the plan that pull request #7 showed/s);
-    assert.match(run("plan.sh", PLAN, 0, "Fingerprint: `1.other`").summary, /No pull request showed this plan/);
+    assert.match(same.summary, /### prod: changes.*Pull request #7 showed the same fingerprint/s);
+    assert.match(run(plan, PLAN).summary, /No pull request showed this plan/);
+    const isFound = (review: Review, stack: string): boolean =>
+      run(comment, review, { STACK: stack, GITHUB_WORKFLOW: "preview" }).comment.startsWith(
+        `<!-- preview ${same.heading}`,
+      );
+    assert.deepEqual(
+      [isFound(PLAN, "prod"), isFound(PLAN, "dev"), isFound({ ...PLAN, losesData: true }, "prod")],
+      [true, false, false],
+    );
   });
 
-  it("hand nothing on where there is nothing to apply", () => {
-    const [unchanged, refused] = [run("plan.sh", { ...PLAN, outcome: "unchanged" }, 0), run("plan.sh", REFUSAL, 3)];
+  it("pass nothing on if there is nothing to apply", () => {
+    const [unchanged, refused] = [run(plan, { ...PLAN, outcome: "unchanged" }), run(plan, REFUSAL)];
     assert.deepEqual([unchanged.status, unchanged.output, refused.status, refused.output], [0, "", 3, ""]);
+  });
+
+  it("delete data only if the run allows it, and stop before anybody is asked to approve", () => {
+    const loss = { ...PLAN, losesData: true };
+    const stopped = run(plan, loss, { ALLOW_DATA_LOSS: "false" });
+    assert.deepEqual([stopped.status, stopped.output], [3, ""]);
+    assert.match(stopped.summary, /gh workflow run apply\.yml -f allow-data-loss=true/);
+    assert.equal(run(plan, loss, { ALLOW_DATA_LOSS: "true" }).output, "fingerprint=1.a-b.c_d\n");
+    assert.deepEqual(
+      ["", "yes"].map((allowed) => run(apply, PLAN, { FINGERPRINT: "1.a", DATA_LOSS: allowed }).words),
+      ["up a/b/prod --approved 1.a", "up a/b/prod --approved 1.a --allow-data-loss"],
+    );
   });
 });

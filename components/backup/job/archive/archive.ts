@@ -94,9 +94,7 @@ async function archiveTopic(
         const result = await archivePartition(cluster, store, location, partition, options);
         written.push(result);
         if (result.lost > 0)
-          problems.push(
-            `partition ${partition.index}: ${pluralize(result.lost, "offset")} went before they were archived`,
-          );
+          problems.push(`partition ${partition.index}: ${pluralize(result.lost, "offset")} deleted before archiving`);
       } catch (error) {
         problems.push(`partition ${partition.index}: ${describeError(error)}`);
       }

@@ -56,13 +56,14 @@ export async function readArchivedPartitions(store: BackupStore, topic?: string)
   return [...found.values()];
 }
 
-/** Prints one line per topic. A topic that was recreated gets one line per incarnation. */
-export async function printArchiveList(store: BackupStore, out: Reporter): Promise<void> {
+/** Prints one line per topic. A topic that was recreated gets one line per incarnation. Returns the partitions. */
+export async function printArchiveList(store: BackupStore, out: Reporter): Promise<ArchivedPartition[]> {
   const all = await readArchivedPartitions(store);
   for (const id of new Set(all.map(({ topicId }) => topicId))) {
     const partitions = all.filter(({ topicId }) => topicId === id);
     out.line(`records of ${partitions[0]?.topic ?? ""}  ${formatSummary(partitions)}`);
   }
+  return all;
 }
 
 /**
@@ -73,7 +74,7 @@ export async function printTopicArchive(store: BackupStore, topic: string, out: 
   const partitions = await readArchivedPartitions(store, topic);
   if (partitions.length === 0) {
     throw new Error(
-      `found neither a backup ${topic} nor records of such a topic in ${store.bucket.name}/${archiveKeyPrefix(store)}, expected what \`list\` has`,
+      `found neither a backup ${topic} nor records of such a topic in ${store.bucket.name}/${archiveKeyPrefix(store)}, expected an id or a topic from \`backup list\``,
     );
   }
   for (const entry of partitions.toSorted((a, b) => a.partition - b.partition))
@@ -97,6 +98,6 @@ function formatSummary(partitions: readonly ArchivedPartition[]): string {
       "record",
     )}, ${formatBytes(sum(({ bytes }) => bytes))}`,
     ...(from <= to ? [`from ${time(from)} to ${time(to)}`] : []),
-    ...(missing > 0 ? [`${pluralize(missing, "offset")} went before they were archived`] : []),
+    ...(missing > 0 ? [`${pluralize(missing, "offset")} deleted before archiving`] : []),
   ].join(", ");
 }

@@ -75,7 +75,9 @@ export function createPartitionLogClient(
         isSent = true;
         const answer = await cluster.call(broker, "AppendBatch", { topic, partition, batch });
         if (answer.errorCode !== OUT_OF_ORDER_SEQUENCE_NUMBER) return answer;
-        throw new Error(`another restore writes to ${what}; wait for its end, and run this one again`);
+        throw new Error(
+          `another restore writes to ${what}. Wait until it has finished, then run the same command again`,
+        );
       });
     },
   };

@@ -101,12 +101,12 @@ export async function restoreRecords(
     out.line(unknown.includes(other) ? `! ${line}; ${REPLACED_TOPIC_HINT}` : `  ${line}`);
   }
   if (!generation || records === 0)
-    return finish("nothing", `no such record is in ${store.bucket.name}; \`list\` says what is`);
+    return finish("nothing", `no such record is in ${store.bucket.name}. \`backup list\` shows the archived topics`);
 
   if (generation.missing > 0) {
     const missing = pluralize(generation.missing, "offset");
     out.line(
-      `! ${missing} in between are not archived; \`npm run backup -- now\` archives what Kafka still has of them`,
+      `! ${missing} in between are not archived. If Kafka still has these records, \`backup create\` archives them`,
     );
   }
   const size = `${pluralize(records, "record")}, ${formatBytes(bytes)}`;
@@ -132,9 +132,9 @@ export async function restoreRecords(
     out.line(`! ${to} has message.timestamp.type=LogAppendTime: its records get the time of the restore`);
   for (const { name, offsets } of groups)
     out.line(
-      `~ group ${name}  goes on at its next record in ${pluralize(Object.keys(offsets[topic] ?? {}).length, "partition")}`,
+      `~ group ${name}  continues at its next record in ${pluralize(Object.keys(offsets[topic] ?? {}).length, "partition")}`,
     );
-  if (!yes) return finish("planned", `plan: ${size} into ${to}; nothing was changed. Again with --yes restores them`);
+  if (!yes) return finish("planned", `plan: ${size} into ${to}; nothing was changed. To restore them, add --yes`);
 
   await fillTopicFromArchive(context, existing ?? (await createRestoreTopic(cluster, to, partitions, retry())));
   const filled = await retryUntilDeadline(`ends of ${to}`, retry(), () => readTopicOffsetBounds(cluster, to));
@@ -143,7 +143,7 @@ export async function restoreRecords(
   const rejections = await commitGroupOffsets(cluster, groups, retry);
   for (const line of rejections) out.error(`x ${line}`);
   if (rejections.length > 0)
-    return finish("failed", `failed: all records are in ${to}, but not all groups have their place`);
+    return finish("failed", `failed: all records are in ${to}, but the offsets of some groups were not set`);
   return finish("restored", `restored: ${size} into ${to}`);
 }
 
@@ -155,15 +155,15 @@ async function findRestoreBlocker(
 ): Promise<string | undefined> {
   const { cluster, topic, generation } = context;
   if (existing && existing.partitions.length < generation.width)
-    return `the topic ${topic} has ${existing.partitions.length} partitions, expected ${generation.width} at least; name another one`;
+    return `the topic ${topic} has ${existing.partitions.length} partitions, expected ${generation.width} at least. Choose another topic with --to`;
   if (existing && !(await canResumeRestore(context, existing)))
-    return `the topic ${topic} has other records, or had some; name another one, or delete it`;
+    return `the topic ${topic} has other records, or had some. Delete it, or choose another topic with --to`;
   if (groups.length === 0) return undefined;
   const { busy } = await readConsumerGroups(cluster);
   const consuming = groups.flatMap(({ name }) => (busy.has(name) ? [name] : []));
   return consuming.length === 0
     ? undefined
-    : `somebody consumes in ${consuming.join(", ")}; stop these consumers, and restore again`;
+    : `consumers are active in ${consuming.join(", ")}. Stop these consumers, and restore again`;
 }
 
 async function usesLogAppendTime(cluster: KafkaClusterClient, topic: string, retry: RetryOptions): Promise<boolean> {

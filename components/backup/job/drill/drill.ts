@@ -106,10 +106,10 @@ async function drillTopic(
       for (const [index, object] of queue.entries()) {
         if (Date.now() > until) {
           const remaining = queue.length - index;
-          if (index === 0) problems.push("not tried: the topics before it took all of the time");
+          if (index === 0) problems.push("not tried, because the previous topics used up the time limit");
           else
             out.line(
-              `${topic}  ${pluralize(remaining, "object")} of the sample left for the next drill, as the time is over`,
+              `${topic}  ${pluralize(remaining, "object")} of the sample left for the next drill, because the time limit was reached`,
             );
           return;
         }

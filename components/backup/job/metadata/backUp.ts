@@ -47,7 +47,7 @@ export async function backUpMetadata(
   );
   const sizes = formatEntryCounts(Object.fromEntries(counts) as Record<string, number>);
   const pruned = await pruneOldBackups(store, keep, Date.now());
-  const prunedText = pruned.length > 0 ? `; ${pluralize(pruned.length, "older one")} deleted` : "";
+  const prunedText = pruned.length > 0 ? `; ${pluralize(pruned.length, "old backup")} deleted` : "";
   out.line(`backup ${header.id} is in ${store.bucket.name}/${store.prefix}: ${sizes}${prunedText}`);
   out.document({ outcome: "written", manifest, pruned });
   if (problem !== undefined)

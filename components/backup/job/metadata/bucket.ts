@@ -137,7 +137,7 @@ export function openS3Bucket(
       if (continuationToken !== undefined) continuationToken = unescapeXml(continuationToken);
       else if (/<IsTruncated>true</.test(text))
         throw new Error(
-          `listing ${name}/${prefix}: the service does not say where it goes on, as ListObjectsV2 has it`,
+          `listing ${name}/${prefix}: the response is truncated, but lacks the continuation token of ListObjectsV2`,
         );
     } while (continuationToken !== undefined);
   }

@@ -55,7 +55,7 @@ export function diffSnapshots(backup: MetadataSnapshot, now: MetadataSnapshot): 
   return names.flatMap((name) => {
     const [before, after] = [backupFacts.get(name), clusterFacts.get(name)];
     if (!after) return [`- ${name}  is gone`];
-    if (!before) return [`+ ${name}  came since`];
+    if (!before) return [`+ ${name}  was added`];
     const keys = [...new Set([...before.keys(), ...after.keys()])];
     const changes = keys.flatMap((key) => {
       const [from, to] = [before.get(key), after.get(key)];

@@ -169,7 +169,7 @@ export function parseBackupManifest(id: string, text: string): BackupManifest {
   try {
     manifest = JSON.parse(text) as Partial<BackupManifest> | null;
   } catch (error) {
-    throw new Error(`backup ${id}: ${BACKUP_MANIFEST_FILE} is no JSON`, { cause: error });
+    throw new Error(`backup ${id}: ${BACKUP_MANIFEST_FILE} is not valid JSON`, { cause: error });
   }
   const { format, version = 0, files } = manifest ?? {};
   if (format !== FORMAT || files === undefined)
@@ -199,7 +199,7 @@ export async function readMetadataSnapshot(
       const text = await readFile(file);
       if (text === undefined) throw new Error(`backup ${id}: ${file} is missing`);
       if (sha256(text) !== files[file]?.sha256)
-        throw new Error(`backup ${id}: ${file} is damaged, as its SHA-256 is not that of the manifest`);
+        throw new Error(`backup ${id}: ${file} is damaged, because its SHA-256 differs from the manifest`);
       const lines = text.split("\n").filter((line) => line !== "");
       return [kind, lines.map((line) => JSON.parse(line) as unknown)] as const;
     }),

@@ -32,17 +32,29 @@ const formatSummary = ({ id, reason, files }: BackupManifest): string => {
   return `${id}  ${REASON_LABELS[reason]}: ${formatEntryCounts(Object.fromEntries(counts) as Record<string, number>)}`;
 };
 
+export interface ListedBackup extends BackupManifest {
+  /** Whether the next newer backup is of a cluster that replaced this backup's cluster. */
+  readonly isFromPreviousCluster: boolean;
+}
+
 export async function printBackupList(store: BackupStore, out: Reporter): Promise<AgentExitCode> {
+  out.document(await printBackupLines(store, out));
+  return AGENT_EXIT_CODES.ok;
+}
+
+/** Prints one line per backup, and returns the backups with the newest first. */
+export async function printBackupLines(store: BackupStore, out: Reporter): Promise<ListedBackup[]> {
+  const listed: ListedBackup[] = [];
   const manifests: BackupManifest[] = [];
   for (const id of await listBackupIds(store)) manifests.push(await readBackupManifest(store, id));
   for (const [index, manifest] of manifests.entries()) {
     const newer = manifests[index - 1];
     const isFromPreviousCluster = newer !== undefined && (await isBackupOfPreviousCluster(store, manifest, newer));
     out.line(`${formatSummary(manifest)}${isFromPreviousCluster ? PREVIOUS_CLUSTER_SUFFIX : ""}`);
+    listed.push({ ...manifest, isFromPreviousCluster });
   }
   if (manifests.length === 0) out.line(`no backup in ${store.bucket.name}/${store.prefix}`);
-  out.document(manifests);
-  return AGENT_EXIT_CODES.ok;
+  return listed;
 }
 
 /**
@@ -72,7 +84,8 @@ export async function printBackup(
   out.line(formatSummary(manifest));
   for (const kind of METADATA_KINDS.filter((candidate) => only.has(candidate)))
     for (const entry of snapshot[kind] ?? []) out.line(`${kind}  ${JSON.stringify(entry)}`);
-  out.document({ manifest, snapshot });
+  const selected = Object.entries(snapshot).filter(([kind]) => only.has(kind as MetadataKind));
+  out.document({ manifest, snapshot: Object.fromEntries(selected) });
   return AGENT_EXIT_CODES.ok;
 }
 

@@ -82,7 +82,7 @@ export function planMetadataRestore(
   for (const { name } of pick("users")) {
     if (!logins.has(name))
       left.push(
-        `SCRAM user ${name}: backups hold no passwords; declare it in users.items, or give it a new one by hand`,
+        `SCRAM user ${name}: backups contain no passwords. Declare the user in users.items, or set a new password manually`,
       );
   }
   const createdTopics = new Map(
@@ -180,12 +180,12 @@ function planGroupOffsets(
     const [before, after] = [backupTopics.find((entry) => entry.name === topic)?.id, topics.get(topic)?.topicId];
     if (toCommit[topic] && before && after && before !== after)
       skipped.push(
-        `${where}: the topic was created anew since; committed offsets fit only if its records have the same offsets again`,
+        `${where}: the topic was recreated after the backup, so the committed offsets are right only if its records have the same offsets again`,
       );
   }
   if (Object.keys(toCommit).length === 0) return [];
   if (!snapshot.busy.has(name)) return [{ name, offsets: toCommit }];
-  skipped.push(`group ${name}: somebody consumes in it; stop its consumers, and restore again`);
+  skipped.push(`group ${name}: the group has active members. Stop its consumers, and restore again`);
   return [];
 }
 

@@ -92,15 +92,15 @@ export async function restoreMetadata(
     return plan.refused.length > 0 ? AGENT_EXIT_CODES.refused : AGENT_EXIT_CODES.ok;
   };
   if (countRestoreChanges(plan) === 0)
-    return finish("nothing", `nothing to restore from ${id}; ${plan.left.length} left as they are`);
-  if (!yes)
-    return finish("planned", `plan: ${changes} from ${id}; nothing was changed. Again with --yes restores them`);
+    return finish("nothing", `nothing to restore from ${id}; ${plan.left.length} left unchanged`);
+  if (!yes) return finish("planned", `plan: ${changes} from ${id}; nothing was changed. To restore them, add --yes`);
 
   const rehearsed = await dryRunTopicPlan(cluster, plan.topics, retry);
   if (rehearsed.failures.length > 0)
     return finish("failed", "failed: the brokers do not accept this; nothing was changed", rehearsed.failures);
   const { failures } = await applyTopicPlan(cluster, plan.topics, retry);
-  if (failures.length > 0) return finish("failed", "failed: not all topics are there; run it again", failures);
+  if (failures.length > 0)
+    return finish("failed", "failed: some topics were not restored. Run the same command again", failures);
   await waitForPartitionLeaders(cluster, plan.topics, brokers, retry);
   const actions = plan.rights.map(({ login, add }) => ({ kind: "rights", login, add, remove: [] }) as const);
   const aclResult = await applyAccessPlan(cluster, { actions }, { passwords: new Map() }, retry);

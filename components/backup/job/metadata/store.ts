@@ -68,7 +68,7 @@ export async function writeBackup(
 export async function readBackupManifest({ bucket, prefix }: BackupStore, id: string): Promise<BackupManifest> {
   const text = await bucket.get(`${prefix}${id}/${BACKUP_MANIFEST_FILE}`);
   if (text === undefined)
-    throw new Error(`found no backup ${id} in ${bucket.name}/${prefix}, expected one of \`list\``);
+    throw new Error(`found no backup ${id} in ${bucket.name}/${prefix}, expected an id from \`backup list\``);
   return parseBackupManifest(id, text);
 }
 

@@ -38,9 +38,14 @@ export interface ReassignmentOptions {
   readonly throttle: number | null | undefined;
   /** The fraction of each volume that a plan must leave free. Defaults to 0.1. */
   readonly keepFree?: number | undefined;
+  /**
+   * Starts each progress line, which deploy/progress/activity.ts shows during a deployment. It must begin with a capital
+   * letter and contain no colon. Defaults to `Moving replicas`.
+   */
+  readonly purpose?: string;
 }
 
-export interface ReassignmentWaitOptions extends Pick<ReassignmentOptions, "retry" | "throttle"> {
+export interface ReassignmentWaitOptions extends Pick<ReassignmentOptions, "retry" | "throttle" | "purpose"> {
   /**
    * If true, throttles are left unchanged while any broker has a rate other than `throttle`. By default they are
    * replaced and later removed.
@@ -70,7 +75,7 @@ export class ReassignmentTimeoutError extends TransientError {}
  */
 export async function runReassignmentLoop(
   cluster: KafkaClusterClient,
-  { retry, throttle: limit, keepsForeignRates = false }: ReassignmentWaitOptions,
+  { retry, throttle: limit, keepsForeignRates = false, purpose = "Moving replicas" }: ReassignmentWaitOptions,
   step: (state: ClusterState, run: ThrottleContext) => Promise<readonly PartitionPlacement[]>,
 ): Promise<void> {
   const start = Date.now();
@@ -120,7 +125,7 @@ export async function runReassignmentLoop(
     if (pending.length > 0 && Date.now() - lastReportAt > PROGRESS_INTERVAL_MS) {
       lastReportAt = Date.now();
       retry.say(
-        `moved ${maxPending - pending.length}/${pluralize(maxPending, "partition")} (${seconds} s), next ${names}`,
+        `${purpose}: ${maxPending - pending.length} of ${pluralize(maxPending, "partition")} (${seconds} s), next ${names}`,
       );
     }
     await sleep(Math.min(POLL_INTERVAL_MS, 100 + (Date.now() - start) / 10));

@@ -62,7 +62,8 @@ export async function drainBrokers(
   const isLeaving = (id: number) => id >= replicas;
   const startedMoves = new Map<string, readonly number[]>();
   let idleSince = new Map<string, number>();
-  await runReassignmentLoop(cluster, options, async (state, run) => {
+  const purpose = "Moving replicas off the removed brokers";
+  await runReassignmentLoop(cluster, { ...options, purpose }, async (state, run) => {
     const pending = state.partitions.filter((entry) => entry.replicas.some(isLeaving) || entry.target.some(isLeaving));
     idleSince = trackIdleSince(idleSince, pending);
     // A broker may still list both the old and the new replicas of a move that the controller has finished. This run
@@ -170,7 +171,10 @@ export async function spreadOntoNewBrokers(
       `too little room for an even share: ${summarizeList(full)}; ${remedy}, or set kafka.rebalance.onScaleUp=leave`,
     );
   });
-  for (const batch of batches) await reassignAndWait(cluster, batch, options);
+  for (const [index, batch] of batches.entries()) {
+    const position = batches.length > 1 ? ` (batch ${index + 1} of ${batches.length})` : "";
+    await reassignAndWait(cluster, batch, { ...options, purpose: `Moving replicas to the new brokers${position}` });
+  }
   return sum(batches.map(({ length }) => length));
 }
 

@@ -131,5 +131,15 @@ export async function applyReplicationFactors(
     if (problem !== undefined) throw new TransientError(problem);
     return moves;
   });
-  await reassignAndWait(cluster, planned, options);
+  await reassignAndWait(cluster, planned, {
+    ...options,
+    purpose: `${describeDirection(planned)} the replication factor`,
+  });
+}
+
+/** The moves of an earlier run are not in the plan, so an empty plan has no known direction. */
+function describeDirection(moves: readonly PartitionMove[]): string {
+  const directions = new Set(moves.map(({ replicas, from }) => Math.sign(replicas.length - from.length)));
+  if (directions.size !== 1 || directions.has(0)) return "Changing";
+  return directions.has(1) ? "Raising" : "Lowering";
 }

@@ -28,7 +28,7 @@ describe("the archive of records", () => {
     assert.deepEqual(archive.valuesIn("copy"), [["a", "b", "c", "d"]]);
   });
 
-  it("says which offsets went before they were archived, and goes on after them", async () => {
+  it("says which offsets deleted before archiving, and goes on after them", async () => {
     archive.append("a");
     await archive.run();
     archive.append("b", "c");
@@ -38,7 +38,7 @@ describe("the archive of records", () => {
     if (topic) topic.start = 2;
     const { code, lines } = await archive.run();
     assert.equal(code, 1);
-    assert.match(lines.join("\n"), /partition 0: 1 offset went before they were archived/);
+    assert.match(lines.join("\n"), /partition 0: 1 offset deleted before archiving/);
     assert.equal((await archive.run()).code, 0);
     assert.deepEqual(
       (await readArchivedPartitions(archive.store)).map(({ missing }) => missing),

@@ -187,7 +187,7 @@ describe("R-DR-05 a restore drill", () => {
   });
 
   it("proves nothing where nothing is archived, or where no time was left", async () => {
-    assert.match((await night(1, -1)).problems.join(), /took all of the time/);
+    assert.match((await night(1, -1)).problems.join(), /used up the time limit/);
     objects.clear();
     assert.deepEqual([(await night()).code, proven], [0, {}]);
   });

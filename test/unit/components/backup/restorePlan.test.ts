@@ -79,7 +79,7 @@ describe("a restore", () => {
     });
   });
 
-  it("gives rights and limits back, and takes none that came since", () => {
+  it("gives rights and limits back, and takes none that was added", () => {
     const limit = (value: number) => ({ entity: { user: null }, quotas: { producer_byte_rate: value } });
     const backup = { rights: [{ principal: "User:x", acls: [READ] }], limits: [limit(1)] };
     const now = { rights: [{ principal: "User:x", acls: [WRITE] }], limits: [limit(2)] };
@@ -91,7 +91,7 @@ describe("a restore", () => {
 
   it("says which logins nobody can bring back", () => {
     const users = [{ name: "x", mechanisms: ["SCRAM-SHA-512"] }];
-    assert.match(planned({ users }).left[0] ?? "", /^SCRAM user x: backups hold no passwords/);
+    assert.match(planned({ users }).left[0] ?? "", /^SCRAM user x: backups contain no passwords/);
     assert.deepEqual(planned({ users }, { users }).left, []);
   });
 
@@ -114,14 +114,14 @@ describe("a restore", () => {
     const backup = { topics: [topic("a")], groups: [group("g", 5)] };
     const { does, left } = planned(backup, { topics: [topic("a", { id: "2" })], ends: [9] });
     assert.deepEqual(does, ["~ group g in a  0 at 5"]);
-    assert.match(left[0] ?? "", /created anew since/);
+    assert.match(left[0] ?? "", /recreated after the backup/);
   });
 
   it("refuses by name a group in which somebody consumes", () => {
     const backup = { groups: [group("busy", 5), group("idle", 5)] };
     assert.deepEqual(planned(backup, { busy: ["busy"], ends: [9] }), {
       does: ["~ group idle in a  0 at 5"],
-      left: ["group busy: somebody consumes in it; stop its consumers, and restore again"],
+      left: ["group busy: the group has active members. Stop its consumers, and restore again"],
     });
   });
 
@@ -205,7 +205,7 @@ describe("differences from a backup", () => {
       "- topic b  is gone",
       `~ ACLs of User:x  - ${READ}, + ${WRITE}`,
       "~ group g in a  1 6 → 7",
-      "+ topic c  came since",
+      "+ topic c  was added",
     ]);
   });
 

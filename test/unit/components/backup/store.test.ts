@@ -195,7 +195,7 @@ describe("backups in a bucket", () => {
   it("does not take the beginning of a listing for all of it", async () => {
     const body = "<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>";
     s3.inFront = () => ({ status: 200, body });
-    await assert.rejects(store.bucket.list(""), /does not say where it goes on/);
+    await assert.rejects(store.bucket.list(""), /lacks the continuation token/);
   });
 
   it("tries again where S3 did not get all of a request in time", async () => {

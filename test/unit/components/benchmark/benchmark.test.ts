@@ -73,7 +73,7 @@ describe("benchmark verdict", () => {
   it("says why records were not written", () => {
     assert.match(
       answer({ failed: 3, problem: "NOT_ENOUGH_REPLICAS" }).why,
-      /3 not written, first of all: NOT_ENOUGH_REPLICAS/,
+      /3 not written, first error: NOT_ENOUGH_REPLICAS/,
     );
   });
 

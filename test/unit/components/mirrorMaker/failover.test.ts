@@ -197,9 +197,9 @@ describe("copies that clients change along", () => {
     ]);
     assert.throws(
       () => selectTopicsByPatterns(["orders"], "orders, ordres"),
-      /--topics: ordres names no copied topic.*orders/,
+      /--topics: ordres matches no replicated topic.*orders/,
     );
-    assert.throws(() => selectTopicsByPatterns(["orders"], "(?i)orders("), /which Java alone reads/);
+    assert.throws(() => selectTopicsByPatterns(["orders"], "(?i)orders("), /which only Java supports/);
   });
 
   it("R-DR-01 leave where they are the topics that MirrorMaker leaves, whatever matches them", () => {
@@ -264,7 +264,7 @@ describe("groups and losses", () => {
     here.commit("kafka-platform-dr.old", "orders", 5);
     await reportDataLoss(scene, { name: "old", topics: ["native", "orders"] }, new Map([["orders/0", 2]]), scene.out);
     assert.doesNotMatch(said.join("\n"), /native/);
-    assert.match(said.at(-1) ?? "", /^3 offsets of orders missing, with markers of transactions: /);
+    assert.match(said.at(-1) ?? "", /^3 offsets of orders missing, including transaction markers: /);
     await reportDataLoss(scene, { name: "old", topics: ["orders"] }, new Map([["orders/0", 5]]), scene.out);
     assert.match(said.at(-1) ?? "", /^no record is known to be missing: /);
   });

@@ -54,7 +54,7 @@ describe("clients that move by name", () => {
   it("get no DENY ACL before the last broker is closed, and the command ends with the DNS record", async () => {
     const { old, here, scene, said, text } = await byName();
     assert.equal(await runSwitchover(scene, { ...YES, yes: false }), AGENT_EXIT_CODES.ok);
-    assert.match(text(), /^before --yes: old still accepts clients outside \(broker 0, 1\)/m);
+    assert.match(text(), /^before --yes: old still accepts external clients \(broker 0, 1\)/m);
     old.outside.closed = [1];
     assert.equal(await runSwitchover(scene, YES), AGENT_EXIT_CODES.refused);
     assert.match(said.at(-1) ?? "", /\(broker 0\): deploy its stack with externalAccess\.closed=true/);
@@ -67,7 +67,7 @@ describe("clients that move by name", () => {
     }
     assertAhead(here, 30_500 + PRODUCER_ID_MARGIN);
     assert.equal(await undoSwitchover(scene, YES), AGENT_EXIT_CODES.ok, text());
-    assert.match(said.slice(-2).join("\n"), /^old refuses clients outside.*\n.*CNAME <.* of old>$/);
+    assert.match(said.slice(-2).join("\n"), /^old rejects external clients.*\n.*CNAME <.* of old>$/);
   });
 
   it("are not sent to a standby that is closed, nor by a part of the topics", async () => {
@@ -76,7 +76,7 @@ describe("clients that move by name", () => {
     [old.outside.closed, here.outside.closed] = [[0, 1], [1]];
     assert.equal(await reportMirrorStatus(scene, STATUS), AGENT_EXIT_CODES.drift);
     assert.equal(await runSwitchover(scene, { ...YES, topics: "orders" }), AGENT_EXIT_CODES.refused);
-    assert.match(text(), /^refused: eu refuses clients outside \(broker 1\).*\nrefused: .* leave out --topics/m);
+    assert.match(text(), /^refused: eu rejects external clients \(broker 1\).*\nrefused: .* Remove --topics/m);
   });
 
   it("find producer ids of their own after a loss, also those given out since the last status", async () => {
@@ -93,7 +93,7 @@ describe("clients that move by name", () => {
     assert.equal(said.at(-1), RECORD);
     old.before = answering;
     assert.equal(await reportMirrorStatus(scene, STATUS), AGENT_EXIT_CODES.drift);
-    assert.match(said.at(-1) ?? "", /^x old still accepts clients outside/);
+    assert.match(said.at(-1) ?? "", /^x old still accepts external clients/);
   });
 
   it("keep writing during a failback until it has caught up and their cluster is closed", async () => {
@@ -102,7 +102,7 @@ describe("clients that move by name", () => {
     assert.equal(await runSwitchover(scene, YES), AGENT_EXIT_CODES.ok, text());
     here.write("orders", "b");
     assert.equal(await runFailback(scene, BACK), AGENT_EXIT_CODES.drift, text());
-    assert.match(said.slice(-2).join("\n"), /old refuses .*closed=false\n.*eu still accepts .*closed=true$/);
+    assert.match(said.slice(-2).join("\n"), /old rejects .*closed=false\n.*eu still accepts .*closed=true$/);
     assert.deepEqual(old.valuesOf("orders"), ["a", "b"]);
     assert.ok(here.isOpen("orders"));
     here.write("orders", "c");

@@ -40,6 +40,26 @@ const asked = (cluster: KafkaClusterClient, args: readonly unknown[]): Promise<u
   (cluster as unknown as { readonly call: (...args: readonly unknown[]) => Promise<unknown> }).call(...args);
 
 describe("clients that change over to the stack", () => {
+  it("get one JSON document for each command, also for a plan and a refusal", async () => {
+    const { old, scene, documents } = await mirroredClusters();
+    old.write("orders", "a", "b");
+    await runSwitchover(scene, { ...ALL, yes: false });
+    await runFailover(scene, ALL);
+    await runFailback(scene, { ...ALL, connector: BACK });
+    await runSwitchover(scene, ALL);
+    await runSwitchover(scene, ALL);
+    await reportMirrorStatus(scene, { here: "eu", note: false });
+    await runFailback(scene, { ...ALL, yes: false, connector: BACK });
+    await undoSwitchover(scene, { ...ALL, yes: false });
+    await undoSwitchover(scene, ALL);
+    assert.deepEqual(
+      (documents as { outcome?: string; state?: string }[]).map(({ outcome, state }) => outcome ?? `state ${state}`),
+      ["planned", "refused", "refused", "switched", "nothing", "state switched", "planned", "planned", "undone"],
+    );
+    assert.partialDeepStrictEqual(documents[0], { from: "old", to: "eu", topics: ["orders"] });
+    assert.match(JSON.stringify(documents[1]), /"problems":\["old answers/);
+  });
+
   it("R-DR-02 lose no record that a quota of the copy keeps from being read", async () => {
     const { old, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a", "b");
@@ -220,7 +240,10 @@ describe("clients that change over to the stack", () => {
     said.length = 0;
     assert.equal(await runFailback(scene, { ...ALL, yes: false, connector: BACK }), AGENT_EXIT_CODES.ok);
     assert.match(said.join("\n"), /^plan: failback from eu to old, with 1 offset that it lacks: orders$/m);
-    assert.match(said.join("\n"), /^ {2}native {2}stays at eu: old never had it; --topics names it$/m);
+    assert.match(
+      said.join("\n"),
+      /^ {2}native {2}stays at eu, because old never had it\. To include it, add it to --topics$/m,
+    );
     const all = { ...ALL, yes: false, connector: BACK, topics: "native" };
     assert.equal(await runFailback(scene, all), AGENT_EXIT_CODES.ok);
     assert.match(said.join("\n"), /with 2 offsets that it lacks: native, orders$/m);
@@ -317,7 +340,7 @@ describe("clients that change over to the stack", () => {
     workers.before = () => undefined;
     here.write("orders", "b");
     assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
-    assert.match(said.at(-1) ?? "", /has ended/);
+    assert.match(said.at(-1) ?? "", /has stopped/);
     assert.equal(await undoSwitchover(scene, ALL), AGENT_EXIT_CODES.refused);
   });
 
@@ -353,7 +376,7 @@ describe("clients that change over to the stack", () => {
     assert.ok(old.isOpen("orders"));
     assert.equal(await runSwitchover(scene, { ...ALL, topics: "orders" }), AGENT_EXIT_CODES.ok, said.join("\n"));
     assert.equal(await undoSwitchover(scene, { ...ALL, yes: false }), AGENT_EXIT_CODES.ok, said.join("\n"));
-    assert.match(said.at(-2) ?? "", /consumer groups of 1 topic go on at old/);
+    assert.match(said.at(-2) ?? "", /consumer groups of 1 topic continue at old/);
     await reportMirrorStatus(scene, { here: "eu", note: false });
     assert.ok(said.includes("no longer written to at old: orders"), said.join("\n"));
   });
@@ -367,7 +390,7 @@ describe("clients that change over to the stack", () => {
     };
     workers.hang = true;
     assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.refused);
-    assert.match(said.at(-1) ?? "", /--source-lost/);
+    assert.match(said.at(-1) ?? "", /dr failover/);
     assert.equal(await runFailover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
     assert.deepEqual(here.valuesOf("orders"), ["a"]);
   });
@@ -380,7 +403,7 @@ describe("clients that change over to the stack", () => {
       throw new AuthenticationError("invalid credentials");
     };
     await assert.rejects(runSwitchover(scene, ALL), /is running, but rejects the login \(invalid credentials\)/);
-    assert.doesNotMatch(said.join("\n"), /--source-lost/);
+    assert.doesNotMatch(said.join("\n"), /dr failover/);
     assert.equal(await runFailover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
     assert.match(said.join("\n"), /^! the source cluster is running/m);
   }).timeout(30_000);
@@ -393,7 +416,7 @@ describe("clients that change over to the stack", () => {
       if (name === "DescribeAcls") throw new Error("not authorized");
     };
     await reportMirrorStatus(scene, { here: "eu", note: false });
-    assert.match(said.join("\n"), /not checked whether topics are closed to writers at old: not authorized/);
+    assert.match(said.join("\n"), /could not check whether producers are blocked at old: not authorized/);
   });
 
   it("may write where they were after any failure before they have changed over", async () => {
@@ -406,6 +429,6 @@ describe("clients that change over to the stack", () => {
     };
     assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.failed, said.join("\n"));
     assert.ok(old.isOpen("orders"));
-    assert.match(said.at(-1) ?? "", /Writers may go on at old/);
+    assert.match(said.at(-1) ?? "", /Producers can continue at old/);
   });
 });

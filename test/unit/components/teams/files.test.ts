@@ -123,13 +123,16 @@ describe("files of teams", () => {
 
   it("are one a team: a second one is told where its text belongs", () => {
     const [second] = problemsOf({ ...FILES, "shop-returns.yaml": "topics: { shop.returns: {} }" });
-    assert.match(second?.remedy ?? "", /^put its text into teams\/shop\.yaml; /);
+    assert.match(second?.remedy ?? "", /^move its contents into teams\/shop\.yaml; /);
     load(FILES);
     mkdirSync(join(dir, "teams", "shop"));
     writeFileSync(join(dir, "teams", "shop", "returns.yaml"), "topics: { shop.returns: {} }");
     const { warnings } = loadSettings(STACK, { today: TODAY, teamFiles: createTeamFileReader(dir, "prod") });
     const [below] = warnings.filter(({ rule }) => rule === "team-file-unused");
-    assert.deepEqual([below?.path, below?.remedy], ["teams/shop/returns.yaml", "put its text into teams/shop.yaml"]);
+    assert.deepEqual(
+      [below?.path, below?.remedy],
+      ["teams/shop/returns.yaml", "move its contents into teams/shop.yaml"],
+    );
   });
 
   it("have no mistake for a topic that its own team got wrong", () => {

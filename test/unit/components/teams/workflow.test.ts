@@ -8,6 +8,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
@@ -22,7 +23,7 @@ interface Step {
   readonly with?: Readonly<Record<string, unknown>>;
   readonly run?: string;
 }
-const { jobs } = parse(readFileSync(projectPath(".github", "workflows", "teams.yml"), "utf8")) as {
+const { jobs } = parse(readFileSync(projectPath(".github", "workflows", "preview-stack.yml"), "utf8")) as {
   readonly jobs: { readonly preview: { readonly steps: readonly Step[] } };
 };
 const { steps } = jobs.preview;
@@ -57,6 +58,7 @@ describe("the workflow of teams' pull requests", () => {
     git("add", "-A");
     git("commit", "--quiet", "-m", "main");
     run(dir, "git", "clone", "--quiet", origin, checkout);
+    symlinkSync(projectPath(".github"), join(checkout, ".github"));
     rmSync(join(origin, "teams", "gone.yaml"));
     writeFileSync(join(origin, "program"), "another\n");
     change(join(origin, "teams"));
@@ -66,7 +68,7 @@ describe("the workflow of teams' pull requests", () => {
     return checkout;
   }
   const take = (checkout: string) =>
-    run(checkout, "bash", "-e", "-c", steps.find(({ name }) => name?.startsWith("Take the teams'"))?.run ?? "exit 9");
+    run(checkout, "bash", "-e", "-c", steps.find(({ name }) => name?.startsWith("Copy the teams'"))?.run ?? "exit 9");
 
   it("checks out nothing but main", () => {
     const checkouts = steps.filter(({ uses }) => uses?.startsWith("actions/checkout"));
@@ -87,28 +89,23 @@ describe("the workflow of teams' pull requests", () => {
     assert.equal(readFileSync(join(checkout, "program"), "utf8"), "main\n");
   });
 
-  it("refuses links, scripts and folders", () => {
-    const changes: ((teams: string) => void)[] = [
-      (teams) => {
-        symlinkSync("/etc/hostname", join(teams, "shop.yaml"));
-      },
-      (teams) => {
-        writeFileSync(join(teams, "shop.yaml"), "topics: {}\n", { mode: 0o755 });
-      },
-      (teams) => {
-        writeFileSync(join(teams, "index.ts"), "process.exit(1)\n");
-      },
-      (teams) => {
-        mkdirSync(join(teams, "shop"));
-        writeFileSync(join(teams, "shop", "a.yaml"), "");
-      },
-    ];
-    for (const change of changes) {
-      rmSync(join(dir, "origin"), { recursive: true, force: true });
-      rmSync(join(dir, "checkout"), { recursive: true, force: true });
-      const checkout = pullRequest(change);
-      assert.throws(() => take(checkout), /expected plain files <team>\.yaml/);
-      assert.ok(!existsSync(join(checkout, "teams", "shop.yaml")));
-    }
+  it("skips the files that are not a team's, and copies the others as text", () => {
+    const checkout = pullRequest((teams) => {
+      mkdirSync(join(teams, "docs"));
+      for (const name of ["README.md", "index.ts", ".yamllint.yaml", "docs/a b.md"])
+        writeFileSync(join(teams, name), "");
+      writeFileSync(join(teams, "shop.yml"), "topics: {}\n", { mode: 0o755 });
+    });
+    take(checkout);
+    assert.deepEqual(readdirSync(join(checkout, "teams")), ["shop.yml"]);
+    assert.equal(statSync(join(checkout, "teams", "shop.yml")).mode & 0o111, 0);
+  });
+
+  it("refuses a link", () => {
+    const checkout = pullRequest((teams) => {
+      symlinkSync("../program", join(teams, "shop.yaml"));
+    });
+    assert.throws(() => take(checkout), /teams\/shop\.yaml: found a link/);
+    assert.ok(!existsSync(join(checkout, "teams", "shop.yaml")));
   });
 });

@@ -60,7 +60,7 @@ describe("the namespaces of a user's Secret", () => {
     const errors = changeProblems(deployed, stack(["apps", "web"], ["apps"])).filter((one) => one.severity === "error");
     assert.deepEqual(
       errors.map(({ found }) => found),
-      ["without web, applied is with it"],
+      ["without web (previously with it)"],
     );
     const { warnings } = loadSettings({ ...deployed }, { today: TODAY, running: () => uncheckedSettings(deployed) });
     assert.match(

@@ -88,7 +88,7 @@ describe("R-BKP-05 backup -- recover", () => {
 
   it("leaves a cluster alone that has brokers, or their volumes", async () => {
     api.objects.set("statefulsets", [{ metadata: { name: "kafka" } }]);
-    await assert.rejects(attempt(), /has brokers already: `npm run backup -- restore`/);
+    await assert.rejects(attempt(), /already has brokers\. .* npx kafka-platform backup restore \S+$/);
     api.objects.clear();
     api.objects.set("persistentvolumeclaims", [{ metadata: { name: "data-kafka-0" } }]);
     await assert.rejects(attempt(), /has volumes of brokers/);
@@ -146,6 +146,9 @@ describe("R-BKP-05 backup -- recover", () => {
 
   it("stops where the bucket has no backup of before", async () => {
     api.log = `${NEWER}  by schedule: 2 topics`;
-    await assert.rejects(attempt(), /no backup of before this recovery: check backup\.bucket and backup\.prefix/);
+    await assert.rejects(
+      attempt(),
+      /no backup from before this recovery\. Check that backup\.bucket and backup\.prefix/,
+    );
   });
 });

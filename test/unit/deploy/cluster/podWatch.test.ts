@@ -1,13 +1,11 @@
 /** What is told of pods while an operation waits for them: which are not ready, and which can't be before something is done. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { platformPodSelector } from "../../../../components/shared/labels.ts";
 import { SHARED_SERVICES } from "../../../../components/shared/services.ts";
 import {
   describeDeadNodes,
   describeUnscheduledPod,
   type PodDiagnosis,
-  readReconcileProgress,
 } from "../../../../deploy/cluster/podDiagnosis.ts";
 import { watchForStuckPods } from "../../../../deploy/cluster/podWatch.ts";
 import type { Message, Step } from "../../../../deploy/engine/results.ts";
@@ -66,25 +64,6 @@ describe("deploy: pods that are waited for", () => {
     const { notes, messages } = await told(looks);
     assert.deepEqual(notes, ["not ready: kafka/kafka-0", "not ready: kafka/kafka-2", "all pods are ready"]);
     assert.equal(messages[0]?.urn, step.urn);
-  });
-
-  it("say how far the topics are, by the last line of the Job that runs", async () => {
-    const pod = (name: string, container: string, state: object) => ({
-      metadata: { namespace: "kafka", name, labels: platformPodSelector({}) },
-      status: { containerStatuses: [{ name: container, state }] },
-    });
-    const others = [pod("kafka-0", "kafka", { running: {} }), pod("topics-old", "reconcile", { terminated: {} })];
-    const core = {
-      readNamespacedPodLog: ({ name }: { name: string }) => Promise.resolve(`created 500/900 topics of ${name}\n`),
-    };
-    const running = [...others, pod("topics-new", "reconcile", { running: {} })];
-    assert.equal(await readReconcileProgress(core, running), "created 500/900 topics of topics-new");
-    assert.equal(await readReconcileProgress(core, others), undefined);
-    const { notes } = await told([
-      { stuck: [], unready: ["kafka/ui"], progress: "created 500/900 topics" },
-      { stuck: [], unready: [], progress: "created 900/900 topics" },
-    ]);
-    assert.deepEqual(notes, ["created 500/900 topics; not ready: kafka/ui", "created 900/900 topics"]);
   });
 
   it("are looked for where something takes long, in its namespace; a cluster that does not tell is no failure", async () => {

@@ -1,7 +1,7 @@
-/** `npm run deploy -- who`, from what Kafka's tools print. */
+/** The fallback of `deploy who`, which reads what Kafka's tools print. */
 import assert from "node:assert/strict";
+import { formatTopicUsage } from "../../../../deploy/cluster/topics/format.ts";
 import { type KafkaToolRunner, readTopicUsage } from "../../../../deploy/cluster/topicUsage.ts";
-import { formatTopicUsage } from "../../../../deploy/commands/kafkaCommands.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
 
 const { settings } = loadSettings(
@@ -62,12 +62,12 @@ describe("deploy: who", () => {
     const answers = { "kafka-topics.sh": "logs\n", "kafka-acls.sh": "errors.SecurityDisabledException: No Authorizer" };
     const use = await readTopicUsage("logs", settings, kafka(answers, "kafka-acls.sh"));
     assert.deepEqual(use, { topic: "logs", team: null, contact: "#kafka", anonymous: true, users: [], groups: [] });
-    assert.match(formatTopicUsage(use), /Every client .* without a login\.\n\nNo consumer group reads it\./);
+    assert.match(formatTopicUsage(use), /Every client .* without a login\.\n\nNo consumer group reads this topic\./);
   });
 
   it("takes neither a misspelt topic nor a failed tool for a topic that nobody uses", async () => {
     const answers = { "kafka-topics.sh": "logs\n" };
-    await assert.rejects(readTopicUsage("log", settings, kafka(answers)), /Kafka has no topic "log"/);
+    await assert.rejects(readTopicUsage("log", settings, kafka(answers)), /Topic "log" not found/);
     await assert.rejects(readTopicUsage("logs", settings, kafka(answers, "kafka-acls.sh")), /kafka-acls\.sh .* failed/);
     const timedOut = { ...answers, "kafka-consumer-groups.sh": "\nError: Executing consumer group command failed" };
     await assert.rejects(readTopicUsage("logs", settings, kafka(timedOut)), /kafka-consumer-groups\.sh .* failed/);

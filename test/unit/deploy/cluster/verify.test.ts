@@ -4,7 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { listWorkloads } from "../../../../components/shared/objects.ts";
-import { verify } from "../../../../deploy/cluster/verify.ts";
+import { formatVerification } from "../../../../deploy/cluster/verification/format.ts";
+import { type VerifyOptions, verify } from "../../../../deploy/cluster/verify.ts";
 import { componentSpecsForSettings } from "../../../../stacks/contents.ts";
 import { type FakeJobs, startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
@@ -49,12 +50,14 @@ describe("deploy: verify", () => {
     api.close();
     rmSync(folder, { recursive: true });
   });
-  const run = async () => {
+  const run = async (options: VerifyOptions = {}) => {
     const configFile = join(folder, "Pulumi.dev.yaml");
     writeFileSync(configFile, "config: {}\n");
-    const { healthy, lines, warnings } = await verify("dev", { configFile, env: { KUBECONFIG: api.kubeconfig } });
+    const result = await verify("dev", { ...options, configFile, env: { KUBECONFIG: api.kubeconfig } });
+    const { healthy, lines, warnings } = result;
     return {
       healthy,
+      shown: formatVerification(result).split("\n"),
       text: lines.join("\n"),
       warnings,
       command: api.jobs.at(-1)?.spec.template.spec.containers[0]?.command,
@@ -111,8 +114,7 @@ describe("deploy: verify", () => {
   });
 
   it("warns if it could not look for pods that cannot start", async () => {
-    let lists = 0;
-    api.disturb = (call) => (call.endsWith("/pods") && lists++ === 0 ? 400 : undefined);
+    api.disturb = (call) => (call.endsWith("/pods") && api.jobs.length === 1 ? 400 : undefined);
     assert.match((await run()).warnings.join(), /were not looked for: the API server answers 400/);
   });
 
@@ -147,5 +149,104 @@ describe("deploy: verify", () => {
       /^Node b is not Ready since its start, and with it kafka\/kafka-0: it is silent\. /,
     );
     assert.deepEqual(command?.slice(-2), ["--timeout", "10s"]);
+  });
+
+  it("shows no line for what the stack lacks, but keeps those lines in its result", async () => {
+    api.log = [
+      "skip  namespace: the API server knows; this Job runs in it",
+      "waiting for brokers registered (1 s): 2/3 brokers, without 0",
+      "ok    brokers registered: 3/3  (1200 ms)",
+      "skip  Connect reachable: not part of this stack",
+      "verify: 1 ok, 0 failed, 2 skipped",
+    ].join("\n");
+    const { shown, text } = await run();
+    assert.deepEqual(shown, [
+      "ok    brokers registered: 3/3",
+      "ok    Services of the brokers exist: 4/4",
+      "ok    data claims have their size: 3 claims of at least 500Gi",
+      "verify: 3 ok, 0 failed",
+    ]);
+    assert.match(text, /^skip {2}Connect reachable: /m);
+  });
+
+  it("shows failures with the same cause in one line", async () => {
+    const cause = "connect ECONNREFUSED 10.244.0.26:9092";
+    const failures = ["a", "b", "c"].map(
+      (title, n) => `FAIL  ${title}: ${title}: gave up after ${n} s: ${cause}  (9 ms)`,
+    );
+    api.log = [...failures, "FAIL  d: 1 difference  (2 ms)", "verify: 0 ok, 4 failed, 0 skipped"].join("\n");
+    api.pod = () => ({ phase: "Failed" });
+    assert.deepEqual((await run()).shown.slice(2), [
+      `FAIL  3 checks (a, b and 1 more): ${cause}`,
+      "FAIL  d: 1 difference",
+      "verify: 2 ok, 4 failed",
+    ]);
+  });
+
+  it("fails with the Job's own message if the Job ends before its summary", async () => {
+    api.log = "ok    brokers registered: 3/3\nfailed: out of memory";
+    api.pod = () => ({ phase: "Failed" });
+    const { healthy, shown } = await run();
+    assert.deepEqual([healthy, shown[3]], [false, "FAIL  verification Job: failed: out of memory"]);
+  });
+
+  describe("with a broker down", () => {
+    const READY = { phase: "Running", conditions: [{ type: "Ready", status: "True" }] };
+    const CRASHED = {
+      containerStatuses: [{ name: "kafka", restartCount: 3, lastState: { terminated: { exitCode: 1 } } }],
+    };
+    function brokers(statuses: readonly (object | undefined)[], replicas = 3): void {
+      api.objects.set("statefulsets", [{ metadata: { name: "kafka" }, spec: { replicas } }]);
+      for (const [ordinal, status] of statuses.entries()) {
+        const metadata = { name: `kafka-${ordinal}`, namespace: "kafka", labels: { app: "kafka" } };
+        if (status) api.others.push({ metadata, spec: { nodeName: "b" }, status });
+      }
+    }
+
+    it("reports the pod before it starts a Job, and gives that Job less than a minute", async () => {
+      brokers([CRASHED, READY, READY]);
+      const reported: unknown[] = [];
+      const { healthy, command } = await run({ onUnreadyPod: ({ title }) => reported.push([title, api.jobs.length]) });
+      assert.deepEqual([healthy, reported], [false, [["kafka-0 is not ready", 1]]]);
+      assert.deepEqual(command?.slice(-2), ["--timeout", "1s"]);
+      assert.match(command.join(), /"requestTimeoutMs":5000/);
+      assert.equal((api.jobs[1]?.spec as { activeDeadlineSeconds?: number } | undefined)?.activeDeadlineSeconds, 45);
+    });
+
+    for (const [status, reason, see] of [
+      [CRASHED, "container kafka keeps crashing", "logs kafka-0 -c kafka --previous"],
+      [undefined, "the pod does not exist", "describe statefulset kafka"],
+    ] as const) {
+      it(`gives the reason "${reason}"`, async () => {
+        brokers([status, READY, READY]);
+        api.log = "verify: 0 ok, 0 failed, 0 skipped";
+        const kubectl = `kubectl --kubeconfig ${api.kubeconfig} -n kafka`;
+        assert.equal((await run()).shown.at(2), `FAIL  kafka-0 is not ready: ${reason}. See: ${kubectl} ${see}`);
+      });
+    }
+
+    it("misses a broker that was deployed, but not a pod that is being removed", async () => {
+      brokers([READY, READY, undefined, CRASHED], 2);
+      const failures = (await run()).shown.filter((line) => line.startsWith("FAIL"));
+      assert.match(
+        failures.join("\n"),
+        /^FAIL {2}kafka-2 is not ready: StatefulSet kafka is scaled to 2 pods\. Run: .* up dev --refresh$/,
+      );
+    });
+
+    it("starts no Job if no broker is ready", async () => {
+      brokers([CRASHED, CRASHED, CRASHED]);
+      const { shown, text } = await run();
+      assert.deepEqual([api.jobs.length, shown[0]], [1, "skip  checks of Kafka: no broker is ready"]);
+      assert.match(text, /\nverify: 2 ok, 3 failed, 2 skipped$/);
+    });
+
+    it("finds a pod that fails while the Job runs", async () => {
+      api.pod = (job) => {
+        if (job.startsWith("verify-") && api.others.length === 0) brokers([CRASHED, READY, READY]);
+        return { phase: "Failed" };
+      };
+      assert.match((await run()).text, /^FAIL {2}kafka-0 is not ready: /m);
+    });
   });
 });

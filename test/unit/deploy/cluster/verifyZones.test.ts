@@ -39,7 +39,7 @@ describe("deploy: the zones in verify", () => {
       api.others.push({
         metadata: { name, namespace: "kafka", labels: { app, ...(copiesLabel ? { [ZONE_LABEL]: zone } : {}) } },
         spec: zone === "-" ? {} : { nodeName: `node-${zone}` },
-        status: { conditions: [{ type: "Ready", status: "True" }] },
+        status: { phase: "Running", conditions: [{ type: "Ready", status: "True" }] },
       });
     }
   }

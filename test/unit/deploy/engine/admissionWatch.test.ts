@@ -112,8 +112,8 @@ describe("a refusal of pods", () => {
 
   it("gets one remedy, which does not blame the deployer's credentials", () => {
     for (const [refusal, remedy] of [
-      [SCC, /set namespace\.podUser=assigned/],
-      [QUOTA, /raise namespace\.quota/],
+      [SCC, /Set namespace\.podUser=assigned/],
+      [QUOTA, /Raise namespace\.quota/],
       [WEBHOOK, /^A policy of the cluster/],
       [forbidden('violates PodSecurity "restricted:latest"'), /^A policy of the cluster/],
       ['secrets is forbidden: User "tenant" cannot list resource "secrets"', /^The credentials/],

@@ -108,7 +108,7 @@ describe("deploy: from a failure to a typed error", () => {
   it("says what to do where the words of a failure are known", () => {
     const said = "0/1 nodes are available: 1 Insufficient memory.";
     const failed = classifyEngineFailure(new Error("code: 255"), context({}, [error(said, STEP.urn)], [STEP]));
-    assert.match(failed.message, /No node has room: add nodes/);
+    assert.match(failed.message, /No node has room for the pod\. Add/);
     const waiting = context({ stuckPods: ["No node for pod kafka/kafka-settle-0: no CPU"] }, [], [STEP]);
     assert.match(
       classifyEngineFailure(new Error("code: 255"), waiting).message,
@@ -118,10 +118,10 @@ describe("deploy: from a failure to a typed error", () => {
       new Error("code: 255"),
       context({}, [error("Preview failed: resource 'shop' does not exist")]),
     );
-    assert.match(preview.message, /'shop' does not exist\nThe namespace is not there: make it first/);
+    assert.match(preview.message, /'shop' does not exist\nThe namespace does not exist\. Create it/);
     assert.match(
       findRemediesForError('no matches for kind "Certificate" in version "cert-manager.io/v1"').join(),
-      /^cert-manager is not installed: .*certificates\.certManager=install\.$/,
+      /^cert-manager is not installed\. .*certificates\.certManager=install\.$/,
     );
     for (const helmError of [
       'CustomResourceDefinition "challenges.acme.cert-manager.io" in namespace "" exists and cannot be imported into the current release: invalid ownership metadata',
@@ -134,24 +134,24 @@ describe("deploy: from a failure to a typed error", () => {
     );
     assert.match(
       findRemediesForError('creating: cronjobs.batch "kafka-renewals" not found').join(),
-      /^Somebody has deleted it/,
+      /^Somebody has deleted this object/,
     );
     assert.match(
       findRemediesForError('error: namespaces "kafka" not found').join(),
-      /^The namespace is not there: [^.]+\.$/,
+      /^The namespace does not exist\. [^.]+\.$/,
     );
-    assert.match(findRemediesForError("resource 'kafka' does not exist").join(), /^The namespace is not there/);
+    assert.match(findRemediesForError("resource 'kafka' does not exist").join(), /^The namespace does not exist/);
     const login = "pulumi:providers:aws resource 'aws' has a problem: No valid credential sources found.";
     assert.match(findRemediesForError(login).join(), /^There is no valid login to AWS/);
     const refusal =
       "refused: /var/lib/kafka/data/logs/meta.properties has cluster.id 'q-EqHVvndwpJODR2YTw5rQ', expected 'dbMRNU0vRkV2QgolUbVjNQ': the volume belongs to another cluster. Nothing was changed";
-    assert.match(findRemediesForError(refusal).join(), /set coordination\.clusterId=q-EqHVvndwpJODR2YTw5rQ and run/);
+    assert.match(findRemediesForError(refusal).join(), /set coordination\.clusterId=q-EqHVvndwpJODR2YTw5rQ and deploy/);
     const conflict =
       'Apply failed with 1 conflict: conflicts with "pulumi-kubernetes-0a1b2c3d":\n    - .data.cluster-id';
-    assert.match(findRemediesForError(conflict).join(), /the same command again does/);
+    assert.match(findRemediesForError(conflict).join(), /run the same command again/);
     const behind =
       "x features INVALID_UPDATE_VERSION: Invalid update version 30. Controller 0 only supports versions 7-29";
-    assert.match(findRemediesForError(behind).join(), /If node 0 is a controller, .*upgrade --back`\.$/);
+    assert.match(findRemediesForError(behind).join(), /If node 0 is a controller, .*upgrade <stack> --back`\.$/);
     const full = "0/1 nodes are available: 1 node(s) didn't satisfy existing pods anti-affinity rules.";
     assert.match(findRemediesForError(full).join(), /antiAffinity=preferred\. .* delete them/);
     for (const unissued of [
@@ -193,7 +193,7 @@ describe("deploy: from a failure to a typed error", () => {
     for (const said of ["spawn pulumi ENOENT", "no resource plugin 'pulumi-resource-random' found in the workspace"]) {
       const missing = classifyEngineFailure(new Error(said), context());
       assert.ok(missing instanceof EngineMissingError, said);
-      assert.match(missing.message, /npm start/);
+      assert.match(missing.message, /npx kafka-platform start dev/);
     }
   });
 

@@ -57,7 +57,7 @@ describe("import: sizes", () => {
       [config["kafka"]?.["replicas"], (config["kafka"]?.["resources"] as Config)["limits"]],
       [6, { memory: "8Gi" }],
     );
-    assert.match(changes.join("\n"), /pool main and pool small: the largest size for all/);
+    assert.match(changes.join("\n"), /pool main and pool small: all nodes get the largest size/);
   });
 
   const controllers: readonly [string, string[], object | undefined, object][] = [
@@ -98,7 +98,7 @@ describe("import: sizes", () => {
         }),
       );
       assert.deepEqual([config["controllers"], errors], [{ mode: "dedicated" }, []]);
-      assert.match(changes.join("\n"), /controllers have pods of their own/);
+      assert.match(changes.join("\n"), /controllers have dedicated pods/);
     });
 });
 
@@ -117,34 +117,34 @@ describe("import: listeners", () => {
     assert.deepEqual(config["security"], { mode: "scram-tls" });
     assert.match(notes.join("\n"), /listener outside \(loadbalancer, port 9094\): .*externalAccess/);
     assert.match(notes.join("\n"), /listener tokens .*security\.tokens/);
-    assert.match(changes.join("\n"), /port 9092 .*there to 9093/);
+    assert.match(changes.join("\n"), /port 9092 .*instead of 9093/);
   });
 
   it("that encrypt don't become plain ones for want of a login", () => {
     const { config, changes } = withKafka({ listeners: [{ ...inside, authentication: undefined }] });
     assert.deepEqual(config["security"], { mode: "scram-tls" });
-    assert.match(changes.join("\n"), /clients log in/);
+    assert.match(changes.join("\n"), /clients must log in/);
   });
 
   it("of Strimzi 0.22 are a mapping", () => {
     const listeners = { plain: {}, external: { type: "nodeport", overrides: { bootstrap: { nodePort: 30_000 } } } };
     const { notes } = withKafka({ listeners });
     assert.match(notes.join("\n"), /listener external \(nodeport, port 9094\)/);
-    assert.match(notes.join("\n"), /kafka\.listeners\.external\.overrides\.bootstrap\.nodePort: externalAccess/);
+    assert.match(notes.join("\n"), /kafka\.listeners\.external\.overrides\.bootstrap\.nodePort: use externalAccess/);
   });
 });
 
 describe("import: rights", () => {
   it("of super users are named: here they have those of the file", () => {
     const { notes } = withKafka({ authorization: { type: "simple", superUsers: ["CN=operator", "billing"] } });
-    assert.match(notes.join("\n"), /super users operator, billing: here they may do only/);
+    assert.match(notes.join("\n"), /super users operator, billing: in the stack they have only/);
   });
 
   it("that everybody had are said to end, with the users that have none then", () => {
     const idle = { KafkaUser: { authentication: { type: "tls" } } };
     const { notes, changes } = withKafka({ authorization: undefined }, idle);
-    assert.match(notes.join("\n"), /everybody may do everything there; here billing have no rights until/);
-    assert.match(changes.join("\n"), /billing log in by a password, there by a certificate/);
+    assert.match(notes.join("\n"), /allows everything, but billing can do nothing until/);
+    assert.match(changes.join("\n"), /billing log in with a password instead of a certificate/);
   });
 
   it("of brokers that are beyond ACLs are named", () => {
@@ -152,10 +152,10 @@ describe("import: rights", () => {
       "super.users": "User:root;User:ops",
       "allow.everyone.if.no.acl.found": "true",
     });
-    assert.match(notes.join("\n"), /without an authorizer .*\n.*User:root, User:ops.*\n.*allow\.everyone/);
+    assert.match(notes.join("\n"), /has no authorizer .*\n.*User:root, User:ops.*\n.*allow\.everyone/);
     // A broker names the properties of its authorizer without their values.
     const hidden = describeNonAclAccess({ "authorizer.class.name": "some.Authorizer", "super.users": "" });
-    assert.match(hidden.join("\n"), /super users, whose names brokers don't tell/);
+    assert.match(hidden.join("\n"), /super users, whose names the brokers do not report/);
     assert.deepEqual(describeNonAclAccess({ "authorizer.class.name": "some.Authorizer" }), []);
   });
 });

@@ -78,7 +78,7 @@ describe("import: what brokers tell", () => {
     const call = ((_: unknown, name: string) => Promise.resolve(answers[name])) as KafkaClusterClient["call"];
     const { users, notes } = await readSourceUsers({ call, close: () => Promise.resolve() });
     assert.deepEqual(users, [{ name: "billing", acls: [], quotas: {} }]);
-    assert.match(notes.join("\n"), /rights of billing: no ACL/);
+    assert.match(notes.join("\n"), /permissions of billing: they have no ACL/);
   });
 
   it("is missing with the reason, where nobody answers", async () => {
@@ -141,7 +141,7 @@ describe("import: the stack file", () => {
     assert.deepEqual(users.items["billing"]?.quotas, { "": { consumer_byte_rate: 1_048_576 } });
     assert.equal(users.items["billing"].acls.length, 3);
     assert.match(notes.join("\n"), /x\.y/);
-    assert.match(text, /^# Made of the brokers at old:9092\.\n# Not taken over: /);
+    assert.match(text, /^# Imported from the brokers at old:9092\.\n# Not imported: /);
     assert.match(notes.join("\n"), /old\.key=1 of topic payments/);
   });
 
@@ -215,7 +215,7 @@ describe("import: Strimzi's resources", () => {
       users.items["billing"]?.grants.map(({ role, groupPrefixes }) => [role, groupPrefixes]),
       [["consumer", ["billing"]]],
     );
-    assert.match(changes.join("\n"), /billing log in by a password, there by a certificate/);
+    assert.match(changes.join("\n"), /billing log in with a password instead of a certificate/);
   });
 
   it("have to name one Kafka", () => {

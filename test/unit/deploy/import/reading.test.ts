@@ -40,11 +40,11 @@ describe("import: files", () => {
 
   const broken = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaTopic\nmetadata: { name: a }\nspec:\n";
   const refused: readonly [string, string, RegExp][] = [
-    ["a tab", `${broken}\tpartitions: 3\n`, /b\.yaml, line 5: found a tab, expected blanks/],
+    ["a tab", `${broken}\tpartitions: 3\n`, /b\.yaml, line 5: found a tab, expected spaces/],
     [
       "no YAML",
       `${broken}  partitions: 3\n  partitions: 4\n`,
-      /b\.yaml, line 6: found no YAML: Map keys must be unique/,
+      /b\.yaml, line 6: found invalid YAML: Map keys must be unique/,
     ],
     ["a template", `${broken}  partitions: {{ .Values.n }}\n`, /line 5: found \{\{ \.Values\.n \}\}, .*helm template/],
     ["a quoted template", `${broken}  topicName: "{{ .Values.n }}"\n`, /line 5: found \{\{.*helm template/],
@@ -69,7 +69,7 @@ describe("import: files", () => {
       { "a.yaml": cluster(), "b.yaml": "a: [1\n" },
       (folder) => readClusterFromStrimzi(folder).notes,
     );
-    assert.match(notes.join("\n"), /b\.yaml, which can't be read/);
+    assert.match(notes.join("\n"), /b\.yaml, which cannot be read/);
   });
 
   it("that aren't there are said to be missing", () => {
@@ -127,7 +127,7 @@ describe("import: one cluster of several", () => {
   it("isn't there: the message says what to add", () => {
     assert.throws(
       () => topicsOf({ "all.yaml": resource("KafkaTopic", {}) }),
-      /found 0 resources of kind Kafka, expected one, only KafkaTopic: .*kubectl get kafka/,
+      /found 0 resources of kind Kafka, expected one, only KafkaTopic\. .*kubectl get kafka/,
     );
   });
 
@@ -139,7 +139,7 @@ describe("import: one cluster of several", () => {
       topics.map(({ partitions }) => partitions),
       [6],
     );
-    assert.match(notes.join("\n"), /KafkaTopic orders of b\.yaml: a\.yaml has another/);
-    assert.match(notes.join("\n"), /KafkaTopic again of a\.yaml: KafkaTopic orders has topic orders, too/);
+    assert.match(notes.join("\n"), /KafkaTopic orders of b\.yaml: a\.yaml has a resource with the same name/);
+    assert.match(notes.join("\n"), /KafkaTopic again of a\.yaml: KafkaTopic orders also declares topic orders/);
   });
 });

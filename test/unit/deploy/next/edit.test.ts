@@ -74,9 +74,6 @@ describe("editing a stack file", () => {
 
   it("refuses a value behind an alias", () => {
     const text = "a: &a { mode: scram }\nconfig:\n  kafka-platform:security: *a\n";
-    assert.throws(
-      () => edit(text, [["security", "mode"], "scram-tls"]),
-      /security: it stands where it can't be edited/,
-    );
+    assert.throws(() => edit(text, [["security", "mode"], "scram-tls"]), /security cannot be edited in place/);
   });
 });

@@ -56,14 +56,18 @@ describe("steps of long changes", () => {
 
   it("make a static quorum a dynamic one, by way of a log that knows its voters", () => {
     const { states, settings } = follow(FILE, "quorum");
-    assert.deepEqual(states, ["static", "the metadata log knows its voters", "dynamic"]);
+    assert.deepEqual(states, ["static", "prepared: the voters are recorded in the metadata log", "dynamic"]);
     assert.equal(settings.coordination.quorum, "dynamic");
   });
 
   it("have dedicated controllers take over from brokers that vote", () => {
     const combined = `${FILE}  kafka-platform:coordination: { quorum: dynamic }\n  kafka-platform:controllers: { mode: combined }\n`;
     const { states, settings } = follow(combined, "controllers");
-    assert.deepEqual(states, ["combined", "dedicated controllers vote; brokers are controllers, too", "over"]);
+    assert.deepEqual(states, [
+      "combined",
+      "dedicated controllers vote, and the brokers still have the controller role",
+      "over",
+    ]);
     assert.deepEqual([settings.controllers.mode, settings.controllers.joining], ["dedicated", undefined]);
   });
 

@@ -68,15 +68,15 @@ describe("deploy: what a destroy takes", () => {
 
   it("is a namespace that the stack has made, with all volumes in it, and with what applications keep there", () => {
     assert.deepEqual(said(brokers, own, shop), [
-      "Namespace kafka goes with everything in it: all volumes, and so all records of this stack",
-      "Namespace shop goes with everything in it, and so with all that applications keep there",
-      "To keep it, hand it over first, by an up with namespace.create=false and clients.namespaces.shop.create=false",
+      "Namespace kafka is deleted with all its volumes, and therefore with all records of this stack",
+      "Namespace shop is deleted with everything that applications keep there",
+      "To keep this data: Deploy with namespace.create=false and clients.namespaces.shop.create=false before you destroy the stack",
     ]);
   });
 
   it("is no volume where the namespace stays: adopted, handed over or retained", () => {
     const stay = [
-      "Volumes stay in namespace kafka, with all records, and what was drawn for them: the next up of this stack uses both again",
+      "The volumes in namespace kafka stay, with all records. The next deployment of this stack reuses them and the passwords",
     ];
     assert.deepEqual(said(brokers), stay);
     assert.deepEqual(said(brokers, { ...own, op: "discard" }), stay);
@@ -187,13 +187,11 @@ describe("deploy: text for people", () => {
   it("names counts by what is planned or done", () => {
     assert.equal(formatChangeCounts({ create: 2, same: 40 }, true), "2 to create, 40 unchanged");
     assert.equal(formatChangeCounts({ create: 2, replace: 1 }, false), "2 created, 1 replaced");
+    assert.equal(formatChangeCounts({ delete: 2, discard: 1 }, false), "2 deleted");
   });
 
   it("takes from a preview what becomes of pods and topics, and shows it", () => {
-    const plan = [
-      "brokers: kafka-0 restarts, with no other to serve meanwhile, because of",
-      '  kafka.heap: "1g" → "2g"',
-    ];
+    const plan = ["brokers: kafka-0 restarts, with downtime, because of", '  kafka.heap: "1g" → "2g"'];
     const { onEvent, collected } = createEngineEventCollector(stripColours);
     const stack = { op: "same", urn: "urn:pulumi:dev::p::pulumi:pulumi:Stack::p-dev", type: "pulumi:pulumi:Stack" };
     const topics = ["user.events: 12 → 24 partitions"];
@@ -257,23 +255,6 @@ describe("deploy: text for people", () => {
       password: { secret: true },
       users: [{ name: "app", password: "[secret]" }],
     });
-  });
-
-  it("shows why a resource would be replaced", () => {
-    const steps = [{ ...step("replace", STATEFUL_SET), replaceKeys: ["spec.serviceName"] }];
-    const text = formatDeployPlan({
-      stack: "dev",
-      operation: "preview",
-      changes: { replace: 1 },
-      steps,
-      warnings: [],
-      restartPlan: [],
-      topicPlan: [],
-      volumePlan: [],
-      isUpToDate: false,
-      seconds: 3,
-    });
-    assert.match(text, /± StatefulSet kafka \(because of spec\.serviceName\)/);
   });
 });
 

@@ -75,13 +75,12 @@ describe("deploy: a plan that deletes records", () => {
 
   it("begins with the losses in a terminal, and lists each of them once", () => {
     const text = formatDeployPlan(planOf(deleted(1)));
-    assert.deepEqual(text.split("\n").slice(0, 6), [
+    assert.deepEqual(text.split("\n").slice(0, 5), [
       "Data that is lost:",
       `  ${deleted(1).join()}`,
+      "",
       "Access that is revoked:",
       `  ${REVOKED}`,
-      "",
-      "  ! [other] a warning",
     ]);
     assert.equal(text.match(/payments-0|billing/g)?.length, 2);
   });

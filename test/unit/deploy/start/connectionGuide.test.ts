@@ -37,7 +37,7 @@ describe("what npm start says at its end", () => {
 
   it("runs Kafka's tools on the same cluster", () => {
     const target = "--kubeconfig /home/me/.kube/config --context staging";
-    assert.ok(guide(false).includes(`npm run -s deploy -- tool staging ${target} kafka-topics.sh --list`));
+    assert.ok(guide(false).includes(`npx kafka-platform exec staging ${target} -- kafka-console-producer.sh`));
   });
 
   it("leads programs on this machine to each broker, where these advertise localhost", () => {
@@ -48,7 +48,7 @@ describe("what npm start says at its end", () => {
       nodePorts: { first: 30_000 },
     } as const;
     const said = guide(false, { kafka: { replicas: 2 }, externalAccess: access });
-    assert.match(said, /^Programs on this machine connect to localhost:30000,localhost:30001, /m);
+    assert.match(said, /^To connect programs on this machine to localhost:30000,localhost:30001:$/m);
     assert.match(said, / port-forward kafka-0 30000:9094 &\n.* port-forward kafka-1 30001:9094$/m);
   });
 
@@ -60,13 +60,16 @@ describe("what npm start says at its end", () => {
       /^ {2}bootstrap\.servers=kafka\.corp\.test:9094\n {2}connections\.max\.idle\.ms=180000\n {2}metadata\./m,
     );
     assert.match(said, /external\.properties of Secret kafka-client-<user> .* and the CA certificate\.$/m);
-    assert.doesNotMatch(guide(false, { externalAccess: { enabled: false } }), /Outside/);
+    assert.doesNotMatch(guide(false, { externalAccess: { enabled: false } }), /external clients/);
   });
 
   it("says of combined nodes that their number stays, unless their quorum is dynamic", () => {
     const one = (quorum: "static" | "dynamic") =>
       guide(false, { preset: "selfmonitor", environment: "dev", coordination: { mode: "kraft", quorum } });
-    assert.match(one("static"), /^It has one combined node [^]*controllers: \{ mode: dedicated, replicas: 3 \}$/m);
+    assert.match(
+      one("static"),
+      /^The stack has one combined node [^]*controllers: \{ mode: dedicated, replicas: 3 \}$/m,
+    );
     assert.doesNotMatch(one("dynamic"), /combined/);
     assert.doesNotMatch(guide(false), /combined/);
   });

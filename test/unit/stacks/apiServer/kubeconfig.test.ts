@@ -37,7 +37,7 @@ describe("the kubeconfig", () => {
   });
 
   it("is named where it is not there, and so are its contexts where the one asked for is none", () => {
-    assert.throws(() => loadKubeconfig({ kubeconfig: at("none") }), /No kubeconfig at .*none: name one/);
+    assert.throws(() => loadKubeconfig({ kubeconfig: at("none") }), /No kubeconfig at .*none\. Specify one/);
     assert.throws(() => loadKubeconfig({ kubeconfig: at("second"), context: "c" }), /No context c in .*: found a, b/);
   });
 });

@@ -76,7 +76,7 @@ describe("settings in other forms", () => {
 
 describe("settings under other names", () => {
   const KEYS: readonly (readonly [path: string, value: unknown, remedy: RegExp])[] = [
-    ["replicas", 5, /^move it under kafka/],
+    ["replicas", 5, /^indent it under kafka/],
     ["kafka.replicaCount", 5, /^use kafka\.replicas /],
     ["kafka.persistence", { size: "8Gi" }, /^use kafka\.storage\.data /],
     ["controllers.storage.size", "8Gi", /^use controllers\.storage\.data /],
@@ -91,10 +91,10 @@ describe("settings under other names", () => {
     ['connect.connectors.pg["tasks.max"]', 1, /^move it under connect\.connectors\.pg\.config$/],
     ["mirrorMaker.clusters.old.bootstrapServers", "old:9092", /^use brokers instead$/],
     ['["kafka.storage.data"]', "1Ti", /as in kafka: \{ storage: \{ data: 1Ti \} \}, or .* --path$/],
-    ['kafka["heap:1g"]', null, /^put a blank after the colon: heap: 1g$/],
-    ['kafka["broker.id"]', 0, /^take it out: each pod /],
+    ['kafka["heap:1g"]', null, /^put a space after the colon: heap: 1g$/],
+    ['kafka["broker.id"]', 0, /^remove it, because each pod /],
     ["kafka.config.logSegmentBytes", 1, /^did you mean log\.segment\.bytes\?$/],
-    ['kafka.config["inter.broker.protocol.version"]', "3.9", /^take it out/],
+    ['kafka.config["inter.broker.protocol.version"]', "3.9", /^remove it/],
   ];
   for (const [path, value, remedy] of KEYS) {
     it(`${path} leads to the setting`, () => {
@@ -113,11 +113,11 @@ describe("settings with a secret in plain text", () => {
     const problems = settingsProblems(input);
     assert.equal(problems.filter(({ severity }) => severity === "error").length, 5);
     for (const problem of problems) assert.doesNotMatch(formatProblem(problem), /hunter2/);
-    assert.match(remedyFor("users.items.shop.password", "hunter2") ?? "", /makes its passwords itself/);
+    assert.match(remedyFor("users.items.shop.password", "hunter2") ?? "", /generates its own passwords/);
   });
 
   it("say where an encrypted value belongs", () => {
-    assert.match(remedyFor("users", "[secret]") ?? "", /^take what is encrypted out of users/);
+    assert.match(remedyFor("users", "[secret]") ?? "", /^remove the encrypted value from users/);
   });
 
   it("show the name of a Secret", () => {

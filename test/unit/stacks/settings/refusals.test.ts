@@ -21,17 +21,20 @@ describe("settings refusals", () => {
       () => loadTestSettings(BAD),
       (error) => {
         assert.ok(error instanceof SettingsError);
-        assert.equal(
-          error.message,
+        const [count, size, ...others] = error.message.split("\n\n");
+        assert.equal(count, "4 problems in the settings");
+        assert.match(
+          size ?? "",
+          /^error: kafka\.storage\.data has an invalid value\.\n {2}\[size-unparsable\] kafka\.storage\.data\n {2}Found: {4}"10GB"\n {2}Expected: a size .*\n {2}Fix: {6}write data: 10G$/,
+        );
+        assert.deepEqual(
+          others.map((block) => /^(\w+): .*\n {2}(.*)/.exec(block)?.slice(1).join(" ")),
           [
-            "4 problems in the settings",
-            '[size-unparsable] kafka.storage.data: found "10GB", expected a size such as "500Gi", "512Mi" or "10G" — write data: 10G',
-            '[unknown-key] kafka.heep: found heep: "3g", expected one of autoCreateTopics, compression, config, defaultPartitions, diskGuard, distribution, heap, image, ioThreads, jvmOptions, load, metadataVersion, minInSyncReplicas, networkThreads, rebalance, replicas, replicationFactor, resources, retention, retentionBytes, startupBudget, storage, terminationGrace, version — did you mean heap?',
-            '[partitions-not-positive] topics.items["user.events"].partitions: found 0, expected at least 1 — leave it out to inherit kafka.defaultPartitions (1)',
-            '[owned-broker-key] kafka.config["log.dirs"]: found "/mnt", expected nothing here, because the paths are those of the mounted volumes — use kafka.storage instead',
-            "also worth a look",
-            '[prod-latest-tag] agent.image: found "node", expected a tag other than latest, or a digest — name the release, e.g. docker.io/apache/kafka:4.3.1',
-          ].join("\n"),
+            "error [unknown-key] kafka.heep",
+            'error [partitions-not-positive] topics.items["user.events"].partitions',
+            'error [owned-broker-key] kafka.config["log.dirs"]',
+            "warning [prod-latest-tag] agent.image",
+          ],
         );
         return true;
       },

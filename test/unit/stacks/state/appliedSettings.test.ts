@@ -62,7 +62,7 @@ describe("the applied shape", () => {
   it("refuses text that it did not write, and names the line", () => {
     assert.throws(
       () => toAppliedSettings(parseAppliedValues("kafka.replicas = 3\nkafka: 3\n")),
-      /"kafka: 3", which is no "path = JSON value"/,
+      /"kafka: 3", which does not have the form "path = JSON value"/,
     );
   });
 });

@@ -9,6 +9,7 @@ import { join } from "node:path";
 import zlib from "node:zlib";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { platformPodSelector } from "../../../../components/shared/labels.ts";
+import { formatProblem, SettingsError } from "../../../../components/shared/settings/problem.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import {
   assertNoForeignObjects,
@@ -41,7 +42,8 @@ async function problems(there: Readonly<Record<string, ObjectOwnership>>, next: 
   const last = before ? { applied: flattenAppliedSettings(settings(before)) } : {};
   const text = await assertNoForeignObjects(last, settings(next), find).then(
     () => "",
-    (error: unknown) => String(error),
+    (error: unknown) =>
+      error instanceof SettingsError ? [...error.problems.map(formatProblem), error.message].join("\n") : String(error),
   );
   return { text, asked };
 }
@@ -51,7 +53,7 @@ describe("what is there before a stack makes it", () => {
     const stack: SettingsInput = { namespace: { name: "shared", create: false }, security: { mode: "scram-tls" } };
     const foreign: ObjectOwnership = { labels: { app: "kafka" }, platforms: [] };
     const { text, asked } = await problems({ "Service shared/kafka": foreign }, stack);
-    assert.match(text, /names\.bootstrap: found a Service kafka in shared that somebody else has made/);
+    assert.match(text, /names\.bootstrap: found a Service kafka in shared that somebody else created/);
     assert.deepEqual(
       asked.filter((name) => /^Secret shared\/.*-(ca|tls)$/.test(name)),
       [],
@@ -87,7 +89,7 @@ describe("what is there before a stack makes it", () => {
       );
     const [warning, ...more] = await assertNoForeignObjects({}, settings(shop(true)), find);
     assert.deepEqual([warning?.severity, warning?.remedy, more], ["warning", "set namespace.create=false", []]);
-    assert.match(warning?.found ?? "", /^an empty Namespace kafka, which the stack takes over and deletes with itself/);
+    assert.match(warning?.message ?? "", /takes over the empty namespace kafka, and deletes it/);
   });
 
   it("is refused where somebody made it by hand", async () => {
@@ -95,7 +97,7 @@ describe("what is there before a stack makes it", () => {
     for (const name of ["Namespace shop", "Namespace kafka", "Secret shop/kafka-client-orders"])
       assert.match(
         (await problems({ [name]: byHand }, shop(true))).text,
-        /made-by-others.*somebody else has made/,
+        /made-by-others.*somebody else created/,
         name,
       );
   });
@@ -127,7 +129,7 @@ describe("what is there before a stack makes it", () => {
     const there = (found: ObjectOwnership) => problems({ "Namespace shop": found }, without, shop(true));
     assert.match(
       (await there(of("kafka", "other"))).text,
-      /clients\.namespaces\.shop: found nothing, which deletes.*in namespace other/,
+      /clients\.namespaces\.shop: found no entry[^]*deletes it, but the platform in namespace other/,
     );
     assert.equal((await there(of("kafka"))).text, "");
     // One that was there before the stack is let go of.
@@ -144,13 +146,13 @@ describe("what is there before a stack makes it", () => {
     const deaf: OwnerLookup = () => Promise.reject(new Error("connect ECONNREFUSED"));
     const last = { applied: flattenAppliedSettings(settings(shop())) };
     const [warning] = await assertNoForeignObjects(last, settings(shop(true)), deaf);
-    assert.match(warning?.found ?? "", /ECONNREFUSED/);
+    assert.match(warning?.message ?? "", /ECONNREFUSED/);
   });
 
   it("is reported as unchecked before a first deployment, unless the look for volumes has already warned", async () => {
     const failing: OwnerLookup = () => Promise.reject(new Error("the API server answers 500"));
     const [warning] = await assertNoForeignObjects({}, settings(shop(true)), failing, true);
-    assert.match(warning?.found ?? "", /answers 500/);
+    assert.match(warning?.message ?? "", /answers 500/);
     assert.deepEqual(await assertNoForeignObjects({}, settings(shop(true)), failing, false), []);
   });
 
@@ -158,7 +160,10 @@ describe("what is there before a stack makes it", () => {
     const own = Object.getOwnPropertyDescriptor(zlib, "createZstdDecompress") ?? {};
     Reflect.deleteProperty(zlib, "createZstdDecompress");
     try {
-      await assert.rejects(findOwnersInCluster(settings(shop()), []), /Node\.js [\d.]+ can't ask it/);
+      await assert.rejects(
+        findOwnersInCluster(settings(shop()), []),
+        /Node\.js [\d.]+ cannot load the Kubernetes client/,
+      );
     } finally {
       Object.defineProperty(zlib, "createZstdDecompress", own);
     }

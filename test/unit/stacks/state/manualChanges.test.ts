@@ -35,7 +35,7 @@ describe("changes made by hand", () => {
     assert.equal(lines.length, 1);
     assert.match(
       lines[0] ?? "",
-      /StatefulSet kafka, spec\.replicas: found 2 \(set by kubectl\), expected 3 — the stack file wins/,
+      /StatefulSet kafka, spec\.replicas: found 2 \(set by kubectl\), expected 3 — to keep the change/,
     );
     assert.equal(hasExtraNodes, false);
   });

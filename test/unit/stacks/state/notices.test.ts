@@ -227,7 +227,7 @@ describe("the access that a plan reports as revoked", () => {
 
   it("a new deny ACL, and a password that is replaced by one from a Secret", () => {
     const denied = app({ acls: [{ permission: "deny", operations: ["All"], resource: "topic", name: "*" }] });
-    assert.match(revoked(deployed(app({})), denied), /^app: gets the ACL deny All on topic "\*"/);
+    assert.match(revoked(deployed(app({})), denied), /^app: is denied All on topic "\*"/);
     assert.equal(revoked(deployed(denied), denied), "");
     assert.equal(revoked(deployed(app({})), app({ passwordFrom: "app" })), "app: loses the password of generation 1");
   });
@@ -236,7 +236,7 @@ describe("the access that a plan reports as revoked", () => {
     const byName = app({ roles: [{ role: "producer", topics: ["orders"] }] });
     const byPrefix = app({ roles: [{ role: "producer", prefixes: ["ord"] }] });
     assert.equal(revoked(deployed(byName), byPrefix), "");
-    assert.match(revoked(deployed(byPrefix), byName), /^app: loses .*allow Write on prefixed topic "ord"/);
+    assert.match(revoked(deployed(byPrefix), byName), /^app: loses .*Write on prefixed topic "ord"/);
   });
 
   it("a previous password, and a permission", () => {
@@ -247,7 +247,7 @@ describe("the access that a plan reports as revoked", () => {
       "app: loses the password of generation 1",
     );
     const producer = app({ roles: [{ role: "producer", topics: ["orders"] }] });
-    assert.match(revoked(deployed(producer), app({})), /^app: loses .*allow Write on topic "orders"/);
+    assert.match(revoked(deployed(producer), app({})), /^app: loses .*Write on topic "orders"/);
   });
 });
 

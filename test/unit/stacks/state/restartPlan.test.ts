@@ -88,10 +88,13 @@ describe("the restart plan", () => {
 
   it("counts brokers that come and go apart from restarts", () => {
     const brokers = (replicas: number): SetValues => ({ "kafka.replicas": replicas, "kafka.replicationFactor": 3 });
-    assert.deepEqual(plan(brokers(4), brokers(6)), ["controllers: no restart", "brokers: kafka-4 to kafka-5 come up"]);
+    assert.deepEqual(plan(brokers(4), brokers(6)), [
+      "controllers: no restart",
+      "brokers: kafka-4 to kafka-5 are added",
+    ]);
     assert.deepEqual(plan(brokers(5), brokers(4)), [
       "controllers: no restart",
-      "brokers: kafka-4 go; their volumes stay",
+      "brokers: kafka-4 is removed, but its volume stays",
     ]);
   });
 
@@ -102,7 +105,7 @@ describe("the restart plan", () => {
     const lines = formatRestartPlan(planPodChanges(applied, settings(), { ...own, kafka: "00000000" }));
     assert.deepEqual(lines.slice(1), [
       "brokers: kafka-0 to kafka-2 restart, one at a time, because of",
-      `  this version of the program has another pod template (00000000 → ${own["kafka"]})`,
+      `  this release of kafka-platform changes the pod template (00000000 → ${own["kafka"]})`,
     ]);
   });
 

@@ -21,7 +21,7 @@ describe("the plan of topics", () => {
     assert.deepEqual(lines(before, { ...after, comes: { partitions: 3 } }), [
       "goes: deleted, with all its records",
       "keeps: retention.ms 30d → 7d: older records are deleted",
-      "grows: 12 → 24 partitions: records of a key go to another one from then on",
+      "grows: 12 → 24 partitions, so new records with the same key may go to another partition",
       "comes: new, 3 partitions, replication factor 3",
     ]);
     assert.deepEqual(lines(before, before), []);
@@ -74,5 +74,18 @@ describe("the plan of users", () => {
       ],
     );
     assert.deepEqual(formatUserPlan(after, after), []);
+  });
+
+  it("lists the permissions that a user gains or loses, by resource", () => {
+    const producerOf = (topic: string) =>
+      loadTestSettings({
+        security: { mode: "scram" },
+        topics: { items: { orders: {}, payments: {} } },
+        users: { items: { app: { roles: [{ role: "producer", topics: [topic] }] } } },
+      }).settings;
+    assert.deepEqual(formatUserPlan(producerOf("orders"), producerOf("payments")), [
+      'app: loses Write on topic "orders"',
+      'app: gains Write on topic "payments"',
+    ]);
   });
 });

@@ -8,6 +8,7 @@ import {
 } from "../../../../../components/rollout/job/reassign/replicationFactor.ts";
 import { type BrokerVolume, findDiskSpaceShortages } from "../../../../../components/rollout/job/reassign/volumes.ts";
 import { reconcileCommand } from "../../../../../components/topics/job/index.ts";
+import { parseJobActivity } from "../../../../../deploy/progress/activity.ts";
 import type { KafkaClusterClient } from "../../../../../kafka/client/connection.ts";
 import { agentArgv } from "../../../../support/agent/commandInputs.ts";
 import {
@@ -34,6 +35,20 @@ describe("a change of the replication factor while a broker is down", () => {
     assert.equal(await findReplicationFactorBlocker(fake.cluster, factor(2), true), undefined);
     await applyReplicationFactors(fake.cluster, factor(2), { retry: testRetryOptions(), throttle: null });
     assert.deepEqual(replicaLayout(fake), { "t-0": [0, 1], "t-1": [1, 0], "t-2": [0, 1] });
+  });
+
+  it("reports its progress in the form that a deployment displays", async () => {
+    const fake = fakeBrokers(3, roundRobin(3, 3));
+    const lines: string[] = [];
+    const retry = { ...testRetryOptions(), say: (line: string) => void lines.push(line) };
+    await applyReplicationFactors(fake.cluster, factor(2), { retry, throttle: null });
+    assert.deepEqual(
+      lines.map(parseJobActivity).find(({ stage }) => stage !== undefined),
+      {
+        stage: "Lowering the replication factor",
+        detail: "0 of 3 partitions",
+      },
+    );
   });
 
   it("is refused if a partition would keep a replica on a broker that is down", async () => {

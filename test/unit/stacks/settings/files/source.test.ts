@@ -104,7 +104,7 @@ describe("settings from stack files", () => {
     write("tab", "config:\n  kafka-platform:kafka:\n\theap: 2g\n  kafka-platform:preset: none\n");
     assert.deepEqual(
       refusal(() => readStackFileSettings(dir, "tab")).map(({ path, remedy }) => [path, remedy]),
-      [["Pulumi.tab.yaml:3", "indent the line by blanks, as those around it"]],
+      [["Pulumi.tab.yaml:3", "indent the line with spaces"]],
     );
   });
 
@@ -240,8 +240,8 @@ describe("settings from command lines", function () {
 
   it("names the stacks that there are in place of one without a file", () => {
     const remedy = (stack: string) => refusal(() => loadSettingsFromFlags({ stack }))[0]?.remedy;
-    assert.equal(remedy("stagin"), "did you mean staging?");
-    assert.match(remedy("warehouse") ?? "", /^name a stack that has one: .*dev/);
+    assert.equal(remedy("stagin"), "use staging, or create the stack with `npx kafka-platform init stagin`");
+    assert.match(remedy("warehouse") ?? "", /^use one of the stacks .*dev/);
   });
 
   it("loads a stack or a preset", () => {

@@ -43,12 +43,12 @@ describe("stack files", () => {
       "no config: line": [
         "kafka-platform:preset: voicecore\n",
         /^kafka-platform:preset outside/,
-        /put config: on a line above/,
+        /add the line config: above/,
       ],
       "no config: line, and no prefixes": [
         "preset: none\nenvironment: prod\n",
         /^preset, environment outside/,
-        /put config:/,
+        /add the line config:/,
       ],
       "keys that are not indented": [GOOD.replaceAll("  ", ""), /^kafka-platform:preset, .* outside/, /indent them/],
       "Config:": [GOOD.replace("config", "Config"), /^Config: /, /did you mean config\?/],
@@ -189,10 +189,14 @@ describe("stack files", () => {
       "a key without a blank after its colon": [
         "config:\n  preset:none\n  environment: dev\n",
         2,
-        /blank after the colon/,
+        /space after the colon/,
       ],
-      "a second document": [`${GOOD}---\n${GOOD}`, 4, /take the line --- out/],
-      "a template": ["config:\n  kafka: { heap: {{ .Values.heap }}, replicas: 3 }\n", 2, /fill (?:the|a) template in/],
+      "a second document": [`${GOOD}---\n${GOOD}`, 4, /remove the line ---/],
+      "a template": [
+        "config:\n  kafka: { heap: {{ .Values.heap }}, replicas: 3 }\n",
+        2,
+        /render (?:the template|it) first/,
+      ],
       "a tag that nothing replaces": ["config:\n  kafka: !include kafka.yaml\n", 2, /write the value itself/],
     };
     for (const [name, [text, line, remedy]] of Object.entries(cases)) {
@@ -261,7 +265,7 @@ describe("stack files", () => {
       assert.deepEqual(
         problems.map(({ path, found }) => [path, found]),
         [
-          ["Pulumi.x.yaml:2", ".inf is no number that a setting can have"],
+          ["Pulumi.x.yaml:2", ".inf is not a valid number for a setting"],
           ["Pulumi.x.yaml:2", "the key 1"],
           ["Pulumi.x.yaml:2", "the key true"],
           ["Pulumi.x.yaml:2", "the key 2027-03-31"],
@@ -308,13 +312,13 @@ describe("stack files", () => {
     });
 
     it("are refused where neither they nor anything else says what is to run, and where there is none", () => {
-      assert.throws(() => run("encryptionsalt: v1:abc=:v1:def\n", {}), /found no settings/);
+      assert.throws(() => run("encryptionsalt: v1:abc=:v1:def\n", {}), /Found: +no settings/);
       assert.throws(() => {
         run(GOOD, { preset: "voicecore", environment: "staging" });
         rmSync(join(dir, `Pulumi.${pulumi.getStack()}.yaml`));
         pulumi.runtime.setAllConfig(config({}));
         readPulumiConfig(true, dir);
-      }, /found no settings/);
+      }, /Found: +no settings/);
       assert.equal(run("", { preset: "voicecore" })["preset"], "voicecore");
     });
 

@@ -55,7 +55,7 @@ describe("settings of teams", () => {
 
   it("are warned of where a team has two files for the same", () => {
     assert.deepEqual(unused({ "shop.yaml": 3, "shop.yml": 6, "shop.dev.yaml": 12 }), [
-      "teams/shop.yml: a second file of team shop, whose values count before those of teams/shop.yaml",
+      "teams/shop.yml: a second file of team shop, whose values override the values in teams/shop.yaml",
     ]);
   });
 });

@@ -81,7 +81,10 @@ describe("settings rules", () => {
         assert.deepEqual(problemRuleNames(problems), [...others, rule].sort());
         const problem = problems.find((found) => found.rule === rule && found.path === at);
         assert.ok(problem, `no problem at ${at} among ${problems.map(({ path }) => path).join(", ")}`);
-        assert.match(`${problem.found} ${problem.expected} ${problem.remedy}`, literally(says));
+        assert.match(
+          `${problem.message ?? problem.summary ?? ""} ${problem.found} ${problem.expected} ${problem.remedy}`,
+          literally(says),
+        );
       });
     }
   }

@@ -59,7 +59,7 @@ describe("change rules", () => {
         assert.ok(found.some((one) => one.rule === rule));
         const problem = found.find((one) => one.rule === rule && one.path === at);
         assert.ok(problem, `no problem at ${at} among ${found.map(({ path }) => path).join(", ")}`);
-        const text = `${problem.found} ${problem.expected} ${problem.remedy}`;
+        const text = `${problem.message ?? problem.summary ?? ""} ${problem.found} ${problem.expected} ${problem.remedy}`;
         assert.ok(text.includes(says), text);
       });
     }
@@ -96,7 +96,7 @@ describe("change rules", () => {
   it("refuses to judge by settings that it cannot read", () => {
     assert.throws(
       () => enforceChangeRules(parseAppliedValues("kafka: 3\n"), uncheckedSettings({})),
-      /\[applied-shape-unreadable\] appliedShape: found "kafka: 3", which is no "path = JSON value"/,
+      /\[applied-shape-unreadable\] appliedShape\n +Found: +"kafka: 3", which does not have the form "path = JSON value"/,
     );
   });
 });

@@ -61,9 +61,9 @@ class Ups {
 }
 
 describe("a step after an up that did not finish", () => {
-  const MODE = /^\[security-in-one-step\] security\./m;
-  const AUTHORITY = /^\[authority-rotated-at-once\] certificates\.authority/m;
-  const PASSWORDS = /^\[platform-passwords-at-once\] security\.platformPasswords/m;
+  const MODE = /^ +\[security-in-one-step\] security\./m;
+  const AUTHORITY = /^ +\[authority-rotated-at-once\] certificates\.authority/m;
+  const PASSWORDS = /^ +\[platform-passwords-at-once\] security\.platformPasswords/m;
   const FORKS: readonly (readonly [string, RegExp, SettingsInput, SettingsInput, SettingsInput])[] = [
     ["R-LSN-02 beside those in use: listeners closed", MODE, BESIDE, IN_USE, ALONE],
     ["R-LSN-02 beside those in use: listeners used", MODE, BESIDE, ALONE, IN_USE],
@@ -88,11 +88,11 @@ describe("a step after an up that did not finish", () => {
     const ups = new Ups().done(BESIDE).cutShort(IN_USE);
     const text = ups.refused(ALONE);
     assert.match(text, /^1 problem with the change\n/);
-    assert.match(text, /applied is scram-tls with plaintext alongside by an interrupted up, expected/);
-    assert.match(text, / — run that up again first; then next set security\.mode=plaintext, /);
+    assert.match(text, /previously scram-tls with plaintext alongside\), compared with an interrupted deployment$/m);
+    assert.match(text, /Fix: +finish the interrupted deployment .* next step, set security\.mode=plaintext, /);
     // Half of the way back leaves nodes behind as well.
     ups.cutShort(BESIDE);
-    assert.match(ups.refused(ALONE), /by an interrupted up/);
+    assert.match(ups.refused(ALONE), /compared with an interrupted deployment/);
     ups.done(BESIDE).done(ALONE);
   });
 
@@ -117,7 +117,7 @@ describe("a step after an up that did not finish", () => {
     const ups = new Ups().done(app({})).cutShort(app(next, more));
     assert.match(
       ups.refused(app({})),
-      /^1 problem with the change\n\[password-replaced-at-once\] users\.items\["an app"\]\.credential\.generation: found 1, /,
+      /^1 problem with the change\n\nerror: .*\n +\[password-replaced-at-once\] users\.items\["an app"\]\.credential\.generation\n +Found: +1\b/,
     );
     ups.done(app(next)).done(app({ generation: 2 }));
   });
@@ -140,7 +140,7 @@ describe("a step after an up that did not finish", () => {
     const ups = new Ups().done(at("brokers-kraft")).cutShort(at("kraft"));
     assert.match(
       ups.refused(at("dual-write")),
-      /^1 problem with the change\n\[coordination-jump\] coordination\.phase: .* by an interrupted up/,
+      /^1 problem with the change\n\nerror: .*\n +\[coordination-jump\] coordination\.phase\n +Found: .* compared with an interrupted deployment/,
     );
     ups.cutShort(at("kraft")).done(at("kraft")).done(at("kraft", "kraft"));
     new Ups().done(at("controllers")).cutShort(at("dual-write")).done(at("controllers"));

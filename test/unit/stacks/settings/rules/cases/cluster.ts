@@ -211,7 +211,7 @@ export const CLUSTER: CasesByRule = {
       bad: { coordination: { mode: "zookeeper" }, zookeeper: { image: "confluentinc/cp-zookeeper:7.9.2" } },
       good: { coordination: { mode: "zookeeper" }, zookeeper: { image: "registry.example/zookeeper:3.8.4" } },
       at: "zookeeper.image",
-      says: "made like zookeeper",
+      says: "the layout of zookeeper",
     },
   ],
   "image-version-mismatch": [

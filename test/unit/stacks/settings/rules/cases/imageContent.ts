@@ -54,7 +54,7 @@ export const IMAGE_CONTENT: CasesByRule = {
       bad: classes(key, bad),
       good: classes(key, good),
       at: `kafka.config["${key}"]`,
-      says: "set kafka.image to an image of your own",
+      says: "set kafka.image to your own image",
     })),
     ...(["producer.interceptor.classes", "producer.partitioner.class"] as const).map((key) => ({
       what: `it as ${key} of copies to another cluster`,

@@ -165,7 +165,7 @@ export const KAFKA_KEYS: CasesByRule = {
       bad: kafka({ config: { "max.request.size": 67_108_864 } }),
       good: { clients: { producer: { "max.request.size": 67_108_864 } } },
       at: 'kafka.config["max.request.size"]',
-      says: "it is a producer's: move it to clients.producer",
+      says: "move it to clients.producer, because it is a producer property",
     },
     {
       what: "a property of all clients",
@@ -320,7 +320,7 @@ export const KAFKA_KEYS: CasesByRule = {
       bad: kafka({ config: { "rsm.config.storage.aws.secret.access.key": "s3cret" } }),
       good: kafka({ config: { "rsm.config.storage.aws.access.key.id": "AKIA" } }),
       at: 'kafka.config["rsm.config.storage.aws.secret.access.key"]',
-      says: "identity of its pod",
+      says: "its pod's identity",
     },
   ],
   "jvm-flag-unparsable": [
@@ -329,7 +329,7 @@ export const KAFKA_KEYS: CasesByRule = {
       bad: kafka({ jvmOptions: ["-server -XX:+UseNUMA"] }),
       good: kafka({ jvmOptions: ["-server", "-XX:+UseNUMA"] }),
       at: "kafka.jvmOptions",
-      says: "each flag by itself",
+      says: "each flag separately",
     },
   ],
   "jvm-flag-removed": REMOVED_FLAGS.map(([flag, stays, says]) => ({

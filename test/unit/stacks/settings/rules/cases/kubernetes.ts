@@ -151,7 +151,7 @@ export const KUBERNETES: CasesByRule = {
       bad: { clients: { namespaces: { kafka: { serviceAccount: "kafka-agent" } } } },
       good: { clients: { namespaces: { kafka: { serviceAccount: "apps" } } } },
       at: "clients.namespaces.kafka.serviceAccount",
-      says: "the program's own",
+      says: "one of the platform's objects",
     },
     {
       what: "two Services of one name",
@@ -209,7 +209,7 @@ export const KUBERNETES: CasesByRule = {
       bad: { clients: { namespaces: { "kube-system": { create: true } } } },
       good: { clients: { namespaces: { "kube-system": {}, kubeflow: { create: true } } } },
       at: "clients.namespaces.kube-system.create",
-      says: "belongs to the cluster",
+      says: "Kubernetes' own namespaces",
     },
   ],
   "client-namespace-made-twice": [
@@ -218,7 +218,7 @@ export const KUBERNETES: CasesByRule = {
       bad: { clients: { namespaces: { kafka: { create: true } } } },
       good: { clients: { namespaces: { kafka: { create: false } } } },
       at: "clients.namespaces.kafka.create",
-      says: "namespace.name is the same",
+      says: "this is also namespace.name",
     },
   ],
   "no-client-gets-in": [
@@ -268,14 +268,14 @@ export const KUBERNETES: CasesByRule = {
       bad: { externalAccess: { brokerAnnotations: [{}, { "elastic ip": "a" }] } },
       good: { externalAccess: { brokerAnnotations: [{}, { "elastic-ip": "a" }] } },
       at: 'externalAccess.brokerAnnotations[1]["elastic ip"]',
-      says: "respell the key",
+      says: "correct the key",
     },
     {
       what: "an annotation whose key has a blank",
       bad: { externalAccess: { annotations: { "external dns/host": "{host}" } } },
       good: { externalAccess: { annotations: { "External-DNS.alpha.kubernetes.io/hostname": "{host}" } } },
       at: 'externalAccess.annotations["external dns/host"]',
-      says: "respell the key",
+      says: "correct the key",
     },
   ],
   "toleration-invalid": [
@@ -284,7 +284,7 @@ export const KUBERNETES: CasesByRule = {
       bad: tolerating({ key: "dedicated", operator: "Exists", value: "kafka" }),
       good: tolerating({ key: "dedicated", operator: "Equal", value: "kafka" }),
       at: "scheduling.tolerations[0]",
-      says: "no value with operator Exists",
+      says: "no value, because operator Exists",
     },
     {
       what: "a toleration of no taint",
@@ -298,7 +298,7 @@ export const KUBERNETES: CasesByRule = {
       bad: tolerating({ key: "dedicated to", value: "kafka" }),
       good: tolerating({ key: "example.com/dedicated-to", value: "kafka" }),
       at: "scheduling.tolerations[0]",
-      says: "those of a label",
+      says: "format of a label",
     },
   ],
   "schedule-invalid": [

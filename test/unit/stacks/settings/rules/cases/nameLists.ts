@@ -56,7 +56,7 @@ export const NAME_LISTS: CasesByRule = {
       bad: right("audit.*", "literal"),
       good: right("audit.", "prefixed"),
       at: "users.items.worker.acls[0].name",
-      says: "name: audit., and pattern: prefixed",
+      says: "name: audit. and pattern: prefixed",
     },
     {
       what: "a pattern of topics to copy as a shell has it",
@@ -84,7 +84,7 @@ export const NAME_LISTS: CasesByRule = {
       bad: leavingOut("console-consumer-.* "),
       good: leavingOut("console-consumer-.*"),
       at: "monitoring.exporter.groupExclude[0]",
-      says: "without outer blanks",
+      says: "without surrounding spaces",
     },
   ],
 };

@@ -8,7 +8,7 @@ export const PRODUCTION: CasesByRule = {
       bad: production(kafka({ autoCreateTopics: true })),
       good: production(kafka({ autoCreateTopics: false })),
       at: "kafka.autoCreateTopics",
-      says: "in allowUnsafe with a reason",
+      says: "set kafka.autoCreateTopics=false",
     },
   ],
   "prod-plaintext": [
@@ -26,7 +26,7 @@ export const PRODUCTION: CasesByRule = {
       bad: production(),
       good: production({ rackAwareness: { enabled: true } }),
       at: "rackAwareness.enabled",
-      says: "before there are topics",
+      says: "before the first topic is created",
     },
   ],
   "prod-unprotected": [
@@ -35,7 +35,7 @@ export const PRODUCTION: CasesByRule = {
       bad: production({ deletionProtection: false }),
       good: production({ deletionProtection: true }),
       at: "deletionProtection",
-      says: "tear-down",
+      says: "planned removal",
     },
   ],
   "prod-shared-hosts": [
@@ -44,7 +44,7 @@ export const PRODUCTION: CasesByRule = {
       bad: production({ scheduling: { antiAffinity: "none" } }),
       good: production({ scheduling: { antiAffinity: "required" } }),
       at: "scheduling.antiAffinity",
-      says: "a node for each broker",
+      says: "a Kubernetes node for each broker",
     },
   ],
   "prod-short-grace": [
@@ -71,7 +71,7 @@ export const PRODUCTION: CasesByRule = {
       bad: { allowUnsafe: [{ rule: "replication-factor-over-brokers", reason: "a test" }] },
       good: { allowUnsafe: [{ rule: "quorum-too-large", reason: "a test" }] },
       at: "allowUnsafe[0].rule",
-      says: "could not work",
+      says: "cannot work",
     },
   ],
   "allow-unsafe-open-ended": [
@@ -80,7 +80,7 @@ export const PRODUCTION: CasesByRule = {
       bad: { allowUnsafe: [{ rule: "volume-shrunk", reason: "a test" }] },
       good: { allowUnsafe: [{ rule: "volume-shrunk", reason: "a test", until: "2026-11-30" }] },
       at: "allowUnsafe[0].until",
-      says: "one change",
+      says: "also allow later changes",
     },
   ],
   "allow-unsafe-expired": [

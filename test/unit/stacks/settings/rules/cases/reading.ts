@@ -69,14 +69,14 @@ export const READING: CasesByRule = {
       bad: { mirrorMaker: { options: { "max.request.size": 8_388_608 } } },
       good: { mirrorMaker: {} },
       at: "mirrorMaker.options",
-      says: "take it out",
+      says: "remove it",
     },
     {
       what: "a value that belongs nowhere",
       bad: { topics: { colour: "blue" } },
       good: { topics: {} },
       at: "topics.colour",
-      says: "take it out",
+      says: "remove it",
     },
   ],
   "invalid-value": [
@@ -93,7 +93,7 @@ export const READING: CasesByRule = {
       bad: { coordination: "mode:\u00a0kraft" },
       good: { coordination: { mode: "kraft" } },
       at: "coordination",
-      says: "an ordinary blank",
+      says: "an ordinary space",
     },
     {
       what: "text where a number belongs",

@@ -39,7 +39,7 @@ export const TEAMS: CasesByRule = {
       bad: teams({ shop: {}, europe: { prefixes: ["shop.eu."] } }),
       good: teams({ shop: {}, europe: { prefixes: ["shop-eu."] } }),
       at: "teams.items.europe.prefixes",
-      says: "shop.eu., beside shop. of team shop",
+      says: "shop.eu., which overlaps with shop. of team shop",
     },
     {
       what: "prefixes that Kafka's metrics can't tell apart",

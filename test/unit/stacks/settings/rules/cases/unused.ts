@@ -40,7 +40,7 @@ export const UNUSED: CasesByRule = {
       bad: { zookeeper: { replicas: 3 } },
       good: { zookeeper: { replicas: 3 }, coordination: { mode: "kraft" } },
       at: "coordination.mode",
-      says: "take zookeeper out",
+      says: "remove zookeeper",
     },
   ],
   "controllers-not-used": [

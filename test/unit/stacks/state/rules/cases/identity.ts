@@ -42,7 +42,7 @@ export const IDENTITY: ChangeCases = {
       bad: { coordination: { mode: "zookeeper" }, zookeeper: { chroot: "/kafka" } },
       good: { coordination: { mode: "zookeeper" }, zookeeper: { heap: "1g" } },
       at: "zookeeper.chroot",
-      says: "metadata is there",
+      says: "metadata is stored under that path",
     },
     {
       what: "a renamed headless Service",
@@ -76,7 +76,7 @@ export const IDENTITY: ChangeCases = {
       bad: shop(true),
       good: shop(false),
       at: "clients.namespaces.shop.create",
-      says: "there before the stack",
+      says: "existed before the stack",
     },
     {
       what: "a namespace that was adopted and is now the stack's own",
@@ -84,7 +84,7 @@ export const IDENTITY: ChangeCases = {
       bad: {},
       good: { namespace: { create: false } },
       at: "namespace.create",
-      says: "there before the stack",
+      says: "existed before the stack",
     },
   ],
   "address-removed": [
@@ -126,7 +126,7 @@ export const IDENTITY: ChangeCases = {
       bad: { names: { aliases: ["older"] } },
       good: { names: { aliases: ["older", "old"] } },
       at: "names.aliases",
-      says: "old among them",
+      says: "old among the aliases",
     },
   ],
   "client-namespace-removed": [

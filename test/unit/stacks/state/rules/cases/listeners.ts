@@ -49,7 +49,7 @@ export const LISTENERS: ChangeCases = {
       bad: { ...outside("Local"), kafka: { ioThreads: 9 } },
       good: outside("Local"),
       at: "externalAccess.trafficPolicy",
-      says: "an up of its own",
+      says: "a separate deployment",
     },
     {
       what: "the label that a client namespace is let in by together with a roll",
@@ -57,7 +57,7 @@ export const LISTENERS: ChangeCases = {
       bad: { ...shop({ name: "shop" }), kafka: { ioThreads: 9 } },
       good: shop({ name: "shop" }),
       at: "clients.namespaces.shop.labels.name",
-      says: "in an up of its own",
+      says: "in a separate deployment",
     },
   ],
   "external-access-removed": [
@@ -67,7 +67,7 @@ export const LISTENERS: ChangeCases = {
       bad: hosted({ type: "gateway", gateway: EDGE }),
       good: hosted({ gateway: EDGE }),
       at: "externalAccess.type",
-      says: "once DNS leads to the gateway",
+      says: "once DNS points to the gateway",
     },
     {
       what: "routes that go, while the load balancers beside them may",
@@ -91,7 +91,7 @@ export const LISTENERS: ChangeCases = {
       bad: hosted({}),
       good: hosted({ sharedHost: "kafka.corp.test", gateway: EDGE }),
       at: "externalAccess.sharedHost",
-      says: "move those clients",
+      says: "move the external clients",
     },
     {
       what: "external access that is switched off",
@@ -99,7 +99,7 @@ export const LISTENERS: ChangeCases = {
       bad: {},
       good: { externalAccess: { enabled: true, sourceRanges: ["10.0.0.0/8"] } },
       at: "externalAccess.enabled",
-      says: "outside the cluster",
+      says: "because external clients",
     },
     {
       what: "another host to begin with, while a first one may be added",
@@ -107,7 +107,7 @@ export const LISTENERS: ChangeCases = {
       bad: { externalAccess: { enabled: true, hostTemplate: "{id}.kafka.example" } },
       good: { externalAccess: { enabled: true, bootstrapHost: "kafka.example" } },
       at: "externalAccess.hostTemplate",
-      says: "move those clients",
+      says: "move the external clients",
     },
     {
       what: "other ports of the nodes",
@@ -117,7 +117,7 @@ export const LISTENERS: ChangeCases = {
         externalAccess: { enabled: true, type: "nodePort", nodePorts: { first: 30_092 }, annotations: { a: "b" } },
       },
       at: "externalAccess.nodePorts.first",
-      says: "outside the cluster",
+      says: "because external clients",
     },
     {
       what: "another template of the brokers' hosts",
@@ -125,7 +125,7 @@ export const LISTENERS: ChangeCases = {
       bad: { externalAccess: { enabled: true, hostTemplate: "{id}.kafka.example" } },
       good: { externalAccess: { enabled: true, hostTemplate: "b{id}.kafka.example", annotations: { a: "b" } } },
       at: "externalAccess.hostTemplate",
-      says: "move those clients",
+      says: "move the external clients",
     },
   ],
 };

@@ -55,7 +55,7 @@ export const MIGRATION: ChangeCases = {
       bad: { ...phase("dual-write"), kafka: { config: { "inter.broker.protocol.version": "3.8" } } },
       good: phase("dual-write"),
       at: 'kafka.config["inter.broker.protocol.version"]',
-      says: "keep it until coordination.mode=kraft",
+      says: "undo the change until coordination.mode=kraft",
     },
     {
       what: "a broker more in the middle of a migration",
@@ -63,7 +63,7 @@ export const MIGRATION: ChangeCases = {
       bad: { ...phase("dual-write"), kafka: { replicas: 4 } },
       good: phase("dual-write"),
       at: "kafka.replicas",
-      says: "keep it until coordination.mode=kraft",
+      says: "undo the change until coordination.mode=kraft",
     },
     {
       what: "another release together with the last step",

@@ -25,7 +25,7 @@ export const NAMESPACES: ChangeCases = {
       bad: quota(3, "12Gi"),
       good: quota(3, "1Ti"),
       at: "namespace.quota.memory",
-      says: "next up",
+      says: "next deployment",
     },
     {
       what: "a lower LimitRange together with smaller brokers",
@@ -33,7 +33,7 @@ export const NAMESPACES: ChangeCases = {
       bad: largest("2g", "8Gi"),
       good: largest("4g", "16Gi"),
       at: "namespace.limitRange.max.memory",
-      says: "next up",
+      says: "next deployment",
     },
   ],
 };

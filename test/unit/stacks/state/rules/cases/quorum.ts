@@ -49,7 +49,7 @@ export const QUORUM: ChangeCases = {
       bad: dynamic(5, { version: "4.3.2" }),
       good: dynamic(5, { version: "4.2.2" }),
       at: "kafka.version",
-      says: "in an up of their own",
+      says: "voters changes in the same deployment",
     },
   ],
   "voters-changed": [
@@ -71,7 +71,7 @@ export const QUORUM: ChangeCases = {
       bad: { ...combined(3), coordination: { quorum: "dynamic" } },
       good: { kafka: { replicas: 4 }, coordination: { quorum: "dynamic" } },
       at: "controllers.mode",
-      says: "don't take the quorum over",
+      says: "cannot take the quorum over",
     },
     {
       what: "more controllers",
@@ -87,7 +87,7 @@ export const QUORUM: ChangeCases = {
       bad: combined(3),
       good: { ...combined(1), names: { aliases: ["kafka-one"] } },
       at: "kafka.replicas",
-      says: "brokers that are the voters",
+      says: "the brokers are the voters",
     },
     {
       what: "voters that move into pods of their own",

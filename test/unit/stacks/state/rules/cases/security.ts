@@ -58,7 +58,7 @@ export const SECURITY: ChangeCases = {
       bad: { security: { mode: "scram-tls" }, listeners: portsFrom(9192) },
       good: { security: { mode: "scram-tls", alongside: alongside("plaintext", 9092) }, listeners: portsFrom(9192) },
       at: "security.alongside",
-      says: "npm run deploy -- connections",
+      says: "npx kafka-platform connections",
     },
   ],
   "security-in-one-step": [
@@ -68,7 +68,7 @@ export const SECURITY: ChangeCases = {
       bad: { security: { mode: "scram-tls" } },
       good: { security: { alongside: alongside("scram-tls", 9192) } },
       at: "security.mode",
-      says: "next set security.mode=plaintext, listeners={ client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } }, security.alongside={ mode: scram-tls, listeners: { client: { port: 9192 }",
+      says: "next step, set security.mode=plaintext, listeners={ client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } }, security.alongside={ mode: scram-tls, listeners: { client: { port: 9192 }",
     },
     {
       what: "the end of listeners that are in use",
@@ -76,7 +76,7 @@ export const SECURITY: ChangeCases = {
       bad: { security: { mode: "scram-tls" }, listeners: portsFrom(9192) },
       good: { security: { mode: "scram-tls", alongside: alongside("plaintext", 9092) }, listeners: portsFrom(9192) },
       at: "security.mode",
-      says: "next set security.mode=scram-tls, listeners={ client: { port: 9192 }",
+      says: "next step, set security.mode=scram-tls, listeners={ client: { port: 9192 }",
     },
     {
       what: "listeners that change places without their ports",
@@ -92,7 +92,7 @@ export const SECURITY: ChangeCases = {
       bad: { security: { alongside: alongside("scram-tls", 9192) } },
       good: { security: { alongside: alongside("scram", 9192), networkPolicies: true } },
       at: "security.alongside",
-      says: "next set security.mode=plaintext",
+      says: "next step, set security.mode=plaintext",
     },
     {
       what: "a step in the middle of the way from ZooKeeper to KRaft",
@@ -100,7 +100,7 @@ export const SECURITY: ChangeCases = {
       bad: { ...phase("dual-write"), security: { alongside: alongside("scram", 9192) } },
       good: phase("dual-write"),
       at: "security.alongside",
-      says: "on their way from ZooKeeper to KRaft",
+      says: "during the migration from ZooKeeper to KRaft",
     },
     {
       what: "passwords among nodes in place of certificates",

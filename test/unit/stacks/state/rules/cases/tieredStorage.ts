@@ -34,7 +34,7 @@ export const TIERED_STORAGE: ChangeCases = {
       bad: stack(DELETED, { bucket: null }),
       good: stack(DELETED),
       at: "tieredStorage",
-      says: "an earlier up",
+      says: "an earlier deployment",
     },
   ],
   "tiered-topic-left": [

@@ -21,7 +21,7 @@ export const TOKENS: ChangeCases = {
       bad: stack({}, false),
       good: stack({}),
       at: "security.tokens.client",
-      says: "in the next up",
+      says: "in the next deployment",
     },
     {
       what: "the end of tokens without a look at teams that ask in their own namespaces",
@@ -39,7 +39,7 @@ export const TOKENS: ChangeCases = {
       bad: stack({ ...ACCOUNT, password: false }),
       good: stack(ACCOUNT),
       at: "users.items.orders.password",
-      says: "in the next up",
+      says: "in the next deployment",
     },
   ],
 };

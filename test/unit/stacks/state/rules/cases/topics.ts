@@ -9,7 +9,7 @@ export const TOPICS: ChangeCases = {
       bad: { topics: { items: { user_events: {} } } },
       good: { topics: { items: { "user-events": {} } } },
       at: "topics.items.user_events",
-      says: "beside user.events",
+      says: "collide with those of user.events",
     },
   ],
   "partitions-decreased": [
@@ -30,7 +30,7 @@ export const TOPICS: ChangeCases = {
       bad: { kafka: { config: { "delete.topic.enable": "false" } }, ...events({ state: "absent" }) },
       good: events({ state: "absent" }),
       at: 'topics.items["user.events"].state',
-      says: "for this up",
+      says: "for this deployment",
     },
   ],
   "recreate-kept": [
@@ -41,7 +41,7 @@ export const TOPICS: ChangeCases = {
       bad: events({ partitions: 6, recreate: true }),
       good: events({ partitions: 6 }),
       at: 'topics.items["user.events"].recreate',
-      says: "take it out",
+      says: "remove recreate",
     },
   ],
   "topic-keeps-less": [
@@ -51,7 +51,7 @@ export const TOPICS: ChangeCases = {
       bad: { kafka: { autoCreateTopics: true, retention: "1h" } },
       good: { kafka: { autoCreateTopics: true, retention: "8d" } },
       at: "kafka.retention",
-      says: "first use",
+      says: "Automatically created topics",
     },
     {
       what: "a default that reaches a topic which states none",
@@ -59,7 +59,7 @@ export const TOPICS: ChangeCases = {
       bad: { kafka: { retention: "7d" }, ...events({}) },
       good: { kafka: { retention: "7d" }, ...events({ retention: "30d" }) },
       at: 'topics.items["user.events"].retention',
-      says: "7d, applied is 30d",
+      says: "7d (previously 30d)",
     },
     {
       what: "a compacted topic that is to be deleted from as well",
@@ -67,7 +67,7 @@ export const TOPICS: ChangeCases = {
       bad: events({ cleanupPolicy: "compact,delete" }),
       good: events({ cleanupPolicy: "compact,delete", retention: "unlimited" }),
       at: 'topics.items["user.events"].retention',
-      says: "applied is unlimited",
+      says: "previously unlimited",
     },
   ],
   "compaction-ended": [
@@ -99,7 +99,7 @@ export const TOPICS: ChangeCases = {
       bad: events({}),
       good: events({ cleanupPolicy: "compact,delete", retention: "unlimited" }),
       at: 'topics.items["user.events"].cleanupPolicy',
-      says: "have one up end it",
+      says: "override this rule to end the compaction",
     },
   ],
   "compaction-begins": [
@@ -137,7 +137,7 @@ export const TOPICS: ChangeCases = {
       bad: events({ replicationFactor: 3 }),
       good: events({ replicationFactor: 2, partitions: 4 }),
       at: 'topics.items["user.events"].replicationFactor',
-      says: "reassign the replicas of 1 partition,",
+      says: "which copies 1 partition.",
     },
     {
       what: "more copies by default, once for all topics that follow it",
@@ -148,7 +148,7 @@ export const TOPICS: ChangeCases = {
         topics: { items: { "user.events": {}, more: { replicationFactor: 3 } } },
       },
       at: "kafka.replicationFactor",
-      says: "reassign the replicas of 1 partition and Kafka's internal topics",
+      says: "The change raises the replication factor from 2 to 3, which copies 1 partition and the internal topics",
     },
   ],
   "topic-left-out": [

@@ -23,7 +23,7 @@ export const USERS: ChangeCases = {
       bad: user({ credential: { generation: 4, keepPrevious: true } }),
       good: user({ credential: { generation: 2 } }),
       at: "users.items.orders.credential.generation",
-      says: "for one more up",
+      says: "for one more deployment",
     },
   ],
   "password-known-elsewhere": [
@@ -36,7 +36,7 @@ export const USERS: ChangeCases = {
         ...user({ namespaces: ["shop"], credential: { generation: 2, keepPrevious: true } }),
       },
       at: "users.items.orders.namespaces",
-      says: "another password",
+      says: "still know the password",
     },
   ],
   "user-secret-taken-over": [

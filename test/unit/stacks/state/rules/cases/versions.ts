@@ -59,7 +59,7 @@ export const VERSIONS: ChangeCases = {
       bad: { kafka: { version: "4.3.1" } },
       good: { ...zookeeper(3), kafka: { version: "3.9.1" } },
       at: "kafka.version",
-      says: "of its own",
+      says: "in a separate deployment",
     },
   ],
   "topic-value-before-upgrade": [
@@ -69,7 +69,7 @@ export const VERSIONS: ChangeCases = {
       bad: { kafka: { version: "4.1.2" }, ...events({ config: { "segment.bytes": "1048576" } }) },
       good: { kafka: { version: "4.0.2" }, ...events({ config: { "segment.bytes": "1048576" } }) },
       at: "kafka.version",
-      says: "until that is at least 1048576",
+      says: "until that config is at least 1048576",
     },
   ],
   "metadata-downgraded": [

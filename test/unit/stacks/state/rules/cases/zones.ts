@@ -17,7 +17,7 @@ export const ZONES: ChangeCases = {
       bad: { scheduling: { antiAffinity: "required" } },
       good: { scheduling: { antiAffinity: "none" } },
       at: "scheduling.antiAffinity",
-      says: "where each pod is now",
+      says: "each pod where it is now",
     },
     {
       what: "nodes that may be others than the pods'",
@@ -69,7 +69,7 @@ export const ZONES: ChangeCases = {
       bad: zones(),
       good: zones("a", "b", "c"),
       at: "rackAwareness.zones",
-      says: "those of the nodes, applied is a list",
+      says: "the Kubernetes nodes' labels (previously a list)",
     },
     {
       what: "a list in place of the zones of the nodes",
@@ -77,7 +77,7 @@ export const ZONES: ChangeCases = {
       bad: zones("a", "b", "c"),
       good: zones(),
       at: "rackAwareness.zones",
-      says: "a list, applied is those of the nodes",
+      says: "a list (previously the Kubernetes nodes' labels)",
     },
     {
       what: "brokers that have a zone no more, while those without may get one",

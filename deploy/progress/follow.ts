@@ -1,7 +1,7 @@
 /** Tracks an operation's progress as plain data, which can be stored or shown to a viewer who joins late. */
 
 import type { DeployEvent } from "../engine/results.ts";
-import { formatDeployEvent, formatStepLabel, isComponentStep } from "./progress.ts";
+import { formatDeployEvent, formatStepLabel, isComponentStep } from "./eventText.ts";
 
 export interface Progress {
   /** The number of finished steps. */

@@ -1,0 +1,31 @@
+/** Writes the JSON document of a switchover, failover or failback. */
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
+import type { DataLossReport } from "./dataLoss.ts";
+import type { FailoverContext } from "./failoverContext.ts";
+
+export const DRY_RUN_NOTICE = "nothing was changed. To take these steps, add --yes";
+
+/** `waiting` means that a failback has caught up, and continues after the user has taken the `steps`. */
+export type MoveOutcome = "nothing" | "planned" | "refused" | "waiting" | "switched" | "undone" | "back";
+
+export interface MoveDetails extends Partial<DataLossReport> {
+  readonly topics?: readonly string[];
+  readonly groups?: readonly string[];
+  /** What the user must do before the clients can move. */
+  readonly steps?: readonly string[];
+  /** The reasons for a refusal. */
+  readonly problems?: readonly string[];
+  /** How long producers were blocked. */
+  readonly pauseMs?: number;
+}
+
+/** `from` and `to` give the direction of the normal replication, also in a failback. */
+export function reportMove({ flow, out }: FailoverContext, outcome: MoveOutcome, details: MoveDetails = {}): void {
+  out.document({ outcome, from: flow.from, to: flow.to, ...details });
+}
+
+export function refuseMove(failover: FailoverContext, problems: readonly string[]): AgentExitCode {
+  for (const problem of problems) failover.out.error(`refused: ${problem}`);
+  reportMove(failover, "refused", { problems });
+  return AGENT_EXIT_CODES.refused;
+}

@@ -1,0 +1,52 @@
+/** Formats the result of `verify` for a terminal. */
+import { groupBy } from "../../../kafka/values/lists.ts";
+import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
+import { type Colors, NO_COLORS } from "../../cli/colors.ts";
+import { formatComponentProblems } from "../blockedComponents.ts";
+import type { Verification } from "../verify.ts";
+import type { VerificationCheck } from "./agentLog.ts";
+
+const COLOR_BY_STATE = { ok: "success", FAIL: "danger", warn: "warning", skip: "faint" } as const;
+
+export function formatVerificationCheck(
+  { state, title, detail }: VerificationCheck,
+  colors: Colors = NO_COLORS,
+): string {
+  const label = colors[COLOR_BY_STATE[state]](state) + " ".repeat("FAIL".length - state.length);
+  return `${label}  ${title}: ${state === "ok" ? colors.faint(detail) : detail}`;
+}
+
+/**
+ * Lists the checks with the failures last, where the reader looks first. Failures with the same cause share one line.
+ * @param printed the checks that were printed while the verification ran. They are only counted.
+ */
+export function formatVerification(
+  { checks, warnings, healthy }: Verification,
+  colors: Colors = NO_COLORS,
+  printed: readonly VerificationCheck[] = [],
+): string {
+  const remaining = checks.filter((check) => !printed.includes(check));
+  const byCause = groupBy(
+    remaining.filter(({ state }) => state === "FAIL"),
+    ({ detail }) => detail,
+  );
+  const failures = [...byCause].map(([detail, same]): VerificationCheck => {
+    const titles = same.map(({ title }) => title);
+    const title = same.length === 1 ? titles.join() : `${same.length} checks (${summarizeList(titles, 2)})`;
+    return { state: "FAIL", title, detail };
+  });
+  const lines = [...remaining.filter(({ state }) => state !== "FAIL"), ...failures];
+  const summary = (healthy ? colors.success : colors.danger)(summarize(checks));
+  const text = [...lines.map((check) => formatVerificationCheck(check, colors)), summary].join("\n");
+  return text + formatComponentProblems(warnings);
+}
+
+function summarize(checks: readonly VerificationCheck[]): string {
+  const count = (wanted: VerificationCheck["state"]): number => checks.filter(({ state }) => state === wanted).length;
+  return [
+    `verify: ${count("ok")} ok`,
+    `${count("FAIL")} failed`,
+    ...(count("skip") > 0 ? [`${count("skip")} skipped`] : []),
+    ...(count("warn") > 0 ? [pluralize(count("warn"), "warning")] : []),
+  ].join(", ");
+}

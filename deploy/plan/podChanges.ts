@@ -1,0 +1,71 @@
+/**
+ * Lists what happens to pods. The program predicts the restarts of Kafka's nodes from the settings (`restartPlan`). All
+ * other workloads are read from the planned steps, which also show restarts that no setting causes, such as those for
+ * new code of the agent.
+ */
+import { pluralize } from "../../kafka/values/messageText.ts";
+import type { OperationResult, Step, StepPods } from "../engine/results.ts";
+import { changedResources, formatObjectLabel } from "./objectChanges.ts";
+
+const IMAGE_PATH = /ontainers\[\d+\]\.image$/;
+const RESOURCES_PATH = /ontainers\[\d+\]\.resources\b/;
+const VOLUME_SOURCE_PATH = /\.volumes\[\d+\]\.configMap\.name$/;
+
+function restartReasons(paths: readonly string[], { hasNewAgent }: StepPods): string {
+  const reasonFor = (path: string): string => {
+    if (IMAGE_PATH.test(path)) return "a new image";
+    if (RESOURCES_PATH.test(path)) return "new resource requests or limits";
+    return hasNewAgent && VOLUME_SOURCE_PATH.test(path) ? "a new version of the agent" : "a new configuration";
+  };
+  return [...new Set(paths.map(reasonFor))].sort().join(" and ");
+}
+
+function formatScaling({ before, after }: StepPods): string[] {
+  const count = Math.abs(after - before);
+  if (count === 0) return [];
+  const total = before > 0 && after > 0 ? ` (${before} → ${after})` : "";
+  return [`${pluralize(count, "pod")} ${count === 1 ? "is" : "are"} ${after > before ? "added" : "removed"}${total}`];
+}
+
+function formatRestart({ op, diff }: Step, pods: StepPods): string[] {
+  const count = Math.min(pods.before, pods.after);
+  if (count === 0) return [];
+  const subject = pluralize(count, "pod");
+  const verb = count === 1 ? "restarts" : "restart";
+  if (op === "replace") return [`${subject} ${verb} at once, because the object is replaced`];
+  const paths = diff.filter((path) => path.startsWith("spec.template"));
+  if (paths.length === 0) return [];
+  const reasons = restartReasons(paths, pods);
+  return pods.hasUnknownValues && reasons === "a new configuration"
+    ? [`${subject} may restart, because the preview cannot know all of the configuration`]
+    : [`${subject} ${verb} because of ${reasons}`];
+}
+
+/** Returns the lines of `restartPlan` that are about a StatefulSet. They begin with its role, or list its pods. */
+const predictedLines = (restartPlan: readonly string[], { type, objectName }: Step): string[] =>
+  type.endsWith(":StatefulSet")
+    ? restartPlan.filter(
+        (line) => line.startsWith(`${objectName}: `) || /^\w+: (\S+)-\d+ /.exec(line)?.[1] === objectName,
+      )
+    : [];
+
+/** Whether a line of the section announces a restart. */
+export const isRestartLine = (line: string): boolean => /^\S.*(?<!\bno) restarts?\b/.test(line);
+
+export function formatPodChanges({ restartPlan, steps }: OperationResult): string[] {
+  const unpredicted = changedResources(steps).flatMap((step) => {
+    if (step.pods === undefined) return [];
+    const predicted = predictedLines(restartPlan, step);
+    const restart = predicted.some(isRestartLine) ? [] : formatRestart(step, step.pods);
+    const scaling = predicted.some((line) => /added|removed/.test(line)) ? [] : formatScaling(step.pods);
+    return restart.length + scaling.length === 0 ? [] : [{ step, restart, changes: [...restart, ...scaling] }];
+  });
+  // The settings predict no restart if, for example, a refresh finds that somebody has edited the pod template.
+  const contradicted = unpredicted
+    .filter(({ restart }) => restart.length > 0)
+    .map(({ step }) => `${step.name.replace(/-[^-]+$/, "")}: no restart`);
+  return [
+    ...restartPlan.filter((line) => !contradicted.includes(line)),
+    ...unpredicted.map(({ step, changes }) => `${formatObjectLabel(step)}: ${changes.join("; ")}`),
+  ];
+}

@@ -1,0 +1,45 @@
+/**
+ * Sorts a plan's warnings for an approver. A stack repeats its warnings about settings in every plan, and they would
+ * otherwise bury a warning about the change itself.
+ */
+import { SETTINGS_RULES } from "../../stacks/settings/rules/index.ts";
+import { isLossNotice } from "../../stacks/state/noticeText.ts";
+import type { OperationResult } from "../engine/results.ts";
+
+export interface WarningGroups {
+  /** The lines of the warnings about the change, the cluster or a changed setting. */
+  readonly aboutChange: readonly string[];
+  readonly aboutUnchangedSettings: readonly string[];
+}
+
+/** Matches the second line of `formatProblemBlock`. A quoted key may contain spaces. */
+const RULE_AND_PATH = /^.*\n\s*\[([a-z][a-z\d.-]*)\] ((?:[^\s"]|"(?:[^"\\]|\\.)*")+)/;
+const CHANGED_PATH = /^(?:[^\s"]|"(?:[^"\\]|\\.)*")+(?=: )/;
+
+const isAtOrBelow = (path: string, parent: string): boolean =>
+  path === parent || path.startsWith(`${parent}.`) || path.startsWith(`${parent}[`);
+
+/** Prints a sentence that several warnings share only once, followed by the details of each warning. */
+function toLines(warnings: readonly string[]): string[] {
+  const bySentence = new Map<string, string[]>();
+  for (const warning of warnings) {
+    const [sentence = "", ...details] = warning.split(/\n\s*/);
+    bySentence.set(sentence, [...(bySentence.get(sentence) ?? []), ...details.map((line) => `  ${line}`)]);
+  }
+  return [...bySentence].flatMap(([sentence, details]) => [sentence, ...details]);
+}
+
+export function groupWarnings({ warnings, settingsPlan = [], steps }: OperationResult): WarningGroups {
+  const isNewStack = steps.some(({ op, type }) => op === "create" && type === "pulumi:pulumi:Stack");
+  const changed = settingsPlan.flatMap((line) => CHANGED_PATH.exec(line)?.[0] ?? []);
+  const isAboutUnchangedSetting = (warning: string): boolean => {
+    const [, rule, path = ""] = RULE_AND_PATH.exec(warning) ?? [];
+    if (isNewStack || !SETTINGS_RULES.some(({ id }) => id === rule)) return false;
+    return !changed.some((other) => isAtOrBelow(path, other) || isAtOrBelow(other, path));
+  };
+  const texts = [...new Set(warnings.map(({ text }) => text))].filter((text) => !isLossNotice(text));
+  return {
+    aboutChange: toLines(texts.filter((text) => !isAboutUnchangedSetting(text))),
+    aboutUnchangedSettings: toLines(texts.filter(isAboutUnchangedSetting)),
+  };
+}

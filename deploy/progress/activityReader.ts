@@ -1,0 +1,33 @@
+/** Asks the API server what the Job or workload of a running step is doing. */
+import type { V1Pod } from "@kubernetes/client-node";
+import { platformPodSelector } from "../../components/shared/labels.ts";
+import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
+import type { Activity } from "../engine/results.ts";
+import { describeDeploymentRollout, describeStatefulSetRollout, parseJobActivity } from "./activity.ts";
+import type { WatchedWorkload } from "./activityWatch.ts";
+
+/** @param clean removes secrets from a Job's log */
+export async function readWorkloadActivity(
+  { core, apps }: Pick<KubernetesClient, "core" | "apps">,
+  { kind, namespace, name, restarting }: WatchedWorkload,
+  clean: (text: string) => string,
+): Promise<Activity> {
+  const listPods = async (labels: Readonly<Record<string, string>>): Promise<V1Pod[]> => {
+    const labelSelector = Object.entries(platformPodSelector(labels)).map((label) => label.join("="));
+    return (await core.listNamespacedPod({ namespace, labelSelector: labelSelector.join(",") })).items;
+  };
+  if (kind === "Deployment") return describeDeploymentRollout(await apps.readNamespacedDeployment({ namespace, name }));
+  if (kind === "StatefulSet") {
+    const set = await apps.readNamespacedStatefulSet({ namespace, name });
+    const pods = await listPods(set.spec?.selector.matchLabels ?? {});
+    const owned = pods.filter(({ metadata }) =>
+      metadata?.ownerReferences?.some(({ uid }) => uid === set.metadata?.uid),
+    );
+    return describeStatefulSetRollout(set, owned, restarting);
+  }
+  const pod = (await listPods({ "job-name": name })).find(({ status }) => status?.phase === "Running");
+  const [podName, container] = [pod?.metadata?.name, pod?.spec?.containers[0]?.name];
+  if (podName === undefined || container === undefined) return {};
+  const log = await core.readNamespacedPodLog({ namespace, name: podName, container, tailLines: 1 });
+  return parseJobActivity(clean(log));
+}

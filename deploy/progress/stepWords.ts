@@ -1,0 +1,103 @@
+/** Describes Pulumi's steps in the words of Kafka, and under the names that kubectl knows. */
+import type { Step } from "../engine/results.ts";
+import { isComponentStep } from "./eventText.ts";
+
+export interface StepWords {
+  /** Describes the running step, such as `Starting the brokers`. */
+  readonly running: string;
+  /** Describes the finished step. It is absent for steps that are too small to get a line. */
+  readonly finished?: string;
+  /** The Kubernetes object, such as `StatefulSet kafka`, unless `running` already contains it. */
+  readonly object?: string;
+}
+
+type Wording = readonly [running: string, finished?: string];
+
+/** What the StatefulSets and Deployments run, by the type of their component. */
+const WORKLOADS: Readonly<Record<string, string>> = {
+  KafkaBrokers: "the brokers",
+  KafkaControllers: "the controllers",
+  ZooKeeperEnsemble: "ZooKeeper",
+  KafkaSchemaRegistry: "Schema Registry",
+  KafkaConnect: "Kafka Connect",
+  KafkaMirrorMaker: "MirrorMaker 2",
+  KafkaKsqldb: "ksqlDB",
+  KafkaUi: "the web UI",
+  KafkaMonitoring: "the metrics exporter",
+  KafkaTeamRequests: "the service for team requests",
+  KafkaBalance: "the disk guard",
+};
+
+/** The Jobs that a deployment waits for, by the type of their component and the end of their resource name. */
+const JOBS: readonly (readonly [component: string, id: string, Wording])[] = [
+  ["KafkaPreflight", "agent-image", ["Pulling the image of the platform's Jobs"]],
+  ["KafkaPreflight", "check", ["Running the preflight checks", "Passed the preflight checks"]],
+  ["KafkaBackupAhead", "job", ["Making a backup before the change", "Made a backup before the change"]],
+  ["KafkaVolumes", "grow", ["Checking the size of the volumes"]],
+  ["KafkaMigrationStep", "step", ["Running a step of the KRaft migration", "Finished a step of the KRaft migration"]],
+  ["KafkaSettle", "run", ["Bringing all replicas in sync", "Brought all replicas in sync"]],
+  ["KafkaTopics", "reconcile", ["Applying topics, users and configs", "Applied topics, users and configs"]],
+  ["KafkaSchemas", "register", ["Registering the schemas", "Registered the schemas"]],
+  ["KafkaConnect", "reconcile", ["Applying the connectors", "Applied the connectors"]],
+  ["KafkaMirrorMaker", "reconcile", ["Configuring the mirroring", "Configured the mirroring"]],
+  ["KafkaVerify", "check", ["Running the health checks", "Passed the health checks"]],
+];
+
+const WORKLOAD_VERBS = {
+  create: ["Starting", "Started"],
+  update: ["Updating", "Updated"],
+  delete: ["Deleting", "Deleted"],
+} as const;
+const OBJECT_VERBS = { create: "Creating", update: "Updating", delete: "Deleting" } as const;
+
+/** Pulumi reports a replacement as three steps. The step `replace` itself does nothing, so it is not listed here. */
+const CHANGE_BY_OP: Readonly<Record<string, keyof typeof OBJECT_VERBS>> = {
+  create: "create",
+  "create-replacement": "create",
+  update: "update",
+  delete: "delete",
+  "delete-replaced": "delete",
+};
+
+/** Returns the Kubernetes kind of a step's resource, such as `StatefulSet`. */
+export const kindOfStep = ({ type }: Pick<Step, "type">): string =>
+  type.slice(type.lastIndexOf(":") + 1).replace(/Patch$/, "");
+
+/** Returns the object as kubectl names it, such as `StatefulSet kafka`. */
+export const formatStepObject = (step: Step): string => `${kindOfStep(step)} ${step.objectName ?? step.name}`;
+
+/** Checks whether a step creates or updates its object. */
+export const isApplyingStep = ({ op }: Step): boolean => ["create", "update"].includes(CHANGE_BY_OP[op] ?? "");
+
+/** Returns the words for a step, or undefined if the step changes nothing in the cluster. */
+export function describeStep(step: Step): StepWords | undefined {
+  const change = CHANGE_BY_OP[step.op];
+  if (change === undefined || isComponentStep(step) || !step.type.startsWith("kubernetes:")) return undefined;
+  if (change === "delete" && step.retained) return undefined;
+  const [kind, object] = [kindOfStep(step), formatStepObject(step)];
+  const components = (step.urn.split("::")[2] ?? "").split("$").map((type) => kindOfStep({ type }));
+
+  const workload = components.map((component) => WORKLOADS[component]).find((title) => title !== undefined);
+  if (workload !== undefined && (kind === "StatefulSet" || kind === "Deployment")) {
+    const [running, finished] = WORKLOAD_VERBS[change];
+    return { running: `${running} ${workload}`, finished: `${finished} ${workload} (${object})`, object };
+  }
+  const job = JOBS.find(([component, id]) => components.includes(component) && step.name.endsWith(`-${id}`));
+  if (job !== undefined && kind === "Job" && change === "create") {
+    const [running, finished] = job[2];
+    return { running, object, ...(finished === undefined ? {} : { finished }) };
+  }
+  if (kind === "Namespace" && change === "delete") {
+    return { running: `Deleting ${object}`, finished: `Deleted ${object}` };
+  }
+  return { running: `${kind === "Certificate" && change !== "delete" ? "Issuing" : OBJECT_VERBS[change]} ${object}` };
+}
+
+/** Formats a duration as `37 s`, `2 min 5 s`, `12 min` or `1 h 5 min`. */
+export function formatElapsed(seconds: number): string {
+  const whole = Math.round(seconds);
+  if (whole < 100) return `${whole} s`;
+  if (whole < 300) return `${Math.floor(whole / 60)} min${whole % 60 === 0 ? "" : ` ${whole % 60} s`}`;
+  const minutes = Math.round(whole / 60);
+  return minutes < 60 ? `${minutes} min` : `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
+}

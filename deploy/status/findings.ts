@@ -1,0 +1,79 @@
+/** Decides what makes a platform unhealthy, and what is only a warning. */
+import { groupBy } from "../../kafka/values/lists.ts";
+import { pluralize, summarizeList } from "../../kafka/values/messageText.ts";
+import { formatBytes, HOUR_MS } from "../../kafka/values/units.ts";
+import type { StatusContext } from "./context.ts";
+import type { AffectedPartitions, PlatformStatus, StatusFinding } from "./report.ts";
+
+export type StatusFacts = Omit<PlatformStatus, "health" | "problems" | "warnings" | "unseen">;
+type Commands = Pick<StatusContext, "kubectl">;
+
+export const BACKUP_TITLES = { metadata: "backup", records: "archive of records" } as const;
+
+export function findProblems(facts: StatusFacts, { kubectl }: Commands): StatusFinding[] {
+  const { nodes, quorums, partitions, throttling, certificates, backups, components, checkedAt } = facts;
+  const problems: StatusFinding[] = [];
+  const report = (message: string, command?: string): void => {
+    problems.push({ message, ...(command === undefined ? {} : { command }) });
+  };
+  const unready = nodes.filter(({ ready }) => !ready);
+  for (const [reason, alike] of groupBy(unready, (node) => node.reason?.message)) {
+    const subject = `${summarizeList(alike.map(({ pod }) => pod))} ${alike.length === 1 ? "is" : "are"}`;
+    report(`${subject} not ready: ${reason}.`, alike[0]?.reason?.command);
+  }
+  for (const { kind, leader, behind } of quorums) {
+    if (leader === null) report(`The ${kind === "kraft" ? "KRaft" : "ZooKeeper"} quorum has no leader.`);
+    // A member that is not ready has been reported above.
+    const silent = behind.filter((pod) => !unready.some((node) => node.pod === pod));
+    if (leader !== null && silent.length > 0)
+      report(`The quorum's leader is not followed by ${summarizeList(silent)}.`);
+  }
+  const reportPartitions = (affected: AffectedPartitions | undefined, state: string): void => {
+    if (!affected?.count) return;
+    const subject = `${pluralize(affected.count, "partition")} ${affected.count === 1 ? "is" : "are"}`;
+    report(`${subject} ${state} (${summarizeList(affected.topics)}).`);
+  };
+  reportPartitions(partitions?.offline, "offline");
+  reportPartitions(partitions?.underMinIsr, "below min.insync.replicas, so writes with acks=all fail");
+  if (partitions?.underReplicated.count !== partitions?.underMinIsr?.count)
+    reportPartitions(partitions?.underReplicated, "under-replicated");
+  const full = nodes.filter(({ disk }) => disk?.level === "full").map(({ pod }) => pod);
+  if (full.length > 0)
+    report(`The disk of ${summarizeList(full)} is nearly full. Raise kafka.storage.data or lower the retention.`);
+  if (throttling?.producerBytesPerSecond)
+    report(
+      `The disk guard limits producers to ${formatBytes(throttling.producerBytesPerSecond)}/s until space is free.`,
+    );
+  for (const { name, expiresAt } of certificates) {
+    if (expiresAt !== null && Date.parse(expiresAt) <= Date.parse(checkedAt))
+      report(`Certificate ${name} has expired.`, kubectl(`describe certificate ${name}`));
+  }
+  for (const { kind, cronJob } of backups.filter(({ overdue }) => overdue))
+    report(`The scheduled ${BACKUP_TITLES[kind]} is overdue.`, kubectl(`describe cronjob ${cronJob}`));
+  for (const { name } of components.filter(({ ready }) => ready === 0))
+    report(`${name} has no ready pod.`, kubectl("get pods"));
+  return problems;
+}
+
+export function findWarnings(facts: StatusFacts, { kubectl }: Commands): StatusFinding[] {
+  const { nodes, certificates, backups, components, checkedAt } = facts;
+  const now = Date.parse(checkedAt);
+  const warnings: StatusFinding[] = [];
+  const low = nodes.filter(({ disk }) => disk?.level === "low").map(({ pod }) => pod);
+  if (low.length > 0) warnings.push({ message: `The disk of ${summarizeList(low)} is filling up.` });
+  for (const { name, expiresAt, renewsAt } of certificates) {
+    const command = kubectl(`describe certificate ${name}`);
+    if (expiresAt === null) warnings.push({ message: `Certificate ${name} has not been issued.`, command });
+    else if (Date.parse(expiresAt) > now && renewsAt !== null && Date.parse(renewsAt) < now - HOUR_MS)
+      warnings.push({ message: `The renewal of certificate ${name} is overdue.`, command });
+  }
+  for (const { kind, cronJob } of backups.filter(({ lastRunFailed, overdue }) => lastRunFailed && !overdue)) {
+    const command = kubectl(`describe cronjob ${cronJob}`);
+    warnings.push({ message: `The last scheduled ${BACKUP_TITLES[kind]} failed.`, command });
+  }
+  for (const { name, ready, replicas } of components) {
+    if (ready > 0 && ready < replicas)
+      warnings.push({ message: `${name} has ${ready} of ${replicas} pods ready.`, command: kubectl("get pods") });
+  }
+  return warnings;
+}

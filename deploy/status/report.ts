@@ -1,0 +1,136 @@
+/** The result of `status`, which `--json` prints unchanged. A field is absent if the stack lacks it or it was not seen. */
+
+export type NodeRole = "broker" | "controller" | "zookeeper";
+
+/** Something that needs attention. */
+export interface StatusFinding {
+  readonly message: string;
+  /** A command that shows more. */
+  readonly command?: string;
+}
+
+export interface DiskStatus {
+  /** The size of the file system. */
+  readonly totalBytes: number;
+  readonly freeBytes: number;
+  /** Judges the space that Kafka could use, so that other files on a large shared disk do not count. */
+  readonly level: "ok" | "low" | "full";
+}
+
+export interface NodeStatus {
+  readonly pod: string;
+  readonly role: NodeRole;
+  readonly ready: boolean;
+  /** A word or two, such as `ready`, `pending` or `not responding`. */
+  readonly state: string;
+  /** Why the node is not ready. The message continues the sentence "The pod is not ready: ". */
+  readonly reason?: StatusFinding | undefined;
+  readonly zone?: string | undefined;
+  readonly restarts?: number | undefined;
+  readonly createdAt?: string | undefined;
+  readonly disk?: DiskStatus | undefined;
+  /** The number of partitions that a broker leads. */
+  readonly leaders?: number | undefined;
+  readonly replicas?: number | undefined;
+}
+
+export interface QuorumStatus {
+  readonly kind: "kraft" | "zookeeper";
+  /** The leader's pod, or null if there is no leader. */
+  readonly leader: string | null;
+  readonly members: readonly string[];
+  /** The members that do not follow the leader. */
+  readonly behind: readonly string[];
+}
+
+export interface AffectedPartitions {
+  readonly count: number;
+  readonly topics: readonly string[];
+}
+
+export interface PartitionsStatus {
+  readonly topics: number;
+  readonly total: number;
+  /** These include the partitions of `underMinIsr`, but not the offline partitions. */
+  readonly underReplicated: AffectedPartitions;
+  readonly underMinIsr?: AffectedPartitions | undefined;
+  readonly offline: AffectedPartitions;
+}
+
+export interface ThrottlingStatus {
+  /** The rate to which the disk guard limits each producer, or null if it does not throttle. */
+  readonly producerBytesPerSecond: number | null;
+  /** The lowest replication throttle of each broker that has one. */
+  readonly replication: readonly { readonly pod: string; readonly bytesPerSecond: number }[];
+}
+
+export interface GroupLag {
+  readonly group: string;
+  /** The lag in records, summed over all partitions. */
+  readonly records: number;
+  /** The topic with the largest share of the lag. */
+  readonly topic: string;
+  readonly members?: number | undefined;
+}
+
+export interface LagStatus {
+  /** The number of groups with committed offsets. */
+  readonly groups: number;
+  /** The groups that are furthest behind, with the largest lag first. */
+  readonly largest: readonly GroupLag[];
+}
+
+export interface CertificateStatus {
+  readonly name: string;
+  /** Null if the certificate has not been issued. */
+  readonly expiresAt: string | null;
+  readonly renewsAt: string | null;
+}
+
+export interface BackupStatus {
+  readonly kind: "metadata" | "records";
+  readonly cronJob: string;
+  readonly lastSuccessAt: string | null;
+  readonly lastRunFailed: boolean;
+  readonly overdue: boolean;
+}
+
+export interface ComponentStatus {
+  readonly name: string;
+  readonly ready: number;
+  readonly replicas: number;
+}
+
+export interface ChangeStatus extends StatusFinding {
+  readonly kind: "restart" | "reassignment" | "job" | "procedure";
+}
+
+export interface UnseenPart {
+  readonly what: string;
+  readonly reason: string;
+}
+
+export interface PlatformStatus {
+  readonly stack: string;
+  readonly namespace: string;
+  readonly checkedAt: string;
+  /** `unknown` means that no problem was found, but Kafka could not be asked. */
+  readonly health: "healthy" | "unhealthy" | "unknown";
+  /** The Kafka version of the last deployment. */
+  readonly version?: string | undefined;
+  readonly security?: string | undefined;
+  readonly nodes: readonly NodeStatus[];
+  /** There are two quorums during a migration from ZooKeeper to KRaft. */
+  readonly quorums: readonly QuorumStatus[];
+  readonly partitions?: PartitionsStatus | undefined;
+  readonly throttling?: ThrottlingStatus | undefined;
+  readonly lag?: LagStatus | undefined;
+  readonly certificates: readonly CertificateStatus[];
+  readonly backups: readonly BackupStatus[];
+  readonly components: readonly ComponentStatus[];
+  readonly changes: readonly ChangeStatus[];
+  /** The reasons why the platform is unhealthy. */
+  readonly problems: readonly StatusFinding[];
+  readonly warnings: readonly StatusFinding[];
+  readonly unseen: readonly UnseenPart[];
+}

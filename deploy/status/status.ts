@@ -1,0 +1,154 @@
+/** Collects the status of a stack from Kubernetes, Kafka and the Pulumi state at the same time. It changes nothing. */
+import { pluralize } from "../../kafka/values/messageText.ts";
+import { BrokerUnreachableError, MissingPermissionError, PortForwardError } from "../cluster/direct/errors.ts";
+import { resolveStackAccess } from "../cluster/stackAccess.ts";
+import type { EngineOptions } from "../engine/engine.ts";
+import { StackNotFoundError } from "../engine/errors.ts";
+import { createStatusContext, describeFailure, type StatusContext } from "./context.ts";
+import { type Deployment, readDeployment } from "./deployed.ts";
+import { findProblems, findWarnings, type StatusFacts } from "./findings.ts";
+import { type KafkaView, readKafka } from "./kafka.ts";
+import { listMissingNodes, readNodes } from "./nodes.ts";
+import { countReplicas, summarizePartitions } from "./partitions.ts";
+import { readZooKeeperQuorum } from "./quorum.ts";
+import type { ChangeStatus, NodeStatus, PlatformStatus, StatusFinding, ThrottlingStatus } from "./report.ts";
+import { readWorkloads } from "./workloads.ts";
+
+const DEFAULT_TIMEOUT_MS = 4_000;
+const ROLE_ORDER: readonly NodeStatus["role"][] = ["broker", "controller", "zookeeper"];
+
+export interface StatusOptions extends EngineOptions {
+  /** The time that a broker or the API server gets to respond. Defaults to 4 seconds. */
+  readonly timeoutMs?: number | undefined;
+}
+
+/**
+ * Returns the status of a stack. Parts that cannot be read are listed in `unseen`.
+ * @throws Error if the stack's pods cannot be listed
+ * @throws StackNotFoundError if neither the cluster nor the state has the stack
+ */
+export function status(stack: string, options: StatusOptions = {}): Promise<PlatformStatus> {
+  const { access, settings } = resolveStackAccess(stack, options);
+  const { target: flags, timeoutMs = DEFAULT_TIMEOUT_MS } = options;
+  const context = createStatusContext({ stack, access, settings, flags, timeoutMs });
+  return collectStatus(context, readDeployment(context, options));
+}
+
+export async function collectStatus(
+  context: StatusContext,
+  readingDeployment: Promise<Deployment | undefined>,
+): Promise<PlatformStatus> {
+  const { stack, namespace, skip, command } = context;
+  const readKubernetes = async () => {
+    const workloads = await readWorkloads(context);
+    const existing = await readNodes(context, workloads.pods);
+    return { workloads, existing, ensemble: await readZooKeeperQuorum(context, sortNodes(existing)) };
+  };
+  const [{ workloads, existing, ensemble }, kafka, [state]] = await Promise.all([
+    readKubernetes(),
+    readKafka(context),
+    Promise.allSettled([readingDeployment]),
+  ]);
+  const deployment = state.status === "fulfilled" ? state.value : undefined;
+  const known = sortNodes([...existing, ...listMissingNodes(context, workloads, deployment?.applied)]);
+  if (state.status === "rejected") {
+    if (known.length === 0 && state.reason instanceof StackNotFoundError) throw state.reason;
+    const isUnknown = state.reason instanceof StackNotFoundError;
+    skip("multi-step changes")(isUnknown ? new Error(`The Pulumi backend has no stack "${stack}".`) : state.reason);
+  }
+  const nodes = known.map((node) => (node.role === "broker" ? withBrokerView(node, kafka, context) : node));
+  const absent = nodes
+    .filter(({ role, state: word }) => role === "zookeeper" && word === "missing")
+    .map(({ pod }) => pod);
+  const facts: StatusFacts = {
+    stack,
+    namespace,
+    checkedAt: new Date().toISOString(),
+    version: deployment?.applied.kafka.version,
+    security: deployment?.applied.security.mode,
+    nodes,
+    quorums: [
+      kafka.quorum,
+      ensemble && { ...ensemble, members: [...ensemble.members, ...absent], behind: [...ensemble.behind, ...absent] },
+    ].filter((quorum) => quorum !== undefined),
+    partitions: kafka.metadata && summarizePartitions(kafka.metadata, kafka.minIsr, kafka.reassignments),
+    throttling: summarizeThrottling(kafka, context),
+    lag: kafka.lag,
+    certificates: workloads.certificates,
+    backups: workloads.backups,
+    components: workloads.components,
+    changes: [...workloads.changes, ...describeReassignments(kafka), ...(deployment?.changes ?? [])],
+  };
+  const problems =
+    nodes.length === 0
+      ? [{ message: `Namespace ${namespace} has no brokers, so the stack is not deployed.`, command: command("up") }]
+      : [...findProblems(facts, context), ...explainKafkaFailures(kafka, nodes, context)];
+  const health = problems.length > 0 ? "unhealthy" : kafka.metadata ? "healthy" : "unknown";
+  return { health, ...facts, problems, warnings: findWarnings(facts, context), unseen: [...context.unseen] };
+}
+
+const sortNodes = (nodes: readonly NodeStatus[]): NodeStatus[] =>
+  nodes.toSorted(
+    (a, b) =>
+      ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role) || a.pod.localeCompare(b.pod, "en", { numeric: true }),
+  );
+
+/** Whether an error is about the way from this machine to the broker, and says nothing about the broker itself. */
+const isAccessError = (error: unknown): boolean =>
+  error instanceof MissingPermissionError || error instanceof PortForwardError;
+
+/** Adds what Kafka knows about a broker. Kubernetes takes about 20 seconds to notice a broker that hangs. */
+function withBrokerView(node: NodeStatus, { metadata, brokers }: KafkaView, context: StatusContext): NodeStatus {
+  if (!metadata) return node;
+  const { pod, ready, zone } = node;
+  const id = Number(/\d+$/.exec(pod)?.[0]);
+  const registered = metadata.brokers.find(({ nodeId }) => nodeId === id);
+  const { error, disk } = brokers.get(id) ?? {};
+  const detailed = { ...node, zone: zone ?? registered?.rack ?? undefined, disk, ...countReplicas(metadata, id) };
+  const unready = (state: string, message: string): NodeStatus => ({
+    ...detailed,
+    ready: false,
+    state,
+    reason: { message, command: context.kubectl(`logs ${pod} -c kafka`) },
+  });
+  if (ready && !registered) return unready("fenced", "the controllers do not list the broker as alive");
+  if (error === undefined) return detailed;
+  context.skip(`the disk and consumer groups of ${pod}`)(error);
+  return ready && !isAccessError(error) ? unready("not responding", "Kafka does not respond") : detailed;
+}
+
+/** Records what Kafka did not tell, and returns the failures that the state of the pods does not already explain. */
+function explainKafkaFailures(
+  { error, metadata, quorumError }: KafkaView,
+  nodes: readonly NodeStatus[],
+  { skip, kubectl }: StatusContext,
+): StatusFinding[] {
+  if (metadata) {
+    if (quorumError === undefined) return [];
+    skip("the quorum and reassignments")(quorumError);
+    return [{ message: "The controllers do not respond, so the quorum may have no leader." }];
+  }
+  const isDown = error instanceof BrokerUnreachableError && !isAccessError(error);
+  skip("the quorum, partitions, disks, throttling and lag")(isDown ? new Error("No broker responds.") : error);
+  const ready = nodes.find((node) => node.role === "broker" && node.ready);
+  if (!ready || isAccessError(error)) return [];
+  return [{ message: describeFailure(error), command: kubectl(`logs ${ready.pod} -c kafka`) }];
+}
+
+function summarizeThrottling(
+  { producerRate, brokers }: KafkaView,
+  { podOf }: StatusContext,
+): ThrottlingStatus | undefined {
+  if (producerRate === undefined) return undefined;
+  const replication = [...brokers]
+    .sort(([a], [b]) => a - b)
+    .flatMap(([id, { replicationThrottle: bytesPerSecond }]) =>
+      bytesPerSecond === undefined ? [] : [{ pod: podOf(id), bytesPerSecond }],
+    );
+  return { producerBytesPerSecond: producerRate, replication };
+}
+
+const describeReassignments = ({ reassignments }: KafkaView): ChangeStatus[] =>
+  reassignments?.size
+    ? [{ kind: "reassignment", message: `Reassignment of ${pluralize(reassignments.size, "partition")}.` }]
+    : [];

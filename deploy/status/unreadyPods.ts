@@ -1,0 +1,90 @@
+/** Finds out why the pod of a broker, controller or ZooKeeper member is not ready. */
+import type { V1ContainerStatus, V1Node, V1Pod } from "@kubernetes/client-node";
+import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
+import {
+  isCrashLooping,
+  isImagePullFailing,
+  ranOutOfMemory,
+} from "../../components/rollout/job/preflight/containerState.ts";
+import { askPodPort } from "../cluster/direct/portForward.ts";
+import type { StatusContext } from "./context.ts";
+import type { NodeStatus } from "./report.ts";
+
+type Diagnosis = Pick<NodeStatus, "state" | "reason">;
+
+/** @param node the pod's Kubernetes node, if the account may read it */
+export async function diagnoseUnreadyPod(
+  context: StatusContext,
+  pod: V1Pod,
+  node: V1Node | undefined,
+): Promise<Diagnosis> {
+  const { metadata, spec, status } = pod;
+  const name = metadata?.name ?? "";
+  const diagnosis = (state: string, message: string, words = `describe pod ${name}`): Diagnosis => ({
+    state,
+    reason: { message, command: context.kubectl(words) },
+  });
+  const logs = (container: string): string => `logs ${name} -c ${container}`;
+  const inits = status?.initContainerStatuses ?? [];
+  const containers = [...inits, ...(status?.containerStatuses ?? [])];
+  const server = containers.find((container) => ["kafka", "zookeeper"].includes(container.name));
+  const hasSidecar = containers.some((container) => container.name === "sidecar");
+
+  if (node?.status?.conditions?.some(({ type, status: isReady }) => type === "Ready" && isReady !== "True"))
+    return diagnosis("node down", `Kubernetes node ${spec?.nodeName} is not ready`, `describe node ${spec?.nodeName}`);
+  if (metadata?.deletionTimestamp)
+    return diagnosis("stopping", "the pod is shutting down", logs(hasSidecar ? "sidecar" : "zookeeper"));
+  const scheduled = status?.conditions?.find(({ type }) => type === "PodScheduled");
+  if (scheduled?.status === "False") {
+    // The sentences after the first are about claims and preemption.
+    const [why = ""] = (scheduled.message ?? "").split(/\.(?:\s|$)/);
+    return diagnosis("pending", `the pod cannot be scheduled (${why})`);
+  }
+  for (const container of containers) {
+    const subject = `container ${container.name}`;
+    const previousLog = `${logs(container.name)} --previous`;
+    if (isImagePullFailing(container)) return diagnosis("no image", `the image ${container.image} cannot be pulled`);
+    if (ranOutOfMemory(container)) return diagnosis("out of memory", `${subject} ran out of memory`);
+    if (isCrashLooping(container)) return diagnosis("crashing", `${subject} keeps crashing`, previousLog);
+    const waiting = container.state?.waiting;
+    if (waiting?.reason?.endsWith("Error"))
+      return diagnosis("failing", `${subject} cannot start (${waiting.message ?? waiting.reason})`);
+  }
+  const preparing = [...inits, server].find((container) => container?.state?.running && !container.started);
+  if (preparing) {
+    const wait = await readWaitReason(context, name, preparing);
+    return wait === undefined
+      ? diagnosis("starting", `container ${preparing.name} is starting`, logs(preparing.name))
+      : diagnosis("waiting", `the server ${wait}`, logs(preparing.name));
+  }
+  if (server && !server.state?.running && (server.state?.terminated ?? server.lastState?.terminated))
+    return diagnosis("restarting", `container ${server.name} has exited`, logs(server.name));
+  if (!server?.state?.running) return diagnosis("starting", "the containers have not started");
+  if (!hasSidecar) return diagnosis("not ready", "the server is not part of a quorum", logs(server.name));
+  return diagnosis("not ready", (await askSidecar(context, name)) ?? "the readiness check fails", logs("sidecar"));
+}
+
+/** Returns the startup script's last line if it says what the server is waiting for, such as disk space. */
+async function readWaitReason(
+  { kubernetes: { core }, namespace }: StatusContext,
+  pod: string,
+  { name: container }: V1ContainerStatus,
+): Promise<string | undefined> {
+  const line = await core.readNamespacedPodLog({ namespace, name: pod, container, tailLines: 1 }).catch(() => "");
+  return line.startsWith("waits ") ? line.trim().replace(/\.$/, "") : undefined;
+}
+
+/** Returns the sidecar's reasons for failing the readiness probe, which Kubernetes does not record. */
+async function askSidecar(
+  { kubernetes, namespace, timeoutMs }: StatusContext,
+  pod: string,
+): Promise<string | undefined> {
+  const { port, paths } = SIDECAR_CONTRACT;
+  const request = `GET ${paths.ready} HTTP/1.0\r\n\r\n`;
+  const response = await askPodPort(kubernetes.kubeconfig, { namespace, pod, port }, request, timeoutMs).catch(
+    () => "",
+  );
+  const [head = "", body = ""] = response.split("\r\n\r\n");
+  if (!head.startsWith("HTTP/1.1 503")) return undefined;
+  return body.includes("ECONNREFUSED") ? "Kafka does not accept connections" : body.trim().replaceAll("\n", "; ");
+}

@@ -1,0 +1,135 @@
+/** Reads the platform's Kubernetes objects, and derives the components, certificates, backups and running changes. */
+import type { V1CronJob, V1Deployment, V1Job, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
+import { maxHoursBetweenRuns } from "../../components/backup/alerts.ts";
+import { backupObjectNames } from "../../components/backup/location.ts";
+import { IMAGE_CHECK_APP, platformPodSelector } from "../../components/shared/labels.ts";
+import { hasZooKeeperCertificate } from "../../components/zookeeper/ensembleTls.ts";
+import { usesTls } from "../../kafka/security/modes.ts";
+import { HOUR_MS } from "../../kafka/values/units.ts";
+import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import { isPodReadyOrDone } from "../cluster/cluster.ts";
+import { explainForbidden } from "../cluster/direct/permissions.ts";
+import type { StatusContext } from "./context.ts";
+import type { BackupStatus, CertificateStatus, ChangeStatus, ComponentStatus, NodeRole } from "./report.ts";
+
+const ROLE_BY_APP: Readonly<Partial<Record<string, NodeRole>>> = {
+  kafka: "broker",
+  "kafka-controller": "controller",
+  zookeeper: "zookeeper",
+};
+
+/** Returns the role of a pod or StatefulSet, or undefined if it belongs to another component. */
+export const nodeRoleOf = ({ metadata }: Pick<V1Pod, "metadata">): NodeRole | undefined =>
+  ROLE_BY_APP[metadata?.labels?.["app"] ?? ""];
+
+export interface Workloads {
+  readonly pods: readonly V1Pod[];
+  readonly statefulSets: readonly V1StatefulSet[];
+  readonly components: readonly ComponentStatus[];
+  readonly certificates: readonly CertificateStatus[];
+  readonly backups: readonly BackupStatus[];
+  readonly changes: readonly ChangeStatus[];
+}
+
+interface CertificateList {
+  readonly items: readonly {
+    readonly metadata: { readonly name: string };
+    readonly status?: { readonly notAfter?: string; readonly renewalTime?: string };
+  }[];
+}
+
+/** @throws Error if the pods cannot be listed. All other objects are optional. */
+export async function readWorkloads(context: StatusContext): Promise<Workloads> {
+  const { namespace, settings, kubernetes, skip } = context;
+  const { core, apps, batch, custom } = kubernetes;
+  const labels = Object.entries(platformPodSelector({})).map((label) => label.join("="));
+  const query = { namespace, labelSelector: labels.join() };
+  const list = async <T>(
+    resource: string,
+    what: string | undefined,
+    request: Promise<{ readonly items: readonly T[] } | undefined>,
+  ): Promise<readonly T[]> => {
+    const explained = request.catch(explainForbidden(`list ${resource}`, namespace));
+    return (await explained.catch(what === undefined ? () => undefined : skip(what)))?.items ?? [];
+  };
+  const certificateQuery = { ...query, group: "cert-manager.io", version: "v1", plural: "certificates" };
+  const [{ items: pods }, statefulSets, deployments, jobs, cronJobs, certificates] = await Promise.all([
+    core.listNamespacedPod(query).catch(explainForbidden("list pods", namespace)),
+    list("statefulsets", "rolling restarts", apps.listNamespacedStatefulSet(query)),
+    list("deployments", "components", apps.listNamespacedDeployment(query)),
+    list("jobs", "running Jobs", batch.listNamespacedJob(query)),
+    list("cronjobs", settings.backup.enabled ? "backups" : undefined, batch.listNamespacedCronJob(query)),
+    // Without cert-manager, the API server's 404 looks like that of a proxy and would be retried.
+    usesTls(settings) || hasZooKeeperCertificate(settings)
+      ? list(
+          "certificates.cert-manager.io",
+          "certificates",
+          (custom.listNamespacedCustomObject(certificateQuery) as Promise<CertificateList>).catch(ignoreStatus(404)),
+        )
+      : [],
+  ]);
+  return {
+    pods,
+    statefulSets,
+    components: listComponents([...deployments, ...statefulSets]),
+    certificates: certificates.map(({ metadata: { name }, status }) => ({
+      name,
+      expiresAt: status?.notAfter ?? null,
+      renewsAt: status?.renewalTime ?? null,
+    })),
+    backups: listBackups(cronJobs, settings.names.brokers),
+    changes: [
+      ...statefulSets.flatMap((set) => describeRollingRestart(set, pods)),
+      ...jobs.flatMap((job) => describeRunningJob(job, context)),
+    ],
+  };
+}
+
+function listComponents(workloads: readonly (V1Deployment | V1StatefulSet)[]): ComponentStatus[] {
+  return workloads
+    .filter((workload) => nodeRoleOf(workload) === undefined && workload.metadata?.name !== IMAGE_CHECK_APP)
+    .map(({ metadata, spec, status }) => ({
+      name: metadata?.name ?? "",
+      ready: status?.readyReplicas ?? 0,
+      replicas: spec?.replicas ?? 0,
+    }))
+    .filter(({ replicas }) => replicas > 0);
+}
+
+function listBackups(cronJobs: readonly V1CronJob[], brokers: string): BackupStatus[] {
+  const { backup, archive } = backupObjectNames(brokers);
+  const kinds = [
+    ["metadata", backup],
+    ["records", archive],
+  ] as const;
+  return kinds.flatMap(([kind, cronJob]) => {
+    const { metadata, spec, status } = cronJobs.find((found) => found.metadata?.name === cronJob) ?? {};
+    if (!spec) return [];
+    const lastSuccessfulTime = status?.lastSuccessfulTime;
+    const since = (lastSuccessfulTime ?? metadata?.creationTimestamp)?.getTime() ?? 0;
+    return {
+      kind,
+      cronJob,
+      lastSuccessAt: lastSuccessfulTime?.toISOString() ?? null,
+      lastRunFailed: !status?.active?.length && (status?.lastScheduleTime?.getTime() ?? 0) > since,
+      overdue: Date.now() - since > maxHoursBetweenRuns(spec.schedule) * HOUR_MS,
+    };
+  });
+}
+
+function describeRollingRestart({ metadata, spec, status }: V1StatefulSet, pods: readonly V1Pod[]): ChangeStatus[] {
+  const name = metadata?.name ?? "";
+  const own = pods.filter((pod) => pod.metadata?.name?.replace(/-\d+$/, "") === name);
+  const updated = own.filter((pod) => pod.metadata?.labels?.["controller-revision-hash"] === status?.updateRevision);
+  const [done, total] = [updated.filter(isPodReadyOrDone).length, spec?.replicas ?? 0];
+  // The current revision changes once the last pod is ready. It equals the update revision again after a rollback.
+  const isRolling = updated.length < own.length || (status?.currentRevision !== status?.updateRevision && done < total);
+  return isRolling ? [{ kind: "restart", message: `Rolling restart of ${name}: ${done} of ${total} pods done.` }] : [];
+}
+
+function describeRunningJob({ metadata, status }: V1Job, { kubectl }: StatusContext): ChangeStatus[] {
+  const isScheduled = metadata?.ownerReferences?.some(({ kind }) => kind === "CronJob");
+  if (isScheduled || !status?.active) return [];
+  const name = metadata?.name ?? "";
+  return [{ kind: "job", message: `Job ${name} is running.`, command: kubectl(`logs -f job/${name}`) }];
+}

@@ -1,0 +1,282 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { type AddressInfo, createServer, type Server } from "node:net";
+import type { V1Pod } from "@kubernetes/client-node";
+import { UnsupportedApiError } from "@platformatic/kafka";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import { BrokerUnreachableError } from "../../../../deploy/cluster/direct/errors.ts";
+import { StackNotFoundError } from "../../../../deploy/engine/errors.ts";
+import { listMultiStepProcedures } from "../../../../deploy/next/steps.ts";
+import { createStatusContext, type StatusContext } from "../../../../deploy/status/context.ts";
+import { type Deployment, describeProcedure } from "../../../../deploy/status/deployed.ts";
+import { formatStatus } from "../../../../deploy/status/format.ts";
+import type { PlatformStatus } from "../../../../deploy/status/report.ts";
+import { collectStatus } from "../../../../deploy/status/status.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { DAY_MS, HOUR_MS } from "../../../../kafka/values/units.ts";
+import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
+import {
+  type FakePortForwards,
+  kafkaPod,
+  labelsOf,
+  startFakePortForwards,
+} from "../../../support/fakes/fakePortForwards.ts";
+import { loadTestSettings } from "../../../support/settings/load.ts";
+
+const settingsWith = (input: SettingsInput = {}) =>
+  loadTestSettings({
+    preset: "none",
+    environment: "dev",
+    namespace: { name: "kafka" },
+    kafka: { replicas: 3 },
+    security: { mode: "scram-tls" },
+    ...input,
+  }).settings;
+const inMs = (ms: number): string => new Date(Date.now() + ms).toISOString();
+const messages = (findings: PlatformStatus["problems"]): string[] => findings.map(({ message }) => message);
+const named = (name: string, fields: object, app = name) => ({ metadata: { name, labels: labelsOf(app) }, ...fields });
+
+describe("status", () => {
+  const settings = settingsWith();
+  let api: FakePortForwards;
+  let kafka: FakeBrokers;
+  let pods: V1Pod[];
+  let servers: Server[];
+  /** Replaces the responses of the fake brokers. */
+  let responses: Record<string, (broker: number | undefined) => unknown>;
+
+  const contextOf = (): StatusContext =>
+    createStatusContext({ stack: "shop", access: api.access, settings, flags: "--local", timeoutMs: 5_000 });
+  const call = async (target: string | { port: number }, name: string, ...args: unknown[]): Promise<unknown> =>
+    (await responses[name]?.(typeof target === "string" ? undefined : target.port - 9092)) ??
+    (kafka.cluster.call as (...all: unknown[]) => Promise<unknown>)(target, name, ...args);
+  const read = (
+    deployment: Promise<Deployment | undefined> = Promise.resolve({ applied: settings, changes: [] }),
+  ): Promise<PlatformStatus> => {
+    const client = { call, close: () => Promise.resolve() } as KafkaClusterClient;
+    return collectStatus({ ...contextOf(), withBrokers: (work) => work(client) }, deployment);
+  };
+  const readThroughPortForwards = (): Promise<PlatformStatus> => collectStatus(contextOf(), Promise.resolve(undefined));
+  const respond = async (target: string, text: string): Promise<void> => {
+    const server = createServer((socket) => socket.once("data", () => socket.end(text)));
+    servers.push(server);
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    api.ports.set(target, (server.address() as AddressInfo).port);
+  };
+
+  beforeEach(async () => {
+    api = await startFakePortForwards();
+    servers = [];
+    pods = ["kafka", "kafka-controller"].flatMap((set) => [0, 1, 2].map((id) => kafkaPod(`${set}-${id}`)));
+    api.objects["pods"] = pods;
+    kafka = fakeBrokers(3, { "orders-0": [0, 1, 2], "orders-1": [1, 2, 0], "logs-0": [2] });
+    Object.assign(kafka, { volume: 100 * 2 ** 30, minIsr: 2 });
+    responses = {
+      DescribeClientQuotas: () => ({ errorCode: 0, entries: [] }),
+      ListGroups: () => ({ errorCode: 0, groups: [] }),
+    };
+  });
+  afterEach(() => {
+    api.close();
+    for (const server of servers) server.close();
+  });
+
+  it("shows a healthy stack without lines or columns for what it lacks", async () => {
+    assert.deepEqual(formatStatus(await read()).split("\n"), [
+      "NODE                ROLE        STATUS  RESTARTS  LEADERS  REPLICAS  DISK USED",
+      "kafka-0             broker      ready   0         1        2         2% of 100 GiB",
+      "kafka-1             broker      ready   0         1        2         2% of 100 GiB",
+      "kafka-2             broker      ready   0         1        3         3% of 100 GiB",
+      "kafka-controller-0  controller  ready   0",
+      "kafka-controller-1  controller  ready   0",
+      "kafka-controller-2  controller  ready   0",
+      "",
+      `Kafka       ${settings.kafka.version}, scram-tls`,
+      "Quorum      3 of 3 voters in sync, led by kafka-controller-0",
+      "Partitions  3 in 2 topics, all in sync",
+      "Throttling  none",
+      "",
+      "Stack shop is healthy.",
+    ]);
+  });
+
+  it("gives the sidecar's reason for a broker that is down, and counts its partitions", async () => {
+    pods[2] = kafkaPod("kafka-2", { ready: false });
+    await respond("kafka-2:9080", "HTTP/1.1 503 Service Unavailable\r\n\r\nbroker 2 is not registered, or fenced\n");
+    kafka.up.delete(2);
+    kafka.partitions.set("orders-0", { replicas: [0, 1, 2], isr: [0, 1], leader: 0 });
+    kafka.partitions.set("orders-1", { replicas: [1, 2, 0], isr: [1], leader: 1 });
+    kafka.partitions.set("logs-0", { replicas: [2], isr: [2], leader: -1 });
+    const { health, problems } = await read();
+    assert.equal(health, "unhealthy");
+    assert.deepEqual(messages(problems), [
+      "kafka-2 is not ready: broker 2 is not registered, or fenced.",
+      "1 partition is offline (logs).",
+      "1 partition is below min.insync.replicas, so writes with acks=all fail (orders).",
+      "2 partitions are under-replicated (orders).",
+    ]);
+    assert.equal(problems[0]?.command, "kubectl -n kafka logs kafka-2 -c sidecar");
+  });
+
+  it("reports a broker that hangs before Kubernetes does, and still shows the lag on the other brokers", async () => {
+    responses["DescribeConfigs"] = (broker) => {
+      if (broker === 1) throw new BrokerUnreachableError("Broker kafka-1 is unreachable: no response within 4s.");
+    };
+    responses["ListGroups"] = (broker) => {
+      assert.notEqual(broker, 1);
+      const groups = ["billing", "audit", "kafka-platform.verify"].map((groupId) => ({ groupId }));
+      return { errorCode: 0, groups: broker === 0 ? groups : [] };
+    };
+    responses["DescribeGroups"] = () => ({ groups: [{ errorCode: 0, groupId: "billing", members: [] }] });
+    const behind = (groupId: string, records: number) => {
+      const committedOffset = BigInt(2 ** 50 - records);
+      const partitions = [0, 1].map((partitionIndex) => ({ partitionIndex, errorCode: 0, committedOffset }));
+      return { groupId, topics: [{ name: "orders", partitions }] };
+    };
+    responses["OffsetFetch"] = () => ({
+      groups: [behind("audit", 5), behind("billing", 1200), behind("kafka-platform.verify", 9000)],
+    });
+    const status = await read();
+    assert.deepEqual(messages(status.problems), ["kafka-1 is not ready: Kafka does not respond."]);
+    assert.match(formatStatus(status), /^Largest lag {2}1,200 records, group billing on orders \(no members\)$/m);
+    assert.deepEqual(
+      status.unseen.map(({ what }) => what),
+      ["the lag in 1 partition", "the disk and consumer groups of kafka-1"],
+    );
+  });
+
+  it("explains each pod when all brokers are down", async () => {
+    const message = "0/3 nodes are available: 3 Insufficient cpu. preemption: not helpful.";
+    const unscheduled = { phase: "Pending", conditions: [{ type: "PodScheduled", status: "False", message }] };
+    for (const pod of pods.slice(0, 2)) Object.assign(pod, { status: unscheduled });
+    pods[2] = kafkaPod("kafka-2", { ready: false });
+    const crashed = { started: false, restartCount: 4, state: { terminated: { exitCode: 1 } } };
+    Object.assign(pods[2].status?.containerStatuses?.[0] ?? {}, crashed);
+    assert.deepEqual(
+      formatStatus(await readThroughPortForwards())
+        .split("\n")
+        .slice(-8),
+      [
+        "Not seen",
+        "  The quorum, partitions, disks, throttling and lag: No broker responds.",
+        "",
+        "Stack shop is unhealthy:",
+        "  kafka-0, kafka-1 are not ready: the pod cannot be scheduled (0/3 nodes are available: 3 Insufficient cpu).",
+        "    kubectl -n kafka describe pod kafka-0",
+        "  kafka-2 is not ready: container kafka keeps crashing.",
+        "    kubectl -n kafka logs kafka-2 -c kafka --previous",
+      ],
+    );
+  });
+
+  it("is unhealthy if ready pods do not respond, but unknown if the account may not ask them", async () => {
+    assert.equal((await readThroughPortForwards()).health, "unhealthy");
+    api.forbidden.add("portforward");
+    const status = await readThroughPortForwards();
+    assert.equal(status.health, "unknown");
+    assert.match(formatStatus(status), /needs the permission to get and create pods\/portforward in namespace kafka/);
+  });
+
+  it("keeps the brokers' answers if the controllers do not respond", async () => {
+    responses["DescribeQuorum"] = () => Promise.reject(new Error("Request timed out"));
+    const { problems, partitions } = await read();
+    assert.deepEqual(messages(problems), ["The controllers do not respond, so the quorum may have no leader."]);
+    assert.equal(partitions?.total, 3);
+  });
+
+  it("misses a broker that somebody scaled away, but not a broker that is not deployed yet", async () => {
+    pods.splice(2, 1);
+    api.objects["statefulsets"] = [named("kafka", { spec: { replicas: 2 } })];
+    const [problem] = (await read()).problems;
+    assert.equal(problem?.message, "kafka-2 is not ready: StatefulSet kafka is scaled to 2 pods.");
+    assert.match(problem.command ?? "", /kafka-platform up shop --refresh --local$/);
+    const applied = { ...settings, kafka: { ...settings.kafka, replicas: 2 } };
+    assert.deepEqual((await read(Promise.resolve({ applied, changes: [] }))).problems, []);
+  });
+
+  it("lists changes that are under way, and does not count a replica that is being copied as missing", async () => {
+    for (const [id, pod] of pods.slice(0, 3).entries())
+      Object.assign(pod.metadata?.labels ?? {}, { "controller-revision-hash": id === 2 ? "new" : "old" });
+    const revisions = { currentRevision: "old", updateRevision: "new" };
+    api.objects["statefulsets"] = [named("kafka", { spec: { replicas: 3 }, status: revisions })];
+    api.objects["jobs"] = [named("kafka-settle-1", { status: { active: 1 } }), named("kafka-verify-1", { status: {} })];
+    kafka.partitions.set("logs-0", { replicas: [0, 2], isr: [2], leader: 2, target: { replicas: [0], looks: 9 } });
+    kafka.configs.set("broker:2", new Map([["leader.replication.throttled.rate", String(50 * 2 ** 20)]]));
+    const status = await read();
+    assert.equal(status.health, "healthy");
+    assert.deepEqual(messages(status.changes), [
+      "Rolling restart of kafka: 1 of 3 pods done.",
+      "Job kafka-settle-1 is running.",
+      "Reassignment of 1 partition.",
+    ]);
+    assert.match(formatStatus(status), /^Throttling {2}replication at 50 MiB\/s on kafka-2$/m);
+  });
+
+  it("suggests the command for the next step of each multi-step change", () => {
+    const commands = listMultiStepProcedures(settingsWith({ kafka: { version: "4.1.1" } }), "scram").flatMap(
+      (procedure) => describeProcedure(procedure, contextOf()).command?.replace(/^.*kafka-platform /, "") ?? [],
+    );
+    for (const command of ["migrate shop security --local", "rotate shop ca --local", "upgrade shop --local"])
+      assert.ok(commands.includes(command), commands.join("\n"));
+  });
+
+  it("reports full disks, the disk guard, certificates, backups and components", async () => {
+    kafka.volumes.set(0, 2.125 * 2 ** 30).set(1, 2.375 * 2 ** 30);
+    const quota = { entity: [{ entityType: "user" }], values: [{ key: "producer_byte_rate", value: 16_381 }] };
+    responses["DescribeClientQuotas"] = () => ({ errorCode: 0, entries: [quota] });
+    api.objects["certificates"] = [
+      named("late", { status: { notAfter: inMs(9 * DAY_MS), renewalTime: inMs(-DAY_MS) } }),
+      named("old", { status: { notAfter: inMs(-3 * DAY_MS) } }),
+    ];
+    const failedRun = { lastSuccessfulTime: inMs(-HOUR_MS / 2), lastScheduleTime: inMs(-1_000) };
+    api.objects["cronjobs"] = [
+      named("kafka-backup", { spec: { schedule: "0 2 * * *" }, status: { lastSuccessfulTime: inMs(-30 * HOUR_MS) } }),
+      named("kafka-archive", { spec: { schedule: "*/15 * * * *" }, status: failedRun }),
+    ];
+    api.objects["deployments"] = [
+      named("kafka-ui", { spec: { replicas: 1 } }),
+      named("schema-registry", { spec: { replicas: 2 }, status: { readyReplicas: 1 } }),
+    ];
+    const status = await read();
+    assert.deepEqual(messages(status.problems), [
+      "The disk of kafka-0 is nearly full. Raise kafka.storage.data or lower the retention.",
+      "The disk guard limits producers to 16 KiB/s until space is free.",
+      "Certificate old has expired.",
+      "The scheduled backup is overdue.",
+      "kafka-ui has no ready pod.",
+    ]);
+    assert.deepEqual(messages(status.warnings), [
+      "The disk of kafka-1 is filling up.",
+      "The renewal of certificate late is overdue.",
+      "The last scheduled archive of records failed.",
+      "schema-registry has 1 of 2 pods ready.",
+    ]);
+    assert.match(
+      formatStatus(status),
+      /^Certificates +old expired 3d ago\nLast backup +30h ago\nLast archive +30m ago$/m,
+    );
+  });
+
+  it("asks the members of ZooKeeper for their leader", async () => {
+    pods.splice(3, 3, ...[0, 1, 2].map((id) => kafkaPod(`zookeeper-${id}`)));
+    responses["DescribeQuorum"] = () => Promise.reject(new UnsupportedApiError("Unsupported API DescribeQuorum."));
+    await respond("zookeeper-0:2181", "Mode: follower\n");
+    await respond("zookeeper-1:2181", "Mode: leader\n");
+    await respond("zookeeper-2:2181", "This ZooKeeper instance is not currently serving requests\n");
+    const status = await read(Promise.resolve(undefined));
+    assert.match(formatStatus(status), /^ZooKeeper +2 of 3 members in sync, led by zookeeper-1$/m);
+    assert.deepEqual(messages(status.problems), ["The quorum's leader is not followed by zookeeper-2."]);
+  });
+
+  it("works without the Pulumi state, and fails only if the cluster does not have the stack either", async () => {
+    const noStack = (): Promise<never> => {
+      const rejected = Promise.reject(new StackNotFoundError("shop", undefined));
+      rejected.catch(() => undefined);
+      return rejected;
+    };
+    const { health, unseen } = await read(noStack());
+    assert.deepEqual([health, unseen[0]?.what], ["healthy", "multi-step changes"]);
+    pods.length = 0;
+    await assert.rejects(read(noStack()), StackNotFoundError);
+  });
+});
