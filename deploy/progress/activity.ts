@@ -83,7 +83,7 @@ export function describeStatefulSetRollout(
   if (current === undefined || restarting.size === 0) return countReadyPods(replicas - unready.length, replicas);
   const others = unready.filter((name) => name !== current);
   return {
-    stage: `${restarting.has(current) ? "Restarting" : "Starting"} ${current} (${position + 1} of ${replicas})`,
+    stage: `${restarting.has(current) ? "Restarting" : "Starting"} ${current}${replicas > 1 ? ` (${position + 1} of ${replicas})` : ""}`,
     ...(others.length > 0 ? { detail: `also waiting for ${others.join(", ")}` } : {}),
   };
 }

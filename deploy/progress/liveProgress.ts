@@ -28,6 +28,8 @@ export interface ProgressTask {
   readonly update: (detail: string) => void;
   /** Ends the task. It leaves a line only if a text is given. */
   readonly finish: (text?: string) => void;
+  /** Ends the task with a line about its failure. The caller reports the cause. */
+  readonly fail: () => void;
 }
 
 export interface ProgressDisplay {
@@ -70,8 +72,8 @@ export function startProgressDisplay(
   const printed = new Set<string>(shownWarnings.map(({ text }) => text));
   const errorByUrn = new Map<string, string>();
   const failedAt = new Map<string, number>();
-  const begunAt = Date.now();
-  let silence = { since: begunAt, ms: silenceSeconds * 1000 };
+  let idleSince = Date.now();
+  let silence = { since: idleSince, ms: silenceSeconds * 1000 };
   let isStopped = false;
 
   const printOnce = (line: string, key: string = line): void => {
@@ -100,7 +102,7 @@ export function startProgressDisplay(
     ];
     const more = others.length > 0 ? ` and ${others.length} more` : "";
     if (minor) lines.push(formatStatus(minor.words.running + more, undefined, minor.since));
-    return lines.length > 0 ? lines : [formatStatus("Working", undefined, begunAt)];
+    return lines.length > 0 ? lines : [formatStatus("Preparing the next step", undefined, idleSince)];
   };
   const draw = (): void => {
     if (!screen.isTerminal || isStopped) return;
@@ -145,7 +147,7 @@ export function startProgressDisplay(
   };
   const onFailed = (step: Step, isInterrupted: boolean): void => {
     const words = describeStep(step);
-    const work = words ? words.running.replace(/^./, (letter) => letter.toLowerCase()) : `changing ${step.name}`;
+    const work = words ? lowerFirst(words.running) : `changing ${step.name}`;
     const what = `${work}${words?.object === undefined ? "" : ` (${words.object})`}`;
     if (!isInterrupted) {
       printOnce(colors.danger(`✗ Failed while ${what}`));
@@ -160,6 +162,7 @@ export function startProgressDisplay(
       return;
     }
     if (steps.get(step.urn)?.step.op === step.op) steps.delete(step.urn);
+    idleSince = Date.now();
     if (event.kind === "failed") {
       onFailed(step, event.stopped === true);
       return;
@@ -194,7 +197,12 @@ export function startProgressDisplay(
           task.detail = detail;
           if (verbose) printOnce(colors.faint(`  ${detail}`));
         },
+        fail: () => {
+          if (tasks.delete(task)) printOnce(colors.danger(`✗ Failed while ${lowerFirst(title)}`));
+          draw();
+        },
         finish: (text) => {
+          idleSince = Date.now();
           if (tasks.delete(task) && text !== undefined) printFinished(text, (Date.now() - task.since) / 1000);
           draw();
         },
@@ -207,6 +215,8 @@ export function startProgressDisplay(
     stop,
   };
 }
+
+const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 
 /** Returns a line such as `Starting the brokers: 2 of 3 pods are ready (37 s, 51 s last time)`. */
 function formatStatus(title: string, detail: string | undefined, since: number, lastSeconds?: number): string {

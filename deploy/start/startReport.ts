@@ -1,0 +1,58 @@
+/** Runs `start` under the progress display, and formats its result. */
+
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { type Colors, colorsFor, NO_COLORS } from "../cli/colors.ts";
+import { describeUnreadyPods } from "../cluster/cluster.ts";
+import { ResourceFailedError } from "../engine/errors.ts";
+import { findRemediesForError } from "../engine/remedies.ts";
+import { openStepDurationCache } from "../engine/stepTimes.ts";
+import { formatPlanDataLosses } from "../plan/notices.ts";
+import { startProgressDisplay } from "../progress/liveProgress.ts";
+import { formatElapsed } from "../progress/stepWords.ts";
+import { formatConnectionGuide } from "./connectionGuide.ts";
+import { describeOmittedComponents } from "./omittedComponents.ts";
+import { type StartedStack, type StartRequest, startStack } from "./startStack.ts";
+
+/** This is longer than in other commands, so that a healthy start fits on one screen even on a slow machine. */
+const SILENCE_SECONDS = 60;
+
+/** Starts a stack, and shows the progress on standard error. If a resource fails, it also prints the unready pods. */
+export async function startWithProgress(request: StartRequest): Promise<StartedStack> {
+  const display = startProgressDisplay(process.stderr, openStepDurationCache(request.stack), {
+    verbose: request.verbose,
+    colors: colorsFor(process.stderr),
+    silenceSeconds: SILENCE_SECONDS,
+  });
+  let cluster: KubeconfigSource | undefined;
+  const beforeDeploy: StartRequest["beforeDeploy"] = async (engine, access) => {
+    cluster = access;
+    return (await request.beforeDeploy?.(engine, access)) ?? {};
+  };
+  try {
+    return await startStack({ ...request, beforeDeploy }, display);
+  } catch (error) {
+    if (error instanceof ResourceFailedError && cluster) {
+      for (const namespace of new Set(error.resources.flatMap((resource) => resource.namespace ?? []))) {
+        const pods = (await describeUnreadyPods(cluster, namespace).catch(() => [])).join("\n\n");
+        if (pods !== "") display.print([pods, ...findRemediesForError(pods)].join("\n"));
+      }
+    }
+    throw error;
+  } finally {
+    display.stop();
+  }
+}
+
+export function formatStartResult(
+  { access, platform, result, omitted, seconds, secondsToFirstRecords }: StartedStack,
+  { stack, topic, access: requested }: StartRequest,
+  colors: Colors = NO_COLORS,
+): string {
+  const missing = describeOmittedComponents(stack, omitted);
+  return [
+    ...formatPlanDataLosses(result),
+    colors.success(`Done in ${formatElapsed(seconds)} (${secondsToFirstRecords.toFixed(1)} s to the first records).`),
+    formatConnectionGuide(platform, access, { stack, ...(topic === undefined ? {} : { topic }) }, !requested),
+    ...(missing === undefined ? [] : [missing]),
+  ].join("\n");
+}
