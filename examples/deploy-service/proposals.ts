@@ -102,8 +102,10 @@ export class ProposalManager {
   propose({ text, ...change }: ChangeRequest, by: string): DeployProposal {
     const { stack, pullRequest } = change;
     const open = this.#filter(stack, "planning", "waiting", "approved");
+    // Replacing a proposal closes it, so a proposal that has taken over somebody else's approval is not replaced.
+    const isOwn = (candidate: DeployProposal): boolean => candidate.by === by && (candidate.owner ?? by) === by;
     const replaced = open.filter(
-      (candidate) => pullRequest !== undefined && candidate.pullRequest === pullRequest && candidate.by === by,
+      (candidate) => pullRequest !== undefined && candidate.pullRequest === pullRequest && isOwn(candidate),
     );
     if (open.length - replaced.length >= MAX_OPEN_PROPOSALS)
       throw new HttpRequestError(

@@ -133,6 +133,14 @@ describe("the deploy service", () => {
       assert.equal((await service.get(3)).state, "closed");
     });
 
+    it("are not discarded by somebody who takes one over and then replaces their own proposal", async () => {
+      service.repository.pullRequest(7, { "Pulumi.prod.yaml": stackFileWithHeap("3g") });
+      await service.approve("bob", await service.propose("alice", { pullRequest: "7" }));
+      await service.propose("carol", { pullRequest: "7" });
+      const { state, owner } = await service.propose("carol", { pullRequest: "7" });
+      assert.deepEqual([state, owner], ["approved", "alice@example.com"]);
+    });
+
     it("are not accepted from a header that a proxy has folded into one line", async () => {
       const { review } = await service.propose("alice");
       const folded = { "x-forwarded-email": "alice@example.com, alice@example.com" };
