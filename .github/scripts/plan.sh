@@ -25,8 +25,14 @@ HEADING="${STACK##*/} -->"$'\n'"$(head -n 3 "$plan")"$'\n'
 export HEADING
 matching='.[] | select(.user.login == "github-actions[bot]")
   | select(.body | startswith("<!-- preview " + env.HEADING) or startswith("<!-- teams " + env.HEADING)) | .id'
-number=$(gh api "repos/$GITHUB_REPOSITORY/commits/$GITHUB_SHA/pulls" --jq '.[0].number // empty')
-if [[ -n $number && -n $(gh api --paginate "repos/$GITHUB_REPOSITORY/issues/$number/comments" --jq "$matching") ]]; then
+find_comments() {
+  number=$(gh api "repos/$GITHUB_REPOSITORY/commits/$GITHUB_SHA/pulls" --jq '.[0].number // empty') || return
+  [[ -z $number ]] || comments=$(gh api --paginate "repos/$GITHUB_REPOSITORY/issues/$number/comments" --jq "$matching")
+}
+# This is only a hint for the reviewers, so a failure of GitHub's API does not stop the deployment.
+if ! find_comments; then
+  printf "\n⚠️ **The pull request's comments could not be read.** Read the plan before you approve.\n"
+elif [[ -n ${comments:-} ]]; then
   printf '\nPull request #%s showed the same fingerprint. Comments can be edited, so base your approval on the plan above.\n' "$number"
 else
   printf '\n⚠️ **No pull request showed this plan.** Read it before you approve.\n'

@@ -23,6 +23,7 @@ jobs:
         run: bash .github/scripts/team-files.sh
         env:
           NUMBER: ${{ github.event.pull_request.number }}
+          SHA: ${{ github.event.pull_request.head.sha }}
       - name: Preview
         # Naming the shell enables pipefail, so that a refusal fails the step.
         shell: bash
@@ -33,7 +34,7 @@ jobs:
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}
       - if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: plan-${{ inputs.stack }}
           path: ${{ runner.temp }}/plan.md
@@ -56,7 +57,7 @@ jobs:
           sparse-checkout: .github/scripts
           persist-credentials: false
       # If the preview failed early, there is no plan. The comment then reports the failure.
-      - uses: actions/download-artifact@634f93cb2916e3fdff6788551b99b062d0335ce0 # v5.0.0
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         continue-on-error: true
         with:
           name: plan-${{ inputs.stack }}

@@ -102,7 +102,7 @@ jobs:
       - if: failure()
         run: kind export logs --name kafka-platform "$RUNNER_TEMP/logs"
       - if: failure()
-        uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
           name: kind-logs-${{ matrix.runner }}-${{ matrix.pulumi }}
           path: ${{ runner.temp }}/logs

@@ -167,7 +167,7 @@ describeOnLinux("the workflows' scripts", () => {
     const dir = mkdtempSync(join(tmpdir(), "kafka-platform-workflow-"));
     const read = (name: string) => (existsSync(join(dir, name)) ? readFileSync(join(dir, name), "utf8") : "");
     const gh =
-      'case "$*" in *--method*) echo "$4 $5" > sent ;; */pulls*) echo 7 ;; *) printf %s "$FOUND"; printf %s "$HEADING" > heading ;; esac';
+      '[ -z "$OFFLINE" ] || exit 1; case "$*" in *--method*) echo "$4 $5" > sent ;; */pulls*) echo 7 ;; *) printf %s "$FOUND"; printf %s "$HEADING" > heading ;; esac';
     const platform = `require("fs").writeFileSync("words", process.argv.slice(2).join(" "));
       process.stdout.write(require("fs").readFileSync("printed")); process.exitCode = ${review?.outcome === "refused" ? 3 : 0};`;
     const programs = {
@@ -263,6 +263,12 @@ describeOnLinux("the workflows' scripts", () => {
       [isFound(PLAN, "prod"), isFound(PLAN, "dev"), isFound({ ...PLAN, losesData: true }, "prod")],
       [true, false, false],
     );
+  });
+
+  it("pass the fingerprint on even if GitHub's API does not answer", () => {
+    const { status, output, summary } = run(plan, PLAN, { OFFLINE: "yes" });
+    assert.deepEqual([status, output], [0, "fingerprint=1.a-b.c_d\n"]);
+    assert.match(summary, /The pull request's comments could not be read/);
   });
 
   it("pass nothing on if there is nothing to apply", () => {
