@@ -68,7 +68,7 @@ export function diagnoseContainers({ metadata, spec, status }: Pod): ContainerFa
   });
 }
 
-function memoryRemedy(section: string | undefined, container: string): string {
+export function memoryRemedy(section: string | undefined, container: string): string {
   if (section !== undefined && ["kafka", "zookeeper", "prepare"].includes(container)) {
     return `Raise ${section}.resources.limits.memory or lower ${section}.heap`;
   }

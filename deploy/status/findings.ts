@@ -19,14 +19,14 @@ export function findProblems(facts: StatusFacts, { kubectl }: Commands): StatusF
   const unready = nodes.filter(({ ready }) => !ready);
   for (const [reason, alike] of groupBy(unready, (node) => node.reason?.message)) {
     const subject = `${summarizeList(alike.map(({ pod }) => pod))} ${alike.length === 1 ? "is" : "are"}`;
-    report(`${subject} not ready: ${reason}.`, alike[0]?.reason?.command);
+    problems.push({ ...alike[0]?.reason, message: `${subject} not ready: ${reason}.` });
   }
   for (const { kind, leader, behind } of quorums) {
     if (leader === null) report(`The ${kind === "kraft" ? "KRaft" : "ZooKeeper"} quorum has no leader.`);
     // A member that is not ready has been reported above.
     const silent = behind.filter((pod) => !unready.some((node) => node.pod === pod));
     if (leader !== null && silent.length > 0)
-      report(`The quorum's leader is not followed by ${summarizeList(silent)}.`);
+      report(`${summarizeList(silent)} ${silent.length === 1 ? "does" : "do"} not follow the quorum's leader.`);
   }
   const reportPartitions = (affected: AffectedPartitions | undefined, state: string): void => {
     if (!affected?.count) return;
@@ -59,6 +59,16 @@ export function findWarnings(facts: StatusFacts, { kubectl }: Commands): StatusF
   const { nodes, certificates, backups, components, checkedAt } = facts;
   const now = Date.parse(checkedAt);
   const warnings: StatusFinding[] = [];
+  // A server that crashes every few minutes is ready most of the time.
+  const restarted = nodes.flatMap(({ pod, ready, lastExit }) =>
+    ready && lastExit && Date.parse(lastExit.at) > now - HOUR_MS ? [{ pod, ...lastExit }] : [],
+  );
+  for (const [what, alike] of groupBy(restarted, ({ container, reason }) => `container ${container} ${reason}`)) {
+    warnings.push({
+      message: `${summarizeList(alike.map(({ pod }) => pod))} restarted within the last hour: ${what}.`,
+      command: kubectl(`logs ${alike[0]?.pod} -c ${alike[0]?.container} --previous`),
+    });
+  }
   const low = nodes.filter(({ disk }) => disk?.level === "low").map(({ pod }) => pod);
   if (low.length > 0) warnings.push({ message: `The disk of ${summarizeList(low)} is filling up.` });
   for (const { name, expiresAt, renewsAt } of certificates) {

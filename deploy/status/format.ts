@@ -1,11 +1,12 @@
 /** Formats the status for the terminal. The verdict comes last, so that it stays visible below a long table. */
-import { groupBy } from "../../kafka/values/lists.ts";
+import { groupBy, sum } from "../../kafka/values/lists.ts";
 import { alignTableRows, pluralize, summarizeList } from "../../kafka/values/messageText.ts";
 import { DAY_MS, formatBytes, HOUR_MS, MINUTE_MS, SECOND_MS } from "../../kafka/values/units.ts";
 import { type Colors, NO_COLORS } from "../cli/colors.ts";
 import type {
   BackupStatus,
   CertificateStatus,
+  DiskStatus,
   LagStatus,
   NodeStatus,
   PartitionsStatus,
@@ -17,12 +18,16 @@ import type {
 
 type Style = Colors["danger"];
 
+/** With more nodes than this, the output would no longer fit on one screen. */
+const MAX_SINGLE_NODES = 12;
+
 export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS): string {
   const { changes, unseen, warnings } = status;
   const section = (title: string, findings: readonly StatusFinding[], style: Style = colors.heading): string[] =>
     findings.length === 0 ? [] : [style(title), ...formatFindings(findings, colors)];
   const notSeen = [...groupBy(unseen, ({ reason }) => reason)].map(([reason, parts]) => ({
-    message: `${capitalize(parts.map(({ what }) => what).join(", "))}: ${reason}`,
+    message: capitalize(parts.map(({ what }) => what).join("; ")),
+    detail: reason,
   }));
   return [
     formatNodes(status, colors),
@@ -38,7 +43,11 @@ export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS)
 }
 
 const formatFindings = (findings: readonly StatusFinding[], { faint }: Colors): string[] =>
-  findings.flatMap(({ message, command }) => [`  ${message}`, ...(command ? [`    ${faint(command)}`] : [])]);
+  findings.flatMap(({ message, detail, command }) => [
+    `  ${message}`,
+    ...(detail ? [`    ${detail}`] : []),
+    ...(command ? [`    ${faint(command)}`] : []),
+  ]);
 
 function formatVerdict({ stack, health }: PlatformStatus, { success, danger, warning }: Colors): string {
   if (health === "healthy") return success(`Stack ${stack} is healthy.`);
@@ -49,39 +58,67 @@ function formatVerdict({ stack, health }: PlatformStatus, { success, danger, war
 function formatNodes({ nodes, quorums, checkedAt }: PlatformStatus, colors: Colors): string[] {
   if (nodes.length === 0) return [];
   const voters = quorums.flatMap(({ members }) => members);
-  const allColumns: readonly (readonly [title: string, cell: (node: NodeStatus) => string | number | undefined])[] = [
-    ["NODE", ({ pod }) => pod],
-    ["ROLE", ({ pod, role }) => (role === "broker" && voters.includes(pod) ? "broker, controller" : role)],
-    ["ZONE", ({ zone }) => zone],
-    ["STATUS", ({ state }) => state],
-    ["RESTARTS", ({ restarts }) => restarts],
-    ["AGE", ({ createdAt }) => createdAt && formatInterval(createdAt, checkedAt)],
-    ["LEADERS", ({ leaders }) => leaders],
-    ["REPLICAS", ({ replicas }) => replicas],
-    [
-      "DISK USED",
-      ({ disk }) =>
-        disk && `${Math.round(100 * (1 - disk.freeBytes / disk.totalBytes))}% of ${formatBytes(disk.totalBytes)}`,
-    ],
+  const roleOf = ({ pod, role }: NodeStatus): string =>
+    role === "broker" && voters.includes(pod) ? "broker, controller" : role;
+  const isFine = ({ ready, disk }: NodeStatus): boolean => ready && (disk?.level ?? "ok") === "ok";
+  const groups = [
+    ...groupBy(nodes, (node) =>
+      nodes.length > MAX_SINGLE_NODES && isFine(node) ? `${roleOf(node)}/${node.zone}` : node.pod,
+    ).values(),
   ];
-  const columns = allColumns.filter(([, cell]) => nodes.some((node) => cell(node) !== undefined));
+  const allColumns: readonly (readonly [
+    title: string,
+    cell: (group: readonly NodeStatus[]) => string | number | undefined,
+  ])[] = [
+    ["NODE", (group) => (group.length === 1 ? group[0]?.pod : `${group.length} pods`)],
+    ["ROLE", ([node]) => node && roleOf(node)],
+    ["ZONE", ([node]) => node?.zone],
+    ["STATUS", ([node]) => node?.state],
+    ["RESTARTS", (group) => sumOf(group, "restarts")],
+    ["AGE", (group) => formatYoungestAge(group, checkedAt)],
+    ["LEADERS", (group) => sumOf(group, "leaders")],
+    ["REPLICAS", (group) => sumOf(group, "replicas")],
+    ["DISK USED", formatFullestDisk],
+  ];
+  const columns = allColumns.filter(([, cell]) => groups.some((group) => cell(group) !== undefined));
   const [header = "", ...rows] = alignTableRows([
     columns.map(([title]) => title),
-    ...nodes.map((node) => columns.map(([, cell]) => String(cell(node) ?? ""))),
+    ...groups.map((group) => columns.map(([, cell]) => String(cell(group) ?? ""))),
   ]);
   return [
     colors.heading(header),
     ...rows.map((row, index) => {
-      const { ready, disk } = nodes[index] ?? {};
+      const { ready, disk } = groups[index]?.[0] ?? {};
       if (!ready || disk?.level === "full") return colors.danger(row);
       return disk?.level === "low" ? colors.warning(row) : row;
     }),
   ];
 }
 
+function sumOf(nodes: readonly NodeStatus[], key: "restarts" | "leaders" | "replicas"): number | undefined {
+  const counts = nodes.flatMap((node) => node[key] ?? []);
+  return counts.length === 0 ? undefined : sum(counts);
+}
+
+function formatYoungestAge(nodes: readonly NodeStatus[], now: string): string | undefined {
+  const times = nodes.flatMap(({ createdAt }) => createdAt ?? []);
+  const youngest = times.sort().at(-1);
+  return youngest && formatInterval(youngest, now);
+}
+
+function formatFullestDisk(nodes: readonly NodeStatus[]): string | undefined {
+  const used = ({ freeBytes, totalBytes }: DiskStatus): number => 1 - freeBytes / totalBytes;
+  const [fullest] = nodes.flatMap(({ disk }) => disk ?? []).sort((a, b) => used(b) - used(a));
+  const limit = nodes.length > 1 ? "up to " : "";
+  return fullest && `${limit}${Math.round(100 * used(fullest))}% of ${formatBytes(fullest.totalBytes)}`;
+}
+
 function formatSummary(status: PlatformStatus, colors: Colors): string[] {
   const { version, security, quorums, partitions, throttling, lag, certificates, backups, components, checkedAt } =
     status;
+  const { nodes, changes, unseen } = status;
+  if (nodes.length === 0) return [];
+  const hasSeen = (part: string): boolean => !unseen.some(({ what }) => what === part);
   const rows: readonly (readonly [label: string, text: string | undefined])[] = [
     ["Kafka", version && `${version}, ${security}`],
     ...quorums.map(
@@ -95,7 +132,9 @@ function formatSummary(status: PlatformStatus, colors: Colors): string[] {
       (backup) =>
         [backup.kind === "metadata" ? "Last backup" : "Last archive", formatBackup(backup, checkedAt)] as const,
     ),
+    ["Last backup", backups.length === 0 && hasSeen("backups") ? "none, backups are not enabled" : undefined],
     ["Components", components.map(({ name, ready, replicas }) => `${name} ${ready}/${replicas}`).join(", ")],
+    ["Under way", changes.length === 0 && unseen.length === 0 ? "no changes" : undefined],
   ];
   return alignTableRows(rows.flatMap(([label, text]) => (text ? [[label, text]] : [])));
 }
@@ -111,7 +150,7 @@ function formatPartitions(partitions: PartitionsStatus, { danger }: Colors): str
   const { total, topics, underReplicated, underMinIsr, offline } = partitions;
   const size = `${formatCount(total)} in ${pluralize(topics, "topic")}`;
   if (total === 0) return "none";
-  if (underReplicated.count + offline.count === 0) return `${size}, all in sync`;
+  if (underReplicated.count + offline.count === 0) return `${size}, none under-replicated`;
   const counts = [
     `${formatCount(underReplicated.count)} under-replicated`,
     ...(underMinIsr ? [`${formatCount(underMinIsr.count)} under min ISR`] : []),
@@ -131,8 +170,8 @@ function formatThrottling({ producerBytesPerSecond, replication }: ThrottlingSta
   return [...producers, ...replicas].join("; ") || "none";
 }
 
-function formatLag({ groups, largest: [first] }: LagStatus): string | undefined {
-  if (groups === 0) return undefined;
+function formatLag({ groups, largest: [first] }: LagStatus): string {
+  if (groups === 0) return "none, no group has committed offsets";
   if (!first) return `none in ${pluralize(groups, "group")}`;
   const { group, records, topic, members } = first;
   const count = `${formatCount(records)} record${records === 1 ? "" : "s"}`;

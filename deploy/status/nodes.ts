@@ -8,8 +8,9 @@ import { sum } from "../../kafka/values/lists.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { isPodReadyOrDone } from "../cluster/cluster.ts";
+import { describeExit, lastExitOf } from "./containerExit.ts";
 import type { StatusContext } from "./context.ts";
-import type { NodeRole, NodeStatus } from "./report.ts";
+import type { ContainerExit, NodeRole, NodeStatus } from "./report.ts";
 import { diagnoseUnreadyPod } from "./unreadyPods.ts";
 import { nodeRoleOf, type Workloads } from "./workloads.ts";
 
@@ -34,6 +35,7 @@ export async function readNodes(context: StatusContext, pods: readonly V1Pod[]):
       ...(ready ? { state: "ready" } : await diagnoseUnreadyPod(context, pod, host)),
       zone: host?.metadata?.labels?.[ZONE_LABEL] ?? metadata?.labels?.[ZONE_LABEL],
       restarts: sum((status?.containerStatuses ?? []).map(({ restartCount }) => restartCount)),
+      lastExit: findLastExit(pod),
       createdAt: metadata?.creationTimestamp?.toISOString(),
     };
   };
@@ -43,6 +45,15 @@ export async function readNodes(context: StatusContext, pods: readonly V1Pod[]):
       return role ? [readNode(pod, role)] : [];
     }),
   );
+}
+
+function findLastExit({ status }: V1Pod): ContainerExit | undefined {
+  const exits = (status?.containerStatuses ?? []).flatMap((container) => {
+    const exit = lastExitOf(container);
+    if (!exit?.finishedAt) return [];
+    return [{ container: container.name, at: exit.finishedAt.toISOString(), reason: describeExit(exit) }];
+  });
+  return exits.sort((a, b) => b.at.localeCompare(a.at))[0];
 }
 
 /** Returns a node for each pod that a StatefulSet or the last deployment expects, but that does not exist. */

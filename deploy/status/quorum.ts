@@ -5,6 +5,7 @@ import { ZOOKEEPER_PORTS } from "../../components/zookeeper/zookeeper.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { describeQuorum, findLaggingVoterIds } from "../../kafka/client/quorum.ts";
 import { assertNoKafkaError } from "../../kafka/client/retry.ts";
+import { isAccessError } from "../cluster/direct/errors.ts";
 import { askPodPort } from "../cluster/direct/portForward.ts";
 import type { StatusContext } from "./context.ts";
 import type { NodeStatus, QuorumStatus } from "./report.ts";
@@ -51,7 +52,7 @@ export async function readReassignments(client: KafkaClusterClient, timeoutMs: n
   );
 }
 
-/** Returns undefined if the stack has no ZooKeeper, or if a ready member cannot be asked. */
+/** Returns undefined if the stack has no ZooKeeper, or if this machine has no access to the members. */
 export async function readZooKeeperQuorum(
   { kubernetes, namespace, timeoutMs, skip }: StatusContext,
   nodes: readonly NodeStatus[],
@@ -61,7 +62,12 @@ export async function readZooKeeperQuorum(
   const readMode = async ({ pod, ready }: NodeStatus): Promise<string | undefined> => {
     if (!ready) return undefined;
     const target = { namespace, pod, port: ZOOKEEPER_PORTS.client };
-    return /^Mode: (\w+)/m.exec(await askPodPort(kubernetes.kubeconfig, target, "srvr\n", timeoutMs))?.[1];
+    const response = await askPodPort(kubernetes.kubeconfig, target, "srvr\n", timeoutMs).catch((error: unknown) => {
+      if (isAccessError(error)) throw error;
+      // The member hangs or has just stopped.
+      return "";
+    });
+    return /^Mode: (\w+)/m.exec(response)?.[1];
   };
   const modes = await Promise.all(members.map(readMode)).catch(skip("the ZooKeeper quorum"));
   if (!modes) return undefined;

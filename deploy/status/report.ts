@@ -5,6 +5,8 @@ export type NodeRole = "broker" | "controller" | "zookeeper";
 /** Something that needs attention. */
 export interface StatusFinding {
   readonly message: string;
+  /** A line from a log, or a remedy. */
+  readonly detail?: string;
   /** A command that shows more. */
   readonly command?: string;
 }
@@ -17,6 +19,13 @@ export interface DiskStatus {
   readonly level: "ok" | "low" | "full";
 }
 
+export interface ContainerExit {
+  readonly container: string;
+  readonly at: string;
+  /** Continues a sentence about the container, such as `ran out of memory`. */
+  readonly reason: string;
+}
+
 export interface NodeStatus {
   readonly pod: string;
   readonly role: NodeRole;
@@ -27,6 +36,8 @@ export interface NodeStatus {
   readonly reason?: StatusFinding | undefined;
   readonly zone?: string | undefined;
   readonly restarts?: number | undefined;
+  /** The most recent time that a container of the pod stopped and had to be restarted. */
+  readonly lastExit?: ContainerExit | undefined;
   readonly createdAt?: string | undefined;
   readonly disk?: DiskStatus | undefined;
   /** The number of partitions that a broker leads. */

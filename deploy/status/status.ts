@@ -1,6 +1,7 @@
 /** Collects the status of a stack from Kubernetes, Kafka and the Pulumi state at the same time. It changes nothing. */
 import { pluralize } from "../../kafka/values/messageText.ts";
-import { BrokerUnreachableError, MissingPermissionError, PortForwardError } from "../cluster/direct/errors.ts";
+import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import { BrokerUnreachableError, isAccessError } from "../cluster/direct/errors.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { StackNotFoundError } from "../engine/errors.ts";
@@ -12,7 +13,7 @@ import { listMissingNodes, readNodes } from "./nodes.ts";
 import { countReplicas, summarizePartitions } from "./partitions.ts";
 import { readZooKeeperQuorum } from "./quorum.ts";
 import type { ChangeStatus, NodeStatus, PlatformStatus, StatusFinding, ThrottlingStatus } from "./report.ts";
-import { readWorkloads } from "./workloads.ts";
+import { nodeRoleOf, readWorkloads } from "./workloads.ts";
 
 const DEFAULT_TIMEOUT_MS = 4_000;
 const ROLE_ORDER: readonly NodeStatus["role"][] = ["broker", "controller", "zookeeper"];
@@ -38,7 +39,7 @@ export async function collectStatus(
   context: StatusContext,
   readingDeployment: Promise<Deployment | undefined>,
 ): Promise<PlatformStatus> {
-  const { stack, namespace, skip, command } = context;
+  const { stack, namespace, skip } = context;
   const readKubernetes = async () => {
     const workloads = await readWorkloads(context);
     const existing = await readNodes(context, workloads.pods);
@@ -50,7 +51,9 @@ export async function collectStatus(
     Promise.allSettled([readingDeployment]),
   ]);
   const deployment = state.status === "fulfilled" ? state.value : undefined;
-  const known = sortNodes([...existing, ...listMissingNodes(context, workloads, deployment?.applied)]);
+  // A table of missing pods would hide that this may be the wrong cluster.
+  const isPresent = existing.length > 0 || workloads.statefulSets.some((set) => nodeRoleOf(set) !== undefined);
+  const known = isPresent ? sortNodes([...existing, ...listMissingNodes(context, workloads, deployment?.applied)]) : [];
   if (state.status === "rejected") {
     if (known.length === 0 && state.reason instanceof StackNotFoundError) throw state.reason;
     const isUnknown = state.reason instanceof StackNotFoundError;
@@ -81,10 +84,29 @@ export async function collectStatus(
   };
   const problems =
     nodes.length === 0
-      ? [{ message: `Namespace ${namespace} has no brokers, so the stack is not deployed.`, command: command("up") }]
+      ? [await explainAbsence(context, deployment !== undefined)]
       : [...findProblems(facts, context), ...explainKafkaFailures(kafka, nodes, context)];
   const health = problems.length > 0 ? "unhealthy" : kafka.metadata ? "healthy" : "unknown";
   return { health, ...facts, problems, warnings: findWarnings(facts, context), unseen: [...context.unseen] };
+}
+
+async function explainAbsence(
+  { kubernetes, namespace, command }: StatusContext,
+  wasDeployed: boolean,
+): Promise<StatusFinding> {
+  // Lists are also empty for a namespace that does not exist. Some accounts may not read the namespace itself.
+  const isGone = await kubernetes.core
+    .readNamespace({ name: namespace })
+    .catch(ignoreStatus(404))
+    .then(
+      (found) => found === undefined,
+      () => false,
+    );
+  const context = kubernetes.kubeconfig.getCurrentContext();
+  const message = `Namespace ${namespace} ${isGone ? "does not exist" : "has no brokers"} in context ${context}.`;
+  if (!wasDeployed) return { message, detail: "If the stack has not been deployed yet, run:", command: command("up") };
+  const detail = "The stack has been deployed before, so check the context and namespace.name. If both are right, run:";
+  return { message, detail, command: command("preview", "--refresh") };
 }
 
 const sortNodes = (nodes: readonly NodeStatus[]): NodeStatus[] =>
@@ -93,28 +115,28 @@ const sortNodes = (nodes: readonly NodeStatus[]): NodeStatus[] =>
       ROLE_ORDER.indexOf(a.role) - ROLE_ORDER.indexOf(b.role) || a.pod.localeCompare(b.pod, "en", { numeric: true }),
   );
 
-/** Whether an error is about the way from this machine to the broker, and says nothing about the broker itself. */
-const isAccessError = (error: unknown): boolean =>
-  error instanceof MissingPermissionError || error instanceof PortForwardError;
+const isBrokerDown = (error: unknown): boolean => error instanceof BrokerUnreachableError && !isAccessError(error);
 
 /** Adds what Kafka knows about a broker. Kubernetes takes about 20 seconds to notice a broker that hangs. */
-function withBrokerView(node: NodeStatus, { metadata, brokers }: KafkaView, context: StatusContext): NodeStatus {
-  if (!metadata) return node;
+function withBrokerView(node: NodeStatus, kafka: KafkaView, context: StatusContext): NodeStatus {
   const { pod, ready, zone } = node;
-  const id = Number(/\d+$/.exec(pod)?.[0]);
-  const registered = metadata.brokers.find(({ nodeId }) => nodeId === id);
-  const { error, disk } = brokers.get(id) ?? {};
-  const detailed = { ...node, zone: zone ?? registered?.rack ?? undefined, disk, ...countReplicas(metadata, id) };
-  const unready = (state: string, message: string): NodeStatus => ({
-    ...detailed,
+  const { metadata, brokers } = kafka;
+  const unready = (state: string, message: string) => ({
     ready: false,
     state,
     reason: { message, command: context.kubectl(`logs ${pod} -c kafka`) },
   });
-  if (ready && !registered) return unready("fenced", "the controllers do not list the broker as alive");
+  const hanging = unready("not responding", "Kafka does not respond");
+  if (!metadata) return ready && isBrokerDown(kafka.error) ? { ...node, ...hanging } : node;
+  const id = Number(/\d+$/.exec(pod)?.[0]);
+  const registered = metadata.brokers.find(({ nodeId }) => nodeId === id);
+  const { error, disk } = brokers.get(id) ?? {};
+  const detailed = { ...node, zone: zone ?? registered?.rack ?? undefined, disk, ...countReplicas(metadata, id) };
+  if (ready && !registered)
+    return { ...detailed, ...unready("fenced", "the controllers do not list the broker as alive") };
   if (error === undefined) return detailed;
   context.skip(`the disk and consumer groups of ${pod}`)(error);
-  return ready && !isAccessError(error) ? unready("not responding", "Kafka does not respond") : detailed;
+  return ready && !isAccessError(error) ? { ...detailed, ...hanging } : detailed;
 }
 
 /** Records what Kafka did not tell, and returns the failures that the state of the pods does not already explain. */
@@ -128,8 +150,9 @@ function explainKafkaFailures(
     skip("the quorum and reassignments")(quorumError);
     return [{ message: "The controllers do not respond, so the quorum may have no leader." }];
   }
-  const isDown = error instanceof BrokerUnreachableError && !isAccessError(error);
-  skip("the quorum, partitions, disks, throttling and lag")(isDown ? new Error("No broker responds.") : error);
+  skip("the quorum, partitions, disks, throttling and lag")(
+    isBrokerDown(error) ? new Error("No broker responds.") : error,
+  );
   const ready = nodes.find((node) => node.role === "broker" && node.ready);
   if (!ready || isAccessError(error)) return [];
   return [{ message: describeFailure(error), command: kubectl(`logs ${ready.pod} -c kafka`) }];

@@ -2,11 +2,15 @@
 import type { V1ContainerStatus, V1Node, V1Pod } from "@kubernetes/client-node";
 import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
 import {
+  isContainerFailing,
   isCrashLooping,
   isImagePullFailing,
   ranOutOfMemory,
+  SETTINGS_SECTION_BY_APP,
 } from "../../components/rollout/job/preflight/containerState.ts";
 import { askPodPort } from "../cluster/direct/portForward.ts";
+import { memoryRemedy } from "../cluster/failingContainers.ts";
+import { describeExit, lastExitOf, readCrashCause } from "./containerExit.ts";
 import type { StatusContext } from "./context.ts";
 import type { NodeStatus } from "./report.ts";
 
@@ -20,11 +24,17 @@ export async function diagnoseUnreadyPod(
 ): Promise<Diagnosis> {
   const { metadata, spec, status } = pod;
   const name = metadata?.name ?? "";
-  const diagnosis = (state: string, message: string, words = `describe pod ${name}`): Diagnosis => ({
+  const diagnosis = (state: string, message: string, words = `describe pod ${name}`, detail?: string): Diagnosis => ({
     state,
-    reason: { message, command: context.kubectl(words) },
+    reason: { message, ...(detail === undefined ? {} : { detail }), command: context.kubectl(words) },
   });
   const logs = (container: string): string => `logs ${name} -c ${container}`;
+  const diagnoseExit = async (state: string, message: string, container: V1ContainerStatus): Promise<Diagnosis> => {
+    const cause = await readCrashCause(context, name, container);
+    // Until a container is restarted, `--previous` refers to the run before, whose log the kubelet has removed.
+    const words = `${logs(container.name)}${container.state?.terminated ? "" : " --previous"}`;
+    return diagnosis(state, message, words, cause && `Log: ${cause}`);
+  };
   const inits = status?.initContainerStatuses ?? [];
   const containers = [...inits, ...(status?.containerStatuses ?? [])];
   const server = containers.find((container) => ["kafka", "zookeeper"].includes(container.name));
@@ -42,23 +52,32 @@ export async function diagnoseUnreadyPod(
   }
   for (const container of containers) {
     const subject = `container ${container.name}`;
-    const previousLog = `${logs(container.name)} --previous`;
     if (isImagePullFailing(container)) return diagnosis("no image", `the image ${container.image} cannot be pulled`);
-    if (ranOutOfMemory(container)) return diagnosis("out of memory", `${subject} ran out of memory`);
-    if (isCrashLooping(container)) return diagnosis("crashing", `${subject} keeps crashing`, previousLog);
+    if (ranOutOfMemory(container)) {
+      const remedy = memoryRemedy(SETTINGS_SECTION_BY_APP[metadata?.labels?.["app"] ?? ""], container.name);
+      return diagnosis("out of memory", `${subject} ran out of memory`, undefined, `${remedy}.`);
+    }
+    // The restart count also includes old restarts, so one crash after a long run is not a loop.
+    if (isCrashLooping(container) && isContainerFailing(container))
+      return diagnoseExit("crashing", `${subject} keeps crashing`, container);
     const waiting = container.state?.waiting;
     if (waiting?.reason?.endsWith("Error"))
       return diagnosis("failing", `${subject} cannot start (${waiting.message ?? waiting.reason})`);
   }
   const preparing = [...inits, server].find((container) => container?.state?.running && !container.started);
-  if (preparing) {
-    const wait = await readWaitReason(context, name, preparing);
-    return wait === undefined
-      ? diagnosis("starting", `container ${preparing.name} is starting`, logs(preparing.name))
-      : diagnosis("waiting", `the server ${wait}`, logs(preparing.name));
+  const wait = preparing && (await readWaitReason(context, name, preparing));
+  if (preparing && wait !== undefined) return diagnosis("waiting", `the server ${wait}`, logs(preparing.name));
+  for (const container of containers.filter(({ started }) => !started)) {
+    const exit = lastExitOf(container);
+    // An init container that has succeeded is not restarted.
+    if (exit && (exit.exitCode !== 0 || !inits.includes(container)))
+      return diagnoseExit(
+        "restarting",
+        `container ${container.name} ${describeExit(exit)} and is restarting`,
+        container,
+      );
   }
-  if (server && !server.state?.running && (server.state?.terminated ?? server.lastState?.terminated))
-    return diagnosis("restarting", `container ${server.name} has exited`, logs(server.name));
+  if (preparing) return diagnosis("starting", `container ${preparing.name} is starting`, logs(preparing.name));
   if (!server?.state?.running) return diagnosis("starting", "the containers have not started");
   if (!hasSidecar) return diagnosis("not ready", "the server is not part of a quorum", logs(server.name));
   return diagnosis("not ready", (await askSidecar(context, name)) ?? "the readiness check fails", logs("sidecar"));
@@ -86,5 +105,6 @@ async function askSidecar(
   );
   const [head = "", body = ""] = response.split("\r\n\r\n");
   if (!head.startsWith("HTTP/1.1 503")) return undefined;
+  if (/localhost:\d+: no answer within/.test(body)) return "Kafka does not respond";
   return body.includes("ECONNREFUSED") ? "Kafka does not accept connections" : body.trim().replaceAll("\n", "; ");
 }

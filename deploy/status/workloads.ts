@@ -46,11 +46,11 @@ export async function readWorkloads(context: StatusContext): Promise<Workloads> 
   const query = { namespace, labelSelector: labels.join() };
   const list = async <T>(
     resource: string,
-    what: string | undefined,
+    what: string,
     request: Promise<{ readonly items: readonly T[] } | undefined>,
   ): Promise<readonly T[]> => {
     const explained = request.catch(explainForbidden(`list ${resource}`, namespace));
-    return (await explained.catch(what === undefined ? () => undefined : skip(what)))?.items ?? [];
+    return (await explained.catch(skip(what)))?.items ?? [];
   };
   const certificateQuery = { ...query, group: "cert-manager.io", version: "v1", plural: "certificates" };
   const [{ items: pods }, statefulSets, deployments, jobs, cronJobs, certificates] = await Promise.all([
@@ -58,7 +58,7 @@ export async function readWorkloads(context: StatusContext): Promise<Workloads> 
     list("statefulsets", "rolling restarts", apps.listNamespacedStatefulSet(query)),
     list("deployments", "components", apps.listNamespacedDeployment(query)),
     list("jobs", "running Jobs", batch.listNamespacedJob(query)),
-    list("cronjobs", settings.backup.enabled ? "backups" : undefined, batch.listNamespacedCronJob(query)),
+    list("cronjobs", "backups", batch.listNamespacedCronJob(query)),
     // Without cert-manager, the API server's 404 looks like that of a proxy and would be retried.
     usesTls(settings) || hasZooKeeperCertificate(settings)
       ? list(

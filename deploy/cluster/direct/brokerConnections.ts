@@ -7,7 +7,7 @@ import { describeError, isTransientError, TransientError } from "../../../kafka/
 import { formatDuration } from "../../../kafka/values/units.ts";
 import { isPodReadyOrDone } from "../cluster.ts";
 import { type AdminLogin, type BrokerEndpoint, brokerEndpoints } from "./endpoints.ts";
-import { BrokerUnreachableError, MissingPermissionError, PortForwardError } from "./errors.ts";
+import { BrokerUnreachableError, isAccessError, PortForwardError } from "./errors.ts";
 import { LOOPBACK, openPortForward, serveOnce } from "./portForward.ts";
 
 export const CLIENT_ID = "kafka-platform-cli";
@@ -150,7 +150,7 @@ function summarizeFailures(errors: readonly Error[]): Error {
 }
 
 function explainFailure(pod: string, error: unknown, tunnel: Duplex | undefined): Error {
-  if (error instanceof MissingPermissionError) return error;
+  if (isAccessError(error)) return error as Error;
   const reason = describeError(tunnel?.errored ?? error).replace(/\.$/, "");
   if (!tunnel) return new PortForwardError(`Could not forward a port to pod ${pod}: ${reason}.`);
   // The library reports a connection that closes during the login as an authentication error.

@@ -20,3 +20,7 @@ export class PortForwardError extends BrokerUnreachableError {}
 
 /** Thrown when the work with the brokers takes longer than its deadline allows. */
 export class BrokerDeadlineError extends Error {}
+
+/** Returns whether an error is about the way from this machine to a pod, and says nothing about the pod itself. */
+export const isAccessError = (error: unknown): boolean =>
+  error instanceof MissingPermissionError || error instanceof PortForwardError;

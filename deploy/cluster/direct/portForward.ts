@@ -5,7 +5,7 @@ import { Duplex, PassThrough, pipeline, type Writable } from "node:stream";
 import { text } from "node:stream/consumers";
 import { type KubeConfig, PortForward } from "@kubernetes/client-node";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
-import { MissingPermissionError } from "./errors.ts";
+import { MissingPermissionError, PortForwardError } from "./errors.ts";
 
 export const LOOPBACK = "127.0.0.1";
 
@@ -24,6 +24,7 @@ interface WebSocket extends EventTarget {
  * Connects to a port of a pod. If nothing listens there, the stream fails soon after it has opened.
  * @param signal closes the stream, or abandons the attempt to open it
  * @throws MissingPermissionError if the account may not forward ports
+ * @throws PortForwardError if Kubernetes does not open the port-forward for another reason
  */
 export async function openPortForward(
   kubeconfig: KubeConfig,
@@ -46,7 +47,7 @@ export async function openPortForward(
   const socket = (await new PortForward(withAbortSignal(kubeconfig, signal))
     .portForward(namespace, pod, [port], output, errors, input)
     .catch((event: unknown) => {
-      throw toConnectionError(event, namespace);
+      throw toConnectionError(event, namespace, pod);
     })) as unknown as WebSocket;
   const close = (): void => {
     stream.destroy();
@@ -113,12 +114,13 @@ function withAbortSignal(kubeconfig: KubeConfig, signal: AbortSignal): KubeConfi
 }
 
 /** Converts a failed handshake to an Error, because the client throws a socket event instead. */
-function toConnectionError(event: unknown, namespace: string): Error {
+function toConnectionError(event: unknown, namespace: string, pod: string): Error {
   const { error = event } = event as { readonly error?: unknown };
   const [, status] = /^Unexpected server response: (\d+)$/.exec(getErrorMessage(error)) ?? [];
   // A WebSocket request counts as `get`. Newer API servers also require `create`, which kubectl needs too.
   if (status === "403") return new MissingPermissionError("get and create pods/portforward", namespace);
-  return new Error(status ? `the API server responded with status ${status}` : getErrorMessage(error));
+  const reason = status ? `the API server responded with status ${status}` : getErrorMessage(error);
+  return new PortForwardError(`Could not forward a port to pod ${pod}: ${reason.replace(/\.$/, "")}.`);
 }
 
 /** Shortens the container runtime's message, which includes the ids of the pod and its network namespace. */

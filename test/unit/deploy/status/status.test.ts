@@ -81,7 +81,7 @@ describe("status", () => {
     for (const server of servers) server.close();
   });
 
-  it("shows a healthy stack without lines or columns for what it lacks", async () => {
+  it("shows a healthy stack without empty columns", async () => {
     assert.deepEqual(formatStatus(await read()).split("\n"), [
       "NODE                ROLE        STATUS  RESTARTS  LEADERS  REPLICAS  DISK USED",
       "kafka-0             broker      ready   0         1        2         2% of 100 GiB",
@@ -91,10 +91,13 @@ describe("status", () => {
       "kafka-controller-1  controller  ready   0",
       "kafka-controller-2  controller  ready   0",
       "",
-      `Kafka       ${settings.kafka.version}, scram-tls`,
-      "Quorum      3 of 3 voters in sync, led by kafka-controller-0",
-      "Partitions  3 in 2 topics, all in sync",
-      "Throttling  none",
+      `Kafka        ${settings.kafka.version}, scram-tls`,
+      "Quorum       3 of 3 voters in sync, led by kafka-controller-0",
+      "Partitions   3 in 2 topics, none under-replicated",
+      "Throttling   none",
+      "Largest lag  none, no group has committed offsets",
+      "Last backup  none, backups are not enabled",
+      "Under way    no changes",
       "",
       "Stack shop is healthy.",
     ]);
@@ -150,27 +153,85 @@ describe("status", () => {
     const unscheduled = { phase: "Pending", conditions: [{ type: "PodScheduled", status: "False", message }] };
     for (const pod of pods.slice(0, 2)) Object.assign(pod, { status: unscheduled });
     pods[2] = kafkaPod("kafka-2", { ready: false });
-    const crashed = { started: false, restartCount: 4, state: { terminated: { exitCode: 1 } } };
+    const crashed = {
+      started: false,
+      restartCount: 4,
+      state: { terminated: { exitCode: 1, message: "refused: no zone" } },
+    };
     Object.assign(pods[2].status?.containerStatuses?.[0] ?? {}, crashed);
     assert.deepEqual(
       formatStatus(await readThroughPortForwards())
         .split("\n")
-        .slice(-8),
+        .slice(-10),
       [
         "Not seen",
-        "  The quorum, partitions, disks, throttling and lag: No broker responds.",
+        "  The quorum, partitions, disks, throttling and lag",
+        "    No broker responds.",
         "",
         "Stack shop is unhealthy:",
         "  kafka-0, kafka-1 are not ready: the pod cannot be scheduled (0/3 nodes are available: 3 Insufficient cpu).",
         "    kubectl -n kafka describe pod kafka-0",
         "  kafka-2 is not ready: container kafka keeps crashing.",
-        "    kubectl -n kafka logs kafka-2 -c kafka --previous",
+        "    Log: no zone",
+        "    kubectl -n kafka logs kafka-2 -c kafka",
       ],
     );
   });
 
+  it("tells a single kill from a crash loop, and still warns of it once the broker is ready again", async () => {
+    const terminated = { exitCode: 137, startedAt: inMs(-DAY_MS), finishedAt: inMs(-5_000) };
+    pods[2] = kafkaPod("kafka-2", { ready: false });
+    for (const id of [1, 2]) {
+      const killed = { started: id === 1, restartCount: 5, lastState: { terminated } };
+      Object.assign(pods[id]?.status?.containerStatuses?.[0] ?? {}, killed);
+    }
+    const { problems, warnings } = await read();
+    assert.deepEqual(problems, [
+      {
+        message: "kafka-2 is not ready: container kafka was killed and is restarting.",
+        command: "kubectl -n kafka logs kafka-2 -c kafka --previous",
+      },
+    ]);
+    assert.deepEqual(messages(warnings), ["kafka-1 restarted within the last hour: container kafka was killed."]);
+  });
+
+  it("fits many nodes on one screen, and still lists each node that needs attention", async () => {
+    kafka = Object.assign(fakeBrokers(30, { "orders-0": [0, 1, 2] }), { volume: 100 * 2 ** 30 });
+    for (let id = 3; id < 30; id += 1) pods.push(kafkaPod(`kafka-${id}`, { ready: id !== 17 }));
+    assert.deepEqual(
+      formatStatus(await read())
+        .split("\n\n")[0]
+        ?.split("\n"),
+      [
+        "NODE      ROLE        STATUS     RESTARTS  LEADERS  REPLICAS  DISK USED",
+        "29 pods   broker      ready      0         1        3         up to 1% of 100 GiB",
+        "kafka-17  broker      not ready  0         0        0         0% of 100 GiB",
+        "3 pods    controller  ready      0",
+      ],
+    );
+  });
+
+  it("tells a missing namespace from an empty namespace, and suggests a deployment only for a new stack", async () => {
+    pods.length = 0;
+    const { nodes, problems } = await read();
+    assert.deepEqual([nodes, messages(problems)], [[], ["Namespace kafka does not exist in context fake."]]);
+    assert.match(problems[0]?.command ?? "", / preview shop --refresh --local$/);
+    api.objects["namespaces"] = [named("kafka", {})];
+    const [problem] = (await readThroughPortForwards()).problems;
+    assert.equal(problem?.message, "Namespace kafka has no brokers in context fake.");
+    assert.match(problem.command ?? "", / up shop --local$/);
+  });
+
+  it("does not claim that there are no backups or changes if it may not look", async () => {
+    api.forbidden.add("cronjobs").add("jobs");
+    const text = formatStatus(await read());
+    assert.doesNotMatch(text, /Last backup|Under way/);
+    assert.match(text, /^ {2}Backups\n {4}Your Kubernetes account needs the permission to list cronjobs/m);
+  });
+
   it("is unhealthy if ready pods do not respond, but unknown if the account may not ask them", async () => {
-    assert.equal((await readThroughPortForwards()).health, "unhealthy");
+    const { problems } = await readThroughPortForwards();
+    assert.deepEqual(messages(problems), ["kafka-0, kafka-1, kafka-2 are not ready: Kafka does not respond."]);
     api.forbidden.add("portforward");
     const status = await readThroughPortForwards();
     assert.equal(status.health, "unknown");
@@ -209,7 +270,7 @@ describe("status", () => {
       "Job kafka-settle-1 is running.",
       "Reassignment of 1 partition.",
     ]);
-    assert.match(formatStatus(status), /^Throttling {2}replication at 50 MiB\/s on kafka-2$/m);
+    assert.match(formatStatus(status), /^Throttling +replication at 50 MiB\/s on kafka-2$/m);
   });
 
   it("suggests the command for the next step of each multi-step change", () => {
@@ -265,7 +326,10 @@ describe("status", () => {
     await respond("zookeeper-2:2181", "This ZooKeeper instance is not currently serving requests\n");
     const status = await read(Promise.resolve(undefined));
     assert.match(formatStatus(status), /^ZooKeeper +2 of 3 members in sync, led by zookeeper-1$/m);
-    assert.deepEqual(messages(status.problems), ["The quorum's leader is not followed by zookeeper-2."]);
+    assert.deepEqual(messages(status.problems), ["zookeeper-2 does not follow the quorum's leader."]);
+    // Nothing listens on this member's port any more, which must not hide the other members.
+    api.ports.delete("zookeeper-2:2181");
+    assert.deepEqual((await read(Promise.resolve(undefined))).quorums, status.quorums);
   });
 
   it("works without the Pulumi state, and fails only if the cluster does not have the stack either", async () => {

@@ -1,0 +1,52 @@
+/** Describes why a container stopped, from its exit code and the end of its log. */
+import { stripVTControlCharacters } from "node:util";
+import type { V1ContainerStateTerminated, V1ContainerStatus } from "@kubernetes/client-node";
+import type { StatusContext } from "./context.ts";
+
+/** A shell reports a process that received SIGKILL with this code. Such a process cannot log a reason. */
+const KILLED_EXIT_CODE = 137;
+/** Kafka logs its shutdown after the error, so the error can be far from the end. */
+const LOG_LINES = 300;
+const MAX_LINE_LENGTH = 240;
+
+/** The lines that explain a crash, with the most specific kind first. The start scripts print the first kind. */
+const CAUSE_PATTERNS = [
+  /^refused: (.+)/,
+  /^(Unrecognized .+|Invalid .+|Error opening .+|Too small .+|Initial heap size .+)/,
+  /^(?:Caused by: |Exception in thread "[^"]*" )?(?:[a-z]\w*\.)+([\w$]*(?:Exception|Error): .+)/,
+  /\b(?:ERROR|FATAL) (.+?)(?: \([\w.$]+\))?$/,
+];
+
+export const lastExitOf = ({ state, lastState }: V1ContainerStatus): V1ContainerStateTerminated | undefined =>
+  state?.terminated ?? lastState?.terminated;
+
+/** Returns words that follow the container's name, such as `exited with code 1`. */
+export function describeExit({ exitCode, reason }: V1ContainerStateTerminated): string {
+  if (reason === "OOMKilled") return "ran out of memory";
+  return exitCode === KILLED_EXIT_CODE ? "was killed" : `exited with code ${exitCode}`;
+}
+
+/** Returns the line that most likely explains why a log ends. In a Java stack trace, that is the innermost cause. */
+export function findCauseInLog(log: string): string | undefined {
+  const newestFirst = stripVTControlCharacters(log)
+    .split(/[\r\n]+/)
+    .filter((line) => line.trim() !== "")
+    .reverse();
+  const causes = CAUSE_PATTERNS.flatMap((pattern) => newestFirst.flatMap((line) => pattern.exec(line)?.[1] ?? []));
+  const cause = (causes[0] ?? newestFirst[0])?.trim();
+  return cause !== undefined && cause.length > MAX_LINE_LENGTH ? `${cause.slice(0, MAX_LINE_LENGTH)}…` : cause;
+}
+
+/** Without the permission to read logs, it uses the few lines that the kubelet has copied into the pod's status. */
+export async function readCrashCause(
+  { kubernetes: { core }, namespace }: StatusContext,
+  pod: string,
+  container: V1ContainerStatus,
+): Promise<string | undefined> {
+  const { exitCode = 0, message = "" } = lastExitOf(container) ?? {};
+  if (exitCode === 0 || exitCode === KILLED_EXIT_CODE) return undefined;
+  const request = { namespace, name: pod, container: container.name, previous: !container.state?.terminated };
+  const log = await core.readNamespacedPodLog({ ...request, tailLines: LOG_LINES }).catch(() => "");
+  // The kubelet responds with this text and status 200 once it has removed the container.
+  return findCauseInLog(log === "" || log.startsWith("unable to retrieve container logs") ? message : log);
+}
