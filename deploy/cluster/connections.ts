@@ -4,9 +4,12 @@
  */
 import type { V1Pod } from "@kubernetes/client-node";
 import { listeningPorts } from "../../components/networkPolicies/flows.ts";
-import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import { alignTableRows } from "../../kafka/values/messageText.ts";
+import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiServer/client.ts";
+import { createOwnerLookup } from "../affected/owners.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { listPodsByApp } from "./cluster.ts";
+import { readPodAddresses } from "./podAddresses.ts";
 import { execInContainer } from "./podExec.ts";
 import { resolveStackAccess } from "./stackAccess.ts";
 
@@ -19,6 +22,10 @@ export interface Connection {
   readonly count: number;
   /** Whether the next deployment closes this port, according to the stack's settings. */
   readonly closes: boolean;
+  /** The team that owns the pod's namespace, or null if there is none. */
+  readonly team?: string | null;
+  /** The team's contact, or the default contact. Null if the stack file has neither. */
+  readonly contact?: string | null;
 }
 
 const [ESTABLISHED, LISTENING] = ["01", "0A"];
@@ -54,42 +61,78 @@ function decodeProcAddress(hex: string): string {
  */
 export async function connections(stack: string, options: EngineOptions = {}): Promise<Connection[]> {
   const { access, settings } = resolveStackAccess(stack, options);
-  const namespace = settings.namespace.name;
-  const { core, kubeconfig } = createKubernetesClient(access);
-  const items = await listPodsByApp(core, namespace, "kafka");
-  const brokers = items.filter(({ status }) => status?.phase === "Running");
-  const nodes = new Set(brokers.map(({ status }) => status?.podIP));
-  // An account that cannot list pods in all namespaces sees IP addresses instead of pod names.
-  const pods = await core.listPodForAllNamespaces().then(
-    (all) => all.items,
-    () => items,
-  );
-  const names = new Map(pods.filter(hasPodIp).map((pod) => [pod.status?.podIP ?? "", qualifiedName(pod)]));
-
-  const counts = new Map<string, Connection>();
+  const kubernetes = createKubernetesClient(access);
+  const { peers, errors } = await readBrokerConnections(kubernetes, settings.namespace.name, EXEC_TIMEOUT_SECONDS);
+  if (errors.length > 0) throw errors[0];
   const open = new Set(Object.values(listeningPorts("kafka", settings)).flat());
-  for (const { metadata } of brokers) {
-    const container = { namespace, pod: metadata?.name ?? "", container: "kafka" };
-    const { output } = await execInContainer(
-      kubeconfig,
-      container,
-      ["cat", "/proc/net/tcp", "/proc/net/tcp6"],
-      EXEC_TIMEOUT_SECONDS,
-    );
-    for (const { port, address } of parseTcpPeers(output).filter((peer) => !nodes.has(peer.address))) {
-      const from = names.get(address) ?? address;
-      const count = (counts.get(`${port} ${from}`)?.count ?? 0) + 1;
-      counts.set(`${port} ${from}`, { port, from, count, closes: !open.has(port) });
-    }
-  }
-  return [...counts.values()].sort((a, b) => a.port - b.port || a.from.localeCompare(b.from));
+  const ownerOf = createOwnerLookup(settings);
+  return peers.map((peer) => ({ ...peer, closes: !open.has(peer.port), ...ownerOf({ pod: peer.from }) }));
 }
 
-const hasPodIp = ({ spec }: V1Pod): boolean => spec?.hostNetwork !== true;
-const qualifiedName = ({ metadata }: V1Pod): string => `${metadata?.namespace ?? ""}/${metadata?.name ?? ""}`;
+type Peer = Pick<Connection, "port" | "from" | "count">;
 
-/** Formats connections for the terminal, one per line. */
+export interface BrokerConnectionsResult {
+  readonly peers: readonly Peer[];
+  /** The number of brokers whose connections were read. */
+  readonly brokers: number;
+  /** An error for each running broker whose connections could not be read. */
+  readonly errors: readonly unknown[];
+}
+
+/** Reads the connections of all running brokers at once. */
+export async function readBrokerConnections(
+  { core, kubeconfig }: KubernetesClient,
+  namespace: string,
+  timeoutSeconds: number,
+): Promise<BrokerConnectionsResult> {
+  const pods = await listPodsByApp(core, namespace, "kafka");
+  const brokers = pods.filter(({ status }) => status?.phase === "Running");
+  const nodes = new Set(brokers.map(({ status }) => status?.podIP));
+  const readTables = async ({ metadata }: V1Pod): Promise<string> => {
+    const container = { namespace, pod: metadata?.name ?? "", container: "kafka" };
+    const command = ["cat", "/proc/net/tcp", "/proc/net/tcp6"];
+    const { output } = await execInContainer(kubeconfig, container, command, timeoutSeconds);
+    // The exit code says nothing, because a kernel without IPv6 has no second table.
+    if (!output.includes("local_address"))
+      throw new Error(`Could not read the connections of ${container.pod}: ${output.trim()}`);
+    return output;
+  };
+  const [podAt, tables] = await Promise.all([
+    readPodAddresses(core, pods),
+    Promise.allSettled(brokers.map(readTables)),
+  ]);
+  const counts = new Map<string, Peer>();
+  const all = tables.flatMap((table) => (table.status === "fulfilled" ? parseTcpPeers(table.value) : []));
+  for (const { port, address } of all.filter((peer) => !nodes.has(peer.address))) {
+    const from = podAt(address) ?? address;
+    counts.set(`${port} ${from}`, { port, from, count: (counts.get(`${port} ${from}`)?.count ?? 0) + 1 });
+  }
+  const errors = tables.flatMap((table): unknown[] => (table.status === "rejected" ? [table.reason] : []));
+  return {
+    peers: [...counts.values()].sort((a, b) => a.port - b.port || a.from.localeCompare(b.from)),
+    brokers: brokers.length - errors.length,
+    errors,
+  };
+}
+
+const NOBODY = "Nobody is connected but the platform's own nodes.";
+
+/** Formats connections one per line and without a header, as scripts expect from `deploy connections`. */
 export function formatClientTcpConnections(found: readonly Connection[]): string {
   const lines = found.map(({ port, from, count, closes }) => `${port}  ${from}  ${count}${closes ? "  closes" : ""}`);
-  return lines.length === 0 ? "Nobody is connected but the platform's own nodes." : lines.join("\n");
+  return lines.length === 0 ? NOBODY : lines.join("\n");
+}
+
+/** Formats connections as a table with each client's team and contact. */
+export function formatConnectionTable(found: readonly Connection[]): string {
+  if (found.length === 0) return NOBODY;
+  const rows = found.map(({ port, from, count, closes, team, contact }) => [
+    String(port),
+    from,
+    String(count),
+    team ?? "-",
+    contact ?? "-",
+    ...(closes ? ["closes with the next deployment"] : []),
+  ]);
+  return alignTableRows([["PORT", "CLIENT", "CONNECTIONS", "TEAM", "CONTACT"], ...rows]).join("\n");
 }

@@ -10,6 +10,8 @@ import { dirname, join, resolve } from "node:path";
 import type { EngineEvent, OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
 import { listStackFileNames } from "../../stacks/settings/files/stackNames.ts";
 import { CHANGED_SINCE_PREVIEW_RULE_ID, PREVIEW_DIGEST_FILE_ENV } from "../../stacks/state/previewGuard.ts";
+import { type AffectedOptions, findAffected } from "../affected/find.ts";
+import { createSettingsRecorder } from "../affected/settingsRecorder.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import {
   createPlanFingerprint,
@@ -35,7 +37,7 @@ import { redactEngineOutput } from "./redact.ts";
 import type { Operation, OperationResult, Outputs, UpResult } from "./results.ts";
 import { forwardFirstAbortSignal } from "./stopOnce.ts";
 
-export interface DeployOptions extends WatchOptions {
+export interface DeployOptions extends WatchOptions, Pick<AffectedOptions, "lookupSeconds"> {
   /**
    * Stops the operation after the running steps finish. If this process received a signal, pass its name, as in
    * `abort("SIGTERM")`, because the engine may have received it too.
@@ -236,9 +238,21 @@ function assertStackFileExists(stack: string, { workDir, configFile }: DeployOpt
 /** Returns what a deployment would do, without changing anything. */
 export async function preview(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
   assertStackFileExists(stack, options);
-  const call = (opened: Stack, engine: EngineCall) => opened.preview(engine);
-  return (await withProgramProcess(options, (programOptions) => runOperation(stack, "preview", programOptions, call)))
-    .result;
+  const recorder = createSettingsRecorder();
+  const call = (opened: Stack, engine: EngineCall) => {
+    const onEvent = (event: EngineEvent): void => {
+      recorder.onEvent(event);
+      engine.onEvent(event);
+    };
+    return opened.preview({ ...engine, onEvent });
+  };
+  const { result } = await withProgramProcess(options, (programOptions) =>
+    runOperation(stack, "preview", programOptions, call),
+  );
+  // The fingerprint is already complete, so an approval does not depend on who happens to be connected.
+  const affected = await findAffected(stack, recorder.settings(), options);
+  // The result must remain the same object, because it is the key of the cached preview.
+  return affected ? Object.assign(result, { affected }) : result;
 }
 
 /** Deploys the stack so that it matches its settings. */

@@ -3,11 +3,10 @@
  * instead of being thrown.
  */
 import type { Affected } from "../affected/result.ts";
-import { connections } from "../cluster/connections.ts";
 import { RefusedByRuleError } from "../engine/errors.ts";
 import { type DeployOptions, preview } from "../engine/operations.ts";
 import { losses } from "./notices.ts";
-import { type PlanPart, planClosesListener, planParts, problemParts } from "./planParts.ts";
+import { type PlanPart, planParts, problemParts } from "./planParts.ts";
 import { isComponentStep } from "./progress.ts";
 
 export interface Review {
@@ -29,13 +28,10 @@ export interface Review {
 export async function review(stack: string, options: DeployOptions = {}): Promise<Review> {
   try {
     const plan = await preview(stack, options);
-    // A read-only account cannot run commands in the broker pods, but the plan is valid without the list of
-    // connections.
-    const found = planClosesListener(plan) ? await connections(stack, options).catch(() => undefined) : [];
     return {
       stack,
       outcome: plan.isUpToDate ? "unchanged" : "changes",
-      parts: planParts(plan, found?.filter(({ closes }) => closes) ?? "unknown"),
+      parts: planParts(plan),
       ...(plan.affected ? { affected: plan.affected } : {}),
       fingerprint: plan.fingerprint,
       losesData: losses(plan).losesData,

@@ -1,0 +1,169 @@
+/**
+ * Finds out who is affected by a plan. The modules that contact the cluster are loaded only for a change that needs
+ * them, so other previews never pay for the Kafka client.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { commandLine } from "../../kafka/values/commandLine.ts";
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import { formatDuration } from "../../kafka/values/units.ts";
+import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { type AppliedSettings, restoreAppliedSettings, toAppliedSettings } from "../../stacks/state/appliedSettings.ts";
+import { interruptedDeploymentSettings, withUnmanagedTopics } from "../../stacks/state/history.ts";
+import type { EngineOptions } from "../engine/engine.ts";
+import type { AccessChange, RiskyChange, TopicChange } from "./changes.ts";
+import { asSentence, type FoundClients, type LookupContext, type LookupResult } from "./lookup.ts";
+import type { OwnerLookup } from "./owners.ts";
+import type { Affected } from "./result.ts";
+import type { PlannedSettings } from "./settingsRecorder.ts";
+
+const DEFAULT_TIMEOUT_SECONDS = 5;
+/** The plan's own section on users has the full text. */
+const MAX_LOSS_CHARS = 200;
+
+export interface AffectedOptions extends EngineOptions {
+  /**
+   * How long a preview may ask the cluster who is affected. Defaults to 5. With 0 it does not contact the brokers, and
+   * reports their clients as unchecked.
+   */
+  readonly lookupSeconds?: number | undefined;
+  readonly signal?: AbortSignal;
+}
+
+type Lookup = (changes: readonly RiskyChange[], context: LookupContext) => Promise<LookupResult>;
+
+interface LookupDefinition {
+  readonly kinds: readonly RiskyChange["kind"][];
+  /** What is unknown if the lookup fails. */
+  readonly subject: string;
+  readonly load: () => Promise<Lookup>;
+}
+
+const LOOKUPS: readonly LookupDefinition[] = [
+  {
+    kinds: ["topic-deleted", "topic-recreated", "retention"],
+    subject: "Consumer groups",
+    load: async () => {
+      const { lookUpGroups } = await import("./groups.ts");
+      return (changes, context) => lookUpGroups(changes as readonly TopicChange[], context);
+    },
+  },
+  {
+    kinds: ["listener"],
+    subject: "Connections",
+    load: async () => (await import("./listeners.ts")).lookUpListenerClients,
+  },
+  { kinds: ["upgrade"], subject: "Old clients", load: async () => (await import("./oldClients.ts")).lookUpOldClients },
+];
+
+/**
+ * Returns undefined if no change of the plan can affect a client. It never fails and changes nothing. Whatever it could
+ * not find out is reported in the result.
+ */
+export async function findAffected(
+  stack: string,
+  settings: PlannedSettings | undefined,
+  options: AffectedOptions = {},
+): Promise<Affected | undefined> {
+  const begin = Date.now();
+  // The program has already reported stored settings that are unreadable.
+  const compared = settings && (await compareSettings(settings).catch(() => undefined));
+  if (compared === undefined || compared.changes.length === 0) return undefined;
+  const { changes, running, planned, ownerOf } = compared;
+  const results = await Promise.all(
+    LOOKUPS.map(async ({ kinds, subject, load }): Promise<LookupResult> => {
+      const own = changes.filter(({ kind }) => kinds.includes(kind));
+      if (own.length === 0) return { found: new Map(), notes: [] };
+      try {
+        const timeoutMs = Math.ceil((options.lookupSeconds ?? DEFAULT_TIMEOUT_SECONDS) * 1000);
+        if (timeoutMs <= 0) throw new Error("The lookup is switched off.");
+        const [lookUp, access] = await Promise.all([load(), resolveAccess(stack, running, options)]);
+        const command = (name: string, ...args: string[]): string =>
+          commandLine([name, stack, ...args, ...(options.target ? [options.target] : [])].join(" "));
+        const context = { stack: { access, settings: running }, running, planned, ownerOf, timeoutMs, command };
+        return await withDeadline(timeoutMs, options.signal, (signal) => lookUp(own, { ...context, signal }));
+      } catch (error) {
+        return { found: new Map(), notes: [`${subject} could not be checked. ${asSentence(getErrorMessage(error))}`] };
+      }
+    }),
+  );
+  const found = new Map(results.flatMap((result) => [...result.found]));
+  const clientsOf = (change: RiskyChange): FoundClients =>
+    change.kind === "access"
+      ? describeUser(change, ownerOf)
+      : (found.get(change) ?? { clients: [], isComplete: false });
+  return {
+    changes: changes.map((change) => ({
+      kind: change.kind,
+      subject: change.subject,
+      title: change.title,
+      ...clientsOf(change),
+    })),
+    notes: results.flatMap(({ notes }) => notes),
+    checkedAt: new Date(begin).toISOString(),
+    seconds: Math.round((Date.now() - begin) / 100) / 10,
+  };
+}
+
+async function compareSettings({ previous, next }: PlannedSettings) {
+  const history = [previous.applied, ...interruptedDeploymentSettings(previous)];
+  if (history.every((values) => isDeepStrictEqual(values, next))) return undefined;
+  const planned = toAppliedSettings(next);
+  const earlier = history
+    .map((values) => restoreAppliedSettings(withUnmanagedTopics(values, previous), planned))
+    .filter((restored): restored is AppliedSettings => !(restored instanceof Error));
+  const [running = planned] = earlier;
+  const [{ findRiskyChanges }, { createOwnerLookup }] = await Promise.all([
+    import("./changes.ts"),
+    import("./owners.ts"),
+  ]);
+  return {
+    changes: findRiskyChanges(earlier, planned),
+    running,
+    planned,
+    ownerOf: createOwnerLookup(running, planned),
+  };
+}
+
+function describeUser({ subject: user, loss }: AccessChange, ownerOf: OwnerLookup): FoundClients {
+  const effect = loss.length > MAX_LOSS_CHARS ? `${loss.slice(0, MAX_LOSS_CHARS)}…` : loss;
+  return { clients: [{ kind: "user", name: user, effect, ...ownerOf({ user }) }], isComplete: true };
+}
+
+/** The stored settings do not say which cluster the stack is on, so that comes from the stack file. */
+async function resolveAccess(
+  stack: string,
+  running: AppliedSettings,
+  options: EngineOptions,
+): Promise<KubeconfigSource> {
+  const { resolveStackAccess } = await import("../cluster/stackAccess.ts");
+  const { access, settings } = resolveStackAccess(stack, options);
+  // A program of the user's own may keep its settings, and so its cluster, elsewhere.
+  if (settings.namespace.name !== running.namespace.name)
+    throw new Error(`The stack file does not describe the platform in namespace ${running.namespace.name}.`);
+  return access;
+}
+
+/** Stops waiting at the deadline, even if `work` ignores its signal. */
+async function withDeadline<T>(
+  ms: number,
+  outer: AbortSignal | undefined,
+  work: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const deadline = new AbortController();
+  const signal = AbortSignal.any([deadline.signal, outer ?? []].flat());
+  const stopped = new Error("The lookup was interrupted.");
+  if (signal.aborted) throw stopped;
+  const timer = setTimeout(() => {
+    deadline.abort(new Error(`The cluster did not answer within ${formatDuration(ms)}.`));
+  }, ms);
+  const aborted = new Promise<never>((_resolve, reject) => {
+    signal.addEventListener("abort", () => {
+      reject(deadline.signal.aborted ? (deadline.signal.reason as Error) : stopped);
+    });
+  });
+  try {
+    return await Promise.race([aborted, work(signal)]);
+  } finally {
+    clearTimeout(timer);
+  }
+}

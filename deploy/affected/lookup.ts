@@ -1,0 +1,45 @@
+/** The contract between find.ts and the lookups that ask the running cluster. */
+import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
+import type { DeployedStack } from "../cluster/adminPod.ts";
+import type { RiskyChange } from "./changes.ts";
+import type { OwnerLookup } from "./owners.ts";
+import type { AffectedChange } from "./result.ts";
+
+export interface LookupContext {
+  readonly stack: DeployedStack;
+  readonly running: AppliedSettings;
+  readonly planned: AppliedSettings;
+  readonly ownerOf: OwnerLookup;
+  /** The time for the whole lookup. `signal` is aborted when it is over. */
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal;
+  /** Returns a command for this stack as the user can type it, for example for `connections`. */
+  readonly command: (name: string, ...args: string[]) => string;
+}
+
+export type FoundClients = Pick<AffectedChange, "clients" | "isComplete">;
+
+export interface LookupResult {
+  readonly found: ReadonlyMap<RiskyChange, FoundClients>;
+  readonly notes: readonly string[];
+}
+
+/** One broker gets only a part of the time, so that a broker that hangs does not hide what the others report. */
+export const brokerTimeoutMs = (timeoutMs: number): number => Math.ceil(timeoutMs * 0.6);
+
+export const formatCount = (count: number, noun: string): string =>
+  `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;
+
+/** Rounds down to the largest unit, for example `3 hours`. */
+export function formatAge(ms: number): string {
+  const units = [
+    ["day", 86_400_000],
+    ["hour", 3_600_000],
+    ["minute", 60_000],
+  ] as const;
+  const [unit, size] = units.find(([, length]) => ms >= length) ?? ["second", 1000];
+  return formatCount(Math.max(0, Math.floor(ms / size)), unit);
+}
+
+/** Ends a message with one full stop. */
+export const asSentence = (message: string): string => `${message.replace(/\.$/, "")}.`;
