@@ -18,6 +18,7 @@ import type { AlertSettingsView, MonitoringAlert } from "./alert.ts";
 import { CLUSTER_HEALTH_ALERTS } from "./cluster.ts";
 import { INFRASTRUCTURE_ALERTS } from "./infrastructure.ts";
 import { KAFKA_LOAD_ALERTS } from "./load.ts";
+import { OLD_CLIENT_ALERTS } from "./oldClients.ts";
 
 /**
  * Restricts a component's alerts to the stacks that have the component, unless an alert has its own condition.
@@ -36,6 +37,7 @@ function whileEnabled<Name extends string>(
 const ALERTS = {
   ...CLUSTER_HEALTH_ALERTS,
   ...KAFKA_LOAD_ALERTS,
+  ...OLD_CLIENT_ALERTS,
   ...whileEnabled("connect", ({ connect }: ConnectSettingsView) => connect.enabled, CONNECT_ALERTS),
   ...whileEnabled("mirrorMaker", isMirrorMakerEnabled, MIRROR_MAKER_ALERTS),
   ...whileEnabled("backup", ({ backup }: BackupSettingsView) => backup.enabled, BACKUP_ALERTS),

@@ -4,6 +4,7 @@ import { LISTENER_CHANGE_RULES } from "./listeners.ts";
 import { MEMORY_CHANGE_RULES } from "./memory.ts";
 import { MIGRATION_CHANGE_RULES } from "./migration.ts";
 import { NAMESPACE_CHANGE_RULES } from "./namespaces.ts";
+import { OLD_CLIENTS_CHANGE_RULE } from "./oldClients.ts";
 import { QUORUM_CHANGE_RULES } from "./quorum.ts";
 import { ALWAYS_ERROR, CHANGE_RULE_DEFAULTS, type ChangeRule } from "./rule.ts";
 import { SCHEMA_CHANGE_RULES } from "./schemas.ts";
@@ -33,6 +34,7 @@ export const CHANGE_RULES: readonly ChangeRule[] = [
   ...STORAGE_CHANGE_RULES,
   ...QUORUM_CHANGE_RULES,
   ...VERSION_CHANGE_RULES,
+  OLD_CLIENTS_CHANGE_RULE,
   ...MIGRATION_CHANGE_RULES,
   ...TOPIC_CHANGE_RULES,
   ...TIERED_STORAGE_CHANGE_RULES,

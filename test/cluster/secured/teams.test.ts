@@ -5,8 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { V1Namespace } from "@kubernetes/client-node";
 import { ProduceAcks, Producer, stringSerializers } from "@platformatic/kafka";
+import { startGroupReader } from "../../support/clients/groupReader.ts";
 import { withAdmin } from "../../support/clients/kafkaAdmin.ts";
 import { type KafkaTestClient, readTopic } from "../../support/clients/topicReader.ts";
+import { pollUntil } from "../../support/cluster/kube.ts";
 import { SECURED_PLATFORM } from "../../support/cluster/platforms.ts";
 import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
 
@@ -18,6 +20,11 @@ const shop = (more = ""): string => `topics:
   ${ORDERS}: { purpose: Paid orders, partitions: 2, retention: 1d${more} }
 users:
   checkout: { writes: [${ORDERS}], reads: [${ORDERS}] }
+`;
+const WITHOUT_ORDERS = `topics:
+  ${ORDERS}: { state: absent }
+users:
+  checkout: { state: absent }
 `;
 const BILLING = `topics:
   ${INVOICES}: {}
@@ -31,13 +38,15 @@ describe("teams that declare their own topics", function () {
   let folder: string;
   const namespaceOf = (team: Team) => `${platform().stack.namespace}-${team}`;
 
-  /** Brings the stack to what the teams say. */
-  const apply = (shopSays: string) => {
+  /** Writes the teams' files, and returns the settings that refer to them. */
+  const teamsWith = (shopSays: string, billingSays = BILLING) => {
     writeFileSync(join(folder, "shop.yaml"), shopSays);
-    writeFileSync(join(folder, "billing.yaml"), BILLING);
+    writeFileSync(join(folder, "billing.yaml"), billingSays);
     const items = Object.fromEntries(TEAMS.map((team) => [team, { namespaces: [namespaceOf(team)] }]));
-    return platform().up({ teams: { folder, items } });
+    return { teams: { folder, items } };
   };
+  /** Brings the stack to what the teams say. */
+  const apply = (shopSays: string) => platform().up(teamsWith(shopSays));
 
   /** As an application of the team logs in: by the one Secret of its namespace. */
   async function login(team: Team, user: string): Promise<KafkaTestClient> {
@@ -106,5 +115,23 @@ describe("teams that declare their own topics", function () {
     await apply(shop());
     assert.deepEqual(await seen(books), [INVOICES]);
     assert.deepEqual(await valuesOf(await login("shop", "checkout"), ORDERS), ["first"]);
+  });
+
+  it("a preview that deletes a team's topic names the group that reads it, with its team", async () => {
+    const reader = startGroupReader(await login("shop", "checkout"), ORDERS, "shop.reports");
+    try {
+      await pollUntil("the group to read a record", 60, () => Promise.resolve(reader.delivered() > 0));
+      const { affected } = await platform().preview(
+        teamsWith(WITHOUT_ORDERS, BILLING.replace(`reads: [${ORDERS}], `, "")),
+        { lookupSeconds: 30 },
+      );
+      const deletion = affected?.changes.find(({ kind, subject }) => kind === "topic-deleted" && subject === ORDERS);
+      const group = deletion?.clients.find(({ name }) => name === "shop.reports");
+      assert.deepEqual([group?.team, group?.members], ["shop", 1], JSON.stringify(affected));
+      const user = affected?.changes.find(({ kind }) => kind === "access")?.clients[0];
+      assert.deepEqual([user?.name, user?.team], ["shop.checkout", "shop"]);
+    } finally {
+      await reader.stop();
+    }
   });
 });

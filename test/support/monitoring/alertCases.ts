@@ -32,6 +32,8 @@ const LOOK_UP = 'kafka_network_requestmetrics_localtimems{quantile="0.99",reques
 const broker = (metric: string, pod = "kafka-0") => `${metric}{job="kafka",pod="${pod}"}`;
 const member = (metric: string, pod = "zookeeper-0") => `zookeeper_${metric}{job="zookeeper",pod="${pod}"}`;
 
+const requests = (request: string, version: number) =>
+  `kafka_network_requestmetrics_requestspersec_total{job="kafka",pod="kafka-0",request="${request}",version="${version}"}`;
 const HANDLERS = broker("kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent_total");
 const ACTIVE = (pod: string) => broker("kafka_controller_kafkacontroller_activecontrollercount", pod);
 const worker = (metric: string, pod = "kafka-connect-0") =>
@@ -50,6 +52,8 @@ export const servedCertificateSeries = (from: number, to: number, listener = "ex
 });
 
 export const HEALTHY_SERIES: PromtoolSeries = {
+  [requests("Produce", 3)]: growingSeries(60),
+  [requests("Metadata", 0)]: growingSeries(1),
   ...each(BROKERS, (pod) => ({
     [up("kafka", pod)]: constantSeries(1),
     [broker("kafka_server_replicamanager_leadercount", pod)]: constantSeries(20),
@@ -216,6 +220,8 @@ export const FAULT_SERIES_BY_ALERT: Readonly<Record<string, PromtoolSeries>> = {
   KafkaHeapUsageHigh: { [heap("used")]: constantSeries(9e8) },
   KafkaGcTimeHigh: { [broker("jvm_gc_collection_seconds_sum")]: growingSeries(12) },
   KafkaThreadDeadlock: { [broker("jvm_threads_deadlocked")]: constantSeries(2) },
+  // A job that sent all its requests before the first scrape.
+  KafkaOldClients: { [requests("Produce", 2)]: constantSeries(21) },
   KafkaDiskUsageHigh: disk(81),
   KafkaDiskUsageCritical: disk(91),
   KafkaDiskFillPredicted: { [claim("available")]: `49-0.1x${EVALUATION_MINUTE + 20}` },

@@ -26,6 +26,7 @@ export function alertStack(monitoring: SettingsInput["monitoring"] = {}): AlertS
   return {
     ...settings,
     ...Object.fromEntries<object>([...switchedOn, ["tieredStorage", { ...settings.tieredStorage, bucket: "tiers" }]]),
+    kafka: { ...settings.kafka, version: "3.9.2" },
     coordination: { ...settings.coordination, mode: "zookeeper", phase: "dual-write" },
     controllers: { ...settings.controllers, mode: "dedicated", replicas: 3 },
     connect: { ...settings.connect, enabled: true, connectors: { archive: ARCHIVE } },

@@ -12,6 +12,16 @@ export const VERSIONS: ChangeCases = {
       says: "3.9.3 or newer",
     },
   ],
+  "old-clients-cut-off": [
+    {
+      what: "the upgrade from Kafka 3.9 to 4",
+      from: { kafka: { version: "3.9.1" } },
+      bad: { kafka: { version: "4.3.1", metadataVersion: "3.9-IV0" } },
+      good: { kafka: { version: "3.9.2" } },
+      at: "kafka.version",
+      says: "--old-clients",
+    },
+  ],
   "distribution-changed": [
     {
       what: "Confluent's image in place of Apache's",
