@@ -16,13 +16,13 @@ import type { OwnerLookup } from "./owners.ts";
 import type { Affected } from "./result.ts";
 import type { PlannedSettings } from "./settingsRecorder.ts";
 
-const DEFAULT_TIMEOUT_SECONDS = 5;
+const DEFAULT_TIMEOUT_SECONDS = 10;
 /** The plan's own section on users has the full text. */
 const MAX_LOSS_CHARS = 200;
 
 export interface AffectedOptions extends EngineOptions {
   /**
-   * How long a preview may ask the cluster who is affected. Defaults to 5. With 0 it does not contact the brokers, and
+   * How long a preview may ask the cluster who is affected. Defaults to 10. With 0 it does not contact the brokers, and
    * reports their clients as unchecked.
    */
   readonly lookupSeconds?: number | undefined;

@@ -71,7 +71,7 @@ export async function findAffectedGroups(
     }),
   );
   if (unknown.size > 0) problems.push(`The unread records of ${summarizeList([...unknown])} could not be counted`);
-  const blindSpot = "Groups were read once. Producers, and consumers without a group, cannot be seen.";
+  const blindSpot = "Producers, and consumers without a group, cannot be seen.";
   return { found, notes: [...problems.map(asSentence), blindSpot] };
 }
 

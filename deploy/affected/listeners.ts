@@ -1,11 +1,16 @@
 /** Finds the clients that are connected to a listener that a plan closes. */
+import { isIP } from "node:net";
+import { ApiException } from "@kubernetes/client-node";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import { describeApiError } from "../../stacks/apiServer/retry.ts";
 import { readBrokerConnections } from "../cluster/connections.ts";
+import { MissingPermissionError } from "../cluster/direct/errors.ts";
 import { explainForbidden } from "../cluster/direct/permissions.ts";
 import type { RiskyChange } from "./changes.ts";
 import { asSentence, brokerTimeoutMs, formatCount, type LookupContext, type LookupResult } from "./lookup.ts";
 import type { AffectedClient } from "./result.ts";
+
+const ADDRESS_NOTE = "An address is an external client, a proxy, a port-forward, or a pod that you may not list.";
 
 export async function lookUpListenerClients(
   changes: readonly RiskyChange[],
@@ -17,6 +22,8 @@ export async function lookUpListenerClients(
   const { peers, brokers, errors } = await readBrokerConnections(kubernetes, namespace, perRequest / 1000).catch(
     explainForbidden("list pods", namespace),
   );
+  if (errors.some((error) => error instanceof ApiException && error.code === 403))
+    throw new MissingPermissionError("get and create pods/exec", namespace);
   const problems = [...new Set(errors.map(describeApiError))];
   if (brokers === 0) throw new Error(`No broker could be asked: ${problems[0] ?? "none is running"}`);
   const clientsOf = ({ subject }: RiskyChange): AffectedClient[] =>
@@ -29,11 +36,14 @@ export async function lookUpListenerClients(
         ...ownerOf({ pod: from }),
       }));
   const isComplete = problems.length === 0;
+  const found = new Map(changes.map((change) => [change, { clients: clientsOf(change), isComplete }]));
+  const hasAddresses = [...found.values()].some(({ clients }) => clients.some(({ name }) => isIP(name) !== 0));
   return {
-    found: new Map(changes.map((change) => [change, { clients: clientsOf(change), isComplete }])),
+    found,
     notes: [
       ...problems.map((problem) => asSentence(`The connections of some brokers are missing: ${problem}`)),
-      "Connections were read once. A client that is not connected now, such as a nightly job, cannot be seen.",
+      ...(hasAddresses ? [ADDRESS_NOTE] : []),
+      "Clients that are not connected now, such as nightly jobs, cannot be seen.",
     ],
   };
 }

@@ -101,6 +101,7 @@ export function summarizeOldClients(
     ...(counted.length > 0
       ? [`The brokers' request counters cover the last ${uptime}. A client that connects less often cannot be seen.`]
       : []),
+    ...(named.length > 0 ? ["The names come from an earlier watch. Other clients may send the same requests."] : []),
     ...(brokers.some((broker) => broker.counts === undefined)
       ? ["Old requests were not counted, because monitoring.enabled is false."]
       : []),

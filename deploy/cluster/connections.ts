@@ -2,6 +2,7 @@
  * Lists the clients that are connected to a stack's brokers. It reads the kernel's TCP table in each broker pod and
  * maps addresses to pod names.
  */
+import { once } from "node:events";
 import type { V1Pod } from "@kubernetes/client-node";
 import { listeningPorts } from "../../components/networkPolicies/flows.ts";
 import { alignTableRows } from "../../kafka/values/messageText.ts";
@@ -9,6 +10,7 @@ import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiS
 import { createOwnerLookup } from "../affected/owners.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { listPodsByApp } from "./cluster.ts";
+import { withAbortSignal } from "./direct/portForward.ts";
 import { readPodAddresses } from "./podAddresses.ts";
 import { execInContainer } from "./podExec.ts";
 import { resolveStackAccess } from "./stackAccess.ts";
@@ -91,7 +93,14 @@ export async function readBrokerConnections(
   const readTables = async ({ metadata }: V1Pod): Promise<string> => {
     const container = { namespace, pod: metadata?.name ?? "", container: "kafka" };
     const command = ["cat", "/proc/net/tcp", "/proc/net/tcp6"];
-    const { output } = await execInContainer(kubeconfig, container, command, timeoutSeconds);
+    // The handshake needs a limit too, because it hangs if the API server cannot reach the pod's Kubernetes node.
+    const timeout = AbortSignal.timeout(Math.ceil(timeoutSeconds * 1000));
+    const { output } = await Promise.race([
+      once(timeout, "abort").then(() => {
+        throw new Error(`${container.pod} did not answer within ${timeoutSeconds} s`);
+      }),
+      execInContainer(withAbortSignal(kubeconfig, timeout), container, command, Math.ceil(timeoutSeconds)),
+    ]);
     // The exit code says nothing, because a kernel without IPv6 has no second table.
     if (!output.includes("local_address"))
       throw new Error(`Could not read the connections of ${container.pod}: ${output.trim()}`);

@@ -105,7 +105,7 @@ export async function serveOnce(stream: Duplex, isExpected: (socket: Socket) => 
 }
 
 /** The client has no option to abandon a WebSocket handshake, and a pending handshake would keep the process alive. */
-function withAbortSignal(kubeconfig: KubeConfig, signal: AbortSignal): KubeConfig {
+export function withAbortSignal(kubeconfig: KubeConfig, signal: AbortSignal): KubeConfig {
   const applyToHTTPSOptions: KubeConfig["applyToHTTPSOptions"] = async (options) => {
     await kubeconfig.applyToHTTPSOptions(options);
     Object.assign(options, { signal });

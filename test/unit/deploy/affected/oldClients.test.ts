@@ -98,6 +98,14 @@ describe("the summary of old clients", () => {
     assert.match(notes.at(-1) ?? "", /run: connections --old-clients$/);
   });
 
+  it("does not claim that the logged clients are the only old clients", () => {
+    const logged = parseOldRequests(produceLine(2));
+    const named = describeOldClients(logged, () => undefined, ownerOf);
+    const { clients, notes } = summarizeOldClients([broker({ counts: [["Produce v2", 600]], logged })], named, context);
+    assert.deepEqual(clients, named);
+    assert.match(notes.join(), /Other clients may send the same requests/);
+  });
+
   it("is incomplete without monitoring, or without one broker's counters", () => {
     const unmonitored = summarizeOldClients([broker({ counts: undefined })], [], context);
     assert.deepEqual([unmonitored.isComplete, /monitoring\.enabled/.test(unmonitored.notes.join())], [false, true]);

@@ -1,5 +1,9 @@
 import assert from "node:assert/strict";
-import { formatClientTcpConnections, parseTcpPeers } from "../../../../deploy/cluster/connections.ts";
+import {
+  formatClientTcpConnections,
+  formatConnectionTable,
+  parseTcpPeers,
+} from "../../../../deploy/cluster/connections.ts";
 
 /** As a broker's pod has it: two listeners, a connection of its own to a peer, and clients by IPv4, mapped IPv4 and IPv6. */
 const TABLES = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
@@ -29,5 +33,17 @@ describe("connections to brokers", () => {
       "9092  shop/orders-0  2  closes\n9192  shop/orders-0  2",
     );
     assert.match(formatClientTcpConnections([]), /^Nobody/);
+  });
+
+  it("have their team and contact in the table", () => {
+    const table = formatConnectionTable([
+      { port: 9092, from: "billing/api-0", count: 2, closes: true, team: "billing", contact: "#billing" },
+      { port: 9192, from: "10.0.0.7", count: 1, closes: false, team: null, contact: null },
+    ]);
+    assert.deepEqual(table.split("\n"), [
+      "PORT  CLIENT         CONNECTIONS  TEAM     CONTACT",
+      "9092  billing/api-0  2            billing  #billing  closes with the next deployment",
+      "9192  10.0.0.7       1            -        -",
+    ]);
   });
 });
