@@ -92,7 +92,7 @@ async function listDeletions(
   const declared = new Set(planned.topics.items.map(({ name }) => name));
   const undeclared = read.filter((topic) => !declared.has(topic));
   return (await describeTopicConfigs(client, undeclared, null)).flatMap(({ resourceName: topic, configs }) => {
-    const overrides = configs.filter(({ configSource }) => configSource === ConfigSources.TOPIC_CONFIG);
+    const overrides = configs.filter(({ configSource }) => configSource === ConfigSources.DYNAMIC_TOPIC_CONFIG);
     const own = Object.fromEntries(overrides.map(({ name, value }) => [name, value ?? ""]));
     const limits = findLowerRetention(effectiveTopicConfig(running, own), effectiveTopicConfig(planned, own));
     return limits ? [{ change, topic, limits }] : [];
