@@ -4,6 +4,7 @@
  * Unknown keys are rejected everywhere except in free-form property maps.
  */
 
+import { ENVIRONMENT_NAMES, PRESET_NAMES } from "./shared/settings/presetNames.ts";
 import "./shared/settings/disableZodJit.ts";
 import * as z from "zod";
 import { PASSWORD_ROTATION_STEPS } from "../kafka/access/platformLogins.ts";
@@ -175,15 +176,13 @@ const TYPED_SECTIONS = [
   defineSettingsSection({
     key: "preset",
     description: "System to start from",
-    schema: z
-      .enum(["none", "selfmonitor", "voicecore", "llm-analytics-hub", "amazon-api"])
-      .meta({ description: "System to start from" }),
+    schema: z.enum(PRESET_NAMES).meta({ description: "System to start from" }),
     defaults: "none",
   }),
   defineSettingsSection({
     key: "environment",
     description: "Size of the system",
-    schema: z.enum(["dev", "staging", "prod"]).meta({ description: "Size of the system" }),
+    schema: z.enum(ENVIRONMENT_NAMES).meta({ description: "Size of the system" }),
     defaults: "dev",
   }),
   defineSettingsSection({

@@ -146,11 +146,8 @@ export function findLocalCluster(): LocalCluster | undefined {
   return existsSync(kubeconfig) ? { kubeconfig, origin: "embedded" } : undefined;
 }
 
-/**
- * Returns whether the server in a kubeconfig accepts connections. If it does, callers need not report the startup
- * steps.
- */
-async function isApiServerListening(kubeconfig: string): Promise<boolean> {
+/** Returns whether the server in a kubeconfig accepts connections. */
+export async function isApiServerListening(kubeconfig: string): Promise<boolean> {
   const [, host, port] = existsSync(kubeconfig)
     ? (/server: "?https:\/\/\[?([^/"\]]+?)\]?:(\d+)/.exec(readFileSync(kubeconfig, "utf8")) ?? [])
     : [];

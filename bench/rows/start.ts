@@ -6,6 +6,7 @@ import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, formatTimeRatio } from "../row.ts";
 import { runTimedProcess } from "../tools.ts";
 
+const COMMAND = join("deploy", "command.mjs");
 const GOAL = 2;
 
 export const npmStartBenchmark: BenchScenario = { name: "start", run: measure };
@@ -29,11 +30,11 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
         log(`${what}: ${formatMsAsSeconds(milliseconds)}`);
         return milliseconds;
       } finally {
-        await node(join("local", "cli.ts"), "down");
+        await node(COMMAND, "local", "down");
       }
     };
-  const whole = timeFromScratch("npm start", join("deploy", "commands", "start.ts"));
-  const bare = timeFromScratch("the node alone", join("local", "cli.ts"), "up");
+  const whole = timeFromScratch("npm start", COMMAND, "start");
+  const bare = timeFromScratch("the node alone", COMMAND, "local", "up");
   const [toRecords, toNode] = [await whole(), await bare()];
   return [
     {

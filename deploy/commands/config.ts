@@ -1,84 +1,53 @@
-/**
- * Implements `npm run config -- check|explain <stack>`, which validates the settings or shows where each value comes
- * from.
- */
-
-import { Command } from "commander";
+/** Implements `check` and `explain`, which validate the settings or show where each value comes from. */
 import type { Settings } from "../../components/settings.ts";
-import { alignTableRows } from "../../kafka/values/messageText.ts";
+import { alignTableRows, pluralize } from "../../kafka/values/messageText.ts";
 import { formatBytes } from "../../kafka/values/units.ts";
 import { stackImages } from "../../stacks/images.ts";
 import { stackResourceDemand } from "../../stacks/resourceDemand.ts";
 import { explainSettings, formatExplainedSettings } from "../../stacks/settings/explain.ts";
 import { type LoadedSettings, SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
-import { addSettingsFlags, loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
+import { colorsFor } from "../cli/colors.ts";
+import type { CommandInput } from "../cli/definition.ts";
+import { type OutputFlags, printResult } from "./output.ts";
+import { exitCodeForProblems, formatProblemsFor } from "./problems.ts";
+import { loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
 
-interface Options extends SettingsFlags {
-  readonly json?: boolean;
-}
+type ConfigInput = SettingsFlags & OutputFlags & CommandInput;
 
-const program = new Command("config")
-  .description("Checks the settings of a stack, or explains every value that it ends up with.")
-  .showHelpAfterError();
-
-addSettingsFlags(program.command("check"))
-  .description(
-    "Print every problem, then the images, cores, memory and disk that the stack needs. Exit code 1 on an error.",
-  )
-  .argument("[stack]", "name of the stack or its file, short for --stack")
-  .option("--json", "problems as JSON")
-  .action((stack: string | undefined, options: Options) => {
-    const { loaded, problems } = tryLoadSettings(stack, options);
-    print(options, problems, () => formatReport(problems, loaded));
-    process.exitCode = problems.some(({ severity }) => severity === "error") ? 1 : 0;
-  });
-
-addSettingsFlags(program.command("explain"))
-  .description("Print every resolved value and the layer that it comes from.")
-  .argument("[stack]", "name of the stack or its file, short for --stack")
-  .argument("[prefix]", "only paths that begin so, e.g. kafka.storage or topics.items")
-  .option("--json", "as JSON")
-  .action((stack: string | undefined, prefix: string | undefined, options: Options) => {
-    // With --stack or --preset there is no stack argument, so the first argument is the prefix.
-    const hasStackOption = options.stack !== undefined || options.preset !== undefined;
-    const { loaded, problems } = tryLoadSettings(hasStackOption ? undefined : stack, options);
-    if (!loaded) {
-      print(options, problems, () => formatReport(problems));
-      process.exitCode = 1;
-      return;
-    }
-    const explanations = explainSettings(loaded, (hasStackOption ? (stack ?? prefix) : prefix) ?? "");
-    print(options, explanations, () => formatExplainedSettings(explanations));
-  });
-
-program.parse();
-
-function tryLoadSettings(
-  stack: string | undefined,
-  options: Options,
-): { loaded?: LoadedSettings; problems: readonly SettingsProblem[] } {
-  if (stack === undefined && options.stack === undefined && options.preset === undefined) {
-    program.error("error: name a stack, or --preset and --env");
-  }
+/** Returns the settings, or prints their problems as the command's result. */
+function loadOrReport(input: ConfigInput): LoadedSettings | undefined {
   try {
-    const loaded = loadSettingsFromFlags(stack === undefined ? options : { ...options, stack });
-    return { loaded, problems: loaded.warnings };
+    return loadSettingsFromFlags(input);
   } catch (error) {
-    if (error instanceof SettingsError) return { problems: error.problems };
-    throw error;
+    if (!(error instanceof SettingsError)) throw error;
+    printResult(error.problems, formatReport(error.problems).join("\n"), input);
+    process.exitCode = input.isReleasedForm ? 1 : exitCodeForProblems(error.problems);
+    return undefined;
   }
 }
 
-function print(options: Options, data: unknown, text: () => string): void {
-  process.stdout.write(`${options.json === true ? JSON.stringify(data, undefined, 2) : text()}\n`);
+export function runCheck(input: ConfigInput): void {
+  const { settings, warnings = [] } = loadOrReport(input) ?? {};
+  if (settings === undefined) return;
+  const lines = [...formatReport(warnings), "", ...formatImages(settings), "", ...formatResourceRequests(settings)];
+  printResult(warnings, lines.join("\n"), input);
 }
 
-function formatReport(problems: readonly SettingsProblem[], loaded?: LoadedSettings): string {
-  return [
-    ...problems.map(formatProblemBlock),
-    formatSummary(problems),
-    ...(loaded ? ["", ...formatImages(loaded.settings), "", ...formatResourceRequests(loaded.settings)] : []),
-  ].join("\n");
+export function runExplain(input: ConfigInput & { readonly setting?: string }): void {
+  const loaded = loadOrReport(input);
+  if (loaded === undefined) return;
+  const explanations = explainSettings(loaded, input.setting ?? "");
+  printResult(explanations, formatExplainedSettings(explanations), input);
+}
+
+function formatReport(problems: readonly SettingsProblem[]): string[] {
+  const colors = colorsFor(process.stdout);
+  if (problems.length === 0) return [colors.success("The settings are valid.")];
+  const errors = problems.filter(({ severity }) => severity === "error").length;
+  const warnings = pluralize(problems.length - errors, "warning");
+  const summary =
+    errors === 0 ? `The settings are valid, with ${warnings}.` : `Found ${pluralize(errors, "error")} and ${warnings}.`;
+  return [formatProblemsFor(process.stdout, problems), "", summary];
 }
 
 function formatImages(settings: Settings): string[] {
@@ -98,23 +67,4 @@ function formatResourceRequests(settings: Settings): string[] {
     storage === 0 ? "-" : formatBytes(storage),
   ]);
   return alignTableRows([["REQUESTS", "PODS", "CORES", "MEMORY", "DISK"], ...rows]);
-}
-
-/** Formats a problem on four lines for readability. `--json` and `pulumi preview` use one line per problem. */
-function formatProblemBlock(problem: SettingsProblem): string {
-  const { severity, rule, path, found, expected, remedy } = problem;
-  return [
-    `${severity}  ${path}  [${rule}]`,
-    `  found     ${found}`,
-    `  expected  ${expected}`,
-    `  remedy    ${remedy}`,
-    "",
-  ].join("\n");
-}
-
-function formatSummary(problems: readonly SettingsProblem[]): string {
-  const count = (severity: SettingsProblem["severity"]) =>
-    problems.filter((problem) => problem.severity === severity).length;
-  const [errors, warnings] = [count("error"), count("warning")];
-  return `${errors === 0 ? "settings are fine" : `${errors} error${errors === 1 ? "" : "s"}`}, ${warnings} warning${warnings === 1 ? "" : "s"}`;
 }

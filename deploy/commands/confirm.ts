@@ -1,32 +1,59 @@
-/** The confirmation prompts that commands show before they change anything. `--yes` answers all of them. */
+/** The questions that commands ask after they have shown a plan, and before they change anything. */
 import { basename } from "node:path";
 import { createInterface } from "node:readline/promises";
+import type { CommandInput } from "../cli/definition.ts";
+
+export interface ConfirmationFlags extends CommandInput {
+  readonly yes?: boolean;
+  readonly dryRun?: boolean;
+  readonly allowDataLoss?: boolean;
+}
 
 export class NotConfirmedError extends Error {}
 
-interface Flags {
-  readonly yes?: true;
+export class DataLossNotAllowedError extends Error {
+  /** @param losses lines about what would be lost, if the user has not seen a plan */
+  constructor(losses: readonly string[] = []) {
+    const advice = "This change deletes data, so nothing was changed. To accept the loss, add --allow-data-loss.";
+    super([advice, ...losses].join("\n"));
+  }
 }
 
-async function ask(question: string, isAccepted: (answer: string) => boolean, { yes }: Flags): Promise<void> {
-  if (yes) return;
-  if (!process.stdin.isTTY) throw new NotConfirmedError("Not a terminal: confirm with --yes.");
+/** Ends a command at the point where it would ask for confirmation. The command counts as successful. */
+export class DryRunEnd extends Error {
+  constructor() {
+    super("This was a dry run. Nothing was changed.");
+  }
+}
+
+async function ask(question: string, isAccepted: (answer: string) => boolean): Promise<void> {
+  if (!process.stdin.isTTY)
+    throw new NotConfirmedError("Nothing was changed, because there is no terminal to ask on. To confirm, add --yes.");
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  const answer = await terminal.question(question);
+  // Ctrl-C and Ctrl-D reject the question, and both mean no.
+  const answer = await terminal.question(question).catch(() => "");
   terminal.close();
-  if (!isAccepted(answer.trim())) throw new NotConfirmedError("Nothing was done.");
+  if (!isAccepted(answer.trim())) throw new NotConfirmedError("Nothing was changed.");
 }
 
-export const requireConfirmation = (question: string, flags: Flags): Promise<void> =>
-  ask(`${question} [y/N] `, (answer) => /^y(es)?$/i.test(answer), flags);
+/** Asks a question that `--yes` answers. */
+export async function requireConfirmation(question: string, { yes, dryRun }: ConfirmationFlags): Promise<void> {
+  if (dryRun) throw new DryRunEnd();
+  if (!yes) await ask(`${question} [y/N] `, (answer) => /^y(es)?$/i.test(answer));
+}
 
 /**
- * Asks the user to type the stack's name, because people type "y" out of habit.
+ * Asks the user to type the stack's name, because people type "y" and `--yes` out of habit. `--allow-data-loss` turns
+ * this into an ordinary question. The released forms accept `--yes` alone.
  * @param stack the stack's name, or `organization/project/name`
- * @param warning describes what will be deleted
+ * @param warning describes what will be deleted, and where
  */
-export function confirmByTypingStackName(stack: string, warning: string, flags: Flags): Promise<void> {
+export async function confirmDataLoss(stack: string, warning: string, flags: ConfirmationFlags): Promise<void> {
+  const { allowDataLoss, dryRun, isReleasedForm, yes } = flags;
+  if (dryRun || allowDataLoss || (isReleasedForm && yes)) return requireConfirmation(`${warning}\nContinue?`, flags);
+  if (!process.stdin.isTTY && !isReleasedForm) throw new DataLossNotAllowedError();
   const name = basename(stack);
-  const question = `${warning}\nType the name of the stack, ${name}, to continue: `;
-  return ask(question, (answer) => answer === name || answer === stack, flags);
+  await ask(`${warning}\nType the name of the stack, ${name}, to continue: `, (answer) =>
+    [name, stack].includes(answer),
+  );
 }

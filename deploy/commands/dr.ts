@@ -1,15 +1,13 @@
-#!/usr/bin/env node
-import type { V1PodSpec } from "@kubernetes/client-node";
-import { Command } from "commander";
 /**
- * Implements `npm run dr`, which switches clients from a source cluster to the stack that mirrors it, and back. A pod
+ * Implements the `dr` commands, which switch clients from a source cluster to the stack that mirrors it, and back. A pod
  * in the cluster does the work, so this machine does not need access to the brokers or the MirrorMaker workers.
  */
-import { parseDurationFlag } from "../../components/shared/runtime/flags.ts";
+import type { V1PodSpec } from "@kubernetes/client-node";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { UsageError } from "../cli/definition.ts";
 import { findIdenticalRunningJob, listCronJobPodSpecs, runOneOffJob, waitForJobResult } from "../cluster/cluster.ts";
-import { parsePositiveIntOption, printStderr, runCliProgram } from "./arguments.ts";
-import { addPlatformFlags, type PlatformFlags, resolveAndPrintTarget } from "./clusterFlags.ts";
+import { printStderr } from "./output.ts";
+import { type PlatformFlags, resolvePlatform } from "./target/cluster.ts";
 
 interface Flags extends PlatformFlags {
   readonly cluster?: string;
@@ -20,6 +18,7 @@ interface Flags extends PlatformFlags {
   readonly sourceLost?: true;
   readonly sharedHost?: boolean;
   readonly yes?: true;
+  readonly dryRun?: true;
 }
 
 /** A switch has a long deadline, because a failback may first have to mirror several days of records. */
@@ -47,7 +46,7 @@ async function readDrPodSpec(access: KubeconfigSource, namespace: string, role: 
 }
 
 async function runDrCommand(role: DrCommand, args: readonly string[], flags: Flags): Promise<void> {
-  const { access, namespace } = await resolveAndPrintTarget(flags);
+  const { access, namespace } = await resolvePlatform(flags);
   const { cluster, topics } = flags;
   const pod = await readDrPodSpec(access, namespace, role);
   const [container] = pod.containers;
@@ -80,73 +79,23 @@ async function runDrCommand(role: DrCommand, args: readonly string[], flags: Fla
   process.exitCode = result.succeeded ? 0 : (result.exitCode ?? 1);
 }
 
-/** Validates a duration but returns the original text, because the agent parses it again. */
-function validateDuration(text: string): string {
-  parseDurationFlag(text);
-  return text;
-}
-
-const program = new Command("dr")
-  .description(
-    "Switchover, failover and failback between a source cluster and the stack whose MirrorMaker replicates it.",
-  )
-  .showHelpAfterError()
-  .exitOverride();
-
-function addSubcommand(name: string, text: string): Command {
-  const command = program
-    .command(name)
-    .description(text)
-    .option("--cluster <alias>", "the source cluster, as mirrorMaker.clusters names it; default: the only one")
-    .option("--no-shared-host", "clients don't move by externalAccess.sharedHost, as in a migration: skip its steps");
-  return addPlatformFlags(command);
-}
-const TOPICS_OPTION = [
-  "--topics <patterns>",
-  "only these replicated topics, separated by commas; default: all",
-] as const;
-const WITHIN_OPTION = [
-  "--within <duration>",
-  "longest time for which writes are blocked; after it clients stay on their cluster; default: 2m",
-] as const;
 const withinArgs = ({ within }: Flags): string[] => (within === undefined ? [] : ["--within", within]);
 
-addSubcommand("status", "Show the replication lag of each topic; exit code 2 unless all are in sync.")
-  .option(...TOPICS_OPTION)
-  .action((flags: Flags) => runDrCommand("dr-status", [], flags));
-addSubcommand(
-  "rehearse",
-  "Compare the records of both clusters, by count, key and checksum; exit code 2 where they differ.",
-)
-  .option(...TOPICS_OPTION)
-  .option("--records <n>", "how many of the last records of each partition; default: 10000", parsePositiveIntOption)
-  .action((flags: Flags) =>
-    runDrCommand("dr-rehearse", flags.records === undefined ? [] : ["--records", String(flags.records)], flags),
-  );
-addSubcommand("switch", "Switchover: show the steps that move clients to this stack; with --yes, take them.")
-  .option(...TOPICS_OPTION)
-  .option(WITHIN_OPTION[0], WITHIN_OPTION[1], validateDuration)
-  .option("--undo", "return clients to the source cluster, as long as nobody has written to this stack")
-  .option(
-    "--source-lost",
-    "failover: the source cluster is lost; continue with the records that are here, and list what is missing",
-  )
-  .option("--yes", "take the steps; without it nothing is changed")
-  .action((flags: Flags) => {
-    if (flags.undo && flags.sourceLost) program.error("--undo needs the cluster that --source-lost says is gone");
-    if (flags.sourceLost && flags.topics !== undefined) program.error("--source-lost is about all topics");
-    const modeFlags = [flags.undo && "--undo", flags.sourceLost && "--source-lost", flags.yes && "--yes"];
-    return runDrCommand("dr-switch", [...withinArgs(flags), ...modeFlags.filter((flag) => flag !== undefined)], flags);
-  });
-addSubcommand(
-  "back",
-  "Failback: show the steps that return clients and new records to the source cluster; with --yes, take them.",
-)
-  .option("--topics <patterns>", "also replicate these topics, which the source cluster never had")
-  .option(WITHIN_OPTION[0], WITHIN_OPTION[1], validateDuration)
-  .option("--yes", "take the steps; without it nothing is changed")
-  .action((flags: Flags) =>
-    runDrCommand("dr-switch", ["--back", ...withinArgs(flags), ...(flags.yes ? ["--yes"] : [])], flags),
-  );
+const confirmationArgs = ({ yes, dryRun }: Flags): string[] => (yes && !dryRun ? ["--yes"] : []);
 
-await runCliProgram(program);
+export const runDrStatus = (flags: Flags): Promise<void> => runDrCommand("dr-status", [], flags);
+
+export const runDrCompare = (flags: Flags): Promise<void> =>
+  runDrCommand("dr-rehearse", flags.records === undefined ? [] : ["--records", String(flags.records)], flags);
+
+export function runDrSwitchover(flags: Flags): Promise<void> {
+  if (flags.undo && flags.sourceLost) throw new UsageError("--undo needs the cluster that --source-lost says is gone.");
+  if (flags.sourceLost && flags.topics !== undefined) throw new UsageError("--source-lost applies to all topics.");
+  const modeArgs = [flags.undo && "--undo", flags.sourceLost && "--source-lost"].filter((flag) => flag !== undefined);
+  return runDrCommand("dr-switch", [...withinArgs(flags), ...modeArgs, ...confirmationArgs(flags)], flags);
+}
+
+export const runDrFailover = (flags: Flags): Promise<void> => runDrSwitchover({ ...flags, sourceLost: true });
+
+export const runDrFailback = (flags: Flags): Promise<void> =>
+  runDrCommand("dr-switch", ["--back", ...withinArgs(flags), ...confirmationArgs(flags)], flags);

@@ -1,69 +1,52 @@
-/**
- * Implements `npm run render`, which writes a stack as plain Kubernetes YAML, for GitOps or for reading without running
- * Pulumi.
- */
+/** Implements `render`, which writes a stack as Kubernetes manifests, for GitOps or for reading without Pulumi. */
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { Command, InvalidArgumentError } from "commander";
 import type { Settings } from "../../components/settings.ts";
 import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
-import { formatProblem, SettingsError } from "../../stacks/settings/load.ts";
 import { LATEST_POD_DEFAULTS } from "../../stacks/state/automaticSettings.ts";
-import { CLUSTER_ID_PLACEHOLDER, lacksClusterId } from "../render/clusterId.ts";
+import { lacksClusterId } from "../render/clusterId.ts";
 import { filesToApplyAfterStart, writeManifests } from "../render/folder.ts";
-import { addSettingsFlags, loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
+import { type OutputFlags, printResult, printStderr } from "./output.ts";
+import { formatProblemsFor } from "./problems.ts";
+import { loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
 
-interface Options extends SettingsFlags {
+interface RenderInput extends SettingsFlags, OutputFlags {
   readonly out: string;
   readonly clusterId?: string;
 }
 
-const program = addSettingsFlags(new Command("render"))
-  .description("Writes one YAML file a Kubernetes object, and a kustomization.yaml that lists them. Secrets stay out.")
-  .requiredOption("--out <folder>", "where to write; empty, missing, or written by an earlier rendering")
-  .option(
-    "--cluster-id <id>",
-    "the KRaft cluster id; otherwise a placeholder stands in for it, under which no new node starts",
-    parseClusterId,
-  )
-  .showHelpAfterError()
-  .action(async (options: Options) => {
-    if (options.stack === undefined && options.preset === undefined) {
-      program.error("error: name a stack with --stack, or a preset with --preset and --env");
-    }
-    const { settings, warnings } = loadSettingsFromFlags(options);
-    for (const warning of warnings) console.error(`warning: ${formatProblem(warning)}`);
-    const title = `The ${settings.preset} platform, ${settings.environment}; made by \`npm run render\`.`;
-    // The import is lazy because it loads the Pulumi SDK, and invalid settings should be reported without that delay.
-    const { renderStackManifests } = await import("../render/objects.ts");
-    const rendered = await renderStackManifests(settings, options.clusterId);
-    const files = writeManifests(options.out, rendered, title);
-    console.log(`${files.length} files in ${options.out}`);
-    if (lacksClusterId(rendered)) {
-      const id = randomBytes(16).toString("base64url");
-      console.log(`No node starts without a cluster id. A new cluster may have this one: --cluster-id=${id}`);
-    }
-    if (canUseDynamicQuorum(settings))
-      console.log(
-        "The quorum is static, as nothing here tells whether the cluster runs already. For a new one set coordination.quorum=dynamic: " +
-          "then its number of controllers can change, and a lost volume is replaced.",
-      );
-    const choices = firstDeploymentChoices(settings);
-    if (choices.length > 0)
-      console.log(
-        `The pods are rendered as for a running cluster, so that none restarts. For a new one set ${choices.join(", ")}.`,
-      );
-    console.log(`kubectl apply --server-side -k ${options.out}`);
-    for (const file of filesToApplyAfterStart(rendered))
-      console.log(`Once all nodes are Ready: kubectl apply --server-side -f ${join(options.out, file)}`);
-  });
+export async function runRender(input: RenderInput): Promise<void> {
+  const { out, clusterId } = input;
+  const { settings, warnings } = loadSettingsFromFlags(input);
+  if (warnings.length > 0) printStderr(formatProblemsFor(process.stderr, warnings));
+  const title = `The ${settings.preset} platform, ${settings.environment}; written by \`kafka-platform render\`.`;
+  // The import is lazy because it loads the Pulumi SDK, and invalid settings should be reported without that delay.
+  const { renderStackManifests } = await import("../render/objects.ts");
+  const rendered = await renderStackManifests(settings, clusterId);
+  const files = writeManifests(out, rendered, title);
+  const notes = listNotes(settings, lacksClusterId(rendered));
+  const applyAfterStart = filesToApplyAfterStart(rendered);
+  const lines = [
+    `Wrote ${files.length} files to ${out}.`,
+    ...notes,
+    `To apply them, run: kubectl apply --server-side -k ${out}`,
+    ...applyAfterStart.map((file) => `Once all nodes are Ready: kubectl apply --server-side -f ${join(out, file)}`),
+  ];
+  printResult({ folder: out, files, applyAfterStart, notes }, lines.join("\n"), input);
+}
 
-try {
-  await program.parseAsync();
-} catch (error) {
-  if (!(error instanceof Error)) throw error;
-  console.error(error instanceof SettingsError ? error.message : `error: ${error.message}`);
-  process.exitCode = 1;
+/** Returns the choices that a deployment would make by itself, and that the user has to make for manifests. */
+function listNotes(settings: Settings, needsClusterId: boolean): string[] {
+  const choices = firstDeploymentChoices(settings);
+  return [
+    needsClusterId &&
+      `No Kafka node starts without a cluster id. For a new cluster, you can use --cluster-id=${randomBytes(16).toString("base64url")}`,
+    canUseDynamicQuorum(settings) &&
+      "The quorum is static, because the cluster may already be running. For a new cluster, set coordination.quorum=dynamic, " +
+        "so that you can change the number of controllers and replace a lost volume.",
+    choices.length > 0 &&
+      `The pods are rendered as for a running cluster, so that none restarts. For a new cluster, set ${choices.join(", ")}.`,
+  ].filter((note) => note !== false);
 }
 
 /** Checks whether the quorum type is still unset and could be dynamic. A deployment would choose it automatically. */
@@ -84,13 +67,4 @@ function firstDeploymentChoices({ podDefaults, rackAwareness, namespace }: Setti
       ? ["namespace.podUser=assigned on OpenShift or namespace.podUser=1000 elsewhere"]
       : []),
   ];
-}
-
-/**
- * Accepts a Kafka UUID, which is 16 bytes as unpadded URL-safe base64. The placeholder is also accepted, for a cluster
- * that was started with it.
- */
-function parseClusterId(text: string): string {
-  if (text === CLUSTER_ID_PLACEHOLDER || /^[\w-]{22}$/.test(text)) return text;
-  throw new InvalidArgumentError("expected 22 characters of URL-safe base64, as `kafka-storage.sh random-uuid` prints");
 }

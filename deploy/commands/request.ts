@@ -1,8 +1,7 @@
-/** Implements `kafka-platform request`, which checks a team's request without access to a cluster or to secrets. */
+/** Implements `team check` and `team rules`, which need no access to a cluster or to secrets. */
 
 import { readFileSync } from "node:fs";
 import { basename } from "node:path";
-import { Command } from "commander";
 import { parse } from "yaml";
 import type { Settings } from "../../components/settings.ts";
 import { formatSettingPath } from "../../components/shared/settings/path.ts";
@@ -16,64 +15,38 @@ import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { readStackFileSettings } from "../../stacks/settings/files/stackFile.ts";
 import { createTeamFileReader } from "../../stacks/settings/teams/files.ts";
 import { buildTeamRules, resolveIgnoringTeamErrors } from "../../stacks/settings/teams/rules.ts";
+import type { CommandInput } from "../cli/definition.ts";
+import { EXIT_CODES } from "../cli/exitCodes.ts";
+import { type OutputFlags, printResult, printStdout } from "./output.ts";
+import { formatProblemsFor } from "./problems.ts";
 import { extractTeamRequestTexts, type TeamRequestText } from "./requestTexts.ts";
 import { loadSettingsFromFlags } from "./settingsFlags.ts";
 
 /** Matches the path of a problem in a team's file, such as `teams/shop.yaml:2 topics["shop.orders"]`. */
 const IN_TEAM_FILE = /^\S+\/(?!Pulumi\.)[^/\s]+\.ya?ml\b/;
 
-/** Exits without commander's usage text, because the command line itself is valid. */
-function fail(error: unknown): never {
-  console.error(`error: ${getErrorMessage(error)}`);
-  process.exit(1);
+interface TeamCheckInput extends CommandInput, OutputFlags {
+  readonly file: string;
+  readonly rules?: string;
 }
 
-const program = new Command("request")
-  .description("Checks what a team asks for: topics and users, as files of teams and ConfigMaps have them.")
-  .showHelpAfterError();
+export function runTeamCheck(input: TeamCheckInput): void {
+  const { file } = input;
+  const { text, unreadable } = readYamlText(file);
+  const rules = input.rules === undefined ? undefined : readTeamRules(input.rules);
+  const found = unreadable
+    ? [toFileProblem(file, requestProblem("request-unreadable", [], unreadable), unreadable.line)]
+    : extractTeamRequestTexts(text).flatMap((requestText) => checkRequestText(file, requestText, rules));
+  const isRefused = found.some(({ severity }) => severity === "error");
+  const scope = rules === undefined ? " Its names and limits were not checked, because that needs --rules." : "";
+  const lines = [formatProblemsFor(process.stdout, found), isRefused ? "" : `${file} is valid.${scope}`];
+  printResult(found, lines.filter((line) => line !== "").join("\n\n"), input);
+  if (isRefused) process.exitCode = input.isReleasedForm ? EXIT_CODES.failed : EXIT_CODES.refused;
+}
 
-program
-  .command("check")
-  .description("Print every problem at once; exit code 1 where one is an error. Needs no cluster and no secret.")
-  .argument("<file>", "the team's text")
-  .option("--rules <file>", "rules.yaml of the team; without it names, limits and topics of others are not checked")
-  .option("--json", "problems as JSON")
-  .action((file: string, options: { readonly rules?: string; readonly json?: boolean }) => {
-    const { text, unreadable } = readYamlText(file);
-    const rules = options.rules === undefined ? undefined : readTeamRules(options.rules);
-    const found = unreadable
-      ? [
-          toFileProblem(
-            file,
-            { ...requestProblem("request-unreadable", [], unreadable), line: unreadable.line },
-            unreadable.line,
-          ),
-        ]
-      : extractTeamRequestTexts(text).flatMap((requestText) => checkRequestText(file, requestText, rules));
-    const isRefused = found.some(({ severity }) => severity === "error");
-    if (options.json === true) console.log(JSON.stringify(found, undefined, 2));
-    else {
-      for (const problem of found) console.log(`${problem.severity}  ${formatProblem(problem)}`);
-      const scope = options.rules === undefined ? "the text" : "the request";
-      if (!isRefused) console.log(`${scope} is fine`);
-    }
-    process.exitCode = isRefused ? 1 : 0;
-  });
-
-program
-  .command("rules")
-  .description("Print what `check --rules` judges a team's text by; in the platform's repository.")
-  .argument("<team>", "name of the team")
-  .requiredOption("--stack <name>", "a stack of this project")
-  .action((team: string, { stack }: { readonly stack: string }) => {
-    try {
-      console.log(JSON.stringify(buildTeamRules(loadSettingsLeniently(stack), team), undefined, 2));
-    } catch (error) {
-      fail(error);
-    }
-  });
-
-program.parse();
+export function runTeamRules({ stack, team }: { readonly stack: string; readonly team: string }): void {
+  printStdout(JSON.stringify(buildTeamRules(loadSettingsLeniently(stack), team), undefined, 2));
+}
 
 /** A mistake in one team's file must not stop the checks of all teams. */
 function loadSettingsLeniently(stack: string): Settings {
@@ -112,12 +85,12 @@ function readYamlText(file: string): ReturnType<typeof decodeYamlBytes> {
   try {
     return decodeYamlBytes(readFileSync(file));
   } catch (error) {
-    return fail(`${file} can't be read: ${getErrorMessage(error)}`);
+    throw new Error(`${file} can't be read: ${getErrorMessage(error)}`);
   }
 }
 
 function readTeamRules(file: string): TeamRulesFile {
   const rules = parse(readYamlText(file).text) as Partial<TeamRulesFile> | null;
   if (typeof rules?.team === "string" && Array.isArray(rules.teams) && rules.defaults) return rules as TeamRulesFile;
-  return fail(`${file}: found no rules of a team, expected rules.yaml as the platform writes it`);
+  throw new Error(`${file}: found no rules of a team, expected the output of \`team rules\`.`);
 }

@@ -1,8 +1,6 @@
-/** The options that select a stack's settings on the command line. `config`, `render` and other commands share them. */
+/** Loads the settings that a command's stack, `--preset` and `--set` select. */
 import { existsSync } from "node:fs";
 import { basename, join } from "node:path";
-import { type Command, Option } from "commander";
-import { SettingsSchema } from "../../components/schema.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { parsePulumiJson } from "../../stacks/settings/files/engineValue.ts";
 import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
@@ -14,24 +12,6 @@ export interface SettingsFlags {
   readonly preset?: string;
   readonly env?: string;
   readonly set?: readonly string[];
-  readonly builtOnly?: boolean;
-}
-
-export const createSetOption = (): Option =>
-  new Option(
-    "--set <key=value>",
-    'a setting on top of the stack file, its value as YAML; repeatable, e.g. --set kafka.heap=2g --set topics.items["a.b"].partitions=6',
-  ).argParser((pair, pairs: readonly string[] | undefined) => [...(pairs ?? []), pair]);
-
-/** Adds the options that select a stack or preset to a command. */
-export function addSettingsFlags(command: Command): Command {
-  const { preset, environment } = SettingsSchema.shape;
-  return command
-    .option("--stack <name>", "a stack of this project: reads Pulumi.<name>.yaml; or the path of such a file")
-    .addOption(new Option("--preset <name>", "a preset instead of a stack").choices(preset.options).conflicts("stack"))
-    .addOption(new Option("--env <name>", "the preset's environment").choices(environment.options).conflicts("stack"))
-    .addOption(createSetOption())
-    .addOption(new Option("--built-only", "for scripts of before: every part of a preset is built").hideHelp());
 }
 
 /**

@@ -146,7 +146,7 @@ export class DataLossError extends DeployError {
     super(
       stackName,
       `The plan for stack "${stackName}" deletes or replaces resources that hold data. Nothing was changed.\n` +
-        `${lines.join("\n")}\nUndo the setting that causes this, or accept the loss with --confirm-replace.`,
+        `${lines.join("\n")}\nUndo the setting that causes this, or accept the loss with --allow-data-loss.`,
     );
     this.steps = steps;
   }
@@ -184,3 +184,10 @@ export class CancelledError extends DeployError {
 
 /** Any other failure of the engine or the program. Secrets are redacted from the message. */
 export class EngineError extends DeployError {}
+
+/** The volume change was rejected for the listed reasons, and the affected claims were not deleted. */
+export class VolumeChangeRejectedError extends Error {
+  constructor(reasons: readonly string[]) {
+    super(["The brokers can't get new volumes now:", ...reasons].join("\n  "));
+  }
+}

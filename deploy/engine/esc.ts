@@ -100,17 +100,20 @@ function writeTemporaryFile(text: string): string {
   return join(folder, "file");
 }
 
-const importsByStack = new Map<string, Promise<unknown>>();
+const importsByStack = new Map<string, Promise<Record<string, string>>>();
 
 /**
  * Copies a stack's ESC variables into `process.env` once, so that a kubeconfig's exec plugin can read them. Use it only
  * in commands that work on a single stack.
+ * @returns the variables
  */
-export async function importEscVariables(stack: string): Promise<void> {
-  if (!importsByStack.has(stack))
-    importsByStack.set(
-      stack,
-      escVariables(stack).then((variables) => Object.assign(process.env, variables)),
-    );
-  await importsByStack.get(stack);
+export function importEscVariables(stack: string): Promise<Record<string, string>> {
+  const imported =
+    importsByStack.get(stack) ??
+    escVariables(stack).then((variables) => {
+      Object.assign(process.env, variables);
+      return variables;
+    });
+  importsByStack.set(stack, imported);
+  return imported;
 }

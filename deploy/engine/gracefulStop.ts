@@ -2,7 +2,7 @@
  * Runs the engine with a signal that stops it after the running steps. Other Ctrl-C listeners are suspended, because
  * they would exit this process and the engine immediately and leave the stack locked.
  */
-import { onParentProcessExit } from "../commands/orphaned.ts";
+import { onParentProcessExit } from "./orphaned.ts";
 
 export async function withGracefulStop<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const controller = new AbortController();

@@ -72,6 +72,8 @@ export interface UpOptions extends DeployOptions {
    * again.
    */
   readonly plan?: OperationResult;
+  /** Receives the plan that `up` previews for its own checks. Throw an error to stop before anything changes. */
+  readonly checkPlan?: (plan: OperationResult) => void;
 }
 
 interface EngineCall {
@@ -297,6 +299,7 @@ async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResu
     const dangerous = losesData(result.steps);
     if (dangerous.length > 0 && options.dataLoss !== "allow") throw new DataLossError(stack, dangerous);
     if (previewed.value) plan = result;
+    options.checkPlan?.(result);
   }
   // With `refresh` the engine must still run, because a preview does not save the refreshed state.
   const previewed = plan && previews.get(plan);

@@ -9,8 +9,7 @@ import { renderShellTemplate, type ShellTemplateValues } from "../../components/
 import { dataDirectories, KAFKA_NODE_PATHS, NODE_CONFIG_FILES } from "../../kafka/paths.ts";
 import type { RenderedManifest } from "./manifests.ts";
 
-/** The text that is rendered in place of the cluster ID. */
-export const CLUSTER_ID_PLACEHOLDER = "REPLACE-WITH-CLUSTER-ID";
+export { CLUSTER_ID_PLACEHOLDER } from "./clusterIdPlaceholder.ts";
 
 /** The pattern differs from the placeholder, so that replacing the placeholder in all files leaves the guard intact. */
 const PATTERN = "REPLACE-WITH-*";

@@ -1,5 +1,5 @@
 /**
- * Prepares what `npm start` works with: a cluster, a Pulumi engine that was found or built, and a local state backend.
+ * Prepares what `start` works with: a cluster, a Pulumi engine that was found or built, and a local state backend.
  */
 import { createHash, randomBytes } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -187,9 +187,17 @@ export const localClusterRequirements = (
     },
   };
 
-/** Returns the engine options for `npm run deploy -- … --local`, and starts the local cluster if it is not running. */
-export async function prepareLocalTarget(stack: string, say: (line: string) => void): Promise<EngineOptions> {
+/**
+ * Returns the engine options for `--local`, and starts the local cluster if it is not running.
+ * @param onCluster is called as soon as the cluster is known
+ */
+export async function prepareLocalTarget(
+  stack: string,
+  say: (line: string) => void,
+  onCluster?: (access: KubeconfigSource) => void,
+): Promise<EngineOptions> {
   const cluster = await ensureLocalCluster(say, localClusterRequirements(tryLoadLocalSettings(stack), stack));
+  onCluster?.({ kubeconfig: cluster.kubeconfig });
   const engine = await ensureEngineForStack(stack, true, say);
   const missing = componentsOmittedLocally(stack, cluster);
   const text = describeOmittedComponents(stack, missing);
@@ -199,10 +207,7 @@ export async function prepareLocalTarget(stack: string, say: (line: string) => v
   return { ...prepareEngineOptions(stack, engine, { kubeconfig }, folder, true, missing), target: "--local" };
 }
 
-/**
- * Returns the engine options for `npm run deploy -- … --kubeconfig`, which uses the same state as `npm start --
- * --kubeconfig`.
- */
+/** Returns the engine options for a stack that `start --kubeconfig` has deployed. */
 export async function prepareKubeconfigTarget(
   stack: string,
   access: KubeconfigSource,
@@ -215,7 +220,7 @@ export async function prepareKubeconfigTarget(
   };
 }
 
-/** Returns the flags that select the same cluster in `npm run deploy`. */
+/** Returns the flags that select the same cluster in other commands. */
 export function formatKubeconfigFlags({ kubeconfig, context }: KubeconfigSource): string {
   return [`--kubeconfig ${kubeconfig}`, ...(context ? [`--context ${context}`] : [])].join(" ");
 }

@@ -6,10 +6,10 @@ import { formatDuration } from "../../kafka/values/units.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { parseAppliedOutput } from "../../stacks/state/read.ts";
-import { type ProcedureStatus, readProcedureStatuses } from "../commands/next.ts";
 import { defaultEngineEnvironment, type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import { StackNotFoundError } from "../engine/errors.ts";
 import { redactEngineOutput } from "../engine/redact.ts";
+import { type ProcedureStatus, readProcedureStatuses } from "../next/statuses.ts";
 import type { StatusContext } from "./context.ts";
 import type { ChangeStatus } from "./report.ts";
 

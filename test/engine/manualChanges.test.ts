@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import type { SettingsInput } from "../../components/schema.ts";
-import { exitCodeForError } from "../../deploy/commands/exitCodes.ts";
+import { exitCodeForError } from "../../deploy/commands/failure.ts";
 import { UnexpectedChangesError } from "../../deploy/index.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { findKubectl } from "../../local/embedded.ts";

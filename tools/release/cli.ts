@@ -1,7 +1,7 @@
 /** The command line of `npm run release`, which maintainers use. */
 import { join } from "node:path";
 import { Command } from "commander";
-import { runCliProgram } from "../../deploy/commands/arguments.ts";
+import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { createRelease, readReleaseNotes } from "./release.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
@@ -12,10 +12,9 @@ const program = new Command("release")
   )
   .argument("<version>", "such as 1.2.3, or its tag", (text) => text.replace(/^v/, ""))
   .option("--notes", "only print the release's entry; fails unless this checkout has that version")
-  .exitOverride()
   .action(async (version: string, { notes }: { readonly notes?: true }) => {
     if (notes) console.log(readReleaseNotes(ROOT, version));
     else console.log(`${await createRelease(ROOT, version)} To publish it: git push --atomic origin HEAD v${version}`);
   });
 
-await runCliProgram(program);
+await program.parseAsync().catch((error: unknown) => program.error(getErrorMessage(error)));

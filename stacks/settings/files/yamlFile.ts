@@ -70,9 +70,14 @@ function readBytes(dir: string, file: string): Uint8Array {
   }
 }
 
+const NO_SUCH_FILE = "no such file";
+
+export const isMissingFileProblem = ({ rule, found }: SettingsProblem): boolean =>
+  rule === "stack-file-unreadable" && found === NO_SUCH_FILE;
+
 function missingFileProblem(dir: string, file: string): SettingsProblem {
   const problem = (message: string, remedy: string): SettingsProblem => ({
-    ...unreadableProblem(file, "no such file", file === "Pulumi.yaml" ? "a project file" : "a stack file", remedy),
+    ...unreadableProblem(file, NO_SUCH_FILE, file === "Pulumi.yaml" ? "a project file" : "a stack file", remedy),
     message,
   });
   if (file === "Pulumi.yaml")

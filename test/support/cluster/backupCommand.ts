@@ -13,7 +13,7 @@ export async function tryBackupCli(
   ...args: readonly string[]
 ): Promise<{ readonly code: number | null; readonly out: string; readonly said: string }> {
   const place = ["--namespace", stack.namespace, "--kubeconfig", embeddedClusterPaths(cacheFolder()).kubeconfig];
-  const child = spawn(process.execPath, ["deploy/commands/backup.ts", ...args, ...place], {
+  const child = spawn(process.execPath, ["deploy/command.mjs", "backup", ...args, ...place], {
     stdio: ["ignore", "pipe", "pipe"],
   });
   const [out, error] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);

@@ -14,7 +14,7 @@ export const ON_HOSTS = {
 
 /** Runs `npm run local -- <command>` and returns its output. Rejects if the exit code is not 0. */
 export async function runLocal(command: string, env: NodeJS.ProcessEnv = {}): Promise<string> {
-  const args = [projectPath("local/cli.ts"), ...command.split(" ")];
+  const args = [projectPath("deploy/command.mjs"), "local", ...command.split(" ")];
   const { stdout } = await promisify(execFile)(process.execPath, args, { env: { ...process.env, ...env } });
   return stdout;
 }

@@ -23,10 +23,10 @@ import { ApiException, CoreV1Api, KubeConfig, type V1Namespace } from "@kubernet
 import { stringify } from "yaml";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { recoverPlatform } from "../../../deploy/backup/recover.ts";
-import { applyProcedureStep, readProcedureStatuses, selectNextStep } from "../../../deploy/commands/next.ts";
-import { replaceStackVolumes } from "../../../deploy/commands/nextVolumes.ts";
 import { openPulumiStack } from "../../../deploy/engine/engine.ts";
 import * as deploy from "../../../deploy/index.ts";
+import { applyProcedureStep, readProcedureStatuses, selectNextStep } from "../../../deploy/next/statuses.ts";
+import { replaceStackVolumes } from "../../../deploy/next/volumes.ts";
 import { buildStackWorkingCopy } from "../../../deploy/start/workingCopy.ts";
 import type { PlatformStatus } from "../../../deploy/status/report.ts";
 import { status } from "../../../deploy/status/status.ts";

@@ -57,12 +57,12 @@ describe("the local cluster on a laptop", () => {
         await laptop.start();
         laptop.takeCalls();
         const command = { kind: "up --nodes 3", k3d: "host kill a", minikube: "host drain a" }[tool];
-        const args = [projectPath("local/cli.ts"), ...command.split(" ")];
+        const args = [projectPath("deploy/command.mjs"), "local", ...command.split(" ")];
         const { status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
         assert.equal(status, 1);
         assert.match(
           stderr,
-          new RegExp(`^Only the embedded cluster can have hosts, but the local cluster runs in ${tool}`),
+          new RegExp(`^error: Only the embedded cluster can have hosts, but the local cluster runs in ${tool}`),
         );
         assert.deepEqual(laptop.takeCalls(), []);
       });

@@ -76,7 +76,11 @@ describe("commands", () => {
     }
     // What is built the first time takes longer than any test may, so it is there before the tests start.
     for (const name of ["test:engine", "test:cluster", "test:endurance"]) {
-      assert.equal(manifest.scripts[`pre${name}`], "node deploy/bootstrap.mjs && node local/cli.ts up", name);
+      assert.equal(
+        manifest.scripts[`pre${name}`],
+        "node deploy/bootstrap.mjs && node deploy/command.mjs local up",
+        name,
+      );
     }
   });
 

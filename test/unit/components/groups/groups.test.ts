@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { runConsumerGroupAction } from "../../../../components/groups/job/groups.ts";
 import type { OffsetResetTarget } from "../../../../components/groups/job/input.ts";
+import { parseResetPosition, parseTopicOption } from "../../../../deploy/cli/tree/consumerGroups.ts";
 import { parseJobReport } from "../../../../deploy/cluster/adminPod.ts";
 import {
   applyOffsetReset,
@@ -10,12 +11,7 @@ import {
   OffsetResetRejectedError,
   planOffsetReset,
 } from "../../../../deploy/cluster/groups.ts";
-import {
-  formatGroupLags,
-  formatOffsetReset,
-  parseResetPosition,
-  parseTopicOption,
-} from "../../../../deploy/commands/groups.ts";
+import { formatGroupLags, formatOffsetReset } from "../../../../deploy/commands/groups.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { TransientError } from "../../../../kafka/client/retry.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";

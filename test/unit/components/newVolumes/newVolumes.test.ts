@@ -7,7 +7,7 @@ import type { SettingsInput } from "../../../../components/schema.ts";
 import { createInClusterApiClient } from "../../../../components/shared/runtime/apiServer.ts";
 import { volumeClaimTemplates } from "../../../../components/shared/statefulSets.ts";
 import { volumeReplacementRbacRules } from "../../../../deploy/cluster/newVolumes.ts";
-import { replaceBrokerVolumes, type VolumeReplacementContext } from "../../../../deploy/commands/nextVolumes.ts";
+import { replaceBrokerVolumes, type VolumeReplacementContext } from "../../../../deploy/next/volumes.ts";
 import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
 import { startTlsApi, type TlsApiRequest } from "../../../support/fakes/tlsApiServer.ts";
 import { NEW_VOLUMES_INPUT, VolumeReplacementCluster } from "../../../support/fakes/volumeReplacement.ts";

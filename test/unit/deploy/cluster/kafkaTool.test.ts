@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import type { V1Pod } from "@kubernetes/client-node";
 import { resolveKafkaToolTarget, selectToolPod, type ToolPodOptions } from "../../../../deploy/cluster/kafkaTool.ts";
 import { createKafkaToolRunner } from "../../../../deploy/cluster/topicUsage.ts";
-import { resolveStackCluster } from "../../../../deploy/commands/clusterFlags.ts";
+import { resolveStackCluster } from "../../../../deploy/commands/target/cluster.ts";
 import { loadStackSettings } from "../../../../deploy/stackSettings.ts";
 import { type FakeExec, startFakeExec } from "../../../support/fakes/fakeExec.ts";
 import { itOnLinux } from "../../../support/linuxOnly.ts";

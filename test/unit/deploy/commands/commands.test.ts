@@ -6,10 +6,9 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "no
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { DEPLOY_EXIT_CODE_HELP } from "../../../../deploy/commands/exitCodes.ts";
 import { parseSetOverrides } from "../../../../deploy/commands/settingsFlags.ts";
-import { withOverriddenSettings } from "../../../../deploy/commands/settingsOverrides.ts";
 import { renderStackManifests } from "../../../../deploy/render/objects.ts";
+import { withOverriddenSettings } from "../../../../deploy/settingsOverrides.ts";
 import { loadStackSettings } from "../../../../deploy/stackSettings.ts";
 import { PROJECT_ROOT } from "../../../../stacks/projectFolder.ts";
 import { SettingsError } from "../../../../stacks/settings/load.ts";
@@ -41,9 +40,9 @@ describe("commands", function () {
         const { stdout } = await runCommandInProcess("init", ["--stack", stack], folder);
         assert.match(
           stdout,
-          new RegExp(`pulumi login.*\n  pulumi stack init ${stack}\n  npx kafka-platform deploy up ${stack}\n`),
+          new RegExp(`pulumi login.*\n  pulumi stack init ${stack}\n  npx kafka-platform up ${stack}\n`),
         );
-        assert.equal(stdout.includes(`start --stack ${stack}`), stack !== "prod");
+        assert.equal(stdout.includes(`start ${stack}`), stack !== "prod");
         assert.deepEqual(loadStackSettings(stack, { dir: folder, isNew: true }).warnings, []);
       }
       const { settings } = loadStackSettings("My_shop", { dir: folder });
@@ -55,7 +54,7 @@ describe("commands", function () {
     it("overwrites nothing, and in a checkout writes no project", async () => {
       const before = readFileSync(join(PROJECT_ROOT, "Pulumi.dev.yaml"), "utf8");
       const { stdout } = await runCommandInProcess("init", []);
-      assert.match(stdout, /^kept {2}Pulumi\.dev\.yaml\n\n.*\n {2}npm start -- --stack dev\n/);
+      assert.match(stdout, /^kept {2}Pulumi\.dev\.yaml\n\n.*\n {2}npx kafka-platform start dev\n/);
       assert.equal(readFileSync(join(PROJECT_ROOT, "Pulumi.dev.yaml"), "utf8"), before);
     });
 
@@ -130,7 +129,11 @@ describe("commands", function () {
       writeFileSync(file, JSON.stringify({ config: { preset: "none", namespace: { name: "shop" }, kubernetes } }));
       for (const command of ["backup list", "dr status"]) {
         const ended = await run(`${command} --stack ${file}`);
-        assert.deepEqual(ended, { code: 0, stdout: "done\n", stderr: "Context fake, namespace shop.\n" });
+        assert.deepEqual(ended, {
+          code: 0,
+          stdout: "done\n",
+          stderr: `Stack ${file}, context fake, namespace shop.\n`,
+        });
       }
       assert.deepEqual(
         calls.filter((call) => !/\/namespaces\/shop\/|\/log$/.test(call)),
@@ -138,7 +141,7 @@ describe("commands", function () {
       );
       assert.match(
         (await runCommandInProcess("backup", ["list", "--stack", file, "--context", "other"])).stderr,
-        /^No context other in .*: found fake/,
+        /^error: No context other in .*: found fake/m,
       );
       assert.match(
         (await runCommandInProcess("backup", ["list", "--stack", file, "--namespace", "kafka"])).stderr,
@@ -152,10 +155,5 @@ describe("commands", function () {
     } finally {
       api.close();
     }
-  });
-
-  it("deploy lists each exit code once, in order", () => {
-    const codes = [...DEPLOY_EXIT_CODE_HELP.matchAll(/^ +(\d+) /gm)].map(([, code]) => Number(code));
-    assert.deepEqual(codes, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 130]);
   });
 });

@@ -8,7 +8,7 @@ import {
   formatProcedureStatuses,
   readProcedureStatuses,
   selectNextStep,
-} from "../../../../deploy/commands/next.ts";
+} from "../../../../deploy/next/statuses.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
 import { formatAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { projectPath } from "../../../support/paths.ts";

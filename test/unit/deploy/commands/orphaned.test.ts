@@ -4,7 +4,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { projectPath } from "../../../support/paths.ts";
 
-const MODULE = projectPath("deploy/commands/orphaned.ts");
+const MODULE = projectPath("deploy/engine/orphaned.ts");
 const WORK = `
   import { onParentProcessExit } from ${JSON.stringify(MODULE)};
   const work = setTimeout(() => console.log("went on"), 3000);

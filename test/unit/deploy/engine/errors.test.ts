@@ -1,5 +1,5 @@
 import { strict as assert } from "node:assert";
-import { exitCodeForError } from "../../../../deploy/commands/exitCodes.ts";
+import { exitCodeForError } from "../../../../deploy/commands/failure.ts";
 import {
   classifyEngineFailure,
   type EngineFailureContext,

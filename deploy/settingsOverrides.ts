@@ -1,18 +1,18 @@
 /**
- * Implements `npm run deploy -- preview --set` by giving the engine a temporary copy of the stack file that contains
+ * Implements `preview --set` by giving the engine a temporary copy of the stack file that contains
  * the overrides.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
-import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
-import { readStackFileSettings } from "../../stacks/settings/files/stackFile.ts";
-import { buildSettingsLayers, isUserWrittenLayer, type SettingOverrides } from "../../stacks/settings/layers.ts";
-import { mergeLayersKeepingNulls } from "../../stacks/settings/merge.ts";
-import { editStackFile } from "../next/edit.ts";
-import type { SettingChange } from "../next/steps.ts";
-import { loadStackSettings, readProjectName } from "../stackSettings.ts";
+import { PROJECT_ROOT } from "../stacks/projectFolder.ts";
+import { decodeYamlBytes } from "../stacks/settings/files/engineYaml.ts";
+import { readStackFileSettings } from "../stacks/settings/files/stackFile.ts";
+import { buildSettingsLayers, isUserWrittenLayer, type SettingOverrides } from "../stacks/settings/layers.ts";
+import { mergeLayersKeepingNulls } from "../stacks/settings/merge.ts";
+import { editStackFile } from "./next/edit.ts";
+import type { SettingChange } from "./next/steps.ts";
+import { loadStackSettings, readProjectName } from "./stackSettings.ts";
 
 /**
  * Runs `work` with the path of a stack file that contains the overrides.

@@ -1,5 +1,5 @@
 /**
- * Implements `npm run deploy -- next <stack> volumes`, which moves the brokers to the smaller volumes or the
+ * Implements `migrate <stack> volumes`, which moves the brokers to the smaller volumes or the
  * StorageClass in the stack file. It stores no progress. It derives the remaining work from the applied settings, the
  * StatefulSet and the claims, so running it again resumes an interrupted run.
  */
@@ -19,16 +19,10 @@ import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import { createVolumeReplacementClient, type VolumeReplacementClient } from "../cluster/newVolumes.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
+import { VolumeChangeRejectedError } from "../engine/errors.ts";
 import * as operations from "../engine/operations.ts";
 import type { OperationResult } from "../engine/results.ts";
-import { withOverriddenSettings } from "./settingsOverrides.ts";
-
-/** The volume change was rejected for the listed reasons, and the affected claims were not deleted. */
-export class VolumeChangeRejectedError extends Error {
-  constructor(reasons: readonly string[]) {
-    super(["The brokers can't get new volumes now:", ...reasons].join("\n  "));
-  }
-}
+import { withOverriddenSettings } from "../settingsOverrides.ts";
 
 export interface UserPrompts {
   readonly say: (line: string) => void;
@@ -61,11 +55,11 @@ function findBlockers(applied: AppliedSettings, { kafka: { storage } }: Settings
     [coordination.mode !== "kraft", `the brokers run on ZooKeeper; ${RUNBOOK_HINT}`],
     [
       controllers.joining === true,
-      "dedicated controllers are taking over; finish that first: next <stack> controllers",
+      "dedicated controllers are taking over; finish that first with `migrate <stack> controllers`",
     ],
     [
       coordination.mode === "kraft" && areVoters && !isDynamicQuorum(applied),
-      "the brokers are voters of a static quorum, which can't start empty; make it dynamic first: next <stack> quorum",
+      "the brokers are voters of a static quorum, which can't start empty; make it dynamic first with `migrate <stack> quorum`",
     ],
     [
       areVoters && coordination.emptyVoters.length > 0,
@@ -149,7 +143,7 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   if (!isDue) return [];
 
   const isOutdated = !claimTemplatesMatch(set?.spec?.volumeClaimTemplates ?? [], wanted);
-  if (isOutdated) say(`StatefulSet ${wanted.set} is made anew with other claim templates; its pods keep running.`);
+  if (isOutdated) say(`StatefulSet ${wanted.set} is recreated with new claim templates. Its pods keep running.`);
   if (plan.claims.length > 0) say(formatVolumePlan(plan, wanted));
   await change.confirm("Replace the brokers' volumes like this?");
   if (isOutdated) await cluster.orphanPods();
@@ -181,7 +175,7 @@ export async function replaceStackVolumes(
   const { settings, access } = resolveStackAccess(stack, engine);
   const values = parseAppliedOutput((await operations.outputs(stack, engine))["appliedShape"]);
   if (values === undefined)
-    throw new Error(`Stack "${stack}" was never brought up: its first \`up\` may take any volumes.`);
+    throw new Error(`Stack "${stack}" has never been deployed. Its first deployment can use any volumes.`);
   const applied = restoreAppliedSettings(values, settings);
   if (applied instanceof Error) throw applied;
   const until = new Date(Date.now() + DAY_MS).toISOString().slice(0, 10);

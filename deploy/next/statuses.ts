@@ -1,31 +1,28 @@
 /**
- * Implements `npm run deploy -- next`, which tracks changes that take several deployments and writes their next step
- * into the stack file. The file is restored if no part of the step was applied.
+ * Tracks changes that take several deployments, and writes their next step into the stack file.
+ * The file is restored if no part of the step was applied.
  */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import type { Settings } from "../../components/settings.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import { alignTableRows } from "../../kafka/values/messageText.ts";
 import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import { requireStackFile } from "../engine/engine.ts";
-import { differsOnlyByChanges, editStackFile } from "../next/edit.ts";
-import {
-  listMultiStepProcedures,
-  type MultiStepProcedure,
-  type ProcedureStep,
-  type SettingChange,
-} from "../next/steps.ts";
 import { loadRunningStackSettings, loadStackSettings, readProjectName } from "../stackSettings.ts";
+import { differsOnlyByChanges, editStackFile } from "./edit.ts";
+import { listMultiStepProcedures, type MultiStepProcedure, type ProcedureStep, type SettingChange } from "./steps.ts";
 
 export interface NextStepSelection {
   /** The procedure's name, such as `security` or `user/billing`. */
   readonly name: string;
   /** Selects the rollback step instead of the next step. */
   readonly back?: boolean | undefined;
-  readonly towards?: SecurityMode | undefined;
+  /** The stack's name, for suggested commands. */
+  readonly stack?: string;
 }
 
 /** A stack's progress in a change that takes several deployments. */
@@ -47,7 +44,9 @@ export function readProcedureStatuses(
 ): readonly ProcedureStatus[] {
   const values = parseAppliedOutput(applied);
   if (values === undefined)
-    throw new Error(`Stack "${stack}" was never brought up: its first \`up\` may take any value, without steps.`);
+    throw new Error(
+      `Stack "${stack}" has never been deployed. Its first deployment can use any settings, without steps.`,
+    );
   const settings = loadRunningStackSettings(stack, values, { file });
   const previous = restoreAppliedSettings(values, settings);
   if (previous instanceof Error) throw previous;
@@ -87,6 +86,13 @@ const unappliedStatus = (
         },
 });
 
+/** Returns the command that takes the next step of a procedure, without the program's name. */
+export function formatStepCommand(stack: string, name: string): string {
+  if (name === "upgrade") return `upgrade ${stack}`;
+  const isRotation = name === "ca" || name === "passwords" || name.startsWith("user/");
+  return `${isRotation ? "rotate" : "migrate"} ${stack} ${name}`;
+}
+
 /** Formats the statuses for the terminal, with changes in progress first. */
 export function formatProcedureStatuses(stack: string, statuses: readonly ProcedureStatus[]): string {
   const sorted = [...statuses].sort((status, other) => Number(other.isUnderWay) - Number(status.isUnderWay));
@@ -95,9 +101,11 @@ export function formatProcedureStatuses(stack: string, statuses: readonly Proced
     ...(forward ? [["", `  next: ${describeStep(forward)}`]] : []),
     ...(back ? [["", `  back: ${describeStep(back)}`]] : []),
   ]);
-  return [...alignTableRows(rows), "", `Take a step: npm run deploy -- next ${stack} <name>, or with --back`].join(
-    "\n",
-  );
+  return [
+    ...alignTableRows(rows),
+    "",
+    `To take a step, run \`${commandLine(`deploy next ${stack} <name>`)}\`, or add --back.`,
+  ].join("\n");
 }
 
 const describeStep = ({ does, forGood }: ProcedureStep): string =>
@@ -107,17 +115,20 @@ const describeStep = ({ does, forGood }: ProcedureStep): string =>
  * Returns the step that the user selected.
  * @throws Error that lists the valid choices
  */
-export function selectNextStep(statuses: readonly ProcedureStatus[], { name, back }: NextStepSelection): ProcedureStep {
+export function selectNextStep(
+  statuses: readonly ProcedureStatus[],
+  { name, back, stack = "<stack>" }: NextStepSelection,
+): ProcedureStep {
   const found = statuses.find((status) => status.name === name);
   if (found === undefined) {
     const names = statuses.map((status) => status.name).join(", ");
-    throw new Error(`found ${JSON.stringify(name)}, expected one of ${names}`);
+    throw new Error(`Found the change ${JSON.stringify(name)}, expected one that applies to this stack: ${names}.`);
   }
   const step = back ? found.back : found.forward;
   const unapplied = found.isAhead && step !== undefined ? undefined : statuses.find(({ isAhead }) => isAhead);
   if (unapplied)
     throw new Error(
-      `${unapplied.name}: ${unapplied.now}. Apply it first: npm run deploy -- next <stack> ${unapplied.name}`,
+      `${unapplied.name}: ${unapplied.now}. Apply it first: ${commandLine(formatStepCommand(stack, unapplied.name))}`,
     );
   if (step === undefined) throw new Error(`${name}: ${found.now}; there is no step ${back ? "back" : "to take"}`);
   return step;
@@ -126,7 +137,7 @@ export function selectNextStep(statuses: readonly ProcedureStatus[], { name, bac
 /** Formats changes as the lines that a user would write in the stack file. */
 export const formatSettingChanges = (changes: readonly SettingChange[]): string =>
   changes
-    .map(([path, value]) => `  ${path.join(".")}: ${value === undefined ? "taken out" : JSON.stringify(value)}`)
+    .map(([path, value]) => `  ${path.join(".")}: ${value === undefined ? "(removed)" : JSON.stringify(value)}`)
     .join("\n");
 
 /**

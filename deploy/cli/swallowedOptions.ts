@@ -1,0 +1,24 @@
+/**
+ * Detects options that npm kept for itself because the `--` after the script's name was missing. Without them, the
+ * command would act on another cluster, or make a change that was only meant to be shown. npm passes such options on as
+ * environment variables, except `--local`, which leaves no trace.
+ */
+import { commandLine } from "../../kafka/values/commandLine.ts";
+import { isGroup, UsageError } from "./definition.ts";
+import { optionsOf, type ScannedCommandLine } from "./scan.ts";
+
+const CRITICAL_OPTIONS = ["--context", "--kubeconfig", "--stack", "--namespace", "--dry-run"];
+
+export function assertNoSwallowedOptions({ path, node, options }: ScannedCommandLine, env: NodeJS.ProcessEnv): void {
+  if (isGroup(node) || env["npm_lifecycle_event"] !== path[0]) return;
+  const swallowed = CRITICAL_OPTIONS.find(
+    (option) =>
+      env[`npm_config_${option.slice(2).replace("-", "_")}`] &&
+      !options.has(option) &&
+      optionsOf(node).some(({ long }) => long === option),
+  );
+  if (swallowed === undefined) return;
+  throw new UsageError(
+    `npm did not pass ${swallowed} on, so nothing was done. Put -- after the script's name, or run \`${commandLine(`${path.join(" ")} …`)}\`.`,
+  );
+}

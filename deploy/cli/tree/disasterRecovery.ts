@@ -1,0 +1,116 @@
+/** The commands that move clients between a source cluster and the stack that mirrors it. */
+import { Option } from "commander";
+import { parseDurationFlag } from "../../../components/shared/runtime/flags.ts";
+import type { CommandDefinition, CommandGroup } from "../definition.ts";
+import { CONFIRMATION_OPTIONS, countOption } from "../options.ts";
+import { PLATFORM_OPTIONS, STACK_OR_NAMESPACE } from "./backup.ts";
+
+const actions = () => import("../../commands/dr.ts");
+const COMMON = { stack: STACK_OR_NAMESPACE, page: "failover.md" };
+
+const SOURCE_OPTIONS = [
+  new Option("--cluster <alias>", "the source cluster in mirrorMaker.clusters (default: the only one)"),
+  new Option("--no-shared-host", "skip the steps for externalAccess.sharedHost, for example in a migration"),
+  ...PLATFORM_OPTIONS,
+];
+const TOPICS_OPTION = new Option("--topics <patterns>", "only these replicated topics, separated by commas");
+
+/** Validates a duration but returns the original text, because the agent parses it again. */
+function validateDuration(text: string): string {
+  parseDurationFlag(text);
+  return text;
+}
+
+const WITHIN_OPTION = new Option(
+  "--within <duration>",
+  "block writes for at most this long, and otherwise leave the clients where they are (default: 2m)",
+).argParser(validateDuration);
+
+const status: CommandDefinition = {
+  ...COMMON,
+  name: "status",
+  summary: "Show the replication lag of each topic",
+  details: "status exits with 4 unless all topics are in sync.",
+  options: [TOPICS_OPTION, ...SOURCE_OPTIONS],
+  examples: ["dr status standby"],
+  released: "withoutStackOperand",
+  load: async () => (await actions()).runDrStatus,
+};
+
+const compare: CommandDefinition = {
+  ...COMMON,
+  name: "compare",
+  summary: "Compare the records of both clusters",
+  details: "Records are compared by count, key and checksum. compare exits with 4 if they differ.",
+  options: [
+    TOPICS_OPTION,
+    countOption("--records <n>", "compare this many of each partition's last records (default: 10000)"),
+    ...SOURCE_OPTIONS,
+  ],
+  examples: ["dr compare standby --topics orders"],
+  load: async () => (await actions()).runDrCompare,
+};
+
+const SWITCHOVER_OPTIONS = [
+  TOPICS_OPTION,
+  WITHIN_OPTION,
+  new Option("--undo", "return the clients to the source cluster, if nobody has written to this stack yet"),
+  ...CONFIRMATION_OPTIONS,
+  ...SOURCE_OPTIONS,
+];
+
+const switchover: CommandDefinition = {
+  ...COMMON,
+  name: "switchover",
+  summary: "Move clients from the source cluster to this stack, without losing records",
+  options: SWITCHOVER_OPTIONS,
+  examples: ["dr switchover standby --dry-run", "dr switchover standby --within 5m"],
+  load: async () => (await actions()).runDrSwitchover,
+};
+
+const failover: CommandDefinition = {
+  ...COMMON,
+  name: "failover",
+  summary: "Move clients to this stack after the source cluster is lost",
+  details: "Clients continue with the records that were replicated. failover lists the records that are missing.",
+  options: [...CONFIRMATION_OPTIONS, ...SOURCE_OPTIONS],
+  examples: ["dr failover standby"],
+  load: async () => (await actions()).runDrFailover,
+};
+
+const failback: CommandDefinition = {
+  ...COMMON,
+  name: "failback",
+  summary: "Return clients and new records to the source cluster",
+  options: [
+    new Option("--topics <patterns>", "also replicate these topics, which the source cluster never had"),
+    WITHIN_OPTION,
+    ...CONFIRMATION_OPTIONS,
+    ...SOURCE_OPTIONS,
+  ],
+  examples: ["dr failback standby"],
+  load: async () => (await actions()).runDrFailback,
+};
+
+const releasedSwitch: CommandDefinition = {
+  ...switchover,
+  name: "switch",
+  replacedBy: "dr switchover",
+  options: [new Option("--source-lost", "the source cluster is lost, as in `dr failover`"), ...SWITCHOVER_OPTIONS],
+};
+
+export const DISASTER_RECOVERY: CommandGroup = {
+  name: "dr",
+  summary: "Move clients between two clusters",
+  details: "Run these commands on the stack whose MirrorMaker 2 replicates the source cluster.",
+  commands: [
+    status,
+    compare,
+    switchover,
+    failover,
+    failback,
+    { ...compare, name: "rehearse", replacedBy: "dr compare" },
+    releasedSwitch,
+    { ...failback, name: "back", replacedBy: "dr failback" },
+  ],
+};

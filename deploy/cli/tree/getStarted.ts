@@ -1,0 +1,81 @@
+/** The commands that create a first stack. */
+import { InvalidArgumentError, Option } from "commander";
+import { PRESET_NAMES } from "../../../components/shared/settings/presetNames.ts";
+import type { CommandDefinition, CommandSection } from "../definition.ts";
+import { countOption, DATA_LOSS_OPTION, JSON_OPTION, VERBOSE_OPTION } from "../options.ts";
+
+/** Applies Pulumi's rule for stack names. The name is also used in namespace names. */
+function parseStackName(text: string): string {
+  if (/^[a-z\d][\w.-]{0,99}$/i.test(text)) return text;
+  throw new InvalidArgumentError(
+    'Expected letters, digits, "-", "_" and ".", beginning with a letter or digit, such as shop.',
+  );
+}
+
+const init: CommandDefinition = {
+  name: "init",
+  summary: "Create a stack file",
+  details:
+    "Outside a checkout, init also creates the Pulumi project around the stack file. It never overwrites a file.",
+  stack: {
+    description: "the new stack's name; staging and prod get the defaults of that environment",
+    default: "dev",
+    parse: parseStackName,
+  },
+  options: [
+    new Option("--preset <name>", "the system to start from; none has one topic, one user and TLS")
+      .choices(PRESET_NAMES)
+      .default("none"),
+    JSON_OPTION,
+  ],
+  examples: ["init shop", "init prod --preset amazon-api"],
+  page: "stack-files.md",
+  released: "withoutStackOperand",
+  load: async () => (await import("../../commands/init.ts")).runInit,
+};
+
+const importCommand: CommandDefinition = {
+  name: "import",
+  summary: "Create a stack file from another Kafka cluster",
+  details: "The stack file contains the cluster's topics, users, ACLs, quotas and sizes. The cluster is only read.",
+  stack: { description: "the new stack's name", default: "imported" },
+  options: [
+    new Option("--brokers <list>", "the brokers to read, as host:port separated by commas (Kafka 2.8 or later)"),
+    new Option("--client-config <file>", "the client properties for those brokers, as for Kafka's own tools"),
+    new Option("--strimzi <path>", "a file or folder with Strimzi's custom resources, instead of --brokers"),
+    new Option("--cluster <name>", "the Kafka resource to read, if --strimzi has several"),
+    new Option("--force", "replace an existing stack file"),
+    JSON_OPTION,
+  ],
+  examples: [
+    "import shop --brokers old-kafka:9092 --client-config client.properties",
+    "import shop --strimzi manifests",
+  ],
+  page: "migrate.md",
+  released: "withoutStackOperand",
+  load: async () => (await import("../../commands/import.ts")).runImport,
+};
+
+const start: CommandDefinition = {
+  name: "start",
+  summary: "Deploy a stack to a local cluster",
+  details:
+    "start sets up Kubernetes and Pulumi on this machine, deploys the stack, and writes and reads a few records. " +
+    "Afterwards, add --local to other commands to reach the stack.",
+  stack: { default: "dev" },
+  options: [
+    new Option("--topic <name>", "the topic for the test records (default: a topic of the platform)"),
+    countOption("--records <n>", "the number of test records").default(10),
+    new Option("--kubeconfig <path>", "deploy to this cluster instead, and keep the state on this machine"),
+    new Option("--context <name>", "the context of that kubeconfig (default: its current context)"),
+    DATA_LOSS_OPTION,
+    VERBOSE_OPTION,
+    JSON_OPTION,
+  ],
+  examples: ["start shop", "start shop --kubeconfig ~/.kube/config --context docker-desktop"],
+  page: "local.md",
+  released: "withoutStackOperand",
+  load: async () => (await import("../../commands/start.ts")).runStart,
+};
+
+export const GET_STARTED: CommandSection = { title: "Get started", commands: [init, importCommand, start] };

@@ -1,0 +1,54 @@
+/** The commands that report on a running platform. */
+import { Argument } from "commander";
+import type { CommandDefinition, CommandSection } from "../definition.ts";
+import { CLUSTER_OPTIONS, JSON_OPTION } from "../options.ts";
+import { CONSUMER_GROUPS } from "./consumerGroups.ts";
+
+export const verify: CommandDefinition = {
+  name: "verify",
+  summary: "Run health checks and a test write",
+  details: "The checks run in a Job inside the cluster. verify exits with 10 if a check fails.",
+  stack: {},
+  options: [JSON_OPTION, ...CLUSTER_OPTIONS],
+  examples: ["verify shop"],
+  page: "runbooks/troubleshooting.md",
+  load: async () => (await import("../../commands/verify.ts")).runVerify,
+};
+
+export const connections: CommandDefinition = {
+  name: "connections",
+  summary: "List the connected clients of each listener",
+  stack: {},
+  options: [JSON_OPTION, ...CLUSTER_OPTIONS],
+  examples: ["connections shop"],
+  page: "runbooks/kafka-operations.md",
+  load: async () => (await import("../../commands/connections.ts")).runConnections,
+};
+
+export const topicDescribe: CommandDefinition = {
+  name: "describe",
+  summary: "Show a topic's owner, writers, readers and lag",
+  stack: {},
+  arguments: [new Argument("<topic>", "the topic's name")],
+  options: [JSON_OPTION, ...CLUSTER_OPTIONS],
+  examples: ["topic describe shop orders"],
+  page: "runbooks/kafka-operations.md",
+  load: async () => (await import("../../commands/topic.ts")).runTopicDescribe,
+};
+
+export const INSPECT: CommandSection = {
+  title: "Inspect",
+  commands: [
+    verify,
+    connections,
+    {
+      name: "topic",
+      summary: "Show who uses a topic",
+      details:
+        "Topics are declared under `topics.items` in the stack file. To create or change a topic, edit its entry and run `up`. " +
+        "To delete a topic, set `state: absent` on its entry and run `up`.",
+      commands: [topicDescribe],
+    },
+    CONSUMER_GROUPS,
+  ],
+};

@@ -1,0 +1,141 @@
+/** The commands that change or measure a running platform. */
+import { Argument, InvalidArgumentError, Option } from "commander";
+import { parseDurationFlag } from "../../../components/shared/runtime/flags.ts";
+import type { CommandDefinition, CommandSection } from "../definition.ts";
+import { CLUSTER_OPTIONS, CONFIRMATION_OPTIONS, countOption, DEPLOYMENT_OPTIONS, JSON_OPTION } from "../options.ts";
+
+export const rebalance: CommandDefinition = {
+  name: "rebalance",
+  summary: "Even out the brokers' disk usage and traffic",
+  details:
+    "rebalance copies as few bytes as possible. If a broker is down or a deployment is running, it stops with exit code 3, " +
+    "and the same command continues later. With --dry-run it exits with 4 if anything would move.",
+  stack: {},
+  options: [
+    new Option("--pause", "start no more moves, and finish the running moves").conflicts("dryRun"),
+    ...CONFIRMATION_OPTIONS,
+    JSON_OPTION,
+    ...CLUSTER_OPTIONS,
+  ],
+  examples: ["rebalance shop --dry-run", "rebalance shop"],
+  page: "balance.md",
+  load: async () => (await import("../../commands/balance.ts")).runRebalance,
+};
+
+export const BACK_OPTION = new Option("--back", "take one step back instead");
+
+export const SECURITY_MODE_OPTION = new Option(
+  "--to <mode>",
+  "the security mode to migrate to (default: scram-tls)",
+).choices(["plaintext", "scram", "scram-tls"]);
+
+const STEP_DETAILS =
+  "Each run writes one step into the stack file, shows the plan and deploys it. Run the command again for the next step. " +
+  "`status` shows the changes that are under way.";
+
+const upgrade: CommandDefinition = {
+  name: "upgrade",
+  summary: "Take the next step of a Kafka upgrade",
+  details: STEP_DETAILS,
+  stack: {},
+  options: [BACK_OPTION, ...DEPLOYMENT_OPTIONS],
+  examples: ["upgrade shop --dry-run", "upgrade shop"],
+  page: "upgrading.md",
+  load: async () => (await import("../../commands/engine/steps.ts")).runUpgrade,
+};
+
+function parseCredentials(text: string): string {
+  if (/^(?:ca|passwords|user\/.+)$/.test(text)) return text;
+  throw new InvalidArgumentError("Expected ca, passwords or user/<name>.");
+}
+
+const rotate: CommandDefinition = {
+  name: "rotate",
+  summary: "Take the next step of a CA or password rotation",
+  details: STEP_DETAILS,
+  stack: {},
+  arguments: [
+    new Argument("<credentials>", "ca, passwords (of the platform's own users) or user/<name>").argParser(
+      parseCredentials,
+    ),
+  ],
+  options: [BACK_OPTION, ...DEPLOYMENT_OPTIONS],
+  examples: ["rotate shop ca", "rotate shop user/app"],
+  page: "security/authentication.md",
+  load: async () => (await import("../../commands/engine/steps.ts")).runRotate,
+};
+
+const migrate: CommandDefinition = {
+  name: "migrate",
+  summary: "Take the next step to KRaft, TLS or new volumes",
+  details:
+    "security changes the security mode, and kraft leaves ZooKeeper. quorum makes a static quorum dynamic, and controllers " +
+    `moves the quorum to dedicated controllers. volumes moves the brokers to the volumes in the stack file. ${STEP_DETAILS}`,
+  stack: {},
+  arguments: [
+    new Argument("<migration>", "the migration").choices(["security", "kraft", "quorum", "controllers", "volumes"]),
+  ],
+  options: [SECURITY_MODE_OPTION, BACK_OPTION, ...DEPLOYMENT_OPTIONS],
+  examples: ["migrate shop kraft", "migrate shop security --to scram-tls"],
+  page: "deploying.md",
+  load: async () => (await import("../../commands/engine/steps.ts")).runMigrate,
+};
+
+export const exec: CommandDefinition = {
+  name: "exec",
+  summary: "Run one of Kafka's tools in a broker's pod",
+  details:
+    "exec adds the bootstrap server and the admin's credentials. The tool receives standard input, and exec exits with the tool's exit code.",
+  stack: {},
+  arguments: [
+    new Argument("<tool>", "the tool, such as kafka-topics.sh"),
+    new Argument("[arguments...]", "the tool's arguments"),
+  ],
+  options: [
+    new Option("--pod <name>", "run the tool in this pod (default: the first ready broker)"),
+    new Option("--controller", "connect to a KRaft controller, which works while the brokers are down"),
+    ...CLUSTER_OPTIONS,
+  ],
+  unknownOptions: "pass",
+  examples: [
+    "exec shop -- kafka-topics.sh --list",
+    "exec shop --controller -- kafka-metadata-quorum.sh describe --status",
+  ],
+  page: "runbooks/kafka-operations.md",
+  load: async () => (await import("../../commands/exec.ts")).runExec,
+};
+
+function parseRate(text: string): number {
+  const value = Number(text);
+  if (!(value > 0)) throw new InvalidArgumentError("Expected a number above 0.");
+  return value;
+}
+
+const benchmark: CommandDefinition = {
+  name: "benchmark",
+  summary: "Measure throughput and latency",
+  details:
+    "benchmark exits with 0 if the target is met, 2 if it is missed, 3 if the result is inconclusive, and 1 on any error.",
+  stack: {},
+  options: [
+    new Option("--rate <n>", "records per second (default: the target's rate)").argParser(parseRate),
+    countOption("--records <n>", "the number of records (default: enough for --duration)"),
+    new Option("--duration <duration>", "how long to write, such as 60s").argParser(parseDurationFlag),
+    countOption("--size <bytes>", "the size of each record"),
+    countOption("--threads <n>", "the number of producer threads, and of consumer threads"),
+    new Option("--acks <acks>", "the producers' acks setting").choices(["all", "1", "0"]),
+    new Option("--compression <names>", "run once for each of these codecs: none,gzip,snappy,lz4,zstd"),
+    new Option("--like <topic>", "copy this topic's settings (default: the topic with the most partitions)"),
+    JSON_OPTION,
+    ...CLUSTER_OPTIONS,
+  ],
+  examples: ["benchmark shop", "benchmark shop --rate 20000 --duration 60s --compression lz4,zstd"],
+  page: "benchmark.md",
+  released: "always",
+  load: async () => (await import("../../commands/benchmark.ts")).runBenchmark,
+};
+
+export const OPERATE: CommandSection = {
+  title: "Operate",
+  commands: [rebalance, upgrade, rotate, migrate, exec, benchmark],
+};

@@ -1,0 +1,23 @@
+/** Implements `destroy`. */
+import { colorsFor } from "../../cli/colors.ts";
+import * as operations from "../../engine/operations.ts";
+import { destroyedData } from "../../index.ts";
+import { formatOperationSummary } from "../../plan/progress.ts";
+import { confirmDataLoss, DryRunEnd } from "../confirm.ts";
+import { printResult, printStderr } from "../output.ts";
+import { formatPlanFor, type OperationInput, prepareOperation, withLiveProgress } from "./operation.ts";
+
+export async function runDestroy(input: OperationInput): Promise<void> {
+  const { stack } = input;
+  const { options, context } = await prepareOperation(input);
+  const plan = await operations.previewDestroy(stack, options);
+  if (input.dryRun) {
+    printResult({ ...plan, lostData: destroyedData(plan.steps) }, formatPlanFor(process.stdout, plan, input), input);
+    throw new DryRunEnd();
+  }
+  printStderr(formatPlanFor(process.stderr, plan, input));
+  const warning = colorsFor(process.stderr).danger(`This deletes all of stack "${stack}" in context ${context}.`);
+  await confirmDataLoss(stack, `\n${warning}`, input);
+  const result = await withLiveProgress(input, (display) => operations.destroy(stack, { ...options, ...display }));
+  printResult(result, formatOperationSummary(result), input);
+}

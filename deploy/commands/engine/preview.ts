@@ -1,0 +1,102 @@
+/** Implements `preview`. */
+import { resolve } from "node:path";
+import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
+import { EXIT_CODES } from "../../cli/exitCodes.ts";
+import { connections, formatClientTcpConnections } from "../../cluster/connections.ts";
+import { type EngineOptions, requireStackFile } from "../../engine/engine.ts";
+import * as operations from "../../engine/operations.ts";
+import { CancelledError, type OperationResult, review, reviewMarkdown } from "../../index.ts";
+import { losses } from "../../plan/notices.ts";
+import { planClosesListener } from "../../plan/planParts.ts";
+import { formatReleasePreview, previewRelease, releasePreviewToJson } from "../../release/preview.ts";
+import { withOverriddenSettings } from "../../settingsOverrides.ts";
+import { printResult, printStderr } from "../output.ts";
+import { parseSetOverrides } from "../settingsFlags.ts";
+import { resolveEngineTarget } from "../target/engine.ts";
+import { formatPlanFor, type OperationInput, prepareOperation } from "./operation.ts";
+import { createStopSignal, wasInterrupted } from "./stopSignal.ts";
+
+interface PreviewInput extends OperationInput {
+  readonly set?: readonly string[];
+  readonly release?: string;
+  readonly markdown?: boolean;
+}
+
+/** Lists the clients that this plan disconnects. The list is only informational, so a failed query is not an error. */
+export async function describeCutOffClients(
+  stack: string,
+  plan: OperationResult,
+  engine: EngineOptions,
+): Promise<string> {
+  if (!planClosesListener(plan)) return "";
+  const found = await connections(stack, engine).catch(() => undefined);
+  const closing = found?.filter(({ closes }) => closes);
+  if (closing === undefined) return "\nThe clients of the listener that closes could not be read.";
+  return `\nConnected to the listener that closes:\n${formatClientTcpConnections(closing)}`;
+}
+
+/** Converts parsed flags back to arguments. */
+function toCliArgs(
+  flags: Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>,
+): string[] {
+  return Object.entries(flags).flatMap(([key, flagValue]) => {
+    const flag = `--${key.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+    return [flagValue ?? []].flat().map((value) => (value === true ? flag : `${flag}=${value}`));
+  });
+}
+
+/**
+ * Returns the flags that select the cluster for another release, which runs in a different folder. In earlier releases
+ * these flags also select the state, so where only the cluster is meant, it is passed on in $KUBECONFIG.
+ */
+async function selectClusterForRelease(input: PreviewInput): Promise<string[]> {
+  const { stack, local, kubeconfig, context } = input;
+  const hasFlags = !local && (kubeconfig ?? context) !== undefined;
+  const { env, target } = hasFlags && !input.isReleasedForm ? (await resolveEngineTarget(stack, input)).engine : {};
+  if (target === undefined || Object.keys(env ?? {}).length > 1)
+    return toCliArgs({ local, kubeconfig: kubeconfig && resolve(kubeconfig), context });
+  Object.assign(process.env, env);
+  return [];
+}
+
+async function runReleasePreview(release: string, input: PreviewInput): Promise<void> {
+  const { stack, set, refresh, expectNoChanges, parallel, markdown, json } = input;
+  // Checks that the stack file exists before starting an install that takes a minute.
+  requireStackFile(stack);
+  // Earlier releases have no --verbose, so it is not passed on.
+  const flags = toCliArgs({ set, refresh, expectNoChanges, parallel, markdown, json });
+  const args = [stack, ...flags, ...(await selectClusterForRelease(input))];
+  const project = { cwd: PROJECT_ROOT, signal: createStopSignal() };
+  // Closing the terminal would otherwise kill this process without running the exit handlers that remove the temporary
+  // copy.
+  process.once("SIGHUP", () => process.exit(EXIT_CODES.interrupted));
+  const result = await previewRelease(project, release, args, printStderr).catch((error: unknown) => {
+    throw project.signal.aborted || wasInterrupted() ? new CancelledError(stack) : error;
+  });
+  process.stderr.write(result.stderr);
+  printResult(json && releasePreviewToJson(stack, result), formatReleasePreview(result), input);
+  process.exitCode = wasInterrupted() ? EXIT_CODES.interrupted : result.code;
+}
+
+async function printPreview(input: PreviewInput, options: operations.DeployOptions): Promise<void> {
+  const { stack } = input;
+  if (input.markdown) {
+    const result = await review(stack, options);
+    process.stdout.write(reviewMarkdown(result));
+    if (result.outcome === "refused") process.exitCode = EXIT_CODES.refused;
+    return;
+  }
+  const plan = await operations.preview(stack, options);
+  const clients = input.json ? "" : await describeCutOffClients(stack, plan, options);
+  printResult({ ...losses(plan), ...plan }, formatPlanFor(process.stdout, plan, input) + clients, input);
+}
+
+export async function runPreview(input: PreviewInput): Promise<void> {
+  const { stack, release } = input;
+  const set = parseSetOverrides(input.set ?? []);
+  if (release !== undefined) return runReleasePreview(release, input);
+  const { options } = await prepareOperation(input);
+  if (set.length === 0) return printPreview(input, options);
+  const file = requireStackFile(stack, options.configFile);
+  return withOverriddenSettings(stack, file, set, (configFile) => printPreview(input, { ...options, configFile }));
+}

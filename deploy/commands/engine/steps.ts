@@ -1,0 +1,73 @@
+/** Implements `upgrade`, `rotate` and `migrate`, which take the next step of a change that needs several deployments. */
+import type { SecurityMode } from "../../../kafka/security/modes.ts";
+import { UsageError } from "../../cli/definition.ts";
+import * as operations from "../../engine/operations.ts";
+import {
+  applyProcedureStep,
+  formatProcedureStatuses,
+  formatSettingChanges,
+  readProcedureStatuses,
+  selectNextStep,
+} from "../../next/statuses.ts";
+import { replaceStackVolumes } from "../../next/volumes.ts";
+import { requireConfirmation } from "../confirm.ts";
+import { printResult, printStderr } from "../output.ts";
+import { resolveEngineTarget } from "../target/engine.ts";
+import { prepareOperation, withLiveProgress } from "./operation.ts";
+import { createStopSignal, wasInterrupted } from "./stopSignal.ts";
+import { deployStack, type UpInput } from "./up.ts";
+
+interface StepInput extends UpInput {
+  readonly back?: boolean;
+  readonly to?: SecurityMode;
+}
+
+async function replaceVolumes(input: StepInput): Promise<void> {
+  const { stack } = input;
+  if (input.back)
+    throw new Error(
+      "A volume migration has no step back. Write the former volumes into the stack file, and migrate to them.",
+    );
+  const { engine, context } = await resolveEngineTarget(stack, input);
+  // Only the engine is stopped gracefully. Before and after it runs, a signal exits this process and any Job keeps
+  // running.
+  const up = async (options: operations.UpOptions): Promise<void> => {
+    const signal = createStopSignal();
+    await withLiveProgress(input, (display) => operations.up(stack, { ...options, ...display, signal }));
+    process.removeAllListeners("SIGINT").removeAllListeners("SIGTERM");
+    if (wasInterrupted()) throw new Error("The migration was stopped. Run the same command again to continue.");
+  };
+  const confirm = () => requireConfirmation(`Replace the brokers' volumes in context ${context}?`, input);
+  const replaced = await replaceStackVolumes(stack, engine, { say: printStderr, confirm }, up);
+  printResult({ stack, replaced }, "The brokers use the volumes that the stack file describes.", input);
+}
+
+/** Takes the next step of the named change. Without a name, it lists all changes and their steps. */
+export async function runNext(input: StepInput & { readonly name?: string }): Promise<void> {
+  const { stack, name, back, to } = input;
+  if (name === "volumes") return replaceVolumes(input);
+  const { engine } = await resolveEngineTarget(stack, input);
+  const statuses = readProcedureStatuses(stack, (await operations.outputs(stack, engine))["appliedShape"], to);
+  if (name === undefined) {
+    printResult(statuses, formatProcedureStatuses(stack, statuses), input);
+    return;
+  }
+  const step = selectNextStep(statuses, { name, back, stack });
+  printStderr(`This step ${step.does}:\n${formatSettingChanges(step.changes)}`);
+  // The target is prepared again, because the engine may work on a copy of the stack file, which the step has changed.
+  await applyProcedureStep(stack, step, async (onStart) =>
+    deployStack(input, await prepareOperation(input, true), onStart),
+  );
+}
+
+export const runUpgrade = (input: StepInput): Promise<void> => runNext({ ...input, name: "upgrade" });
+
+export const runRotate = (input: StepInput & { readonly credentials: string }): Promise<void> =>
+  runNext({ ...input, name: input.credentials });
+
+export function runMigrate(input: StepInput & { readonly migration: string }): Promise<void> {
+  const { migration, to } = input;
+  if (to !== undefined && migration !== "security")
+    throw new UsageError(`--to applies to security, not to ${migration}.`);
+  return runNext({ ...input, name: migration });
+}

@@ -1,0 +1,32 @@
+/** Lets Ctrl-C and SIGTERM stop the engine after its running steps, so that the stack is not left locked. */
+import { EXIT_CODES } from "../../cli/exitCodes.ts";
+import { onParentProcessExit } from "../../engine/orphaned.ts";
+import { printStderr } from "../output.ts";
+
+/** A single Ctrl-C arrives twice, once from the terminal and once forwarded by npm. */
+const DUPLICATE_SIGINT_MS = 1_000;
+let interruptedAt: number | undefined;
+
+export const wasInterrupted = (): boolean => interruptedAt !== undefined;
+
+/**
+ * On a terminal the engine receives Ctrl-C directly. Otherwise the returned signal forwards it. A second Ctrl-C exits
+ * this process.
+ */
+export function createStopSignal(): AbortSignal {
+  const controller = new AbortController();
+  process.on("SIGINT", () => {
+    if (interruptedAt !== undefined && Date.now() - interruptedAt < DUPLICATE_SIGINT_MS) return;
+    if (interruptedAt !== undefined) process.exit(EXIT_CODES.interrupted);
+    interruptedAt = Date.now();
+    printStderr("Stopping after the running steps have finished …");
+    if (!process.stdin.isTTY) controller.abort("SIGINT");
+  });
+  process.on("SIGTERM", () => {
+    controller.abort("SIGTERM");
+  });
+  onParentProcessExit(() => {
+    controller.abort("SIGTERM");
+  });
+  return controller.signal;
+}

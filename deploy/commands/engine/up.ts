@@ -1,0 +1,113 @@
+/** Implements `up`, which shows the plan, asks for confirmation and deploys. */
+import { commandLine } from "../../../kafka/values/commandLine.ts";
+import { colorsFor } from "../../cli/colors.ts";
+import {
+  findFailingComponents,
+  formatComponentProblems,
+  selectBlockedComponentWarnings,
+} from "../../cluster/blockedComponents.ts";
+import { findNetworkWarnings } from "../../cluster/network/warnings.ts";
+import * as operations from "../../engine/operations.ts";
+import { withProgramProcess } from "../../engine/programProcess.ts";
+import { DataLossError, losesData, type OperationResult, type UpOptions, type UpResult } from "../../index.ts";
+import { formatPlanDataLosses, losses } from "../../plan/notices.ts";
+import { formatOperationSummary, formatStackOutputs } from "../../plan/progress.ts";
+import { confirmDataLoss, DataLossNotAllowedError, DryRunEnd, requireConfirmation } from "../confirm.ts";
+import { printResult, printStderr } from "../output.ts";
+import {
+  formatPlanFor,
+  type OperationInput,
+  type PreparedOperation,
+  prepareOperation,
+  withLiveProgress,
+} from "./operation.ts";
+import { describeCutOffClients } from "./preview.ts";
+
+export interface UpInput extends OperationInput {
+  readonly confirmReplace?: boolean;
+  readonly approved?: string;
+}
+
+const allowsReplacement = ({ confirmReplace, allowDataLoss }: UpInput): boolean =>
+  confirmReplace === true || allowDataLoss === true;
+
+/** Prints the plan and asks the user to confirm it. */
+async function previewAndConfirm(input: UpInput, { options, context }: PreparedOperation): Promise<OperationResult> {
+  const { stack, dryRun } = input;
+  const plan = await operations.preview(stack, options);
+  const stream = dryRun ? process.stdout : process.stderr;
+  const text = formatPlanFor(stream, plan, input) + (await describeCutOffClients(stack, plan, options));
+  if (dryRun) {
+    printResult({ ...losses(plan), ...plan }, text, input);
+    throw new DryRunEnd();
+  }
+  printStderr(text);
+  const dangerous = losesData(plan.steps);
+  if (dangerous.length > 0 && !allowsReplacement(input)) throw new DataLossError(stack, dangerous);
+  if (losses(plan).losesData) {
+    // The losses are repeated, because the beginning of a long plan has scrolled out of sight.
+    const warning = ["", `This deletes data in context ${context}.`, ...formatPlanDataLosses(plan, colorsFor(stream))];
+    await confirmDataLoss(stack, warning.join("\n"), input);
+  } else if (plan.steps.length > 0) {
+    await requireConfirmation(`\nApply this plan to stack "${stack}" in context ${context}?`, input);
+  }
+  return plan;
+}
+
+/** Throws if a plan that nobody is asked about deletes records without `--allow-data-loss`. */
+export function assertDataLossAllowed(plan: OperationResult, input: Omit<UpInput, "stack">): void {
+  if (input.allowDataLoss || input.isReleasedForm || !losses(plan).losesData) return;
+  throw new DataLossNotAllowedError(formatPlanDataLosses(plan, colorsFor(process.stderr)));
+}
+
+async function printDeployment(input: UpInput, options: UpOptions, result: UpResult): Promise<void> {
+  const { stack } = input;
+  // The warnings are printed last, because the start of a long run has scrolled out of sight.
+  const warnings = [
+    ...selectBlockedComponentWarnings(result.warnings.map(({ text }) => text)),
+    ...(await findFailingComponents(stack, options)),
+    ...(await findNetworkWarnings(stack, options, result, printStderr)),
+  ];
+  const outputs =
+    input.isReleasedForm || input.verbose
+      ? formatStackOutputs(result.outputs)
+      : `For the bootstrap servers and other addresses, run: ${commandLine(`outputs ${stack} ${options.target ?? ""}`).trimEnd()}`;
+  const lines = [formatOperationSummary(result), outputs, ...formatPlanDataLosses(result, colorsFor(process.stdout))];
+  printResult(
+    { ...losses(result), ...result, waiting: warnings },
+    lines.join("\n") + formatComponentProblems(warnings),
+    input,
+  );
+}
+
+async function confirmAndDeploy(input: UpInput, prepared: PreparedOperation, onStart?: () => void): Promise<void> {
+  const { stack, approved } = input;
+  // An approved plan needs no question, because the approver has already seen and confirmed it.
+  const approval: UpOptions =
+    approved === undefined || input.dryRun
+      ? { plan: await previewAndConfirm(input, prepared), dataLoss: "allow" }
+      : {
+          approved,
+          dataLoss: allowsReplacement(input) ? "allow" : "refuse",
+          checkPlan: (plan) => {
+            assertDataLossAllowed(plan, input);
+          },
+        };
+  onStart?.();
+  const deploy = (display: UpOptions) => operations.up(stack, { ...prepared.options, ...display, ...approval });
+  await printDeployment(input, prepared.options, await withLiveProgress(input, deploy, approval.plan?.warnings));
+}
+
+/**
+ * Previews and deploys a stack.
+ * @param onStart is called before anything changes
+ */
+export async function deployStack(input: UpInput, prepared: PreparedOperation, onStart?: () => void): Promise<void> {
+  const deploy = (options: UpOptions) => confirmAndDeploy(input, { ...prepared, options }, onStart);
+  // An approved deployment starts its own program process.
+  await (input.approved === undefined ? withProgramProcess(prepared.options, deploy) : deploy(prepared.options));
+}
+
+export async function runUp(input: UpInput): Promise<void> {
+  await deployStack(input, await prepareOperation(input));
+}

@@ -1,0 +1,111 @@
+/** Resolves and prints the cluster, the Pulumi engine and the state, for commands that run the engine. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import type { Settings } from "../../../components/settings.ts";
+import { SettingsError } from "../../../components/shared/settings/problem.ts";
+import { getErrorMessage } from "../../../kafka/values/messageText.ts";
+import { type KubeconfigSource, loadKubeconfig } from "../../../stacks/apiServer/kubeconfig.ts";
+import { UsageError } from "../../cli/definition.ts";
+import { type EngineOptions, requireStackFile, stackFilePath } from "../../engine/engine.ts";
+import { importEscVariables } from "../../engine/esc.ts";
+import { loadStackSettings } from "../../stackSettings.ts";
+import { prepareKubeconfigTarget, prepareLocalTarget, resolveStateFolder } from "../../start/local.ts";
+import { workingCopyName } from "../../start/workingCopy.ts";
+import { printStderr } from "../output.ts";
+import { overrideContext } from "./contextOverride.ts";
+import { type ClusterFlags, formatClusterFlags, selectCluster } from "./flags.ts";
+import { describeStateBackend, findStateBackend, folderHoldsStack } from "./stateBackend.ts";
+import { describeContext, printTargetLine } from "./targetLine.ts";
+
+export interface EngineTarget {
+  readonly engine: EngineOptions;
+  /** The context's name, for questions to the user. */
+  readonly context: string;
+}
+
+/** Returns undefined for a missing or invalid stack file, because `outputs`, `refresh` and `destroy` work without one. */
+function tryLoadSettings(stack: string): Settings | undefined {
+  try {
+    return loadStackSettings(stack, { file: stackFilePath(stack, {}) }).settings;
+  } catch (error) {
+    if (error instanceof SettingsError) return undefined;
+    throw error;
+  }
+}
+
+/**
+ * Returns whether `--kubeconfig` continues what `start --kubeconfig` began. That command keeps a copy of the stack file
+ * in a folder of its own, and also the state unless PULUMI_BACKEND_URL is set.
+ */
+function usesStartFolder(stack: string, access: KubeconfigSource, { isReleasedForm }: ClusterFlags): boolean {
+  const folder = resolveStateFolder(access, false);
+  if (process.env["PULUMI_BACKEND_URL"])
+    return isReleasedForm === true || existsSync(join(folder, workingCopyName(stack)));
+  return folderHoldsStack(folder, stack) || (isReleasedForm === true && findStateBackend() === undefined);
+}
+
+/** Imports the variables of the stack's ESC environments, and returns whether they set $KUBECONFIG. */
+async function importEscKubeconfig(stack: string): Promise<boolean> {
+  const variables = await importEscVariables(stack).catch((error: unknown): Record<string, string> => {
+    printStderr(`warning: ${getErrorMessage(error)}`);
+    return {};
+  });
+  return "KUBECONFIG" in variables;
+}
+
+/** Returns the engine options that select another cluster than the stack file does, with the same state. */
+function selectClusterByFlags(
+  stack: string,
+  flags: ClusterFlags,
+  settings: Settings | undefined,
+  isSetByEsc: boolean,
+): EngineOptions {
+  const access = selectCluster(flags, settings?.kubernetes);
+  // The engine would ignore $KUBECONFIG in these cases, and deploy to a cluster that the flags do not select.
+  const fixedBy = isSetByEsc ? "its ESC environment" : settings?.kubernetes.kubeconfig && "kubernetes.kubeconfig";
+  if (fixedBy)
+    throw new UsageError(
+      `the kubeconfig of stack "${stack}" is set by ${fixedBy}, which ${formatClusterFlags(flags)} cannot override. ` +
+        "Run the command without the option. To choose a context, set kubernetes.context in the stack file.",
+    );
+  const KUBECONFIG = overrideContext(access, settings?.kubernetes.context ?? null);
+  return { env: { KUBECONFIG }, target: formatClusterFlags(flags) };
+}
+
+/** @param isAnnounced whether the command has already printed its target */
+export async function resolveEngineTarget(
+  stack: string,
+  flags: ClusterFlags,
+  isAnnounced = false,
+): Promise<EngineTarget> {
+  const settings = tryLoadSettings(stack);
+  const announce = (access: KubeconfigSource, state: string): string => {
+    const context = describeContext(access);
+    if (!isAnnounced) printTargetLine({ stack, context, namespace: settings?.namespace.name, state });
+    return context;
+  };
+  if (flags.local) {
+    // A typo must not start a cluster.
+    requireStackFile(stack);
+    let context = "";
+    const engine = await prepareLocalTarget(stack, printStderr, (access) => {
+      context = announce(access, "of the local cluster");
+    });
+    return { engine, context };
+  }
+  if (flags.kubeconfig !== undefined) {
+    const access = selectCluster(flags, settings?.kubernetes);
+    if (usesStartFolder(stack, access, flags)) {
+      const backend = process.env["PULUMI_BACKEND_URL"] || `file://${resolveStateFolder(access, false)}`;
+      const context = announce(access, describeStateBackend(backend));
+      return { engine: await prepareKubeconfigTarget(stack, access, printStderr), context };
+    }
+  }
+  const isSetByEsc = await importEscKubeconfig(stack);
+  const access = selectCluster(flags, settings?.kubernetes);
+  const hasFlags = formatClusterFlags(flags) !== "";
+  // Reports a misspelt context before it is announced.
+  if (hasFlags) loadKubeconfig(access);
+  const engine = hasFlags ? selectClusterByFlags(stack, flags, settings, isSetByEsc) : {};
+  return { engine, context: announce(access, describeStateBackend(findStateBackend())) };
+}

@@ -1,0 +1,23 @@
+/** Implements `verify`. */
+import { colorsFor } from "../cli/colors.ts";
+import { EXIT_CODES } from "../cli/exitCodes.ts";
+import type { VerificationCheck } from "../cluster/verification/agentLog.ts";
+import { formatVerification, formatVerificationCheck } from "../cluster/verification/format.ts";
+import { verify } from "../cluster/verify.ts";
+import { type OutputFlags, printResult, printStderr, printStdout } from "./output.ts";
+import type { StackInput } from "./target/cluster.ts";
+import { resolveEngineTarget } from "./target/engine.ts";
+
+export async function runVerify(input: StackInput & OutputFlags): Promise<void> {
+  const { engine } = await resolveEngineTarget(input.stack, input);
+  const colors = colorsFor(process.stdout);
+  // An unready pod is printed at once, because the Job's checks take a while.
+  const printed: VerificationCheck[] = [];
+  const onUnreadyPod = (check: VerificationCheck): void => {
+    printed.push(check);
+    if (!input.json) printStdout(formatVerificationCheck(check, colors));
+  };
+  const result = await verify(input.stack, { ...engine, flags: engine.target, onUnreadyPod, onProgress: printStderr });
+  printResult(result, formatVerification(result, colors, printed), input);
+  if (!result.healthy) process.exitCode = EXIT_CODES.unhealthy;
+}
