@@ -46,6 +46,7 @@ const JOBS: readonly (readonly [component: string, id: string, Wording])[] = [
 const WORKLOAD_VERBS = {
   create: ["Starting", "Started"],
   update: ["Updating", "Updated"],
+  stop: ["Stopping", "Stopped"],
   delete: ["Deleting", "Deleted"],
 } as const;
 const OBJECT_VERBS = { create: "Creating", update: "Updating", delete: "Deleting" } as const;
@@ -69,6 +70,11 @@ export const formatStepObject = (step: Step): string => `${kindOfStep(step)} ${s
 /** Checks whether a step creates or updates its object. */
 export const isApplyingStep = ({ op }: Step): boolean => ["create", "update"].includes(CHANGE_BY_OP[op] ?? "");
 
+function classifyUpdate({ pods }: Step): keyof typeof WORKLOAD_VERBS {
+  if (pods?.before === 0) return "create";
+  return pods?.after === 0 ? "stop" : "update";
+}
+
 /** Returns the words for a step, or undefined if the step changes nothing in the cluster. */
 export function describeStep(step: Step): StepWords | undefined {
   const change = CHANGE_BY_OP[step.op];
@@ -78,8 +84,10 @@ export function describeStep(step: Step): StepWords | undefined {
   const components = (step.urn.split("::")[2] ?? "").split("$").map((type) => kindOfStep({ type }));
 
   const workload = components.map((component) => WORKLOADS[component]).find((title) => title !== undefined);
-  if (workload !== undefined && (kind === "StatefulSet" || kind === "Deployment")) {
-    const [running, finished] = WORKLOAD_VERBS[change];
+  // A workload that is switched off, such as the disk guard, may stay in the cluster without pods.
+  const hasPods = step.pods === undefined || step.pods.before + step.pods.after > 0;
+  if (workload !== undefined && hasPods && (kind === "StatefulSet" || kind === "Deployment")) {
+    const [running, finished] = WORKLOAD_VERBS[change === "update" ? classifyUpdate(step) : change];
     return { running: `${running} ${workload}`, finished: `${finished} ${workload} (${object})`, object };
   }
   const job = JOBS.find(([component, id]) => components.includes(component) && step.name.endsWith(`-${id}`));

@@ -23,7 +23,7 @@ export async function retryWithRefresh<T>(
   } catch (error) {
     // The error can come from either the preview or the deployment.
     if (!(error instanceof DeployError && DELETED_OBJECT.test(error.message))) throw error;
-    say("the state has an object that the cluster lacks: once more, with a refresh");
+    say("An object in the state no longer exists in the cluster. Deploying again with a refresh.");
     return up(true);
   }
 }

@@ -93,6 +93,19 @@ describe("the progress display", () => {
     });
   }
 
+  it("does not claim to have started a workload that has no pods", () => {
+    const guard = (op: Step["op"], before: number, after: number): Step => ({
+      ...stepOf("KafkaBalance", "Deployment", "balance-guard", "guard", op),
+      pods: { before, after },
+    });
+    const shown = open(false);
+    for (const step of [guard("create", 0, 0), guard("update", 1, 0), guard("update", 0, 1)]) shown.finish(step, 0);
+    assert.deepEqual(shown.lines(), [
+      "✓ Stopped the disk guard (Deployment guard)",
+      "✓ Started the disk guard (Deployment guard)",
+    ]);
+  });
+
   it("updates the running steps in place, with the time that they took last time", () => {
     open(true).finish(BROKERS, 51);
     const shown = open(true);
