@@ -68,6 +68,8 @@ const formatPaths = (paths: readonly string[]): string =>
  */
 export function formatObjectChange(step: Step, namespace?: string): string {
   const label = formatObjectLabel(step) + formatLocation(step, namespace);
+  // A Job's name ends in the digest of its input, so the fields that force its replacement explain nothing.
+  if (step.op === "replace" && objectKind(step) === "Job") return `${label} (runs again)`;
   if (step.replaceKeys.length > 0) return `${label} (because of ${formatPaths(step.replaceKeys)})`;
   return step.op === "update" && step.diff.length > 0 ? `${label}: ${formatPaths(step.diff)}` : label;
 }

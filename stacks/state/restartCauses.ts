@@ -34,6 +34,14 @@ function revertPaths(
   return Object.fromEntries(entries.filter(([path, value]) => !(PLACEHOLDERS.includes(value) && hasEntries(path))));
 }
 
+/** Whether the image changes only because it follows `kafka.version`, which is the setting that the user knows. */
+function isImageOfNewVersion(before: AppliedSettingsByPath, after: AppliedSettingsByPath): boolean {
+  // Both values are JSON strings, so the version's closing quote anchors it at the end of the image.
+  const withoutVersion = (values: AppliedSettingsByPath): string | undefined =>
+    values["kafka.image"]?.replace(`:${values["kafka.version"]?.slice(1)}`, "");
+  return before["kafka.version"] !== after["kafka.version"] && withoutVersion(before) === withoutVersion(after);
+}
+
 /**
  * Returns the setting changes that restart the pods of `role`, each as `setting: old → new`. A change is ruled out if
  * reverting it leaves the new pod template the same. Whole sections are reverted before single keys, because some keys
@@ -55,7 +63,9 @@ export function findRestartCauses(before: AppliedSettingsByPath, after: AppliedS
     const groups = [...new Set(keys)].map((key) => paths.filter((_, index) => keys[index] === key));
     return groups.flatMap((group) => findRelevant(group, depth + 1));
   };
-  const causes = findRelevant(changed, 0);
+  const toUserSetting = (path: string): string =>
+    path === "kafka.image" && isImageOfNewVersion(before, after) ? "kafka.version" : path;
+  const causes = [...new Set(findRelevant(changed, 0).map(toUserSetting))];
   // Adding the first entry of a map, or removing the last, also shows up as a change of the empty map. Prefer the
   // entry, which is more informative.
   const informative = causes.filter((path) => ![before[path], after[path]].includes("{}"));

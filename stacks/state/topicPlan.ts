@@ -12,7 +12,7 @@ import { effectiveTopicConfig, findTopicConfigLosses, type TopicConfigLoss } fro
 const MAX_LINES = 40;
 
 const formatConfigValue = (key: string, value: string | undefined): string => {
-  if (value === undefined) return "the brokers' default";
+  if (value === undefined) return "default";
   return key.endsWith(".ms") && /^-?\d+$/.test(value) ? formatDuration(Number(value)) : redactPropertyValue(key, value);
 };
 

@@ -168,7 +168,7 @@ Warnings:
     assert.deepEqual(formatDeployPlan(fullPlan(), { verbose: true }).split("\n").slice(-7), [
       "Kubernetes objects, in namespace kafka unless stated:",
       "  + Secret app in namespace apps",
-      "  ± Job settle (because of metadata.name)",
+      "  ± Job settle (runs again)",
       "  ~ Certificate nodes: spec.dnsNames",
       "  ~ StatefulSet kafka: spec.template.spec.containers[0].env[2].value",
       "",

@@ -56,14 +56,19 @@ describe("the restart plan", () => {
     assert.match(brokers?.reasons.join("\n") ?? "", /^kafka\.heap: .*(?:\nkafka\..*)+$/);
   });
 
+  it("names the image if more than its version changes", () => {
+    const lines = plan({ "kafka.version": "4.3.1" }, { "kafka.image": "example.com/kafka:4.3.2" });
+    assert.equal(lines[1], '  kafka.image: "docker.io/apache/kafka:4.3.1" → "example.com/kafka:4.3.2"');
+  });
+
   it("announces a new default release to a stack that names none, which no rule keeps from it", () => {
     const applied = flattenAppliedSettings(settings({ "kafka.version": "4.3.1" }));
     assert.deepEqual(enforceChangeRules(applied, settings()), []);
     assert.deepEqual(formatRestartPlan(planPodChanges(applied, settings())), [
       "controllers: kafka-controller-0 to kafka-controller-2 restart, one at a time, because of",
-      '  kafka.image: "docker.io/apache/kafka:4.3.1" → "docker.io/apache/kafka:4.3.2"',
+      '  kafka.version: "4.3.1" → "4.3.2"',
       "brokers: kafka-0 to kafka-2 restart, one at a time, because of",
-      '  kafka.image: "docker.io/apache/kafka:4.3.1" → "docker.io/apache/kafka:4.3.2"',
+      '  kafka.version: "4.3.1" → "4.3.2"',
     ]);
     assert.deepEqual(plan({ "kafka.version": "4.3.1" }, { "kafka.image": "docker.io/apache/kafka:4.3.1" }), []);
   });
