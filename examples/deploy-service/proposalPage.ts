@@ -125,6 +125,6 @@ function renderApprovalForm(proposal: DeployProposal, { name, mayApprove }: Auth
   return html`<form class="card approve" method="post" action="/proposals/${id}/approve">
 <input type="hidden" name="fingerprint" value="${review.fingerprint}">
 <p>You approve exactly this plan. If the cluster, a version, the settings, the state or the steps change, the service will not apply it.</p>
-${review.losesData && html`<label>This plan deletes data. Type ${stack} to confirm<input name="confirmed" required autocomplete="off"></label>`}
+${review.losesData && html`<label><span>This plan deletes data. To confirm, type <b>${stack}</b>.</span><input name="confirmed" required autocomplete="off"></label>`}
 <button class="${review.losesData ? "risky" : "primary"}">${proposal.apply ? "Approve and apply" : "Approve"}</button></form>`;
 }
