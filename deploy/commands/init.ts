@@ -1,17 +1,20 @@
 /**
  * Implements `init`, which writes a first stack file. Outside a checkout, it also turns the folder into a Pulumi project
- * that runs the package.
+ * that runs the package, with GitHub workflows.
  */
 import { existsSync, readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { parseDocument } from "yaml";
 import { commandLine } from "../../kafka/values/commandLine.ts";
+import type { CommandInput } from "../cli/definition.ts";
 import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../engine/programProcess.ts";
+import { describeWorkflowsWithoutStack, describeWrittenWorkflows, writeWorkflows } from "../init/writeWorkflows.ts";
 import { type OutputFlags, printResult } from "./output.ts";
 
-interface InitInput extends OutputFlags {
+interface InitInput extends CommandInput, OutputFlags {
   readonly stack: string;
   readonly preset: string;
+  readonly workflows?: boolean;
 }
 
 interface FileResult {
@@ -91,6 +94,18 @@ function writeProject(): FileResult[] {
   return [...files, { file: "package.json", action: "updated" }];
 }
 
+/** Prints one line for all of GitHub's files, which would otherwise hide the stack file. */
+function formatFiles(files: readonly FileResult[]): string[] {
+  const forGitHub = files.filter(({ file, action }) => action === "wrote" && file.startsWith(".github/"));
+  const listed = files.filter(({ file }) => !file.startsWith(".github/"));
+  return [
+    ...listed.map(({ file, action }) => `${action.padEnd("wrote".length)} ${file}`),
+    ...(forGitHub.length > 0
+      ? [`wrote ${forGitHub.length} ${forGitHub.length === 1 ? "file" : "files"} in .github/`]
+      : []),
+  ];
+}
+
 function formatNextSteps(stack: string): string[] {
   // Only dev fits on one machine, because the other environments spread three brokers over several Kubernetes nodes.
   const local = ["", "To deploy it on this machine:", `  ${commandLine(`start ${stack}`)}`];
@@ -110,14 +125,28 @@ function formatNextSteps(stack: string): string[] {
 export function runInit(input: InitInput): void {
   const { stack, preset } = input;
   const isCheckout = realpathSync(process.cwd()) === realpathSync(PACKAGE_ROOT);
+  // Only a new project gets workflows by default, so that workflows which the user has deleted do not come back.
+  const wantsWorkflows = input.workflows ?? (!input.isReleasedForm && !existsSync("Pulumi.yaml"));
   const project = isCheckout ? [] : writeProject();
   const stackFile = writeIfMissing(`Pulumi.${stack}.yaml`, formatStackFile(input));
-  const files = [...project, stackFile];
+  const workflows = wantsWorkflows ? writeWorkflows(process.cwd()) : undefined;
+  const files: FileResult[] = [
+    ...project,
+    stackFile,
+    ...(workflows?.written ?? []).map((file) => ({ file, action: "wrote" as const })),
+    ...(workflows?.different ?? []).map((file) => ({ file, action: "kept" as const })),
+  ];
+  const checksWorkflows = input.workflows === undefined && !isCheckout && stackFile.action === "wrote";
+  const notes = [
+    ...(workflows ? describeWrittenWorkflows(workflows, stack) : []),
+    ...(checksWorkflows ? describeWorkflowsWithoutStack(process.cwd(), stack) : []),
+  ];
   const starter = `The stack has the topic orders and the user app, whose Secret kafka-client-app is created in namespace ${labelOf(stack)}-apps.`;
   const lines = [
-    ...files.map(({ file, action }) => `${action.padEnd("wrote".length)} ${file}`),
+    ...formatFiles(files),
     ...(stackFile.action === "wrote" && preset === "none" ? [starter] : []),
+    ...(notes.length > 0 ? ["", ...notes] : []),
     ...formatNextSteps(stack),
   ];
-  printResult({ stack, files }, lines.join("\n"), input);
+  printResult({ stack, files, notes }, lines.join("\n"), input);
 }

@@ -5,8 +5,6 @@ import { commandLine } from "../../kafka/values/commandLine.ts";
 import { renderWorkflowFile, sortForDeployment, WORKFLOW_FILES } from "./workflowFiles.ts";
 
 export interface WrittenWorkflows {
-  /** The project's stacks, in the order of deployment. */
-  readonly stacks: readonly string[];
   readonly written: readonly string[];
   /** The existing workflows and scripts whose text is not what would be written now. */
   readonly different: readonly string[];
@@ -19,9 +17,9 @@ function findRepository(folder: string): string | undefined {
   return dirname(folder) === folder ? undefined : findRepository(dirname(folder));
 }
 
-const hasText = (file: string, text: string): boolean =>
-  statSync(file, { throwIfNoEntry: false })?.isFile() === true &&
-  readFileSync(file, "utf8").replaceAll("\r\n", "\n") === text;
+/** Returns an empty text for anything but a file. */
+const readText = (file: string): string =>
+  statSync(file, { throwIfNoEntry: false })?.isFile() ? readFileSync(file, "utf8").replaceAll("\r\n", "\n") : "";
 
 /** @param folder the absolute path of the project, which must contain at least one stack file */
 export function writeWorkflows(folder: string): WrittenWorkflows {
@@ -29,7 +27,7 @@ export function writeWorkflows(folder: string): WrittenWorkflows {
     readdirSync(folder).flatMap((file) => /^Pulumi\.([\w.-]+)\.yaml$/.exec(file)?.[1] ?? []),
   );
   const repository = findRepository(folder) ?? folder;
-  if (repository !== folder) return { stacks, written: [], different: [], outerRepository: repository };
+  if (repository !== folder) return { written: [], different: [], outerRepository: repository };
   const written: string[] = [];
   const different: string[] = [];
   for (const path of WORKFLOW_FILES) {
@@ -38,37 +36,55 @@ export function writeWorkflows(folder: string): WrittenWorkflows {
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, text, { flag: "wx" });
       written.push(path);
-    } else if (path.startsWith(".github/") && !hasText(file, text)) {
+    } else if (path.startsWith(".github/") && readText(file) !== text) {
       // The versions of Node.js and Pulumi are the project's own choice, so those files are not reported.
       different.push(path);
     }
   }
-  return { stacks, written, different };
+  return { written, different };
 }
 
-/** Returns the lines that `init` prints about the workflows. There are none if all files are up to date. */
-export function formatWrittenWorkflows(
-  { stacks, written, different, outerRepository }: WrittenWorkflows,
+/** Returns the package's workflows in the project that list stacks, but not this stack. */
+function findWorkflowsWithoutStack(folder: string, stack: string): string[] {
+  return WORKFLOW_FILES.filter((path) => {
+    const text = readText(join(folder, path));
+    // The project may have an unrelated workflow with the same name.
+    if (!/vars\.(?:PREVIEW_PULL_REQUESTS|APPLY_AFTER_MERGE|DETECT_DRIFT)\b/.test(text)) return false;
+    const listed = (text.match(/(?<=^ +stack:).*/gm) ?? []).flatMap((line) => line.split(/[^\w.-]+/));
+    return !listed.includes(stack);
+  });
+}
+
+const listFiles = (paths: readonly string[]): string[] => paths.map((path) => `  ${path}`);
+
+/** Returns the lines that `init` prints after it has added a stack to a project. There are none if it has no workflows. */
+export function describeWorkflowsWithoutStack(folder: string, stack: string): string[] {
+  const paths = findWorkflowsWithoutStack(folder, stack);
+  if (paths.length === 0) return [];
+  return [
+    `These GitHub workflows do not include stack ${stack} yet:`,
+    ...listFiles(paths),
+    `Add the stack to each file, or delete the files and run: ${commandLine(`init ${stack} --workflows`)}`,
+  ];
+}
+
+/** Returns the sentences that `init` prints after the list of files. */
+export function describeWrittenWorkflows(
+  { written, different, outerRepository }: WrittenWorkflows,
   stack: string,
 ): string[] {
   if (outerRepository !== undefined)
     return [
-      `No GitHub workflows were written, because this folder is not the top of the repository ${outerRepository}.`,
+      `No GitHub workflows were written, because GitHub reads them only from ${join(outerRepository, ".github")}.`,
     ];
-  const lines =
-    written.length > WORKFLOW_FILES.length / 2 ? summarize(written) : written.map((path) => `wrote ${path}`);
-  if (written.some((path) => path.startsWith(".github/workflows/")))
-    lines.push("The GitHub workflows are disabled. The comment at the top of each file explains how to enable it.");
-  if (different.length === 0) return lines;
+  const lines = written.some((path) => path.startsWith(".github/workflows/"))
+    ? ["The GitHub workflows do nothing until you enable them, as the top of each file explains."]
+    : [];
+  if (different.length === 0) return written.length === 0 ? ["The GitHub workflows are up to date."] : lines;
   return [
     ...lines,
-    `These files were kept, but differ from what init would write for ${stacks.join(", ")}:`,
-    ...different.map((path) => `  ${path}`),
-    `Edit them yourself, or delete them and run: ${commandLine(`init ${stack}`)}`,
+    "These files were kept, but differ from the files that init would write:",
+    ...listFiles(different),
+    `To replace a file, move it away and run: ${commandLine(`init ${stack} --workflows`)}`,
   ];
-}
-
-function summarize(written: readonly string[]): string[] {
-  const others = written.filter((path) => !path.startsWith(".github/"));
-  return [...others.map((path) => `wrote ${path}`), `wrote ${written.length - others.length} files in .github/`];
 }

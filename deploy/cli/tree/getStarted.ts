@@ -16,7 +16,8 @@ const init: CommandDefinition = {
   name: "init",
   summary: "Create a stack file",
   details:
-    "Outside a checkout, init also creates the Pulumi project around the stack file. It never overwrites a file.",
+    "Outside a checkout, init also creates the Pulumi project around the stack file, and GitHub workflows that preview and deploy it. " +
+    "It never overwrites a file.",
   stack: {
     description: "the new stack's name; staging and prod get the defaults of that environment",
     default: "dev",
@@ -26,9 +27,11 @@ const init: CommandDefinition = {
     new Option("--preset <name>", "the system to start from; none has one topic, one user and TLS")
       .choices(PRESET_NAMES)
       .default("none"),
+    new Option("--workflows", "add the GitHub workflows to an existing project, and list those that differ"),
+    new Option("--no-workflows", "create the project without GitHub workflows"),
     JSON_OPTION,
   ],
-  examples: ["init shop", "init prod --preset amazon-api"],
+  examples: ["init shop", "init prod --preset amazon-api", "init shop --workflows"],
   page: "stack-files.md",
   released: "withoutStackOperand",
   load: async () => (await import("../../commands/init.ts")).runInit,

@@ -1,12 +1,13 @@
 /** The workflows that `init` writes for a project that uses the package. */
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
 import { renderWorkflowFile, WORKFLOW_FILES } from "../../../../deploy/init/workflowFiles.ts";
-import { formatWrittenWorkflows, writeWorkflows } from "../../../../deploy/init/writeWorkflows.ts";
+import { writeWorkflows } from "../../../../deploy/init/writeWorkflows.ts";
 import { projectPath } from "../../../support/paths.ts";
+import { runCommandInProcess } from "../../../support/processes/inProcessCommand.ts";
 
 interface Job {
   readonly if?: string;
@@ -64,25 +65,58 @@ describe("the workflows that init writes", () => {
     );
   });
 
-  it("overwrite no file, and point out the files that lack a new stack", () => {
-    addStacks("shop");
-    writeFileSync(join(folder, ".nvmrc"), "22\n");
-    writeWorkflows(folder);
-    assert.deepEqual(formatWrittenWorkflows(writeWorkflows(folder), "shop"), []);
-    const before = WORKFLOW_FILES.map(read);
-    addStacks("prod");
-    const lines = formatWrittenWorkflows(writeWorkflows(folder), "prod");
-    assert.deepEqual([WORKFLOW_FILES.map(read), read(".nvmrc")], [before, "22\n"]);
-    assert.match(
-      lines.join("\n"),
-      /for shop, prod:\n.*apply\.yml\n.*drift\.yml\n.*preview\.yml\n.*teams\.yml\n.*init prod$/,
-    );
+  async function init(words: string, cwd = folder): Promise<string> {
+    const { status, stdout, stderr } = await runCommandInProcess("init", words.split(" "), cwd);
+    assert.deepEqual([status, stderr], [0, ""]);
+    return stdout;
+  }
+  const hasWorkflows = (): boolean => existsSync(join(folder, ".github"));
+
+  it("come with a new project, and after their deletion only on request", async () => {
+    assert.match(await init("shop"), /^wrote 11 files in \.github\/$[^]*do nothing until you enable them/m);
+    assert.deepEqual(Object.keys(jobs("apply.yml")), ["shop"]);
+    assert.match(await init("shop --workflows"), /workflows are up to date/);
+    rmSync(join(folder, ".github"), { recursive: true });
+    assert.doesNotMatch(await init("prod"), /workflow/);
+    assert.ok(!hasWorkflows());
+    await init("prod --workflows");
+    assert.deepEqual(Object.keys(jobs("apply.yml")), ["shop", "prod"]);
   });
 
-  it("are not written into a subfolder of a repository, where GitHub would ignore them", () => {
+  for (const words of ["shop --no-workflows", "--stack shop"]) {
+    it(`are left out by init ${words}`, async () => {
+      await init(words);
+      assert.deepEqual(readdirSync(folder).sort(), ["Pulumi.shop.yaml", "Pulumi.yaml", "index.mjs", "package.json"]);
+    });
+  }
+
+  it("are listed if they lack a new stack, with a command that adds it", async () => {
+    await init("shop-eu");
+    const before = WORKFLOW_FILES.map(read);
+    const output = await init("shop");
+    assert.deepEqual(WORKFLOW_FILES.map(read), before);
+    const listed = output.match(/(?<=^ {2})\.github.*/gm) ?? [];
+    assert.equal(listed.length, 4);
+    for (const path of listed) rmSync(join(folder, path));
+    await init(/(?<=run: npx kafka-platform init ).*/.exec(output)?.[0] ?? assert.fail(output));
+    for (const path of listed) assert.match(read(path), /stack: \[?shop\b(?!-)/, path);
+  });
+
+  it("never replace a file of the user", async () => {
+    const own = [".nvmrc", ".github/workflows/preview.yml"];
+    mkdirSync(join(folder, ".github", "workflows"), { recursive: true });
+    for (const path of own) writeFileSync(join(folder, path), "mine\n");
+    assert.match(await init("shop"), /were kept, but differ.*\n {2}\.github\/workflows\/preview\.yml\nTo replace/);
+    const { files } = JSON.parse(await init("shop --workflows --json")) as { files: unknown[] };
+    assert.deepEqual(files.at(-1), { file: ".github/workflows/preview.yml", action: "kept" });
+    assert.doesNotMatch(await init("prod"), /preview\.yml/);
+    assert.deepEqual(own.map(read), ["mine\n", "mine\n"]);
+  });
+
+  it("are not written into a subfolder of a repository, where GitHub would ignore them", async () => {
     const project = join(folder, "kafka");
     for (const path of [project, join(folder, ".git")]) mkdirSync(path);
-    assert.match(formatWrittenWorkflows(writeWorkflows(project), "dev").join(), /not the top of the repository/);
-    assert.deepEqual(readdirSync(project), []);
+    assert.match(await init("shop", project), /No GitHub workflows were written/);
+    assert.ok(!hasWorkflows() && !existsSync(join(project, ".github")));
   });
 });
