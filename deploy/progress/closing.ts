@@ -4,11 +4,8 @@ import type { OperationResult, UpResult } from "../engine/results.ts";
 import { formatElapsed, formatStepObject, kindOfStep } from "./stepWords.ts";
 
 /** Returns a line such as `Done in 9 min. Brokers: kafka.shop.svc:9092`, and a line for external clients if there are any. */
-export function formatDeployClosing(
-  { stack, isUpToDate, seconds, outputs }: UpResult,
-  colors: Colors = NO_COLORS,
-): string {
-  const outcome = isUpToDate ? `Stack "${stack}" is up to date.` : `Done in ${formatElapsed(seconds)}.`;
+export function formatDeployClosing({ isUpToDate, seconds, outputs }: UpResult, colors: Colors = NO_COLORS): string {
+  const outcome = isUpToDate ? "Nothing to do." : `Done in ${formatElapsed(seconds)}.`;
   const { bootstrap, externalBrokers: external } = outputs;
   return [
     colors.success(outcome) + (typeof bootstrap === "string" ? ` Brokers: ${bootstrap}` : ""),

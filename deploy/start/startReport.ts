@@ -2,11 +2,12 @@
 
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { type Colors, colorsFor, NO_COLORS } from "../cli/colors.ts";
+import { EXIT_CODES } from "../cli/exitCodes.ts";
 import { describeUnreadyPods } from "../cluster/cluster.ts";
 import { ResourceFailedError } from "../engine/errors.ts";
 import { findRemediesForError } from "../engine/remedies.ts";
 import { openStepDurationCache } from "../engine/stepTimes.ts";
-import { formatPlanDataLosses } from "../plan/notices.ts";
+import { formatPlanDataLosses, losses } from "../plan/notices.ts";
 import { startProgressDisplay } from "../progress/liveProgress.ts";
 import { formatElapsed } from "../progress/stepWords.ts";
 import { formatConnectionGuide } from "./connectionGuide.ts";
@@ -24,12 +25,15 @@ export async function startWithProgress(request: StartRequest): Promise<StartedS
     silenceSeconds: SILENCE_SECONDS,
   });
   let cluster: KubeconfigSource | undefined;
-  const beforeDeploy: StartRequest["beforeDeploy"] = async (engine, access) => {
+  const onTarget: StartRequest["onTarget"] = (access, namespace) => {
     cluster = access;
-    return (await request.beforeDeploy?.(engine, access)) ?? {};
+    request.onTarget(access, namespace);
   };
+  // Without a listener, Ctrl-C would skip the exit handlers, one of which clears the running steps from the terminal.
+  const exit = (): never => process.exit(EXIT_CODES.interrupted);
+  process.on("SIGINT", exit);
   try {
-    return await startStack({ ...request, beforeDeploy }, display);
+    return await startStack({ ...request, onTarget }, display);
   } catch (error) {
     if (error instanceof ResourceFailedError && cluster) {
       for (const namespace of new Set(error.resources.flatMap((resource) => resource.namespace ?? []))) {
@@ -39,6 +43,7 @@ export async function startWithProgress(request: StartRequest): Promise<StartedS
     }
     throw error;
   } finally {
+    process.off("SIGINT", exit);
     display.stop();
   }
 }
@@ -50,9 +55,31 @@ export function formatStartResult(
 ): string {
   const missing = describeOmittedComponents(stack, omitted);
   return [
-    ...formatPlanDataLosses(result),
+    ...formatPlanDataLosses(result, colors),
     colors.success(`Done in ${formatElapsed(seconds)} (${secondsToFirstRecords.toFixed(1)} s to the first records).`),
     formatConnectionGuide(platform, access, { stack, ...(topic === undefined ? {} : { topic }) }, !requested),
     ...(missing === undefined ? [] : [missing]),
   ].join("\n");
+}
+
+/** Returns the result for `--json`. */
+export function startResultToJson({
+  access,
+  platform,
+  result,
+  omitted,
+  seconds,
+  secondsToFirstRecords,
+}: StartedStack): object {
+  const { namespace, bootstrap } = platform;
+  return {
+    stack: result.stack,
+    ...access,
+    namespace,
+    bootstrap,
+    omitted,
+    ...losses(result),
+    seconds,
+    secondsToFirstRecords,
+  };
 }

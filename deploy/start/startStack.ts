@@ -33,15 +33,15 @@ import {
 import { retryWithRefresh } from "./refresh.ts";
 import { isAboutMissingNode, reportSetupTo } from "./setupProgress.ts";
 
-export interface StartRequest {
+export interface StartRequest extends Required<Pick<operations.UpOptions, "dataLoss" | "checkPlan">> {
   readonly stack: string;
   /** The cluster to deploy to. Defaults to the local cluster. */
   readonly access?: KubeconfigSource | undefined;
   readonly topic?: string | undefined;
   readonly records: number;
   readonly verbose?: boolean | undefined;
-  /** Is called before the first deployment. It may reject the deployment, or return further options for it. */
-  readonly beforeDeploy?: (engine: EngineOptions, access: KubeconfigSource) => Promise<operations.UpOptions>;
+  /** Is called as soon as the cluster is known. The namespace is undefined if the stack file is invalid. */
+  readonly onTarget: (access: KubeconfigSource, namespace: string | undefined) => void;
 }
 
 export interface StartedStack {
@@ -64,7 +64,7 @@ interface StartingCluster {
 }
 
 export async function startStack(request: StartRequest, display: ProgressDisplay): Promise<StartedStack> {
-  const { stack, topic = VERIFY_TOPIC, records, verbose } = request;
+  const { stack, topic = VERIFY_TOPIC, records, verbose, dataLoss, checkPlan } = request;
   const begin = performance.now();
   const elapsedSeconds = (): number => (performance.now() - begin) / 1000;
   const isLocal = request.access === undefined;
@@ -104,8 +104,7 @@ export async function startStack(request: StartRequest, display: ProgressDisplay
       retryWithRefresh((refresh) => operations.up(stack, { ...options, onEvent, refresh, signal }), display.print),
     );
 
-  const options = engineOptions([...deferred, ...omitted]);
-  const result = await deploy({ ...options, ...(await request.beforeDeploy?.(options, access)) });
+  const result = await deploy({ ...engineOptions([...deferred, ...omitted]), dataLoss, checkPlan });
   let platform = parsePlatformOutputs(result.outputs);
 
   const writing = display.begin("Writing and reading records");
@@ -127,25 +126,30 @@ export async function startStack(request: StartRequest, display: ProgressDisplay
 
 /** Downloads or builds the engine while the cluster starts. */
 async function prepareClusterAndEngine(
-  { stack, access, verbose }: StartRequest,
+  { stack, access, verbose, onTarget }: StartRequest,
   settings: Settings | undefined,
   display: ProgressDisplay,
 ): Promise<{ readonly cluster: StartingCluster; readonly engine: PulumiEngine }> {
+  if (access) onTarget(access, tryLoadLocalSettings(stack)?.namespace.name);
   const task = display.begin("Preparing Pulumi");
   const abort = new AbortController();
-  const pendingEngine = ensureEngineForStack(stack, !access, reportSetupTo(display, task), abort.signal);
-  const announced = pendingEngine.then((engine) => {
-    task.finish(
-      engine.pulumiOrigin === "found" ? `Found Pulumi at ${engine.pulumi}` : "Prepared Pulumi, built from source",
-    );
+  const report = reportSetupTo(display, task);
+  let wasPresent = true;
+  const onProgress = (line: string): void => {
+    wasPresent = false;
+    report(line);
+  };
+  const announced = ensureEngineForStack(stack, !access, onProgress, abort.signal).then((engine) => {
+    task.finish(wasPresent ? undefined : "Prepared Pulumi");
     // On a cluster that the user keeps, it matters which providers have written the state.
-    if (verbose || access) for (const line of engine.describe()) display.print(`  ${line}`);
+    if (verbose || access) for (const line of engine.describe()) display.print(`Using ${line}`);
     return engine;
   });
   // A failure is reported below, once the cluster has started.
   announced.catch(() => undefined);
   try {
     const cluster = access ? { access, ready: Promise.resolve() } : await startCluster(stack, settings, display);
+    if (!access) onTarget(cluster.access, settings?.namespace.name);
     return { cluster, engine: await failTaskOnError(task, () => announced) };
   } catch (error) {
     // A build would otherwise keep the process alive.

@@ -3,6 +3,7 @@ import { colorsFor } from "../../cli/colors.ts";
 import * as operations from "../../engine/operations.ts";
 import { destroyedData } from "../../index.ts";
 import { formatOperationSummary } from "../../plan/progress.ts";
+import { formatDestroyClosing } from "../../progress/closing.ts";
 import { confirmDataLoss, DryRunEnd } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
 import { formatPlanFor, type OperationInput, prepareOperation, withLiveProgress } from "./operation.ts";
@@ -19,5 +20,6 @@ export async function runDestroy(input: OperationInput): Promise<void> {
   const warning = colorsFor(process.stderr).danger(`This deletes all of stack "${stack}" in context ${context}.`);
   await confirmDataLoss(stack, `\n${warning}`, input);
   const result = await withLiveProgress(input, (display) => operations.destroy(stack, { ...options, ...display }));
-  printResult(result, formatOperationSummary(result), input);
+  const closing = formatDestroyClosing(result, colorsFor(process.stdout));
+  printResult(result, input.isReleasedForm ? formatOperationSummary(result) : closing, input);
 }

@@ -1,5 +1,4 @@
 /** Implements `up`, which shows the plan, asks for confirmation and deploys. */
-import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { colorsFor } from "../../cli/colors.ts";
 import {
   findFailingComponents,
@@ -12,6 +11,7 @@ import { withProgramProcess } from "../../engine/programProcess.ts";
 import { DataLossError, losesData, type OperationResult, type UpOptions, type UpResult } from "../../index.ts";
 import { formatPlanDataLosses, losses } from "../../plan/notices.ts";
 import { formatOperationSummary, formatStackOutputs } from "../../plan/progress.ts";
+import { formatDeployClosing } from "../../progress/closing.ts";
 import { confirmDataLoss, DataLossNotAllowedError, DryRunEnd, requireConfirmation } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
 import {
@@ -68,11 +68,15 @@ async function printDeployment(input: UpInput, options: UpOptions, result: UpRes
     ...(await findFailingComponents(stack, options)),
     ...(await findNetworkWarnings(stack, options, result, printStderr)),
   ];
-  const outputs =
-    input.isReleasedForm || input.verbose
-      ? formatStackOutputs(result.outputs)
-      : `For the bootstrap servers and other addresses, run: ${commandLine(`outputs ${stack} ${options.target ?? ""}`).trimEnd()}`;
-  const lines = [formatOperationSummary(result), outputs, ...formatPlanDataLosses(result, colorsFor(process.stdout))];
+  const colors = colorsFor(process.stdout);
+  const lines = [
+    // Scripts may read the outputs from the released form.
+    ...(input.isReleasedForm || input.verbose
+      ? [formatOperationSummary(result), formatStackOutputs(result.outputs)]
+      : []),
+    ...formatPlanDataLosses(result, colors),
+    ...(input.isReleasedForm ? [] : [formatDeployClosing(result, colors)]),
+  ];
   printResult(
     { ...losses(result), ...result, waiting: warnings },
     lines.join("\n") + formatComponentProblems(warnings),

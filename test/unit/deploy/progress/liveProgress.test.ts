@@ -259,7 +259,7 @@ describe("the last lines of an operation", () => {
 
   it("give the time and the address of the brokers", () => {
     assert.equal(formatDeployClosing(result({})), "Done in 9 min. Brokers: kafka:9092");
-    assert.equal(formatDeployClosing(result({ isUpToDate: true })), 'Stack "shop" is up to date. Brokers: kafka:9092');
+    assert.equal(formatDeployClosing(result({ isUpToDate: true })), "Nothing to do. Brokers: kafka:9092");
   });
 
   it("list a kept object only if its namespace stays too", () => {
