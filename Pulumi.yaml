@@ -13,15 +13,15 @@ requiredPulumiVersion: ">=3.217.0"
 config:
   preset:
     type: string
-    description: "System to start from: none, selfmonitor, voicecore, llm-analytics-hub, amazon-api"
+    description: "Preset that provides the defaults: none, selfmonitor, voicecore, llm-analytics-hub, amazon-api"
     default: none
   environment:
     type: string
-    description: "Size of the system: dev, staging, prod"
+    description: "Environment, which selects the preset's sizes: dev, staging, prod"
     default: dev
   profile:
     type: string
-    description: "Strictness of the rules, by default that of the environment: development, production"
+    description: "Strictness of the rules, which follows the environment by default: development, production"
     default: ""
   labels:
     type: object
@@ -37,7 +37,7 @@ config:
     default: {}
   coordination:
     type: object
-    description: "Where cluster metadata lives, KRaft or ZooKeeper: mode, phase, quorum, clusterId, emptyVoters"
+    description: "Where the cluster metadata is stored: KRaft or ZooKeeper: mode, phase, quorum, clusterId, emptyVoters"
     default: {}
   kafka:
     type: object
@@ -69,7 +69,7 @@ config:
     default: {}
   certificates:
     type: object
-    description: "Certificates of scram-tls: certManager, certManagerVersion, issuer, authority, jks, duration, renewBefore"
+    description: "Certificates for the security mode scram-tls: certManager, certManagerVersion, issuer, authority, jks, duration, renewBefore"
     default: {}
   users:
     type: object
@@ -85,7 +85,7 @@ config:
     default: {}
   rackAwareness:
     type: object
-    description: "Replicas spread over zones by broker.rack: enabled, zones, strict"
+    description: "Spreading of replicas across zones with broker.rack: enabled, zones, strict"
     default: {}
   monitoring:
     type: object
@@ -133,7 +133,7 @@ config:
     default: {}
   podDefaults:
     type: string
-    description: Revision of the pod templates' defaults, 1 or 2; empty keeps that of a running stack
+    description: Revision of the pod template defaults, 1 or 2. If empty, a running stack keeps its revision
     default: ""
   imageRegistry:
     type: string
@@ -141,7 +141,7 @@ config:
     default: ""
   additions:
     type: object
-    description: Additions to pods, by their label app
+    description: Additions to pods, selected by their app label
     default: {}
   agent:
     type: object
@@ -153,7 +153,7 @@ config:
     default: {}
   deletionProtection:
     type: string
-    description: "true: Pulumi refuses to delete what holds data; empty as the environment has it"
+    description: If true, Pulumi does not delete resources that hold data. If empty, the environment decides
     default: ""
   allowUnsafe:
     type: array

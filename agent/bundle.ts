@@ -141,6 +141,6 @@ function assertFitsConfigMap(entry: string, code: string): string {
   const bytes = Buffer.byteLength(code);
   if (bytes <= MAX_BUNDLE_BYTES) return code;
   throw new Error(
-    `the bundle of agent/${entry} has ${bytes} bytes, expected at most ${MAX_BUNDLE_BYTES}; take a dependency out of agent/`,
+    `the bundle of agent/${entry} has ${bytes} bytes, expected at most ${MAX_BUNDLE_BYTES}; remove a dependency from agent/`,
   );
 }

@@ -50,7 +50,7 @@ export async function runAgentCli(
 ): Promise<AgentExitCode> {
   let code: AgentExitCode = AGENT_EXIT_CODES.ok;
   const program = new Command("agent")
-    .description("Keeps a Kafka cluster as it is declared, and checks it")
+    .description("Runs the platform's Jobs, which configure and check a Kafka cluster")
     .exitOverride()
     .configureOutput({ writeOut: (text) => streams.out.write(text), writeErr: (text) => streams.err.write(text) })
     .showHelpAfterError();
@@ -88,7 +88,7 @@ function declareCommand(program: Command, agentCommand: AnyAgentCommand, env: No
     .description(description)
     .requiredOption(
       "--brokers <list>",
-      "host:port[,host:port…] to connect to first; default $KAFKA_BROKERS",
+      "bootstrap brokers, as host:port[,host:port…]; default $KAFKA_BROKERS",
       parseBrokersFlag,
       brokers === undefined ? undefined : parseBrokersFlag(brokers),
     )
@@ -98,8 +98,12 @@ function declareCommand(program: Command, agentCommand: AnyAgentCommand, env: No
         .argParser(parseDurationFlag)
         .default(timeout, `${timeout / 1000}s`),
     )
-    .option("--json", "one JSON document on stdout; lines go to stderr", false)
-    .option("--termination-log <file>", "where a failure is written for Kubernetes", "/dev/termination-log")
+    .option("--json", "print one JSON document to stdout, and all other output to stderr", false)
+    .option(
+      "--termination-log <file>",
+      "file for the termination message that Kubernetes shows",
+      "/dev/termination-log",
+    )
     .addHelpText("after", EXIT_CODES_HELP);
   if ("withInput" in agentCommand)
     command.argument("<input>", "a JSON object; its type is in the component's job/index.ts", parseJsonInput);

@@ -49,24 +49,30 @@ const RECONCILE_FLAGS: LegacyFlags<ReconcileFlags, ReconcileInput> = {
     ),
     new Option("--users <folder>", "one file per user, with ACLs and quotas; by default users are left unchanged"),
     new Option("--passwords <folder>", "one password file per login name; required with --users"),
-    new Option("--kept <names>", "comma-separated users to leave alone; a name ending in : is a prefix").argParser(
+    new Option(
+      "--kept <names>",
+      "comma-separated users to leave unchanged; a name that ends in : is a prefix",
+    ).argParser(parseNames),
+    new Option("--owned <prefixes>", "comma-separated prefixes of names whose undeclared ACLs are removed").argParser(
       parseNames,
     ),
-    new Option("--owned <prefixes>", "comma-separated prefixes of names that lose undeclared ACLs").argParser(
-      parseNames,
+    new Option("--login-brokers <list>", "brokers on which to test passwords; default --brokers").argParser(
+      parseBrokersFlag,
     ),
-    new Option("--login-brokers <list>", "where passwords are tested; default --brokers").argParser(parseBrokersFlag),
     new Option("--login-config <file>", "client properties file for --login-brokers; default --client-config"),
     new Option("--copies <n>", "change replication factors as declared, and to n for internal topics").argParser(
       parsePositiveIntegerFlag,
     ),
-    new Option("--throttle <rate>", "bytes per second and broker, such as 50Mi; default unlimited").argParser(
+    new Option("--throttle <rate>", "bytes per second for each broker, such as 50Mi; default unlimited").argParser(
       parseThrottle,
     ),
     new Option("--no-room", "do not check that brokers have room for new replicas"),
     new Option("--end-compaction", "allow compaction to be turned off for a topic"),
     new Option("--check", "change nothing; the exit code is 2 if something differs"),
-    new Option("--unattended", "delete or recreate no topic and remove no DENY ACL; the exit code is 2 if one is due"),
+    new Option(
+      "--unattended",
+      "do not delete or recreate topics or remove DENY ACLs; the exit code is 2 if such a change is needed",
+    ),
     new Option("--no-wait", "do not wait until every broker has the new partitions and credentials"),
   ],
   toInput: (flags, context) => ({
@@ -139,7 +145,7 @@ function assertOneForm(command: Command, required: Option, options: readonly Opt
 function toUsersInput(flags: ReconcileFlags, context: AgentCommandContext): ReconcileInput["users"] {
   const { users, passwords, kept = [], owned = [] } = flags;
   if (users === undefined) return undefined;
-  if (passwords === undefined) throw new AgentUsageError("--users is given without --passwords; expected both");
+  if (passwords === undefined) throw new AgentUsageError("--users requires --passwords");
   const { loginBrokers = context.brokers, loginConfig = context.clientConfig } = flags;
   const saslEndpoint = { brokers: loginBrokers.join(","), clientConfig: loginConfig };
   return { files: users, passwords, kept, owned, saslEndpoint };

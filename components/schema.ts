@@ -45,7 +45,9 @@ const namesSettings = defineSettingsSection({
   key: "names",
   description: "Names of Kubernetes objects",
   schema: z.strictObject({
-    brokers: z.string().meta({ description: "Broker StatefulSet; pods are <name>-0 …" }),
+    brokers: z
+      .string()
+      .meta({ description: "Name of the broker StatefulSet. Its pods are <name>-0, <name>-1 and so on" }),
     headless: z.string().meta({ description: "Headless Service; brokers advertise <pod>.<headless>.<namespace>.svc" }),
     bootstrap: z.string().meta({ description: "Client Service" }),
     controllers: z.string().meta({ description: "StatefulSet of dedicated controllers" }),
@@ -54,13 +56,13 @@ const namesSettings = defineSettingsSection({
     zookeeperClient: z.string().meta({ description: "Client Service of ZooKeeper" }),
     topicsJob: z.string().meta({ description: "Job that creates and alters topics; a hash is appended" }),
     verifyJob: z.string().meta({ description: "Job that verifies the cluster; a hash is appended" }),
-    preflightJob: z.string().meta({ description: "Job before nodes change; a hash is appended" }),
-    settleJob: z.string().meta({ description: "Job after nodes changed; a hash is appended" }),
+    preflightJob: z.string().meta({ description: "Job that runs before Kafka nodes change; a hash is appended" }),
+    settleJob: z.string().meta({ description: "Job that runs after Kafka nodes have changed; a hash is appended" }),
     volumesJob: z
       .string()
       .meta({ description: "Job that expands volumes, with its ServiceAccount; a hash is appended" }),
     client: z.string().meta({ description: "ConfigMap and Secret that each client namespace gets" }),
-    aliases: z.array(z.string()).meta({ description: "Further names of the client Service" }),
+    aliases: z.array(z.string()).meta({ description: "Additional names of the client Service" }),
   }),
   defaults: {
     brokers: "kafka",
@@ -86,9 +88,11 @@ const schedulingSettings = defineSettingsSection({
   schema: z.strictObject({
     antiAffinity: z
       .enum(["required", "preferred", "none"])
-      .meta({ description: "Whether two pods of a role may share a host" }),
-    zoneSpread: z.enum(["required", "preferred", "none"]).meta({ description: "Pods of a role spread over zones" }),
-    nodeSelector: labelsSchema.meta({ description: "Labels that a node must have" }),
+      .meta({ description: "Whether two pods of the same role may run on the same Kubernetes node" }),
+    zoneSpread: z
+      .enum(["required", "preferred", "none"])
+      .meta({ description: "Whether pods of the same role are spread across zones" }),
+    nodeSelector: labelsSchema.meta({ description: "Labels that a Kubernetes node must have" }),
     tolerations: z
       .array(
         z.strictObject({
@@ -99,7 +103,7 @@ const schedulingSettings = defineSettingsSection({
           tolerationSeconds: z.int().optional(),
         }),
       )
-      .meta({ description: "Tolerations of brokers and controllers, as Kubernetes writes them" }),
+      .meta({ description: "Tolerations of brokers and controllers, in the Kubernetes format" }),
     priorityClass: classNameSchema
       .nullable()
       .meta({ description: "PriorityClass of brokers and controllers; null for none" }),
@@ -121,19 +125,21 @@ const securitySettings = defineSettingsSection({
   schema: z.strictObject({
     mode: markSharedByNodes(
       securityMode.meta({
-        description: "Authentication by SCRAM-SHA-512 and encryption by TLS, on every listener",
+        description: "Authentication (SCRAM-SHA-512) and encryption (TLS) on all listeners",
       }),
     ),
     betweenNodes: markSharedByNodes(
       z.enum(["tls", "scram"]).meta({
         description:
-          "scram-tls: nodes authenticate by mutual TLS (tls), or by passwords over TLS, so that every listener is SASL_SSL",
+          "How Kafka nodes authenticate to each other with scram-tls: with mutual TLS (tls), or with passwords over TLS, so that every listener is SASL_SSL",
       }),
     ),
     alongside: markSharedByNodes(
       z
         .strictObject({
-          mode: securityMode.meta({ description: "Mode of the additional listeners; not the same as security.mode" }),
+          mode: securityMode.meta({
+            description: "Security mode of the additional listeners. It must differ from security.mode",
+          }),
           listeners: listenersSchema,
         })
         .nullable()
@@ -149,14 +155,14 @@ const securitySettings = defineSettingsSection({
             .number()
             .int()
             .min(1)
-            .meta({ description: "Number of the passwords; a new number creates new ones" }),
+            .meta({ description: "Generation of the passwords. Raise it to create new passwords" }),
           rotation: z.enum(PASSWORD_ROTATION_STEPS).meta({
             description:
-              "trust: the former ones are valid too, and still used; use: these are used; done: the former ones are revoked",
+              "Step of a password rotation. trust: old and new passwords are valid, and the old ones are used; use: the new ones are used; done: the old ones are revoked",
           }),
         })
         .meta({
-          description: "Passwords of the platform's own users, replaced in steps, one for each up",
+          description: "Passwords of the platform's own users, which are rotated in steps with one deployment per step",
         }),
     ),
     tokens: tokenAuthSchema,
@@ -175,22 +181,22 @@ const securitySettings = defineSettingsSection({
 const TYPED_SECTIONS = [
   defineSettingsSection({
     key: "preset",
-    description: "System to start from",
-    schema: z.enum(PRESET_NAMES).meta({ description: "System to start from" }),
+    description: "Preset that provides the defaults",
+    schema: z.enum(PRESET_NAMES).meta({ description: "Preset that provides the defaults" }),
     defaults: "none",
   }),
   defineSettingsSection({
     key: "environment",
-    description: "Size of the system",
-    schema: z.enum(ENVIRONMENT_NAMES).meta({ description: "Size of the system" }),
+    description: "Environment, which selects the preset's sizes",
+    schema: z.enum(ENVIRONMENT_NAMES).meta({ description: "Environment, which selects the preset's sizes" }),
     defaults: "dev",
   }),
   defineSettingsSection({
     key: "profile",
-    description: "Strictness of the rules, by default that of the environment",
+    description: "Strictness of the rules, which follows the environment by default",
     schema: z
       .enum(["development", "production"])
-      .meta({ description: "production turns warnings of the safety rules into errors" }),
+      .meta({ description: "Strictness of the rules. production turns the warnings of safety rules into errors" }),
     defaults: "development",
   }),
   defineSettingsSection({
@@ -235,10 +241,10 @@ const TYPED_SECTIONS = [
   schedulingSettings,
   defineSettingsSection({
     key: "podDefaults",
-    description: "Revision of the pod templates' defaults, 1 or 2; empty keeps that of a running stack",
+    description: "Revision of the pod template defaults, 1 or 2. If empty, a running stack keeps its revision",
     schema: z.literal([1, 2]).nullable().meta({
       description:
-        "Revision of the pod templates' defaults; a change restarts all pods. null keeps what a running stack has, and is 2 for a new stack and 1 for `npm run render`",
+        "Revision of the pod template defaults. Changing it restarts all pods. If null, a running stack keeps its revision, a new stack gets 2, and `render` uses 1",
     }),
     defaults: null,
   }),
@@ -256,8 +262,8 @@ const TYPED_SECTIONS = [
   verifySettings,
   defineSettingsSection({
     key: "deletionProtection",
-    description: "true: Pulumi refuses to delete what holds data; empty as the environment has it",
-    schema: z.boolean().meta({ description: "Pulumi refuses to delete what holds data" }),
+    description: "If true, Pulumi does not delete resources that hold data. If empty, the environment decides",
+    schema: z.boolean().meta({ description: "Prevents Pulumi from deleting resources that hold data" }),
     defaults: true,
   }),
   defineSettingsSection({
@@ -266,12 +272,12 @@ const TYPED_SECTIONS = [
     schema: z
       .array(
         z.strictObject({
-          rule: z.string().meta({ description: "Name of the rule, as its refusal says it" }),
-          reason: z.string().min(1).meta({ description: "Why this stack breaks it" }),
+          rule: z.string().meta({ description: "Id of the rule, as shown in its error message" }),
+          reason: z.string().min(1).meta({ description: "Why this stack overrides the rule" }),
           until: z.iso
             .date({ error: 'expected a date such as "2027-03-31"' })
             .optional()
-            .meta({ description: "Last day of the override, YYYY-MM-DD; default for good" }),
+            .meta({ description: "Last day of the override, as YYYY-MM-DD; default no end date" }),
         }),
       )
       .meta({ description: "Rules that this stack overrides, with a reason and an end date" }),

@@ -10,19 +10,19 @@ interface RemovedFlags {
   readonly remedy: string;
 }
 
-const NOW_AUTOMATIC_REMEDY = "take it out: Java does so by itself";
+const NOW_AUTOMATIC_REMEDY = "remove it, because Java now does this automatically";
 
 /** Flags that only cause a warning are not listed. The list was tested on OpenJDK 17.0.15 and 21.0.13. */
 const REMOVED_FLAGS: readonly RemovedFlags[] = [
   {
     since: 17,
     flags: /^Use(?:ConcMarkSweep|ParNew|ParallelOld)GC$|CMS/,
-    remedy: "take it out: G1 runs by itself, or another one by -XX:+UseZGC",
+    remedy: "remove it to use G1, or select another collector, for example with -XX:+UseZGC",
   },
   {
     since: 17,
     flags: /^(?:UseGCLogFileRotation|NumberOfGCLogFiles|GCLogFileSize)$/,
-    remedy: "take it out: gc.log is rotated as it is",
+    remedy: "remove it, because gc.log is already rotated",
   },
   {
     since: 17,
@@ -42,7 +42,7 @@ const REMOVED_FLAGS: readonly RemovedFlags[] = [
   {
     since: 21,
     flags: /BiasedLocking|^UseOptoBiasInlining$/,
-    remedy: "take it out: Java has no biased locking any more",
+    remedy: "remove it, because Java no longer has biased locking",
   },
   {
     since: 21,
@@ -53,7 +53,7 @@ const REMOVED_FLAGS: readonly RemovedFlags[] = [
     since: 21,
     flags:
       /^(?:AliasLevel|AlwaysLockClassLoader|CriticalJNINatives|DynamicallyResizeSystemDictionaries|ExtendedDTraceProbes|FilterSpuriousWakeups|G1EagerReclaimHumongousObjects(?:WithStaleRefs)?|G1RSet(?:Sparse)?RegionEntries|G1VerifyRSetsDuringFullGC|GCParallelVerificationEnabled|HotMethodDetectionLimit|InlineFrequencyCount|InlineNIOCheckIndex|LogTouchedMethods|MallocMaxTestWords|Metaspace(?:GuardAllocations|HandleDeallocations)|MinInliningThreshold|PrefetchFieldsAhead|PrintSharedDictionary|PrintTouchedMethodsAtExit|Shenandoah(?:ElasticTLAB|LoopOptsAfterExpansion|NMethodBarrier|SelfFixing|SuspendibleWorkers|UnloadClassesFrequency)|StressCodeAging|Use(?:CodeAging|HeavyMonitors))$/,
-    remedy: "take it out: nothing took its place",
+    remedy: "remove it; it has no replacement",
   },
 ];
 

@@ -12,19 +12,19 @@ interface ManagedKey {
   readonly setting?: string;
 }
 
-const IDENTITY_REASON = "each pod gets its own from its ordinal";
-const LISTENERS_REASON = "listeners are made together with Services, ports and certificates";
-const QUORUM_REASON = "the voters follow from the pods of the quorum";
-const VOLUMES_REASON = "the paths are those of the mounted volumes";
-const REPLICATION_REASON = "it is capped by the number of brokers and shared with topics and checks";
+const IDENTITY_REASON = "each pod derives its id from its ordinal";
+const LISTENERS_REASON = "listeners are configured together with their Services, ports and certificates";
+const QUORUM_REASON = "the voters are derived from the controller pods";
+const VOLUMES_REASON = "the paths must match the mounted volumes";
+const REPLICATION_REASON = "it is limited by the number of brokers, and topics and checks use the same value";
 
 const MANAGED_BROKER_KEYS: readonly ManagedKey[] = [
   { key: /^(?:node|broker)\.id$/, why: IDENTITY_REASON },
   { key: /^(?:broker\.id\.generation\.enable|reserved\.broker\.max\.id)$/, why: IDENTITY_REASON },
-  { key: "broker.rack", why: "it comes from the zone of the pod's node", setting: "rackAwareness.enabled" },
-  { key: "replica.selector.class", why: "it belongs to the zones", setting: "rackAwareness.enabled" },
-  { key: "process.roles", why: "roles follow from where the controllers run", setting: "controllers.mode" },
-  { key: /^zookeeper\./, why: "the coordination service is wired by the program", setting: "coordination.mode" },
+  { key: "broker.rack", why: "it is set to the zone of the pod's Kubernetes node", setting: "rackAwareness.enabled" },
+  { key: "replica.selector.class", why: "rack awareness sets it", setting: "rackAwareness.enabled" },
+  { key: "process.roles", why: "the roles depend on where the controllers run", setting: "controllers.mode" },
+  { key: /^zookeeper\./, why: "the platform configures the connection to ZooKeeper", setting: "coordination.mode" },
   { key: /^(?:advertised\.)?listeners$/, why: LISTENERS_REASON, setting: "security.mode" },
   { key: /^(?:advertised\.)?(?:host\.name|port)$/, why: LISTENERS_REASON, setting: "security.mode" },
   { key: /^(?:control\.plane|controller)\.listener\.name/, why: LISTENERS_REASON },
@@ -33,9 +33,9 @@ const MANAGED_BROKER_KEYS: readonly ManagedKey[] = [
   { key: /^(?:inter\.broker\.listener\.name|security\.inter\.broker\.protocol)$/, why: LISTENERS_REASON },
   { key: /^listener\.name\./, why: LISTENERS_REASON, setting: "security.mode" },
   { key: /^(?:ssl|sasl)\./, why: "keys and credentials come from Secrets", setting: "security.mode" },
-  { key: /^config\.providers/, why: "by them nodes read passwords from mounted files" },
-  { key: /^authorizer\./, why: "access rules belong to the security mode", setting: "security.mode" },
-  { key: /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found)$/, why: "access rules belong to the security mode" },
+  { key: /^config\.providers/, why: "nodes use the platform's config providers to read passwords from mounted files" },
+  { key: /^authorizer\./, why: "the security mode determines authorization", setting: "security.mode" },
+  { key: /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found)$/, why: "the security mode determines authorization" },
   {
     key: /^controller\.quorum\.(?:voters|bootstrap\.servers|auto\.join)/,
     why: QUORUM_REASON,
@@ -54,29 +54,29 @@ const MANAGED_BROKER_KEYS: readonly ManagedKey[] = [
     why: REPLICATION_REASON,
     setting: "kafka.minInSyncReplicas",
   },
-  { key: "num.network.threads", why: "it is a setting", setting: "kafka.networkThreads" },
-  { key: "num.io.threads", why: "it is a setting", setting: "kafka.ioThreads" },
-  { key: "num.partitions", why: "it is a setting", setting: "kafka.defaultPartitions" },
-  { key: "compression.type", why: "it is a setting", setting: "kafka.compression" },
-  { key: "auto.create.topics.enable", why: "it is a setting", setting: "kafka.autoCreateTopics" },
-  { key: /^log\.retention\.(?:ms|minutes|hours)$/, why: "it is a setting", setting: "kafka.retention" },
-  { key: "log.retention.bytes", why: "it is a setting", setting: "kafka.retentionBytes" },
+  { key: "num.network.threads", why: "it has its own setting", setting: "kafka.networkThreads" },
+  { key: "num.io.threads", why: "it has its own setting", setting: "kafka.ioThreads" },
+  { key: "num.partitions", why: "it has its own setting", setting: "kafka.defaultPartitions" },
+  { key: "compression.type", why: "it has its own setting", setting: "kafka.compression" },
+  { key: "auto.create.topics.enable", why: "it has its own setting", setting: "kafka.autoCreateTopics" },
+  { key: /^log\.retention\.(?:ms|minutes|hours)$/, why: "it has its own setting", setting: "kafka.retention" },
+  { key: "log.retention.bytes", why: "it has its own setting", setting: "kafka.retentionBytes" },
   {
     key: /^(?:unclean\.leader\.election\.enable|controlled\.shutdown\.enable)$/,
-    why: "acknowledged records would be lost when a broker fails or rolls",
-    setting: "a topic's config for single topics",
+    why: "acknowledged records could be lost when a broker fails or restarts",
+    setting: "the config of individual topics",
   },
 ];
 
 const MANAGED_TOPIC_KEYS: readonly ManagedKey[] = [
-  { key: "min.insync.replicas", why: "it is a setting of the topic", setting: "minInSyncReplicas" },
-  { key: "retention.ms", why: "it is a setting of the topic", setting: "retention" },
-  { key: "retention.bytes", why: "it is a setting of the topic", setting: "retentionBytes" },
-  { key: "cleanup.policy", why: "it is a setting of the topic", setting: "cleanupPolicy" },
-  { key: "compression.type", why: "it is a setting of the topic", setting: "compression" },
+  { key: "min.insync.replicas", why: "the topic has its own setting for it", setting: "minInSyncReplicas" },
+  { key: "retention.ms", why: "the topic has its own setting for it", setting: "retention" },
+  { key: "retention.bytes", why: "the topic has its own setting for it", setting: "retentionBytes" },
+  { key: "cleanup.policy", why: "the topic has its own setting for it", setting: "cleanupPolicy" },
+  { key: "compression.type", why: "the topic has its own setting for it", setting: "compression" },
   {
     key: /^(?:leader|follower)\.replication\.throttled\.replicas$/,
-    why: "it is set and cleared while replicas move",
+    why: "the platform sets and clears it during reassignments",
   },
 ];
 

@@ -25,13 +25,13 @@ export function parseSimpleProperties(file: string, text: string): Map<string, P
     const equals = content.indexOf("=");
     if (equals < 1) {
       throw new Error(
-        `${file}:${line}: found ${formatRedacted(content, content.split(/[\s:]/)[0])}, expected key=value; write one setting a line`,
+        `${file}:${line}: found ${formatRedacted(content, content.split(/[\s:]/)[0])}, expected key=value; write one setting per line`,
       );
     }
     const key = content.slice(0, equals).trimEnd();
     const first = properties.get(key);
     if (first) {
-      throw new Error(`${file}:${line}: key ${key} was already set in line ${first.line}; keep one of the two lines`);
+      throw new Error(`${file}:${line}: key ${key} was already set in line ${first.line}; remove one of the two lines`);
     }
     properties.set(key, { value: content.slice(equals + 1).trimStart(), line });
   }

@@ -54,7 +54,7 @@ export function renderTopicFile(spec: TopicSpec): string {
     }
     if (value !== value.trim() || /[\r\n]/.test(value)) {
       throw new Error(
-        `topic ${spec.name}: found ${key}=${JSON.stringify(value)}, expected one line without outer blanks`,
+        `topic ${spec.name}: found ${key}=${JSON.stringify(value)}, expected one line without leading or trailing spaces`,
       );
     }
     lines.push(`${key}=${value}`);

@@ -184,7 +184,7 @@ export function requireKafkaVersionInfo(version: string): KafkaVersionInfo {
   const info = findKafkaVersionInfo(version);
   if (info) return info;
   const known = KAFKA_VERSION_LINES.map((line) => VERSION_TABLE[line].newest).join(", ");
-  throw new RangeError(`kafka.version: found "${version}", expected a release of a known line, e.g. ${known}`);
+  throw new RangeError(`kafka.version: found "${version}", expected a supported release, such as ${known}`);
 }
 
 /**

@@ -77,17 +77,17 @@ export async function withCacheLock<T>(
   signal?.addEventListener("abort", stopWaiting);
   try {
     const waitNoticeTimer = setTimeout(() => {
-      progress(`waiting for another run that holds ${file}`);
+      progress(`waiting for another command to release the lock ${file}`);
     }, 1000);
     await new Promise<void>((resolve, reject) => {
       createInterface({ input: holder.stdout }).once("line", () => {
         resolve();
       });
       holder.once("error", (error) => {
-        reject(new LocalSetupError(`Cannot lock ${file}: ${error.message}. Install util-linux, which holds flock.`));
+        reject(new LocalSetupError(`Cannot lock ${file}: ${error.message}. Install util-linux, which provides flock.`));
       });
       holder.once("exit", (code) => {
-        reject(new LocalSetupError(`Cannot lock ${file}: flock ended with ${code ?? "a signal"}.`));
+        reject(new LocalSetupError(`Cannot lock ${file}: flock exited with ${code ?? "a signal"}.`));
       });
     }).finally(() => {
       clearTimeout(waitNoticeTimer);

@@ -2,9 +2,11 @@
  * Runs Kubernetes in containers with kind, k3d or minikube. Many machines have one of these tools, and they start a
  * cluster within minutes, without root, on any operating system.
  */
+
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { totalmem } from "node:os";
 import { join } from "node:path";
+import { commandLine } from "../kafka/values/commandLine.ts";
 import { localStateFolder, type ProgressCallback } from "./cache.ts";
 import { assertClusterReady, assertOnlyLocalCluster, retryUntilDeadline, type WaitLimits } from "./containerApi.ts";
 import {
@@ -301,7 +303,7 @@ export async function resumeContainerCluster(
   await waitForCluster(
     tool,
     options.limits,
-    "\nTry again, or delete the cluster and its data with `npm run local -- down`.",
+    `\nTry again, or delete the cluster and its data with \`${commandLine("local down")}\`.`,
   );
   return cluster;
 }

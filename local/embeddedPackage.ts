@@ -32,9 +32,9 @@ export async function loadEmbeddedModule(): Promise<EmbeddedModule> {
   // The caller may need either a cluster or an engine, so the message lists the alternatives for both.
   throw new LocalSetupError(
     [
-      `What this machine lacks is built from source: install the package ${PACKAGE_NAME} for it. Or bring your own:`,
-      "- a Kubernetes, by kind, k3d or minikube with a running container engine, or by --kubeconfig",
-      "- the Pulumi CLI and its plugins, on PATH",
+      `A required program is missing. To build it from source, install the package ${PACKAGE_NAME}. Or provide it yourself:`,
+      "- Kubernetes: install kind, k3d or minikube and start a container engine, or pass --kubeconfig",
+      "- Pulumi: put the CLI and its plugins on PATH",
     ].join("\n"),
   );
 }

@@ -221,7 +221,7 @@ function describeEngine(engine: Omit<PulumiEngine, "describe">): string[] {
       "provider random",
       engine.providers.random.origin,
       engine.providers.random.path,
-      `this project's stand-in; \`${pluginInstallCommand("random")}\` brings the real one`,
+      `a built-in substitute; \`${pluginInstallCommand("random")}\` installs the real provider`,
     ),
   ];
 }

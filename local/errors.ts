@@ -23,7 +23,7 @@ export function readLastLines(path: string, lines = 20): string {
 /** Creates an error that includes the end of a component's log and the path of the full log. */
 export function errorWithLogTail(message: string, log: string): LocalSetupError {
   const logTail = readLastLines(log);
-  return new LocalSetupError(`${message}\n${logTail === "" ? "(its log is empty)" : logTail}\nThe whole log: ${log}`);
+  return new LocalSetupError(`${message}\n${logTail === "" ? "(its log is empty)" : logTail}\nFull log: ${log}`);
 }
 
 /** Returns the message of a thrown value. */

@@ -55,19 +55,19 @@ export function unsupportedHostMessage(facts: HostFacts): string | undefined {
     facts.platform === "linux" ? undefined : `This is ${facts.platform}, not Linux.`,
     facts.platform !== "linux" || facts.distribution === "debian 12"
       ? undefined
-      : `This is ${facts.distribution}, not Debian 12; its packages of containerd, runc, etcd and nftables are used.`,
+      : `This is ${facts.distribution}, not Debian 12, whose containerd, runc, etcd and nftables packages are required.`,
     facts.arch === "x64" ? undefined : `The processor is ${facts.arch}, not x64.`,
     facts.platform !== "linux" || facts.uid === 0
       ? undefined
-      : `It makes networks and mounts, which takes root, and this is user id ${facts.uid}. Run it with sudo -E.`,
+      : `Creating networks and mounts requires root, but this is user id ${facts.uid}. Run the command with sudo -E.`,
     goVersionProblem(facts.go),
   ].filter((problem) => problem !== undefined);
   if (problems.length === 0) return undefined;
   return [
-    "The embedded Kubernetes cannot run on this machine:",
+    "The local cluster cannot run directly on this machine:",
     ...problems.map((problem) => `  - ${problem}`),
-    "Better where you have them: a Pulumi CLI (https://www.pulumi.com/docs/install) and the kubeconfig of a cluster of",
-    "your own (kind, k3d, minikube, a cloud's) need none of this; `pulumi up` then runs this program as it is.",
+    "You can use any other Kubernetes cluster instead (kind, k3d, minikube or a cloud provider's). Install the Pulumi CLI",
+    "(https://www.pulumi.com/docs/install), and deploy with that cluster's kubeconfig.",
   ].join("\n");
 }
 

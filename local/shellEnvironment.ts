@@ -41,7 +41,7 @@ export async function buildShellEnvironment(
   env = process.env,
 ): Promise<Record<string, string>> {
   const warnAbout = (program: string, page: string) => (error: unknown) => {
-    report(`warning: ${program} could not be provided. Install it (${page}), and run this command again.`);
+    report(`warning: ${program} is not available. Install it (${page}), and run this command again.`);
     report(messageFromThrownValue(error).replace(/^/gm, "  "));
     return undefined;
   };

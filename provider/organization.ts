@@ -20,7 +20,7 @@ export async function ensurePulumiOrganization(): Promise<void> {
   (sdkSettings as unknown as { _setOrganization(name: string): void })._setOrganization(SELF_MANAGED_ORGANIZATION);
   await readStackState(true).catch((error: unknown) => {
     throw new pulumi.RunError(
-      `The stack's state can't be read (${String(error)}). With Pulumi Cloud, expected the Pulumi CLI ${MIN_CLI_VERSION} or later, which tells components the organization. Upgrade it and run the same again.`,
+      `The stack's state cannot be read (${String(error)}). Pulumi Cloud requires Pulumi CLI ${MIN_CLI_VERSION} or later, which passes the organization to components. Upgrade the CLI and run the same command again.`,
     );
   });
 }

@@ -21,7 +21,9 @@ export async function constructPlatform(
   options: pulumi.ComponentResourceOptions,
 ): Promise<pulumi.provider.ConstructResult> {
   if (type !== PLATFORM_RESOURCE_TYPE)
-    throw new Error(`Found the type ${type}, expected ${PLATFORM_RESOURCE_TYPE}, the only one here.`);
+    throw new Error(
+      `Found the type ${type}, expected ${PLATFORM_RESOURCE_TYPE}, which is the only type that this provider supports.`,
+    );
   try {
     const settings = await parseProviderInputs(inputs);
     await ensurePulumiOrganization();

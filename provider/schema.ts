@@ -36,7 +36,7 @@ const stringListType = (description: string): PulumiTypeSpec => ({ ...listOf(STR
 
 const REQUIRED_OUTPUTS: Readonly<Record<string, PulumiTypeSpec>> = {
   namespace: stringType("Namespace of the platform"),
-  brokers: stringType("Every broker, host:port separated by commas: the string to give to clients"),
+  brokers: stringType("Bootstrap servers for clients: every broker as host:port, separated by commas"),
   bootstrap: stringType("The client Service, host:port"),
   clusterId: stringType("Id of the Kafka cluster"),
   clientConfigMaps: { ...mapOf(STRING_TYPE), description: "Client namespace → namespace/name of its ConfigMap" },
@@ -51,7 +51,7 @@ export const PLATFORM_OUTPUT_SCHEMA: Readonly<Record<string, PulumiTypeSpec>> = 
     description: "With authentication: user → namespace/name of its Secrets",
   },
   ca: stringType("With scram-tls: the CA certificates that clients trust, in PEM"),
-  externalBrokers: stringType("With external access: every broker for clients outside Kubernetes"),
+  externalBrokers: stringType("With external access: the bootstrap servers for external clients"),
   exporter: stringType("With monitoring: address of the exporter"),
   schemaRegistry: stringType("With a Schema Registry: its address"),
   connect: stringType("With Kafka Connect: address of its REST API"),
@@ -59,12 +59,12 @@ export const PLATFORM_OUTPUT_SCHEMA: Readonly<Record<string, PulumiTypeSpec>> = 
   ksqldb: stringType("With ksqlDB: its address"),
   ui: stringType("With the web UI: its address"),
   backups: stringType("With backups: address of their bucket and prefix"),
-  migration: stringType("With ZooKeeper: how far the migration to KRaft is, and the next step"),
+  migration: stringType("With ZooKeeper: the current phase of the migration to KRaft, and the next step"),
   securityStep: stringType("While the security mode changes: which listeners are in use, and the next step"),
-  restartPlan: stringListType("What the last change did to pods"),
-  topicPlan: stringListType("What the last change did to topics"),
-  userPlan: stringListType("What the last change did to users"),
-  volumePlan: stringListType("What became of volumes that were there before the platform"),
+  restartPlan: stringListType("How the last deployment changed pods"),
+  topicPlan: stringListType("How the last deployment changed topics"),
+  userPlan: stringListType("How the last deployment changed users"),
+  volumePlan: stringListType("What happened to volumes that existed before the platform was deployed"),
 };
 
 /**
@@ -74,10 +74,10 @@ export const PLATFORM_OUTPUT_SCHEMA: Readonly<Record<string, PulumiTypeSpec>> = 
 export const PLATFORM_INPUT_SCHEMA = {
   settings: {
     $ref: `#/types/${typeToken("Settings")}`,
-    description: "The keys of a stack file; each may be left out",
+    description: "The keys of a stack file, all of which are optional",
   },
   nulls: stringListType(
-    'Paths of settings that are null, such as topics.drift.schedule or topics.items["user.events"]. YAML and Go send no null in settings',
+    'Paths of settings to set to null, such as topics.drift.schedule or topics.items["user.events"]. YAML and Go programs cannot pass null in settings',
   ),
 };
 

@@ -124,12 +124,12 @@ export function findAdditionConflicts(
       const taken = isSetLater ? value : platformValues.find((existing) => clash(value, existing));
       if (taken !== undefined) {
         const instead =
-          noun === "variable" && JVM_VARIABLE.test(value) ? "; a JVM is tuned by heap and jvmOptions" : "";
-        const expected = `another ${noun}, as the platform sets the ${noun} ${taken} of these pods`;
-        return [{ ...at, expected, remedy: `change it, or take it out${instead}` }];
+          noun === "variable" && JVM_VARIABLE.test(value) ? "; to tune the JVM, use heap and jvmOptions" : "";
+        const expected = `another ${noun}, because the platform already sets the ${noun} ${taken} in these pods`;
+        return [{ ...at, expected, remedy: `change or remove it${instead}` }];
       }
       const isTwice = all.slice(0, index).some(([, earlier]) => earlier === value);
-      return isTwice ? [{ ...at, expected: `each ${noun} once`, remedy: "take one of the two out" }] : [];
+      return isTwice ? [{ ...at, expected: `each ${noun} once`, remedy: "remove one of the two" }] : [];
     });
   });
 }
@@ -152,7 +152,7 @@ export const findPlaintextEnvSecrets = (app: string, additions: PodAdditions): R
       if (!isProxyLogin && !exposesSecret(name, value)) return [];
       const path = additionPath(app, [...above, "env", index, "value"]);
       const remedy = "put it into a Secret, and write valueFrom: { secretKeyRef: { name: …, key: … } }";
-      return [{ path, found: REDACTED_PLACEHOLDER, expected: `no value of ${name} in the stack file`, remedy }];
+      return [{ path, found: REDACTED_PLACEHOLDER, expected: `${name} to come from a Secret`, remedy }];
     }),
   );
 
@@ -187,7 +187,7 @@ export function findMissingPluginFetcher(
       path: additionPath(app, ["pluginFetcher"]),
       found: `no plugin archives for the pods of ${app}`,
       expected: "kafka-connect with connect.plugins.<name>.archives, or kafka with tieredStorage.plugin.archives",
-      remedy: "take it out, or move it to the pods that download archives",
+      remedy: "remove it, or move it to the pods that download archives",
     },
   ];
 }
@@ -213,7 +213,7 @@ export function findPodSecurityViolations(
   const volumes = (additions.volumes ?? []).flatMap((volume, index) =>
     Object.keys(volume)
       .filter((key) => key !== "name" && (isRestricted ? !RESTRICTED_VOLUMES.includes(key) : key === "hostPath"))
-      .map((key) => ({ path: additionPath(app, ["volumes", index]), found: `a volume of the type ${key}` })),
+      .map((key) => ({ path: additionPath(app, ["volumes", index]), found: `a volume of type ${key}` })),
   );
   const contexts = (additions.containers ?? []).flatMap(({ securityContext = {} }, index) =>
     Object.entries(isRestricted ? RESTRICTED_CONTEXT : BASELINE_CONTEXT)
@@ -225,7 +225,7 @@ export function findPodSecurityViolations(
   );
   return [...volumes, ...contexts].map((finding) => ({
     ...finding,
-    expected: `what the Pod Security Standard ${level} admits`,
-    remedy: "take it out, or set namespace.podSecurity=privileged",
+    expected: `a volume type that the Pod Security Standard ${level} allows`,
+    remedy: "remove it, or set namespace.podSecurity=privileged",
   }));
 }

@@ -31,7 +31,7 @@ const volume = z.looseObject({ name }).refine((entry) => Object.keys(entry).leng
 });
 
 const mount = z.looseObject({
-  name: name.meta({ description: "Volume, of the additions or of the platform" }),
+  name: name.meta({ description: "Name of a volume from `volumes`, or of one of the platform's volumes" }),
   mountPath: z.string().regex(/^\/[^:]*$/, { error: 'expected an absolute path such as "/etc/krb5"' }),
 });
 
@@ -42,20 +42,25 @@ const container = z.looseObject({
   env: z.array(variable).optional(),
   volumeMounts: z.array(mount).optional(),
   ports: z.array(z.looseObject({ containerPort: z.int().min(1).max(65_535) })).optional(),
-  securityContext: fields.optional().meta({ description: "Laid over that of the platform's containers, key by key" }),
+  securityContext: fields
+    .optional()
+    .meta({ description: "Overrides the security context of the platform's containers, key by key" }),
 });
 
 const appAdditions = z.strictObject({
   labels: labelsSchema.optional().meta({ description: "Labels of the pods" }),
   annotations: labelsSchema.optional().meta({ description: "Annotations of the pods" }),
-  env: z.array(variable).optional().meta({ description: "Variables of the pods' first container" }),
+  env: z.array(variable).optional().meta({ description: "Environment variables of the pods' first container" }),
   volumes: z.array(volume).optional().meta({ description: "Volumes of the pods" }),
-  volumeMounts: z.array(mount).optional().meta({ description: "Mounts of the pods' first container" }),
-  containers: z.array(container).optional().meta({ description: "Further containers; not for Jobs" }),
+  volumeMounts: z.array(mount).optional().meta({ description: "Volume mounts of the pods' first container" }),
+  containers: z.array(container).optional().meta({ description: "Additional containers. Jobs do not support them" }),
   pluginFetcher: z
     .strictObject({
-      env: z.array(variable).optional().meta({ description: "Variables, such as HTTPS_PROXY and NODE_EXTRA_CA_CERTS" }),
-      volumeMounts: z.array(mount).optional().meta({ description: "Mounts, such as that of a CA's certificate" }),
+      env: z
+        .array(variable)
+        .optional()
+        .meta({ description: "Environment variables, such as HTTPS_PROXY and NODE_EXTRA_CA_CERTS" }),
+      volumeMounts: z.array(mount).optional().meta({ description: "Volume mounts, for example for a CA certificate" }),
     })
     .optional()
     .meta({ description: "Additions to the init container that downloads plugin archives" }),
@@ -66,10 +71,10 @@ const appAdditions = z.strictObject({
 
 export const additionsSettings = defineSettingsSection({
   key: "additions",
-  description: "Additions to pods, by their label app",
+  description: "Additions to pods, selected by their app label",
   schema: z
     .record(z.string(), appAdditions)
-    .meta({ description: "Value of the pods' label app → what is added to them" }),
+    .meta({ description: "Additions to pods. Each key is a value of the pods' app label" }),
   defaults: {},
 });
 

@@ -8,7 +8,8 @@ export const agentSettings = defineSettingsSection({
   description: "Jobs and sidecars inside the cluster",
   schema: z.strictObject({
     image: imageSchema.meta({
-      description: "Node.js image of the Jobs and of the sidecar in every Kafka pod; a change restarts these",
+      description:
+        "Node.js image of the Jobs and of the sidecar in every Kafka pod. Changing it restarts the Kafka pods",
     }),
     resources: resourcesSchema.meta({ description: "Resources of each Job" }),
     sidecarResources: resourcesSchema.meta({ description: "Resources of the sidecar in every Kafka pod" }),

@@ -18,7 +18,8 @@ const hoursSinceLastSuccess = ({ of }: AlertQueryContext, name: string): string 
  * Returns the schedule's longest gap plus two hours, to allow for a run that waits for a Kubernetes node and for a
  * night that a clock change makes longer.
  */
-export const maxHoursBetweenRuns = (schedule: string): number => Math.ceil(longestScheduleGapMs(schedule) / 3_600_000) + 2;
+export const maxHoursBetweenRuns = (schedule: string): number =>
+  Math.ceil(longestScheduleGapMs(schedule) / 3_600_000) + 2;
 
 const hasArchivedTopics = (stack: BackupSettingsView): boolean =>
   stack.backup.enabled && archivedTopics(stack).length > 0;
@@ -47,7 +48,7 @@ export const BACKUP_ALERTS = {
       `${hoursSinceLastSuccess(query, backupObjectNames(query.stack.names.brokers).archive)} > ${threshold}`,
   },
   KafkaRestoreNotProven: {
-    summary: "The last proven restore of {{ $labels.topic }} is {{ $value | humanize }} hours old",
+    summary: "The last successful restore drill of {{ $labels.topic }} was {{ $value | humanize }} hours ago",
     runbook: "alerts.md#restores-that-are-not-proven",
     threshold: ({ backup }) => maxHoursBetweenRuns(backup.drill.schedule),
     unit: "hours",

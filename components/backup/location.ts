@@ -33,8 +33,8 @@ export function findMissingBackupSetting({
       };
     return undefined;
   }
-  if (bucket === null) return { key: "bucket", expected: "a bucket of backup.endpoint" };
-  return secret === null ? { key: "secret", expected: "a Secret with keys to backup.endpoint" } : undefined;
+  if (bucket === null) return { key: "bucket", expected: "the name of a bucket at backup.endpoint" };
+  return secret === null ? { key: "secret", expected: "a Secret with the access keys for backup.endpoint" } : undefined;
 }
 
 /** Returns whether the stack creates an IAM role for the backup pods (IRSA). */

@@ -35,8 +35,8 @@ function shortRetentionFindings(
       {
         path,
         found: `${name}, whose ${key} is ${formatDuration(age)}`,
-        expected: `at least ${formatDuration(needed)}: ${MIN_RETAINED_RUNS} runs of the archive, which come every ${backup.archiveEvery}`,
-        remedy: "set backup.archiveEvery=5m, or keep its records longer",
+        expected: `at least ${formatDuration(needed)}, which is ${MIN_RETAINED_RUNS} archive runs at an interval of ${backup.archiveEvery}`,
+        remedy: "set backup.archiveEvery=5m, or raise the topic's retention",
       },
     ];
   });
@@ -47,20 +47,20 @@ export const BACKUP_RULES: readonly ComponentRule<BackupSettingsView>[] = [
     id: "backup-waits",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Backups have a bucket and credentials for it: without them the stack is deployed without backups.",
+    summary: "Backups should have a bucket and credentials. Until they do, the stack is deployed without backups.",
     check: ({ backup: settings }) => {
       const missing = settings.enabled ? findMissingBackupSetting(settings) : undefined;
       if (!missing) return [];
       const path = `backup.${missing.key}`;
       const remedy = `set ${path}, as docs/backup.md shows, or backup.enabled=false`;
-      return [{ path, found: "null", expected: `${missing.expected}; there are no backups before`, remedy }];
+      return [{ path, found: "null", expected: missing.expected, remedy }];
     },
   },
   {
     id: "backup-region-unknown",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Without `backup.endpoint`, `backup.region` is an AWS region.",
+    summary: "`backup.region` must be an AWS region unless `backup.endpoint` is set.",
     check: ({ backup: { region, endpoint } }) =>
       endpoint !== null || region === null || AWS_REGION_PATTERN.test(region)
         ? []
@@ -68,8 +68,8 @@ export const BACKUP_RULES: readonly ComponentRule<BackupSettingsView>[] = [
             {
               path: "backup.region",
               found: region,
-              expected: 'an AWS region such as "eu-central-1", or that of another S3 server beside its backup.endpoint',
-              remedy: "set backup.endpoint=<URL of its S3 API>, or name the AWS region",
+              expected: 'an AWS region such as "eu-central-1", or backup.endpoint for another S3 server',
+              remedy: "set backup.endpoint=<URL of its S3 API>, or use an AWS region",
             },
           ],
   },
@@ -77,7 +77,7 @@ export const BACKUP_RULES: readonly ComponentRule<BackupSettingsView>[] = [
     id: "archive-of-unknown-topic",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "Archived topics are declared: a misspelt one would never be archived.",
+    summary: "Archived topics must be declared, because a misspelt topic would never be archived.",
     check: ({ backup: settings, topics: { items } }) => {
       const names = items.map(({ name }) => name);
       return settings.topics.flatMap((name, index) => {
@@ -85,9 +85,18 @@ export const BACKUP_RULES: readonly ComponentRule<BackupSettingsView>[] = [
         const [suggestion] = suggestSimilarWords(name, names);
         const starred = name.includes("*") ? (formatGlobMatches(name, names) ?? "the name of each topic") : undefined;
         const declare =
-          suggestion === undefined ? `declare topics.items.${name}, or take it out` : `did you mean ${suggestion}?`;
+          suggestion === undefined
+            ? `declare topics.items.${name}, or remove the topic from the list`
+            : `did you mean ${suggestion}?`;
         const remedy = starred === undefined ? declare : `write ${starred}`;
-        return [{ path: `backup.topics[${index}]`, found: name, expected: "a topic of topics.items", remedy }];
+        return [
+          {
+            path: `backup.topics[${index}]`,
+            found: name,
+            expected: "a topic that is declared in topics.items",
+            remedy,
+          },
+        ];
       });
     },
   },
@@ -95,7 +104,8 @@ export const BACKUP_RULES: readonly ComponentRule<BackupSettingsView>[] = [
     id: "archive-behind-retention",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Archived topics retain records for at least two runs of the archive.",
+    summary:
+      "Archived topics should retain records for at least two archive runs, so that no record expires before it is archived.",
     check: (stack) =>
       stack.backup.enabled
         ? stack.backup.topics.flatMap((name, index) => shortRetentionFindings(stack, name, `backup.topics[${index}]`))

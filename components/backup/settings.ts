@@ -13,7 +13,9 @@ export const backupSettings = defineSettingsSection({
   description: "Backups to S3",
   schema: schemaWithEnabledFlag({
     ...s3BucketSchemaFields,
-    bucket: s3BucketSchemaFields.bucket.meta({ description: "S3 bucket that exists; null makes one on AWS" }),
+    bucket: s3BucketSchemaFields.bucket.meta({
+      description: "Name of an existing S3 bucket. If null, the stack creates a bucket on AWS",
+    }),
     oidcProvider: z
       .string()
       .regex(OIDC_PROVIDER_ARN_PATTERN, {
@@ -29,25 +31,30 @@ export const backupSettings = defineSettingsSection({
       .string()
       .regex(KMS_KEY_ARN_PATTERN, { error: 'expected an ARN such as "arn:aws:kms:eu-central-1:123456789012:key/…"' })
       .nullable()
-      .meta({ description: "KMS key that encrypts the bucket on AWS, which the role may use; null for S3's own keys" }),
+      .meta({
+        description:
+          "KMS key that encrypts the bucket on AWS. The IAM role gets permission to use it. If null, S3 manages the keys",
+      }),
     prefix: z.string().nullable().meta({ description: "Folder in the bucket; null for <environment>/<namespace>" }),
     schedule: z.string().meta({ description: "Cron schedule of backups, in UTC" }),
     keep: durationSchema.meta({
-      description: "How long backups of metadata stay; the newest seven stay in any case, and so do archived records",
+      description:
+        "How long metadata backups are kept. The newest seven backups and all archived records are always kept",
     }),
     topics: z
       .array(z.string().min(1))
-      .meta({ description: "Topics whose records are archived in the bucket too, by their names" }),
+      .meta({ description: "Names of the topics whose records are also archived in the bucket" }),
     archiveEvery: z
       .enum(Object.keys(ARCHIVE_SCHEDULES) as [ArchiveInterval, ...ArchiveInterval[]])
-      .meta({ description: "Time between two runs of the archive: newer records are only in Kafka" }),
+      .meta({ description: "Interval between archive runs. Records written since the last run exist only in Kafka" }),
     drill: z.strictObject({
       enabled: z.boolean().meta({
-        description: "Restore a sample of each archived topic by schedule, compare it, and delete it again",
+        description: "Regularly restore a sample of each archived topic, compare it, and delete the copy",
       }),
       schedule: z.string().meta({ description: "Cron schedule, in UTC" }),
       sample: quantitySchema.meta({
-        description: "About how much of each topic's archive is restored at a time; the next run continues after it",
+        description:
+          "Approximate amount of each topic's archive that one drill restores. The next drill continues from there",
       }),
     }),
   }),

@@ -2,6 +2,7 @@
  * Alerts for disks that are filling up and for unevenly loaded brokers. Their metrics come from
  * components/balance/job/metrics.ts.
  */
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { AlertDefinition } from "../shared/alert.ts";
 import { type BalanceSettingsView, DISK_GUARD_APP, hasBalanceSettings } from "./settingsView.ts";
 
@@ -17,7 +18,7 @@ export const BALANCE_ALERTS = {
   },
   KafkaDiskFullBeforeRetention: {
     summary:
-      "The disk of broker {{ $labels.broker }} is full in {{ $value | humanizeDuration }}, before retention frees enough",
+      "The disk of broker {{ $labels.broker }} will be full in {{ $value | humanizeDuration }}, before retention frees enough space",
     runbook: "alerts.md#disks",
     threshold: 86_400,
     unit: "seconds",
@@ -28,7 +29,7 @@ export const BALANCE_ALERTS = {
   },
   KafkaDiskGuardDown: {
     summary:
-      "The disk guard is not running or cannot check the brokers: nothing expands volumes or throttles producers",
+      "The disk guard is not running or cannot check the brokers, so volumes are not expanded and producers are not throttled",
     runbook: "alerts.md#disks",
     threshold: 1,
     unit: "pods",
@@ -40,7 +41,7 @@ export const BALANCE_ALERTS = {
       `max(${of("kube_deployment_status_replicas_available", `deployment="${DISK_GUARD_APP}"`)}) < ${threshold}`,
   },
   KafkaBrokersUneven: {
-    summary: "Broker {{ $labels.broker }} has {{ $value }} % more than its share: `deploy balance` shows what to move",
+    summary: `Broker {{ $labels.broker }} is {{ $value }} % above the average load. Run \`${commandLine("rebalance <stack>")}\` to see what to move`,
     runbook: "alerts.md#disks",
     // A scheduled rebalance starts at the same threshold.
     threshold: ({ kafka }) => 1.5 * kafka.rebalance.within,

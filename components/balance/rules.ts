@@ -8,7 +8,7 @@ export const BALANCE_RULES: readonly ComponentRule<BalanceSettingsView>[] = [
     id: "storage-max-too-small",
     severity: { development: "error", production: "error" },
     overridable: false,
-    summary: "The size up to which data volumes are expanded is not less than the size that they start with.",
+    summary: "The maximum size of the data volumes must not be less than their initial size.",
     check: ({ kafka: { storage } }) =>
       storage.max !== null && (parseQuantityBytes(storage.max) ?? 0) < (parseQuantityBytes(storage.data) ?? 0)
         ? [

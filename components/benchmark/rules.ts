@@ -9,7 +9,8 @@ export const BENCHMARK_RULES: readonly SettingsRule[] = [
     id: "target-over-volumes",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "The brokers' volumes have the throughput that the target needs, all replicas included.",
+    summary:
+      "The brokers' volumes should provide the throughput that the benchmark target needs, including all replicas.",
     check: ({ benchmark, kafka }) => {
       const { target, recordBytes, volumeThroughput } = benchmark;
       if (target === null || volumeThroughput === null) return [];
@@ -20,9 +21,9 @@ export const BENCHMARK_RULES: readonly SettingsRule[] = [
       return [
         {
           path: "benchmark.target.messagesPerSecond",
-          found: `${describeVolumeLoad(load)}, if nothing is compressed`,
-          expected: `at most the ${formatBytes(available)}/s of benchmark.volumeThroughput`,
-          remedy: `set kafka.replicas=${Math.ceil((brokers * required) / available)}, or benchmark.volumeThroughput to what faster volumes take`,
+          found: `${describeVolumeLoad(load)}, without compression`,
+          expected: `at most ${formatBytes(available)}/s (benchmark.volumeThroughput)`,
+          remedy: `set kafka.replicas=${Math.ceil((brokers * required) / available)}, or use faster volumes and raise benchmark.volumeThroughput`,
         },
       ];
     },

@@ -11,23 +11,25 @@ export const benchmarkSettings = defineSettingsSection({
   schema: z.strictObject({
     target: z
       .strictObject({
-        messagesPerSecond: z.number().gt(0).meta({ description: "Records a second that the brokers take" }),
-        p99: durationSchema.nullable().meta({ description: "99th percentile of the write latency; null for any" }),
+        messagesPerSecond: z.number().gt(0).meta({ description: "Records per second that the brokers must accept" }),
+        p99: durationSchema
+          .nullable()
+          .meta({ description: "Limit for the 99th percentile of the write latency; null for no limit" }),
       })
       .nullable()
-      .meta({ description: "Target that `npm run benchmark` measures against; null for none" }),
-    recordBytes: countSchema.meta({ description: "Bytes of each record" }),
-    duration: durationSchema.meta({ description: "How long a run writes" }),
-    threads: countSchema.meta({ description: "Threads that write; as many read" }),
-    acks: z.enum(["all", "1", "0"]).meta({ description: "acks of the producers" }),
+      .meta({ description: "Target that the `benchmark` command compares its results with; null for none" }),
+    recordBytes: countSchema.meta({ description: "Size of each record in bytes" }),
+    duration: durationSchema.meta({ description: "How long the benchmark writes records" }),
+    threads: countSchema.meta({ description: "Number of producer threads, and also of consumer threads" }),
+    acks: z.enum(["all", "1", "0"]).meta({ description: "The producers' acks setting" }),
     compression: z
       .enum(COMPRESSION_CODECS)
       .nullable()
-      .meta({ description: "Codec; null for that of clients.producer" }),
+      .meta({ description: "Compression codec. If null, the codec in clients.producer is used" }),
     volumeThroughput: quantitySchema.nullable().meta({
-      description: "Throughput of each broker's volume, per second, by its StorageClass; null for unknown",
+      description: "Throughput per second that the StorageClass provides for each broker's volume; null if unknown",
     }),
-    resources: resourcesSchema.meta({ description: "Resources of its pod" }),
+    resources: resourcesSchema.meta({ description: "Resources of the benchmark pod" }),
   }),
   defaults: {
     target: null,

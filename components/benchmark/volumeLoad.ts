@@ -20,5 +20,5 @@ export const requiredVolumeThroughput = ({ rate, recordBytes, replicationFactor,
 export function describeVolumeLoad(load: VolumeWriteLoad): string {
   const formatNumber = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: 1 });
   const { rate, recordBytes, replicationFactor, brokers } = load;
-  return `${formatNumber(rate)} records/s × ${formatNumber(recordBytes)} B × ${replicationFactor} replicas over ${brokers} volumes are ${formatBytes(requiredVolumeThroughput(load))}/s each`;
+  return `${formatNumber(rate)} records/s × ${formatNumber(recordBytes)} B × ${replicationFactor} replicas over ${brokers} volumes = ${formatBytes(requiredVolumeThroughput(load))}/s per volume`;
 }

@@ -29,77 +29,93 @@ const brokers = z.strictObject({
     .string()
     .optional()
     .meta({
-      description: `Apache Kafka version; default that of the image's tag, else ${defaultKafkaVersion("kraft")} on KRaft, ${defaultKafkaVersion("zookeeper")} on ZooKeeper`,
+      description: `Apache Kafka version. Default: the version in the image's tag, or else ${defaultKafkaVersion("kraft")} on KRaft and ${defaultKafkaVersion("zookeeper")} on ZooKeeper`,
     }),
   metadataVersion: z.string().optional().meta({
     description:
-      "metadata.version of the cluster, e.g. 4.2-IV1, finalized once all brokers run; never lowered; default that of version",
+      "The cluster's metadata.version, such as 4.2-IV1. It is finalized once all brokers are running, and cannot be lowered. Default: the metadata version of kafka.version",
   }),
   distribution: z
     .enum(["apache", "confluent"])
-    .meta({ description: "Distribution of the image; decides the paths in it" }),
-  image: imageSchema.optional().meta({ description: "Image reference; default follows distribution and version" }),
-  replicas: countSchema.meta({ description: "Brokers; with combined controllers also voters" }),
+    .meta({ description: "Kafka distribution in the image, which determines the paths inside it" }),
+  image: imageSchema
+    .optional()
+    .meta({ description: "Image reference. Default: derived from distribution and version" }),
+  replicas: countSchema.meta({
+    description: "Number of brokers. With combined controllers, this is also the number of voters",
+  }),
   heap: heapSizeSchema
     .optional()
-    .meta({ description: "Broker JVM heap (-Xms = -Xmx); default half of the memory request, 6g at most" }),
+    .meta({ description: "Broker JVM heap (-Xms and -Xmx). Default: half of the memory request, at most 6g" }),
   resources: resourcesSchema,
   storage: nodeStorageSchema.extend({
     max: quantitySchema.nullable().meta({
-      description: "Size up to which the disk guard expands a data volume that is 75 % full; default null: never",
+      description:
+        "Maximum size to which the disk guard expands a data volume that is 75 % full. The default, null, disables expansion",
     }),
   }),
   networkThreads: countSchema.meta({ description: "num.network.threads; default 3" }),
   ioThreads: countSchema.meta({ description: "num.io.threads; default 8" }),
-  compression: z
-    .enum(TOPIC_COMPRESSION_TYPES)
-    .meta({ description: "Default compression.type of topics; producer keeps the producer's" }),
+  compression: z.enum(TOPIC_COMPRESSION_TYPES).meta({
+    description: "Default compression.type of topics. The value producer keeps the codec that the producer used",
+  }),
   autoCreateTopics: z.boolean().meta({ description: "Brokers create topics on first use; default false" }),
-  defaultPartitions: countSchema.meta({ description: "Default partitions of topics; default 1" }),
-  replicationFactor: countSchema
-    .optional()
-    .meta({ description: "Default and internal replication factor; default 3, capped by replicas" }),
-  minInSyncReplicas: countSchema
-    .optional()
-    .meta({ description: "Default 2, capped by replicationFactor - 1 (at least 1)" }),
+  defaultPartitions: countSchema.meta({ description: "Default number of partitions per topic; default 1" }),
+  replicationFactor: countSchema.optional().meta({
+    description:
+      "Default replication factor, also used for internal topics. Default: 3, or the number of brokers if that is lower",
+  }),
+  minInSyncReplicas: countSchema.optional().meta({
+    description: "Default min.insync.replicas of topics. Default: 2, or 1 if the replication factor is below 3",
+  }),
   retention: retentionSchema.meta({ description: "Default retention of topics; default 7d" }),
   retentionBytes: retentionBytesSchema.meta({
-    description: "Default retention.bytes of topics, for each partition; default unlimited",
+    description: "Default retention.bytes of topics, per partition; default unlimited",
   }),
   terminationGrace: serverTimeoutSchema.meta({
-    description: "Time that a broker gets to stop, at most half of it for waiting until that is safe; default 300s",
+    description:
+      "Time that a broker has to stop. Up to half of it is spent waiting until stopping is safe; default 300s",
   }),
   startupBudget: serverTimeoutSchema.meta({
-    description: "Time a broker gets to come up, log recovery included; default 1h",
+    description: "Time that a broker has to start, including log recovery; default 1h",
   }),
   load: z
     .strictObject({
-      messagesPerSecond: z.number().min(0).meta({ description: "Mean records a second, of the whole cluster" }),
-      recordBytes: countSchema.meta({ description: "Mean bytes of a record" }),
+      messagesPerSecond: z
+        .number()
+        .min(0)
+        .meta({ description: "Average number of records per second for the whole cluster" }),
+      recordBytes: countSchema.meta({ description: "Average record size in bytes" }),
     })
     .nullable()
-    .meta({ description: "Expected mean write load; the disk rule compares it with retention. null skips the rule" }),
+    .meta({
+      description:
+        "Expected average write load, used to check that the volumes can hold the retained records. If null, the check is skipped",
+    }),
   rebalance: z
     .strictObject({
       throttle: byteRateSchema.meta({
-        description: "Replication throttle of each broker during reassignments, per second, or unlimited",
+        description: "Replication throttle during reassignments, in bytes per second for each broker, or unlimited",
       }),
       timeout: durationSchema.meta({
-        description: "Maximum time for reassignments in one up; the next one continues; default 4h",
+        description: "Maximum time for reassignments in one deployment. The next deployment continues them; default 4h",
       }),
-      onScaleUp: z.enum(["spread", "leave"]).meta({ description: "spread reassigns partitions to new brokers" }),
+      onScaleUp: z.enum(["spread", "leave"]).meta({
+        description: "What happens when brokers are added: spread moves partitions to them, and leave does not",
+      }),
       within: z.number().min(1).max(100).meta({
-        description: "Percent that `deploy balance` lets a broker be over the average; default 10",
+        description:
+          "How many percent a broker may be above the average before `rebalance` moves partitions; default 10",
       }),
       schedule: z.string().nullable().meta({
-        description: "When brokers are balanced without a question, as cron in UTC; default null: never",
+        description: "Cron schedule for automatic rebalancing, in UTC. The default, null, disables it",
       }),
     })
     .meta({ description: "How replicas are reassigned when the number of brokers or a replication factor changes" }),
   diskGuard: z
     .strictObject({
       free: z.number().min(1).max(50).meta({
-        description: "Percent of a data volume; with less free, producers are throttled; default 5",
+        description: "Producers are throttled when less than this percentage of a data volume is free; default 5",
       }),
       producersPerClientId: countSchema.optional().meta({
         description:
@@ -107,11 +123,13 @@ const brokers = z.strictObject({
       }),
     })
     .nullable()
-    .meta({ description: "Throttles producers before a broker's disk is full; null: off" }),
+    .meta({ description: "Throttles producers before a broker's disk is full; null disables the disk guard" }),
   config: propertyMapSchema.meta({
-    description: "Additional broker properties; keys that the program sets itself are refused",
+    description: "Additional broker properties. Properties that the platform sets itself are rejected",
   }),
-  jvmOptions: z.array(z.string()).meta({ description: "JVM flags of brokers, after the program's own" }),
+  jvmOptions: z
+    .array(z.string())
+    .meta({ description: "JVM flags of the brokers, added after the platform's own flags" }),
 });
 
 /** The schema of the `kafka` section. If only an image is specified, the version is taken from its tag. */
@@ -150,20 +168,22 @@ export const kafkaSettings = defineSettingsSection({
 });
 
 const controllers = z.strictObject({
-  mode: z
-    .enum(["combined", "dedicated"])
-    .meta({ description: "combined: brokers are the voters; dedicated: own pods" }),
+  mode: z.enum(["combined", "dedicated"]).meta({
+    description: "combined: the brokers are also the controllers; dedicated: the controllers run in their own pods",
+  }),
   joining: markSharedByNodes(
     z.boolean().optional().meta({
       description:
-        "true in the up in which dedicated controllers take over from combined nodes; these lose the role by the next up, without it",
+        "Set to true for the deployment in which dedicated controllers join combined nodes. When you remove it, the next deployment takes the controller role away from the brokers",
     }),
   ),
-  replicas: countSchema
-    .optional()
-    .meta({ description: "Voters in dedicated mode; odd; default 3, or 1 with one broker" }),
+  replicas: countSchema.optional().meta({
+    description: "Number of dedicated controllers, which must be odd. Default: 3, or 1 if there is one broker",
+  }),
   heap: heapSizeSchema.meta({ description: "Controller JVM heap, e.g. 512m" }),
-  jvmOptions: z.array(z.string()).meta({ description: "JVM flags of dedicated controllers, after the program's own" }),
+  jvmOptions: z
+    .array(z.string())
+    .meta({ description: "JVM flags of dedicated controllers, added after the platform's own flags" }),
   resources: resourcesSchema,
   storage: nodeStorageSchema,
 });
@@ -188,9 +208,9 @@ export const controllersSettings = defineSettingsSection({
 
 const listener = z.strictObject({ port: unprivilegedPortSchema.meta({ description: "TCP port, 1024 to 65535" }) });
 export const listenersSchema = z.strictObject({
-  client: listener.meta({ description: "Where applications connect; default 9092" }),
-  replication: listener.meta({ description: "Between brokers; default 9091" }),
-  controller: listener.meta({ description: "Between brokers and controllers; default 9093" }),
+  client: listener.meta({ description: "Listener for applications; default port 9092" }),
+  replication: listener.meta({ description: "Listener for traffic between brokers; default port 9091" }),
+  controller: listener.meta({ description: "Listener for traffic between brokers and controllers; default port 9093" }),
 });
 
 export const listenersSettings = defineSettingsSection({
@@ -202,30 +222,30 @@ export const listenersSettings = defineSettingsSection({
 
 export const coordinationSettings = defineSettingsSection({
   key: "coordination",
-  description: "Where cluster metadata lives, KRaft or ZooKeeper",
+  description: "Where the cluster metadata is stored: KRaft or ZooKeeper",
   schema: z.strictObject({
-    mode: z
-      .enum(["kraft", "zookeeper"])
-      .meta({ description: "Where cluster metadata lives; ZooKeeper ends with Kafka 3.9" }),
+    mode: z.enum(["kraft", "zookeeper"]).meta({
+      description: "Where the cluster metadata is stored. Kafka 3.9 is the last release that supports ZooKeeper",
+    }),
     // The last phase cannot be rolled back. For the other phases, the preflight checks the brokers' progress.
     phase: markSharedByNodes(
       z
         .enum(MIGRATION_PHASES)
         .optional()
-        .meta({ description: "Phase of the migration from ZooKeeper to KRaft; default zookeeper, the start" }),
+        .meta({ description: "Phase of the migration from ZooKeeper to KRaft. Default: zookeeper, the first phase" }),
       { only: '"kraft"' },
     ),
     quorum: z.enum(QUORUM_KINDS).nullable().meta({
       description:
-        "dynamic: the number of voters can change, and a voter that lost its volume is replaced (Kafka 4.1 and newer); null keeps what a running stack has, and is dynamic for a new one; `npm run render` can't tell, and makes a static one",
+        "With a dynamic quorum (Kafka 4.1 and newer), the number of voters can change, and a voter that lost its volume is replaced. If null, a running stack keeps its quorum, a new stack gets dynamic, and `render` uses static",
     }),
     clusterId: z
       .string()
-      .regex(/^[\w-]{22}$/, { error: "expected 22 letters, digits, - and _, as meta.properties has them" })
+      .regex(/^[\w-]{22}$/, { error: "expected 22 characters (letters, digits, - and _), as in meta.properties" })
       .optional()
       .meta({
         description:
-          "Id of the cluster whose volumes the namespace has; default the id in Secret kafka-identity, else a new one",
+          "Id of the Kafka cluster that the existing volumes in the namespace belong to. Default: the id in Secret kafka-identity, or else a new id",
       }),
     emptyVoters: z
       .array(z.string())
@@ -242,15 +262,15 @@ const zoneName = z
 
 export const rackAwarenessSettings = defineSettingsSection({
   key: "rackAwareness",
-  description: "Replicas spread over zones by broker.rack",
+  description: "Spreading of replicas across zones with broker.rack",
   schema: schemaWithEnabledFlag({
     zones: z.array(zoneName).meta({
       description:
-        "Zones of the brokers by ordinal, in turn, for a cluster that lets no program read nodes; empty reads each node's",
+        "Zones that are assigned to the brokers in turn, by ordinal. Use it if pods may not read Kubernetes nodes. If empty, each broker reads the zone of its node",
     }),
     strict: z.boolean().nullable().meta({
       description:
-        "true: a pod waits rather than put too many controllers or brokers into one zone. null keeps what a running stack has, and is true for a new stack and false for `npm run render`",
+        "If true, a pod stays Pending rather than put too many controllers or brokers into one zone. If null, a running stack keeps its value, a new stack gets true, and `render` uses false",
     }),
   }),
   defaults: { enabled: false, zones: [], strict: null },

@@ -18,7 +18,7 @@ function unknownKind(path: string, issuer: IssuerRef | null): RuleFinding[] {
     CERT_MANAGER_KINDS.includes(issuer.kind)
   )
     return [];
-  const remedy = `correct it, or set ${path}.group to the API group that has the kind`;
+  const remedy = `correct it, or set ${path}.group to the API group that defines the kind`;
   return [
     { path: `${path}.kind`, found: JSON.stringify(issuer.kind), expected: CERT_MANAGER_KINDS.join(" or "), remedy },
   ];
@@ -29,18 +29,19 @@ export const CERTIFICATE_RULES: readonly SettingsRule[] = [
     id: "certificate-times",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Certificates are valid for at least an hour, and are renewed before they expire, but not immediately.",
+    summary:
+      "Certificates must be valid for at least an hour, and must be renewed before they expire but not immediately after they are issued.",
     check: ({ certificates: { duration: valid, renewBefore } }) => {
       if (valid < HOUR) {
         const [path, remedy] = ["certificates.duration", "set certificates.duration=90d"];
-        return [{ path, found: minutes(valid), expected: "1h or more, as cert-manager wants it", remedy }];
+        return [{ path, found: minutes(valid), expected: "at least 1h, which is cert-manager's minimum", remedy }];
       }
       if (renewBefore >= 5 * MINUTE && renewBefore < valid) return [];
       return [
         {
           path: "certificates.renewBefore",
           found: minutes(renewBefore),
-          expected: `5m to less than certificates.duration (${minutes(valid)})`,
+          expected: `at least 5m, and less than certificates.duration (${minutes(valid)})`,
           remedy: `set certificates.renewBefore=${minutes(valid / 3)}`,
         },
       ];
@@ -50,7 +51,7 @@ export const CERTIFICATE_RULES: readonly SettingsRule[] = [
     id: "issuer-kind-unknown",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "An issuer is of a kind that cert-manager has, or of an API group that is named.",
+    summary: "An issuer's kind must be one of cert-manager's kinds, unless you specify its API group.",
     check: ({ certificates, externalAccess }) => [
       ...unknownKind("certificates.issuer", certificates.issuer),
       ...unknownKind("externalAccess.certificate.issuer", externalAccess.certificate?.issuer ?? null),
@@ -60,14 +61,14 @@ export const CERTIFICATE_RULES: readonly SettingsRule[] = [
     id: "authority-needless",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Only the cluster CA can be replaced in steps, and the first generation has no predecessor.",
+    summary: "A CA rotation requires the cluster CA and a generation above 1, because generation 1 has no previous CA.",
     check: ({ certificates: { issuer, authority } }) => {
       const { generation, rotation } = authority;
       const path = "certificates.authority";
       if (issuer !== null) {
         if (generation === 1 && rotation === "done") return [];
-        const expected = "generation 1, done: the issuer has an authority of its own";
-        return [{ path, found: `generation ${generation}, ${rotation}`, expected, remedy: `leave ${path} out` }];
+        const expected = "generation 1, done, because the issuer has its own CA";
+        return [{ path, found: `generation ${generation}, ${rotation}`, expected, remedy: `remove ${path}` }];
       }
       if (generation > 1 || rotation === "done") return [];
       return [
@@ -75,7 +76,7 @@ export const CERTIFICATE_RULES: readonly SettingsRule[] = [
           path,
           found: `generation 1, ${rotation}`,
           expected: "rotation done, or generation 2",
-          remedy: `set ${path}.generation=2 to bring in another authority`,
+          remedy: `set ${path}.generation=2 to introduce a new CA`,
         },
       ];
     },

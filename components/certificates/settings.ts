@@ -8,24 +8,25 @@ import { CA_ROTATION_PHASES } from "./caRotation.ts";
 import { DEFAULT_CERT_MANAGER_VERSION } from "./release.ts";
 
 const issuer = z.strictObject({
-  name: z.string().meta({ description: "Name of an issuer that exists" }),
+  name: z.string().meta({ description: "Name of an existing issuer" }),
   kind: z.string().meta({
-    description: "Issuer (in the platform's namespace), ClusterIssuer, or a kind of group",
+    description: "Issuer (in the platform's namespace), ClusterIssuer, or a kind from the API group in `group`",
   }),
   group: z.string().optional().meta({ description: "API group of an external issuer; default cert-manager.io" }),
 });
 
 export const certificatesSettings = defineSettingsSection({
   key: "certificates",
-  description: "Certificates of scram-tls",
+  description: "Certificates for the security mode scram-tls",
   schema: z.strictObject({
     certManager: z.enum(["present", "install"]).meta({
-      description: "present: the cluster has cert-manager; install: this stack installs it for the whole cluster",
+      description:
+        "present: cert-manager is already installed; install: this stack installs it for the whole Kubernetes cluster",
     }),
     certManagerVersion: z
       .string()
       .regex(/^v?1\.(?:1[5-9]|[2-9]\d)\.\d+(?:-[\w.]+)?$/, {
-        error: `a version of cert-manager from 1.15.0 on, such as ${DEFAULT_CERT_MANAGER_VERSION}`,
+        error: `cert-manager 1.15.0 or newer, such as ${DEFAULT_CERT_MANAGER_VERSION}`,
       })
       .nullable()
       .meta({
@@ -43,19 +44,19 @@ export const certificatesSettings = defineSettingsSection({
             .number()
             .int()
             .min(1)
-            .meta({ description: "Number of the cluster CA; a new number creates a new one" }),
+            .meta({ description: "Generation of the cluster CA. Raise it to create a new CA" }),
           rotation: z.enum(CA_ROTATION_PHASES).meta({
             description:
-              "trust: the former CA is trusted too, and still signs; sign: this one signs; done: the former one is no longer trusted",
+              "Step of a CA rotation. trust: both CAs are trusted, and the old CA signs; sign: the new CA signs; done: the old CA is no longer trusted",
           }),
         })
-        .meta({ description: "Generation of the cluster CA, replaced in steps, one for each up" }),
+        .meta({ description: "The cluster CA, which is rotated in steps with one deployment per step" }),
     ),
     jks: z.boolean().meta({
       description: "Adds a Java key store to the Secrets of the nodes",
     }),
     duration: durationSchema.meta({ description: "How long a node's certificate is valid" }),
-    renewBefore: durationSchema.meta({ description: "How long before its expiry it is renewed" }),
+    renewBefore: durationSchema.meta({ description: "How long before its expiry a certificate is renewed" }),
   }),
   defaults: {
     certManager: "present",

@@ -61,8 +61,9 @@ export function findPlaintextClientSecrets(settings: Settings): RuleFinding[] {
     .map(({ path }) => ({
       path,
       found: REDACTED_PLACEHOLDER,
-      expected: "none: it would stand in a ConfigMap of the client namespaces",
-      remedy: "take it out; applications add it from a Secret, or refer to it, as in ${file:/etc/kafka/login:password}",
+      expected: "no secret, because the value would be stored in a ConfigMap in every client namespace",
+      remedy:
+        "remove it; applications can add it from a Secret, or use a reference such as ${file:/etc/kafka/login:password}",
     }));
 }
 
@@ -74,10 +75,11 @@ const LIBRDKAFKA_KEYS = ["sasl.mechanisms", "ssl.providers"];
 /** Suggests the right section or spelling for a key that this client does not know, if possible. */
 function suggestFix(client: JavaClientKind, key: string): string | undefined {
   const [other] = clientsSupportingKey(key);
-  if (other !== undefined) return `it is a ${other}'s: move it to clients.${other}`;
-  if (versionsSupportingKey("broker", key).length > 0) return "it is a broker's: move it to kafka.config";
+  if (other !== undefined) return `move it to clients.${other}, because it is a ${other} property`;
+  if (versionsSupportingKey("broker", key).length > 0)
+    return "move it to kafka.config, because it is a broker property";
   if (versionsSupportingKey("topic", key).length > 0)
-    return "it is a topic's: move it to the config of topics in topics.items";
+    return "move it to the config of topics in topics.items, because it is a topic config";
   const meant = knownClientConfigKeys(client).find((known) => editDistance(key, known) <= MAX_TYPO_DISTANCE);
   return meant === undefined ? undefined : `did you mean ${meant}?`;
 }
@@ -88,7 +90,7 @@ export const CLIENT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Recommended client properties are ones that Java clients know: they ignore others. Properties of other clients and of interceptors are allowed.",
+      "Recommended client properties should be known to the Java clients, which ignore unknown ones. Properties of other clients and of interceptors are allowed.",
     check: (settings) => {
       return recommendedProperties(settings)
         .filter(({ client, key }) => !clientsSupportingKey(key).includes(client) && !LIBRDKAFKA_KEYS.includes(key))
@@ -96,7 +98,7 @@ export const CLIENT_RULES: readonly SettingsRule[] = [
           const remedy = suggestFix(client, key);
           return remedy === undefined
             ? []
-            : [{ path, found: formatRedacted(key), expected: `a key that a ${client} knows`, remedy }];
+            : [{ path, found: formatRedacted(key), expected: `a known ${client} property`, remedy }];
         });
     },
   },

@@ -15,16 +15,17 @@ export const clientsSettings = defineSettingsSection({
             .boolean()
             .optional()
             .meta({ description: "Creates the namespace, which is then deleted with the stack; default false" }),
-          labels: labelsSchema.optional().meta({ description: "Labels of the namespace, where it is created" }),
+          labels: labelsSchema.optional().meta({ description: "Labels of the namespace, if the stack creates it" }),
           env: z.record(z.string(), z.string()).optional().meta({ description: "Additional keys of the ConfigMap" }),
           serviceAccount: z.string().optional().meta({
-            description: "ServiceAccount to create there, which may read the platform's Services; default none",
+            description:
+              "ServiceAccount to create in the namespace, with permission to read the platform's Services; default none",
           }),
         }),
       )
       .meta({
         description:
-          "Namespaces whose applications connect; each gets a ConfigMap and a Secret; null removes a preset's",
+          "Namespaces whose applications connect to Kafka. Each gets a ConfigMap and a Secret. Set an entry to null to remove a preset's namespace",
       }),
     producer: propertyMapSchema.meta({ description: "Recommended producer properties" }),
     consumer: propertyMapSchema.meta({ description: "Recommended consumer properties" }),

@@ -77,7 +77,7 @@ export const CONNECT_ALERTS = {
     },
   },
   KafkaConnectorNotStarted: {
-    summary: "{{ $labels.pod }} could not start {{ $value }} of its connectors and tasks, and does not try again",
+    summary: "{{ $labels.pod }} could not start {{ $value }} of its connectors and tasks, and will not retry",
     runbook: "alerts.md#connectors",
     threshold: 0,
     unit: "connectors and tasks",
@@ -110,7 +110,8 @@ export const CONNECT_ALERTS = {
       `(${queryPerWorkerGroup(query, (up) => up)}) < ${threshold} and on (job) ${query.of(JOB_EVER_SCRAPED_METRIC)}`,
   },
   KafkaConnectWorkerDown: {
-    summary: "{{ $labels.job }} lacks {{ $value }} of its workers; the others do their work",
+    summary:
+      "{{ $labels.job }} is missing {{ $value }} of its workers; the remaining workers have taken over their tasks",
     runbook: "alerts.md#connectors",
     threshold: 0,
     unit: "workers that are missing",
@@ -122,7 +123,7 @@ export const CONNECT_ALERTS = {
   },
   KafkaSinkLate: {
     summary:
-      "{{ $labels.consumergroup }} has records of {{ $labels.topic }} still to store that are {{ $value | humanizeDuration }} old",
+      "{{ $labels.consumergroup }} has not yet stored records of {{ $labels.topic }} that are {{ $value | humanizeDuration }} old",
     runbook: "alerts.md#connectors",
     // Allow one hour more than the sinks keep their files open.
     threshold: (stack) => 1 + Math.ceil(longestSinkRotationMs(stack) / HOUR_MS),

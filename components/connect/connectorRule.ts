@@ -22,7 +22,7 @@ export function unknownReferenceFinding(
     path,
     found: JSON.stringify(found),
     expected: similar === undefined ? description : `${description}, such as ${similar}`,
-    remedy: similar === undefined ? remedy : `did you mean ${similar}? Else ${remedy}`,
+    remedy: similar === undefined ? remedy : `did you mean ${similar}? Otherwise, ${remedy}`,
   };
 }
 

@@ -59,10 +59,10 @@ function converterMismatchRemedy(
   const sinkConverter = reader.config?.[key];
   if (sinkConverter === written.class && sinkConverter === JSON_CONVERTER)
     return `set ${connectorSettingPath(sink, `config["${key}.schemas.enable"]`)}=${String(converterHasSchemas(written))}`;
-  if (writer.config?.[key] === undefined) return `take ${connectorSettingPath(sink, `config["${key}"]`)} out`;
+  if (writer.config?.[key] === undefined) return `remove ${connectorSettingPath(sink, `config["${key}"]`)}`;
   return written.class === JSON_CONVERTER && converterHasSchemas(written)
     ? `set ${connectorSettingPath(sink, `config["${key}"]`)}=${JSON_CONVERTER}`
-    : `write ${key} and its settings as in ${connectorSettingPath(source, "config")}`;
+    : `give ${key} and its settings the same values as in ${connectorSettingPath(source, "config")}`;
 }
 
 function schemaHistoryFindings(topic: string, { topics, kafka }: ConnectSettingsView): RuleFinding[] {
@@ -73,7 +73,7 @@ function schemaHistoryFindings(topic: string, { topics, kafka }: ConnectSettings
   const problem = (key: string, found: string, value: string): RuleFinding => ({
     path: topicKeyPath(topic, key),
     found,
-    expected: "all of the schema history: without its beginning the connector does not start again",
+    expected: "a topic that keeps the whole schema history",
     remedy: `set ${topicKeyPath(topic, key)}=${value}`,
   });
   const policy = config["cleanup.policy"] ?? "delete";
@@ -88,7 +88,8 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     "warning",
     {
       id: "connector-without-topics",
-      summary: "A connector says what it reads or writes: its ACLs follow from that, and topics are there before it.",
+      summary:
+        "A connector must list the topics that it reads or writes, so that it gets its ACLs and the topics are created first.",
     },
     (name, { class: className, topics = [], writes = [] }) =>
       topics.length > 0 || writes.length > 0
@@ -96,10 +97,10 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
         : [
             {
               path: connectorSettingPath(name, "writes"),
-              found: "nothing, and no topics either",
+              found: "neither writes nor topics",
               expected: isDebeziumSource(className)
                 ? "a topic for each table"
-                : "what a source writes, or in topics what a sink reads",
+                : "writes for a source, or topics for a sink",
               remedy: `declare the topics in topics.items, and set ${connectorSettingPath(name, "writes")}=<topics>`,
             },
           ],
@@ -108,7 +109,8 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     "warning",
     {
       id: "schema-history-limited",
-      summary: "The topic of a database's schema history keeps all of it.",
+      summary:
+        "A database's schema history topic must keep all its records, because the connector cannot restart without them.",
     },
     (name, connector, stack) => {
       const topic = schemaHistoryTopic(name, connector, stack);
@@ -120,7 +122,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     {
       id: "connector-keys-as-text",
       summary:
-        "Debezium's record keys aren't written by StringConverter: they would become Struct{id=1}, which no consumer can parse.",
+        "Debezium's record keys must not be written with StringConverter, because they would become Struct{id=1}, which no consumer can parse.",
     },
     (name, connector, stack) => {
       const { config = {} } = connector;
@@ -135,7 +137,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
             {
               path: connectorSettingPath(name, 'config["key.converter"]'),
               found: STRING_CONVERTER,
-              expected: "a converter that keeps fields; records that are there stay as they are",
+              expected: "a converter that preserves fields (existing records are not changed)",
               remedy: `set ${connectorSettingPath(name, 'config["key.converter"]')}=${JSON_CONVERTER}`,
             },
           ];
@@ -146,7 +148,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     {
       id: "sink-without-schemas",
       summary:
-        "A sink that writes tables needs records with schemas: its converter and the sources of its topics provide them.",
+        "A sink that writes tables needs records with schemas, so the sink and the sources of its topics must use a converter with schemas.",
     },
     (name, connector, stack) => {
       if (!SINK_NEEDING_SCHEMAS.test(connector.class)) return [];
@@ -162,7 +164,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
       const omitsSchemas = (candidate: DeclaredConnector) =>
         converterHasSchemas(effectiveConverter("value", candidate, stack)) === false;
       if (omitsSchemas(connector))
-        return [finding(name, connector, "a converter with schemas, at both ends of its topics")];
+        return [finding(name, connector, "a converter with schemas, in both the source and the sink")];
       return (connector.topics ?? []).flatMap((topic) =>
         findTopicWriters(stack, topic).flatMap(([source, writer]) =>
           omitsSchemas(writer) ? [finding(source, writer, `schemas, which ${name} needs`)] : [],
@@ -174,7 +176,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     "warning",
     {
       id: "sink-reads-otherwise",
-      summary: "A sink uses the same converter as the source that writes its topics.",
+      summary: "A sink must use the same converter as the source that writes its topics.",
     },
     (name, connector, stack) =>
       (["key", "value"] as const).flatMap((side) => {
@@ -209,7 +211,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     "warning",
     {
       id: "source-cannot-register",
-      summary: "A source whose converter registers schemas needs a registry that takes them from applications.",
+      summary: "If a source's converter registers schemas, the registry must allow applications to register them.",
     },
     (name, connector, stack) => {
       const { enabled, applicationsRegister, schemas } = stack.schemaRegistry;
@@ -229,7 +231,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
             {
               path: connectorSettingPath(name, "writes"),
               found: `no schema for ${missing.join(", ")}, and schemaRegistry.applicationsRegister false`,
-              expected: "a registry that the converter may register schemas in",
+              expected: "a registry in which the converter may register schemas",
               remedy: "set schemaRegistry.applicationsRegister=true, or declare them in schemaRegistry.schemas",
             },
           ];

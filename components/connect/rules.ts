@@ -19,7 +19,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     id: "connect-plugin-waits",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Each plugin has an image or archives: its connectors aren't created before.",
+    summary: "Each plugin should have an image or archives. Its connectors are not created until it does.",
     check: ({ connect, environment }, { own }) =>
       Object.entries(connect.plugins).flatMap(([name, plugin]) => {
         if (!connect.enabled || hasPluginSource(plugin)) return [];
@@ -38,7 +38,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
           {
             path: `connect.plugins.${name}.image`,
             found: "nothing",
-            expected: `an image that has the plugin${waiting.length > 0 ? `; ${waiting.join(", ")} waits for it` : ""}`,
+            expected: `an image that contains the plugin${waiting.length > 0 ? `; ${waiting.join(", ")} waits for it` : ""}`,
             remedy: `set connect.plugins.${name}.image=<image>, or its archives, as docs/connect.md shows`,
           },
         ];
@@ -48,7 +48,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     "error",
     {
       id: "connector-topic-unknown",
-      summary: "Topics of connectors are declared: a misspelt one would never have records.",
+      summary: "A connector's topics must be declared, because a misspelt topic would never have records.",
     },
     (name, connector, { topics }) => {
       const known = topics.items.filter(({ state }) => state === "present").map((topic) => topic.name);
@@ -59,15 +59,15 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
             connectorSettingPath(name, key),
             topic,
             known,
-            "a topic of topics.items",
-            "declare the topic in topics.items, or take the connector out",
+            "a topic that is declared in topics.items",
+            "declare the topic in topics.items, or remove the connector",
           ),
         );
     },
   ),
   defineConnectorRule(
     "error",
-    { id: "connector-plugin-unknown", summary: "A connector's plugin is one of connect.plugins." },
+    { id: "connector-plugin-unknown", summary: "A connector's plugin must be declared in connect.plugins." },
     (name, { plugin }, { connect }) =>
       plugin === undefined || Object.hasOwn(connect.plugins, plugin)
         ? []
@@ -76,7 +76,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
               connectorSettingPath(name, "plugin"),
               plugin,
               Object.keys(connect.plugins),
-              "a plugin of connect.plugins",
+              "a plugin that is declared in connect.plugins",
               `set connect.plugins.${plugin}.image=<image>`,
             ),
           ],
@@ -85,7 +85,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     "error",
     {
       id: "connector-secret-unknown",
-      summary: "Secrets that a connector's config references are listed in its secrets.",
+      summary: "Every Secret that a connector's config refers to must be listed in the connector's secrets.",
     },
     (name, { config = {}, secrets = {} }) =>
       Object.entries(config).flatMap(([key, value]) =>
@@ -107,7 +107,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     {
       id: "connector-provider-unknown",
       summary:
-        "A connector's config only references its own `secrets`: a reference to another config provider would not be resolved.",
+        "A connector's config must only refer to its own `secrets`, because references to other config providers are not resolved.",
     },
     (name, { config = {}, secrets = {} }) =>
       Object.entries(config).flatMap(([key, value]) =>
@@ -130,7 +130,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     {
       id: "connector-secret-plain",
       summary:
-        "Connectors reference passwords in Secrets: Connect stores their config in a topic and returns it over REST.",
+        "A connector's passwords must be references to Secrets, because Connect stores the config in a topic and returns it over REST.",
     },
     (name, { config = {} }) =>
       Object.entries(config)
@@ -146,7 +146,8 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     "error",
     {
       id: "connector-key-owned",
-      summary: "Settings from which ACLs and topics are derived are set next to a connector's config, not in it.",
+      summary:
+        "A connector's config must not contain keys that the platform derives from the connector's other settings.",
     },
     (name, { config = {} }) =>
       Object.keys(config).flatMap((key) =>
@@ -155,8 +156,8 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
               {
                 path: connectorSettingPath(name, `config["${key}"]`),
                 found: key,
-                expected: "a setting that does not follow from the rest of the connector",
-                remedy: `take it out, and use ${RESERVED_CONNECTOR_KEYS[key]}`,
+                expected: "a key that the platform does not set itself",
+                remedy: `remove it, and use ${RESERVED_CONNECTOR_KEYS[key]}`,
               },
             ]
           : [],
@@ -166,7 +167,8 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     "error",
     {
       id: "connector-client-override",
-      summary: "Connectors share the workers' clients: Connect refuses a connector that brings settings for them.",
+      summary:
+        "A connector must not override client properties, because connectors share the workers' clients and Connect rejects such overrides.",
     },
     (name, { config = {} }, { connect }) =>
       (connect.config["connector.client.config.override.policy"] ?? "None") !== "None"
@@ -179,11 +181,11 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
               {
                 path: connectorSettingPath(name, `config["${key}"]`),
                 found: key,
-                expected: "settings of the connector itself",
+                expected: "only the connector's own properties",
                 remedy:
                   why === undefined
-                    ? `take it out, and write it for all connectors: connect.config: { ${client}.${property}: ${mayBeSecret(key, value) ? "<value>" : JSON.stringify(value)} }`
-                    : `take it out: ${why}`,
+                    ? `remove it, and configure it for all connectors: connect.config: { ${client}.${property}: ${mayBeSecret(key, value) ? "<value>" : JSON.stringify(value)} }`
+                    : `remove it, because ${why}`,
               },
             ];
           }),

@@ -31,12 +31,12 @@ const className = z.string().regex(/^[A-Za-z_$][\w$]*(?:\.[A-Za-z_$][\w$]*)*$/, 
 const plugin = z.strictObject({
   image: imageSchema
     .optional()
-    .meta({ description: "Image that holds it, maybe beside others; workers copy all of them" }),
+    .meta({ description: "Image that contains the plugin. Workers copy all plugins that the image contains" }),
   folder: z
     .string()
     .regex(/^\/[^\s:]*$/, { error: 'expected a folder such as "/plugins"' })
     .optional()
-    .meta({ description: "Folder of that image, with a folder for each plugin in it; default /plugins" }),
+    .meta({ description: "Folder in the image that has one subfolder per plugin; default /plugins" }),
   archives: z
     .array(
       z.strictObject({
@@ -45,40 +45,41 @@ const plugin = z.strictObject({
           .regex(/^https?:\/\/\S+\.(?:jar|zip|tar\.gz|tgz)$/, {
             error: "expected a URL that ends in .jar, .zip, .tar.gz or .tgz",
           })
-          .meta({ description: "Where it is fetched from, without a login, for each new pod" }),
+          .meta({ description: "URL from which each new pod downloads the file. It must not require authentication" }),
         sha256: z
           .string()
-          .regex(/^[0-9a-f]{64}$/, { error: "expected 64 hex digits, as sha256sum writes them" })
-          .meta({ description: "SHA-256 of the file; another one is refused" }),
+          .regex(/^[0-9a-f]{64}$/, { error: "expected 64 hexadecimal digits, as sha256sum prints them" })
+          .meta({ description: "SHA-256 of the file. A download with a different checksum is rejected" }),
       }),
     )
     .optional()
-    .meta({ description: "Files that it is made of, in the place of an image" }),
+    .meta({ description: "Files to download, as an alternative to an image" }),
   converter: className.optional().meta({
     description:
-      "Class of a converter in it that knows the Schema Registry: connectors use it unless they name another, while there is a registry",
+      "Class of a converter in the plugin that supports the Schema Registry. If the registry is enabled, connectors use this converter by default",
   }),
 });
 
 const connector = z.strictObject({
   class: className.meta({ description: "connector.class" }),
-  plugin: z
-    .string()
-    .optional()
-    .meta({ description: "Plugin of connect.plugins that has the class: the connector waits for it; default any" }),
+  plugin: z.string().optional().meta({
+    description:
+      "Plugin in connect.plugins that contains the class. The connector is not created until that plugin is available; default any",
+  }),
   topics: z.array(z.string()).optional().meta({ description: "Topics that a sink reads" }),
   writes: z.array(z.string()).optional().meta({ description: "Topics that a source writes to" }),
-  config: propertyMapSchema
-    .optional()
-    .meta({ description: "Its settings as Connect has them; ${database:password} is a key of one of its secrets" }),
+  config: propertyMapSchema.optional().meta({
+    description:
+      "Connector config, with Kafka Connect's keys. Write ${database:password} to refer to a key of a Secret in `secrets`",
+  }),
   secrets: z
     .record(shortName("database"), existingSecretNameSchema)
     .optional()
-    .meta({ description: "Secrets in the namespace, by the names that config refers to them by" }),
+    .meta({ description: "Secrets in the platform's namespace, keyed by the name that `config` uses for them" }),
   state: z
     .enum(CONNECTOR_STATES)
     .optional()
-    .meta({ description: "absent deletes it; under the same name it would go on where it was" }),
+    .meta({ description: "absent deletes the connector. A new connector with the same name resumes from its offsets" }),
 });
 
 export const connectSettings = defineSettingsSection({
@@ -90,12 +91,12 @@ export const connectSettings = defineSettingsSection({
     resources: resourcesSchema,
     aliases: z
       .array(z.string().max(63).regex(DNS_SUBDOMAIN_PATTERN, { error: "expected the name of a Service" }))
-      .meta({ description: "Further names of the Service kafka-connect" }),
+      .meta({ description: "Additional names of the Service kafka-connect" }),
     accountAnnotations: z.record(z.string(), z.string()).meta({
       description:
-        "Annotations of the workers' ServiceAccount, for a cloud role, e.g. eks.amazonaws.com/role-arn for S3",
+        "Annotations of the workers' ServiceAccount, for example eks.amazonaws.com/role-arn for access to S3",
     }),
-    config: propertyMapSchema.meta({ description: "Further properties of the workers" }),
+    config: propertyMapSchema.meta({ description: "Additional worker properties" }),
     plugins: z
       .record(shortName("debezium"), plugin)
       .meta({ description: "Plugins of the workers, in addition to Kafka's own" }),

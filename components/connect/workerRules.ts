@@ -46,13 +46,17 @@ export const CONNECT_WORKER_RULES: readonly ComponentRule<ConnectSettingsView>[]
       id: "connect-key-owned",
       severity: ALWAYS_ERROR,
       overridable: false,
-      summary: "Worker properties that are derived from other settings aren't set in connect.config.",
+      summary: "connect.config must not contain worker properties that are derived from other settings.",
     },
     (key) => {
       const why = reservedWorkerKeyReason(key);
       return why === undefined
         ? undefined
-        : { found: key, expected: "a property that the program does not set itself", remedy: `take it out: ${why}` };
+        : {
+            found: key,
+            expected: "a property that the platform does not set itself",
+            remedy: `remove it, because ${why}`,
+          };
     },
   ),
   workerPropertyRule(
@@ -61,7 +65,7 @@ export const CONNECT_WORKER_RULES: readonly ComponentRule<ConnectSettingsView>[]
       severity: ALWAYS_ERROR,
       overridable: true,
       summary:
-        "Worker properties hold no secret: they are stored in a ConfigMap, and only connectors can reference Secrets.",
+        "Worker properties must not contain secrets, because they are stored in a ConfigMap. Only connectors can refer to Secrets.",
     },
     (key, value) => {
       const [reference] = findUnresolvedWorkerReferences(value);
@@ -69,9 +73,10 @@ export const CONNECT_WORKER_RULES: readonly ComponentRule<ConnectSettingsView>[]
         return undefined;
       return {
         found: reference ?? REDACTED_PLACEHOLDER,
-        expected: reference === undefined ? "no secret" : "text, as no provider of the workers resolves it",
+        expected:
+          reference === undefined ? "no secret" : "a plain value, because workers cannot resolve this reference",
         remedy:
-          "take it out, and write it in the config of each connector that needs it, as ${login:<key>} of its secrets",
+          "remove it, and add it to the config of each connector that needs it, as a reference such as ${login:<key>}",
       };
     },
   ),
@@ -80,7 +85,8 @@ export const CONNECT_WORKER_RULES: readonly ComponentRule<ConnectSettingsView>[]
       id: "connect-key-misplaced",
       severity: ALWAYS_WARNING,
       overridable: true,
-      summary: "Clients of connectors take their properties from keys that begin with producer. or consumer.",
+      summary:
+        "In connect.config, properties for the connectors' clients should begin with `producer.` or `consumer.`, because they are ignored otherwise.",
     },
     (key) => {
       const suggestion = suggestClientKey(key);

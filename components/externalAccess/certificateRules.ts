@@ -16,7 +16,7 @@ export const EXTERNAL_CERTIFICATE_RULES: readonly SettingsRule[] = [
     id: "outside-certificate-without-tls",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A certificate for clients outside needs a listener with TLS.",
+    summary: "An external certificate requires the security mode scram-tls, because no other mode uses TLS.",
     check: (settings) =>
       externalCertificateName(settings) === undefined || settings.security.mode === "scram-tls"
         ? []
@@ -24,8 +24,8 @@ export const EXTERNAL_CERTIFICATE_RULES: readonly SettingsRule[] = [
             {
               path: PATH,
               found: `set, with security.mode=${settings.security.mode}`,
-              expected: "scram-tls: no other mode serves a certificate",
-              remedy: `set security.mode=scram-tls, or leave ${PATH} out`,
+              expected: "security.mode scram-tls",
+              remedy: `set security.mode=scram-tls, or remove ${PATH}`,
             },
           ],
   },
@@ -33,13 +33,13 @@ export const EXTERNAL_CERTIFICATE_RULES: readonly SettingsRule[] = [
     id: "outside-certificate-hosts",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A certificate for clients outside is for DNS names, and its wildcard covers every broker.",
+    summary: "An external certificate must be for DNS names, and a wildcard must cover every broker.",
     check: (settings) => {
       if (externalCertificateName(settings) === undefined) return [];
       const { externalAccess: access, kafka } = settings;
       const address = allExternalHosts(access, kafka.replicas).find((host) => ipVersion(host) !== 0);
       if (address !== undefined) {
-        const remedy = `give every external host a DNS name, or leave ${PATH} out: the nodes' certificate can have addresses`;
+        const remedy = `give every external host a DNS name, or remove ${PATH} to use the nodes' certificate, which can contain IP addresses`;
         return [{ path: PATH, found: `set, with the address ${address} as a host`, expected: "DNS names", remedy }];
       }
       const { certificate, hostTemplate } = access;
@@ -48,7 +48,7 @@ export const EXTERNAL_CERTIFICATE_RULES: readonly SettingsRule[] = [
         {
           path: `${PATH}.wildcard`,
           found: `true, with hostTemplate ${JSON.stringify(hostTemplate)}`,
-          expected: "a template such as b{id}.example.com: a wildcard stands for the first label, before two or more",
+          expected: "a template such as b{id}.example.com, with {id} in the first label and at least two more labels",
           remedy: `set ${PATH}.wildcard=false`,
         },
       ];

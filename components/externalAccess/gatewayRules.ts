@@ -25,9 +25,11 @@ function hostProblems({ externalAccess, kafka }: Settings): RuleFinding[] {
       remedy: `set ${path(key)}=${examples[key]}.<domain>`,
     };
     if (host === null || !host.includes(".") || isIP(host.replaceAll("{id}", "0")) !== 0)
-      return [{ ...finding, expected: "a DNS name with a dot: clients send no other in the TLS handshake" }];
+      return [
+        { ...finding, expected: "a DNS name with a dot, because clients send only such names in the TLS handshake" },
+      ];
     const isTaken = key !== "hostTemplate" && all.filter((other) => other === host.toLowerCase()).length > 1;
-    return isTaken ? [{ ...finding, expected: "a name of its own: a gateway has one route for each name" }] : [];
+    return isTaken ? [{ ...finding, expected: "a unique name, because a gateway has one route per name" }] : [];
   });
 }
 
@@ -36,14 +38,14 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     id: "gateway-missing",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Type gateway names the Gateway that its routes attach to.",
+    summary: "With type gateway, you must specify the Gateway that the routes attach to.",
     check: withGateway(({ externalAccess: { gateway } }) =>
       gateway === null
         ? [
             {
               path: path("gateway"),
               found: "none",
-              expected: "the Gateway that routes attach to",
+              expected: "the name of a Gateway",
               remedy: `set ${path("gateway.name")}=<its name>`,
             },
           ]
@@ -54,7 +56,8 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     id: "gateway-without-tls",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A gateway needs scram-tls: it tells brokers apart by the name in the TLS handshake.",
+    summary:
+      "A gateway requires the security mode scram-tls, because it selects the broker by the host name in the TLS handshake.",
     check: withGateway(({ security: { mode } }) =>
       mode === "scram-tls"
         ? []
@@ -62,7 +65,7 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
             {
               path: "security.mode",
               found: mode,
-              expected: "scram-tls: a gateway tells brokers apart by the name in the TLS handshake",
+              expected: "scram-tls",
               remedy: `set security.mode=scram-tls, or use load balancers without ${path("gateway")}`,
             },
           ],
@@ -72,14 +75,15 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     id: "gateway-host-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Behind a gateway the brokers and the bootstrap address each have a DNS name of their own.",
+    summary: "Behind a gateway, each broker and the bootstrap address must have their own DNS name.",
     check: withGateway(hostProblems),
   },
   {
     id: "gateway-with-node-ports",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A gateway has one port for all brokers, while with node ports each broker advertises another.",
+    summary:
+      "A gateway cannot be combined with node ports, because it has one port for all brokers, while each broker advertises a different node port.",
     check: withGateway(({ externalAccess: { type } }) =>
       type === "nodePort"
         ? [
@@ -87,7 +91,7 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
               path: path("type"),
               found: `nodePort, with ${path("gateway")}`,
               expected: "gateway or loadBalancer, where all brokers advertise the same port",
-              remedy: `set ${path("type")}=gateway, or leave out ${path("gateway")}`,
+              remedy: `set ${path("type")}=gateway, or remove ${path("gateway")}`,
             },
           ]
         : [],
@@ -97,7 +101,8 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     id: "gateway-hides-clients",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "Source ranges don't limit clients that come through a gateway: brokers see the gateway's address.",
+    summary:
+      "Source ranges cannot restrict clients that connect through a gateway, because brokers see only the gateway's address.",
     check: withGateway(({ externalAccess: { sourceRanges, type } }) =>
       sourceRanges.length === 0
         ? []
@@ -105,8 +110,8 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
             {
               path: path("sourceRanges"),
               found: sourceRanges.join(", "),
-              expected: "none: brokers see the gateway's address",
-              remedy: `limit clients at the Gateway; then ${type === "gateway" ? "leave the ranges out" : "allow this rule until the load balancers are gone"}`,
+              expected: "no source ranges",
+              remedy: `restrict clients at the Gateway; then ${type === "gateway" ? "remove the ranges" : "allow this rule until the load balancers are removed"}`,
             },
           ],
     ),
@@ -115,14 +120,14 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     id: "gateway-kept-out",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Network policies that admit source ranges alone have to admit the gateway's pods too.",
+    summary: "If network policies admit only the source ranges, they must also admit the gateway's pods.",
     check: withGateway(({ externalAccess: { type, gateway, sourceRanges, trafficPolicy }, security }) => {
       const limited = security.networkPolicies && trafficPolicy === "Local" && sourceRanges.length > 0;
       return limited && type === "loadBalancer" && gateway?.podNamespace === undefined
         ? [
             {
               path: path("gateway.podNamespace"),
-              found: `none, while network policies admit ${path("sourceRanges")} alone`,
+              found: `none, while network policies admit only ${path("sourceRanges")}`,
               expected: "the namespace of the gateway's pods",
               remedy: `set ${path("gateway.podNamespace")}=<that namespace>, or ${path("trafficPolicy")}=Cluster`,
             },

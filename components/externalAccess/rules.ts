@@ -34,7 +34,7 @@ function nodePortProblems({ externalAccess, kafka }: Settings): RuleFinding[] {
   if (type !== "nodePort") return [];
   const { first, bootstrap } = nodePorts;
   const remedy = `set ${path("nodePorts.first")}=${NODE_PORT_RANGE.first + 92}`;
-  const expected = `ports from ${NODE_PORT_RANGE.first} to ${NODE_PORT_RANGE.last}, one a broker`;
+  const expected = `one port per broker, from ${NODE_PORT_RANGE.first} to ${NODE_PORT_RANGE.last}`;
   if (first === null) return [{ path: path("nodePorts.first"), found: "null", expected, remedy }];
   const last = externalBrokerPort(externalAccess, kafka.replicas - 1);
   const isOutOfRange = (port: number) => port < NODE_PORT_RANGE.first || port > NODE_PORT_RANGE.last;
@@ -48,8 +48,8 @@ function nodePortProblems({ externalAccess, kafka }: Settings): RuleFinding[] {
     {
       path: path("nodePorts.bootstrap"),
       found: `${bootstrap}, with brokers at ${first} to ${last}`,
-      expected: `a port from ${NODE_PORT_RANGE.first} to ${NODE_PORT_RANGE.last} that no broker has`,
-      remedy: "choose another, or leave it out for one that Kubernetes chooses",
+      expected: `a port from ${NODE_PORT_RANGE.first} to ${NODE_PORT_RANGE.last} that no broker uses`,
+      remedy: "choose another port, or remove it to let Kubernetes choose",
     },
   ];
 }
@@ -60,7 +60,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "External access has a host for each broker to advertise: a load balancer's address is only known after the broker has started.",
+      "Each broker must have an external host to advertise, because a load balancer's address is only known after the broker has started.",
     check: whenEnabled(({ externalAccess: { addresses, hostTemplate } }) =>
       hostTemplate === null && addresses.brokers.length === 0
         ? [
@@ -79,7 +79,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Behind load balancers or a gateway each broker advertises a host of its own, by {id}: the port is the same for all.",
+      "Behind load balancers or a gateway, the host template must contain {id}, because all brokers advertise the same port.",
     check: whenEnabled(({ externalAccess: { hostTemplate, type } }) =>
       hostTemplate === null || type === "nodePort" || hasBrokerIdPlaceholder(hostTemplate)
         ? []
@@ -87,7 +87,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
             {
               path: path("hostTemplate"),
               found: JSON.stringify(hostTemplate),
-              expected: "{id} in it, which becomes the broker's id",
+              expected: "a template with {id}, which is replaced with the broker's id",
               remedy: `set ${path("hostTemplate")}=kafka-{id}.${hostTemplate}`,
             },
           ],
@@ -97,7 +97,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     id: "external-host-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Advertised hosts are DNS names or addresses, without a port.",
+    summary: "Advertised hosts must be DNS names or IP addresses, without a port.",
     check: whenEnabled(({ externalAccess }) =>
       (["hostTemplate", "bootstrapHost", "sharedHost"] as const).flatMap((key) => {
         const configured = externalAccess[key];
@@ -109,7 +109,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
             path: path(key),
             found: JSON.stringify(configured),
             expected: "a DNS name or an IPv4 address",
-            remedy: `leave out the scheme and the port, which is ${path("port")}`,
+            remedy: `remove the scheme and the port; the port comes from ${path("port")}`,
           },
         ];
       }),
@@ -119,15 +119,16 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     id: "external-host-example",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Advertised hosts are in your own domain: example.com and similar ones are reserved for documentation.",
+    summary:
+      "Advertised hosts should be in your own domain, because example.com and similar domains are reserved for documentation.",
     check: whenEnabled(({ externalAccess: { hostTemplate } }) =>
       hostTemplate !== null && EXAMPLE_DOMAIN.test(hostTemplate)
         ? [
             {
               path: path("hostTemplate"),
               found: JSON.stringify(hostTemplate),
-              expected: "a host in a domain of yours",
-              remedy: `set ${path("hostTemplate")} and ${path("bootstrapHost")}, and let DNS lead them to the Services`,
+              expected: "a host in your own domain",
+              remedy: `set ${path("hostTemplate")} and ${path("bootstrapHost")}, and point their DNS records to the Services`,
             },
           ]
         : [],
@@ -137,14 +138,15 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     id: "external-node-port",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Node ports are set explicitly, as brokers advertise them, and are in Kubernetes' range.",
+    summary:
+      "Node ports must be set explicitly, because brokers advertise them, and must be in Kubernetes' node port range.",
     check: whenEnabled(nodePortProblems),
   },
   {
     id: "external-addresses",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Addresses for load balancers are set for all brokers or for none.",
+    summary: "Load balancer addresses must be set for all brokers or for none.",
     check: whenEnabled(({ externalAccess: { addresses, type }, kafka: { replicas } }) => {
       const found = addresses.brokers.length;
       if (found === 0 || (found === replicas && type === "loadBalancer" && new Set(addresses.brokers).size === found))
@@ -153,8 +155,8 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
         {
           path: path("addresses.brokers"),
           found: `${found} for ${replicas} brokers of type ${type}`,
-          expected: "one a broker, no two alike, with type loadBalancer; or none",
-          remedy: "list them by ordinal, or leave them out",
+          expected: "one unique address per broker with type loadBalancer, or none",
+          remedy: "list them by ordinal, or remove them",
         },
       ];
     }),
@@ -164,7 +166,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Load balancers on AWS must get fixed addresses from an annotation, because they reject or ignore a requested address.",
+      "Load balancers on AWS should get fixed addresses from an annotation, because they reject or ignore a requested address.",
     check: whenEnabled(({ externalAccess }) => {
       const { type, addresses } = externalAccess;
       const keys = listExternalAnnotations(externalAccess).flatMap(({ annotations }) => Object.keys(annotations));
@@ -206,7 +208,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Source ranges are CIDR blocks, enforced by load balancers, or by network policies where client addresses are preserved.",
+      "Source ranges must be CIDR blocks, and must be enforced by load balancers or by network policies that see the client's address.",
     check: whenEnabled(({ externalAccess: { sourceRanges, type, trafficPolicy }, security: { networkPolicies } }) => {
       // The rule gateway-hides-clients covers the case of a gateway.
       const isEnforced = type !== "nodePort" || (networkPolicies && trafficPolicy === "Local");
@@ -214,7 +216,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
         .filter((range) => !isEnforced || !isCidr(range))
         .map((range) => ({
           path: path("sourceRanges"),
-          found: `${JSON.stringify(range)} with type ${type}${isEnforced ? "" : ", which keeps nobody out"}`,
+          found: `${JSON.stringify(range)} with type ${type}${isEnforced ? "" : ", where nothing enforces it"}`,
           expected: 'a network such as "203.0.113.0/24"',
           remedy: isEnforced
             ? "write it as address/bits"
@@ -227,15 +229,15 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "With trafficPolicy Local a node port only works on the broker's own node: a load balancer in front has to check which node that is.",
+      "With trafficPolicy Local, a node port works only on the broker's own Kubernetes node, so a load balancer should check which node that is.",
     check: whenEnabled(({ externalAccess: { type, trafficPolicy, sourceRanges } }) =>
       type === "nodePort" && trafficPolicy === "Local"
         ? [
             {
               path: path("trafficPolicy"),
               found: "Local, with type nodePort",
-              expected: "Cluster, or a balancer that asks each port of each node",
-              remedy: `${sourceRanges.length > 0 ? `leave ${path("sourceRanges")} to a firewall and ` : ""}set ${path("trafficPolicy")}=Cluster, or allow this rule where there is one`,
+              expected: "Cluster, or a load balancer that checks each port on each node",
+              remedy: `${sourceRanges.length > 0 ? `enforce ${path("sourceRanges")} with a firewall instead, and ` : ""}set ${path("trafficPolicy")}=Cluster, or allow this rule if you have such a load balancer`,
             },
           ]
         : [],
@@ -245,7 +247,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     id: "external-access-open",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "External access without authentication is limited to known networks.",
+    summary: "External access without authentication should be limited to known networks.",
     check: whenEnabled(({ externalAccess: { sourceRanges }, security: { mode } }) =>
       mode === "plaintext" && sourceRanges.length === 0
         ? [
@@ -253,7 +255,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
               path: path("sourceRanges"),
               found: "none, with security.mode plaintext",
               expected: "the networks of the clients",
-              remedy: `set ${path("sourceRanges")}, or switch ${path("enabled")} off`,
+              remedy: `set ${path("sourceRanges")}, or turn ${path("enabled")} off`,
             },
           ]
         : [],
@@ -263,7 +265,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     id: "external-dns-annotation-old",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Annotations for external-dns have the prefix that it reads since 0.22.",
+    summary: "Annotations for external-dns should use the prefix that it reads since version 0.22.",
     check: whenEnabled(({ externalAccess: { annotations } }) =>
       Object.keys(annotations).flatMap((key) => {
         const current = key.replace(/^external-dns\.alpha\./, "external-dns.");

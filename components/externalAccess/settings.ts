@@ -10,20 +10,24 @@ const objectName = (example: string) =>
     .regex(DNS_SUBDOMAIN_PATTERN, { error: `expected a name such as "${example}"` });
 
 const gateway = z.strictObject({
-  name: objectName("edge").meta({ description: "Name of a Gateway that exists" }),
-  namespace: objectName("gateways").optional().meta({ description: "Its namespace; default the platform's" }),
-  listener: objectName("kafka")
+  name: objectName("edge").meta({ description: "Name of an existing Gateway" }),
+  namespace: objectName("gateways")
     .optional()
-    .meta({ description: "Its listener with TLS passthrough; default each one that accepts the routes" }),
-  podNamespace: objectName("gateways")
-    .optional()
-    .meta({ description: "Namespace of the gateway's pods, which network policies then admit alone; default any" }),
+    .meta({ description: "Namespace of the Gateway. Default: the platform's namespace" }),
+  listener: objectName("kafka").optional().meta({
+    description: "Listener of the Gateway that has TLS passthrough. Default: every listener that accepts the routes",
+  }),
+  podNamespace: objectName("gateways").optional().meta({
+    description: "Namespace of the gateway's pods. If set, network policies admit only that namespace; default any",
+  }),
 });
 
 const certificate = z.strictObject({
   issuer: z.strictObject({
-    name: objectName("letsencrypt").meta({ description: "Name of a cert-manager issuer that exists" }),
-    kind: z.string().meta({ description: "Issuer (in the platform's namespace), ClusterIssuer, or a kind of group" }),
+    name: objectName("letsencrypt").meta({ description: "Name of an existing cert-manager issuer" }),
+    kind: z.string().meta({
+      description: "Issuer (in the platform's namespace), ClusterIssuer, or a kind from the API group in `group`",
+    }),
     group: z.string().optional().meta({ description: "API group of an external issuer; default cert-manager.io" }),
   }),
   wildcard: z.boolean().optional().meta({
@@ -36,27 +40,29 @@ export const externalAccessSettings = defineSettingsSection({
   description: "Access from outside the Kubernetes cluster",
   schema: schemaWithEnabledFlag({
     type: z.enum(["loadBalancer", "nodePort", "gateway"]).meta({
-      description: "How clients reach each broker: by its own load balancer, its own node port, or one shared Gateway",
+      description:
+        "How clients reach the brokers: through a load balancer per broker, a node port per broker, or one shared Gateway",
     }),
     gateway: gateway.nullable().meta({
-      description: "Gateway that gets a TLSRoute for each host; beside another type it prepares the change to gateway",
+      description:
+        "Gateway that gets a TLSRoute for each host. If you set it with another type, it prepares the change to type gateway",
     }),
     port: unprivilegedPortSchema.meta({
       description: "Port of the listener in each pod, and of load balancers; default 9094",
     }),
     advertisedPort: z.int().min(1).max(65_535).nullable().meta({
-      description: "Port of the load balancers or the Gateway, such as 443; null for that of the listener",
+      description: "Port of the load balancers or the Gateway, such as 443. If null, the listener's port is used",
     }),
     hostTemplate: z.string().nullable().meta({
       description:
-        "Host that each broker advertises, with {id} for its id, e.g. kafka-{id}.example.com; null for its address in addresses.brokers",
+        "Host that each broker advertises, where {id} is the broker id, such as kafka-{id}.example.com. If null, the address in addresses.brokers is used",
     }),
     bootstrapHost: z
       .string()
       .nullable()
       .meta({ description: "Host of the bootstrap Service, for annotations, routes and certificates; null for none" }),
     sharedHost: z.string().nullable().meta({
-      description: "Second bootstrap host, shared with a standby cluster: its DNS record leads to the active one",
+      description: "Second bootstrap host, shared with a standby cluster. Its DNS record points to the active cluster",
     }),
     mirrorPort: unprivilegedPortSchema.nullable().meta({
       description:
@@ -64,16 +70,18 @@ export const externalAccessSettings = defineSettingsSection({
     }),
     closed: z.boolean().meta({
       description:
-        "Brokers refuse clients outside, so that these move to where sharedHost leads; mirrorPort stays open",
+        "Brokers reject external clients, so that they reconnect to the cluster that sharedHost points to. mirrorPort stays open",
     }),
     certificate: certificate.nullable().meta({
-      description: "Certificate of the external listener, such as a public one; null for the nodes' own",
+      description:
+        "Certificate of the external listener, for example from a public CA. If null, the Kafka nodes' own certificate is used",
     }),
     annotations: z.record(z.string(), z.string()).meta({
-      description: "Annotations of each Service, or route with type gateway; {host} is its host, e.g. for external-dns",
+      description:
+        "Annotations of each Service, or of each route with type gateway. {host} is replaced with its host, for example for external-dns",
     }),
     bootstrapAnnotations: z.record(z.string(), z.string()).meta({
-      description: "Annotations of the bootstrap Service or route alone, which take precedence over annotations",
+      description: "Annotations of only the bootstrap Service or route. They take precedence over `annotations`",
     }),
     brokerAnnotations: z.array(z.record(z.string(), z.string())).meta({
       description: "Annotations of each broker's Service or route, by ordinal, e.g. for Elastic IPs; empty for none",
@@ -89,12 +97,19 @@ export const externalAccessSettings = defineSettingsSection({
       description: "How long a deployment waits for the address of a new load balancer; null to ignore their status",
     }),
     nodePorts: z.strictObject({
-      bootstrap: z.int().nullable().meta({ description: "Port of the nodes for the bootstrap Service; null for any" }),
-      first: z.int().nullable().meta({ description: "Port of the nodes for broker 0; the others count from it" }),
+      bootstrap: z
+        .int()
+        .nullable()
+        .meta({ description: "Node port of the bootstrap Service. If null, Kubernetes chooses it" }),
+      first: z
+        .int()
+        .nullable()
+        .meta({ description: "Node port of broker 0. The other brokers use the following ports" }),
     }),
-    trafficPolicy: z
-      .enum(["Cluster", "Local"])
-      .meta({ description: "Local keeps the client's address, where balancers ask nodes whether they have the pod" }),
+    trafficPolicy: z.enum(["Cluster", "Local"]).meta({
+      description:
+        "Local preserves the client's IP address, but the load balancer must check which Kubernetes nodes run the pod",
+    }),
   }),
   defaults: {
     enabled: false,

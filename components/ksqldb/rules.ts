@@ -19,7 +19,7 @@ const wildcardRemedy = ({ topics }: KsqldbSettingsView, topic: string): string =
     topic,
     topics.items.map(({ name }) => name),
   );
-  return names === undefined ? "" : `write ${names}; else `;
+  return names === undefined ? "" : `write ${names}; otherwise, `;
 };
 
 /**
@@ -49,7 +49,7 @@ export const KSQLDB_RULES: readonly ComponentRule<KsqldbSettingsView>[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Topics that ksqlDB may read or write are spelt as they are declared: else statements on the real ones are denied.",
+      "Topics that ksqlDB may read or write must be spelt as they are declared, because statements on the real topics are denied otherwise.",
     check: (stack) =>
       findUndeclaredTopics(stack).flatMap(({ key, topic, similar }) =>
         similar === undefined
@@ -58,8 +58,8 @@ export const KSQLDB_RULES: readonly ComponentRule<KsqldbSettingsView>[] = [
               {
                 path: `ksqldb.${key}`,
                 found: JSON.stringify(topic),
-                expected: `a topic of topics.items, such as ${similar}`,
-                remedy: `did you mean ${similar}? Else declare the topic in topics.items`,
+                expected: `a topic that is declared in topics.items, such as ${similar}`,
+                remedy: `did you mean ${similar}? Otherwise, declare the topic in topics.items`,
               },
             ],
       ),
@@ -68,7 +68,7 @@ export const KSQLDB_RULES: readonly ComponentRule<KsqldbSettingsView>[] = [
     id: "ksqldb-topic-undeclared",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Topics that ksqlDB may read or write are declared: others may not be there.",
+    summary: "Topics that ksqlDB may read or write should be declared, because other topics may not exist.",
     check: (stack) =>
       findUndeclaredTopics(stack).flatMap(({ key, topic, similar }) =>
         similar !== undefined
@@ -77,8 +77,8 @@ export const KSQLDB_RULES: readonly ComponentRule<KsqldbSettingsView>[] = [
               {
                 path: `ksqldb.${key}`,
                 found: JSON.stringify(topic),
-                expected: "a topic of topics.items",
-                remedy: `${wildcardRemedy(stack, topic)}declare the topic in topics.items, or take it out`,
+                expected: "a topic that is declared in topics.items",
+                remedy: `${wildcardRemedy(stack, topic)}declare the topic in topics.items, or remove it`,
               },
             ],
       ),

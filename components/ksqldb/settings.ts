@@ -22,21 +22,22 @@ export const ksqldbSettings = defineSettingsSection({
   key: "ksqldb",
   description: "ksqlDB",
   schema: schemaWithEnabledFlag({
-    image: imageSchema.meta({ description: "Image of ksqldb-server; it has a licence of Confluent's own" }),
-    replicas: countSchema.meta({ description: "Servers, which share the queries" }),
+    image: imageSchema.meta({ description: "Image of ksqldb-server, which is under Confluent's own licence" }),
+    replicas: countSchema.meta({ description: "Number of servers, which share the queries" }),
     resources: resourcesSchema,
     storage: z.strictObject({
       class: nodeStorageSchema.shape.class,
       data: quantitySchema.meta({ description: "Volume of each server, for the state of its queries" }),
     }),
-    reads: z.array(z.string()).meta({ description: "Topics that statements may read; * is every one" }),
+    reads: z.array(z.string()).meta({ description: "Topics that statements may read; * means all topics" }),
     writes: z.array(z.string()).meta({
-      description: "Declared topics that statements may write to, beside those that it makes, which begin with ksql_",
+      description:
+        "Declared topics that statements may write to, in addition to the topics that ksqlDB creates with the prefix ksql_",
     }),
     namespaces: namespaceNamesSchema.meta({
-      description: "Namespaces whose pods may connect to it; it has no authentication",
+      description: "Namespaces whose pods may connect to ksqlDB, which has no authentication",
     }),
-    aliases: serviceNamesSchema.meta({ description: "Further names of its Service ksqldb" }),
+    aliases: serviceNamesSchema.meta({ description: "Additional names of the Service ksqldb" }),
   }),
   defaults: {
     enabled: false,

@@ -47,22 +47,22 @@ export function mirrorConfigKeyProblem(
     const known = knownClientConfigKeys(client).filter((clientKey) => !MANAGED_CLIENT_KEYS.test(clientKey));
     if (known.includes(property)) return undefined;
     if (MANAGED_CLIENT_KEYS.test(property)) {
-      const expected = "another key, as this one follows from the cluster";
-      return { expected, remedy: "take it out, and use secret, mechanism and protocol of the cluster" };
+      const expected = "a key that the platform does not derive from the cluster's settings";
+      return { expected, remedy: "remove it, and use the cluster's secret, mechanism and protocol settings" };
     }
     const [guess] = suggestSimilarDottedKeys(property, known);
-    const remedy = guess === undefined ? "take it out" : `did you mean ${client}.${guess}?`;
-    return { expected: `a key that a ${client} knows`, remedy };
+    const remedy = guess === undefined ? "remove it" : `did you mean ${client}.${guess}?`;
+    return { expected: `a known ${client} property`, remedy };
   }
   if (ALLOWED_CONNECTOR_KEYS.includes(key)) return undefined;
-  if (ALWAYS_ENABLED_KEYS.test(key)) return { expected: "nothing here", remedy: "take it out: it is always on" };
+  if (ALWAYS_ENABLED_KEYS.test(key)) return { expected: "no value", remedy: "remove it, because it is always enabled" };
   const bare = (["producer", "consumer"] as const).find(
     (clientType) => knownClientConfigKeys(clientType).includes(key) && !MANAGED_CLIENT_KEYS.test(key),
   );
   const [guess] = bare === undefined ? suggestSimilarDottedKeys(key, ALLOWED_CONNECTOR_KEYS) : [`${bare}.${key}`];
   return {
     expected: `producer.<key>, consumer.<key>, or one of ${ALLOWED_CONNECTOR_KEYS.join(", ")}`,
-    remedy: guess === undefined ? "take it out" : `did you mean ${guess}?`,
+    remedy: guess === undefined ? "remove it" : `did you mean ${guess}?`,
   };
 }
 

@@ -29,11 +29,11 @@ const TOPIC_EXCLUSIONS: readonly TopicExclusion[] = [
   clusterLocalTopic("mm2.*\\.internal", "MirrorMaker's own"),
   clusterLocalTopic(".*\\.checkpoints\\.internal", "MirrorMaker's own"),
   clusterLocalTopic("heartbeats", "MirrorMaker's own"),
-  applicationTopic(".*\\.replica", "left out by Kafka for its ending"),
-  clusterLocalTopic("__.*", "internal to Kafka or a tool of it"),
-  toolTopic("_schemas", "a schema registry's"),
-  toolTopic("kafkasql-.*", "a schema registry's"),
-  toolTopic("registry-events", "a schema registry's"),
+  applicationTopic(".*\\.replica", "excluded by Kafka because of its suffix"),
+  clusterLocalTopic("__.*", "internal to Kafka or one of its tools"),
+  toolTopic("_schemas", "a schema registry's topic"),
+  toolTopic("kafkasql-.*", "a schema registry's topic"),
+  toolTopic("registry-events", "a schema registry's topic"),
   clusterLocalTopic("_kafka-platform.*", "the platform's own"),
   toolTopic(
     "(kafka-connect|kafka-mirror-maker|connect|connect-cluster|mirrormaker2-cluster)-(configs|offsets|status)",
@@ -43,8 +43,8 @@ const TOPIC_EXCLUSIONS: readonly TopicExclusion[] = [
   toolTopic("_confluent-ksql-.*", "where ksqlDB keeps its statements and its state"),
 ];
 /** MirrorMaker skips these names regardless of its settings. */
-const DOT_PREFIX_EXCLUSION = applicationTopic("\\..*", "left out by Kafka for the dot that it begins with");
-const INTERNAL_SUFFIX_EXCLUSION = applicationTopic(".*[.-]internal", "left out by Kafka 3.9 for its ending");
+const DOT_PREFIX_EXCLUSION = applicationTopic("\\..*", "excluded by Kafka because it begins with a dot");
+const INTERNAL_SUFFIX_EXCLUSION = applicationTopic(".*[.-]internal", "excluded by Kafka 3.9 because of its suffix");
 /**
  * This pattern is added to `topics.exclude` if the workers skip such names anyway, so that the connector config lists
  * every exclusion.

@@ -50,7 +50,7 @@ export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsV
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Of two entries for one cluster, to it and from it, at most one keeps topic names: else each record would be copied back and forth for ever.",
+      "If two entries copy to and from the same cluster, at most one may keep topic names, because each record would otherwise be copied back and forth forever.",
     check: (stack) => {
       const { mirrorMaker } = stack;
       const keepingNames = remoteClusterEntries(stack).filter(
@@ -70,9 +70,9 @@ export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsV
         return [
           {
             path: mirrorSettingPath(alias, "names"),
-            found: `same, from the cluster that ${opposite[0]} copies the same topics to by their names`,
-            expected: "prefix for one of them, or other topics",
-            remedy: `set ${mirrorSettingPath(alias, "names")}=prefix, or ${mirrorSettingPath(alias, "state")}=paused while the other one copies`,
+            found: `same, while ${opposite[0]} copies the same topics to that cluster under their own names`,
+            expected: "prefix for one of the entries, or different topics",
+            remedy: `set ${mirrorSettingPath(alias, "names")}=prefix, or ${mirrorSettingPath(alias, "state")}=paused while the other entry is copying`,
           },
         ];
       });
@@ -83,7 +83,7 @@ export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsV
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Replicated topics retain records for at least a day: records that expire while replication is stalled are lost.",
+      "Replicated topics should retain records for at least a day, because records that expire while replication is stalled are never copied.",
     check: (stack) => {
       if (!stack.mirrorMaker.enabled) return [];
       const findings = listNonAbsentMirrors(stack).flatMap(([alias, cluster]) => {
@@ -96,8 +96,8 @@ export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsV
             {
               path: mirrorTopicsSettingPath(alias, cluster),
               found: `${name}, whose retention.ms is ${formatDuration(age)}`,
-              expected: `at least ${MIN_RETENTION}: records that are deleted before they are copied are missing there`,
-              remedy: `set topics.items["${name}"].retention=${MIN_RETENTION}, or leave the topic out`,
+              expected: `at least ${MIN_RETENTION}`,
+              remedy: `set topics.items["${name}"].retention=${MIN_RETENTION}, or exclude the topic from replication`,
             },
           ];
         });

@@ -59,8 +59,9 @@ const JAVA_ONLY_SYNTAX = /\(\?|[*+?}]\+|&&|\\[QEAzZGhHRX]/;
 function patternProblem(pattern: string): Pick<RuleFinding, "expected" | "remedy"> | undefined {
   const [counted, least = "", most = ""] = RANGE_QUANTIFIER.exec(pattern) ?? [];
   if (counted !== undefined) {
-    const expected = "no comma in it: Kafka splits the list there";
-    if (most === "") return { expected, remedy: `write {${least}} and + in its place, as in [0-9]{${least}}[0-9]*` };
+    const expected = "a pattern without a comma";
+    if (most === "")
+      return { expected, remedy: `use {${least}} followed by a repetition instead, as in [0-9]{${least}}[0-9]*` };
     const each = [least, most].map((count) => JSON.stringify(pattern.replace(counted, `{${count}}`)));
     return { expected, remedy: `write a pattern for each number, from ${each.join(" to ")}` };
   }
@@ -73,8 +74,8 @@ function patternProblem(pattern: string): Pick<RuleFinding, "expected" | "remedy
   });
   if (!broken) return undefined;
   return pattern.includes(",")
-    ? { expected: "no comma in brackets: Kafka splits the list there", remedy: "write a pattern for each" }
-    : { expected: "a regular expression", remedy: 'write .* for any letters, as in "orders-.*"' };
+    ? { expected: "a pattern without a comma in brackets", remedy: "write a separate pattern for each alternative" }
+    : { expected: "a regular expression", remedy: 'use .* to match any characters, as in "orders-.*"' };
 }
 
 export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>[] = [
@@ -82,7 +83,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     id: "mirror-maker-without-cluster",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "MirrorMaker 2 has at least one other cluster: without one nothing is replicated.",
+    summary: "MirrorMaker 2 should have at least one other cluster to replicate to or from.",
     check: (stack) =>
       stack.mirrorMaker.enabled && remoteClusterEntries(stack).length === 0
         ? [
@@ -99,7 +100,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     id: "mirror-without-login",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A cluster with authentication has a Secret with the credentials.",
+    summary: "A cluster with authentication must have a Secret with the credentials.",
     check: ({ mirrorMaker }) =>
       Object.entries(mirrorMaker.clusters).flatMap(([alias, { protocol = "SASL_SSL", secret }]) =>
         !mirrorMaker.enabled || secret !== undefined || !protocol.startsWith("SASL_")
@@ -119,7 +120,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "The alias of a cluster is no part of a topic's name before a dot: MirrorMaker takes such a topic for one that came from there, and skips it.",
+      "A cluster's alias must not appear before a dot in a topic's name, because MirrorMaker assumes that such a topic came from that cluster and skips it.",
     check: ({ mirrorMaker, topics }) =>
       Object.entries(mirrorMaker.clusters).flatMap(([alias, { names = "prefix" }]) => {
         if (!mirrorMaker.enabled || names === "same") return [];
@@ -127,9 +128,9 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
         const hidden = topics.items.filter(({ name }) => mirroredTopicName(name, naming) === undefined);
         return hidden.slice(0, 1).map(({ name }) => ({
           path: `mirrorMaker.clusters.${alias}`,
-          found: `${alias}, which the topic ${name} has before a dot`,
-          expected: "an alias that no topic's name has there",
-          remedy: `call the cluster otherwise, such as ${alias}-cluster`,
+          found: `${alias}, which appears before a dot in the topic ${name}`,
+          expected: "an alias that is not part of a topic's name",
+          remedy: `choose another alias, such as ${alias}-cluster`,
         }));
       }),
   },
@@ -138,7 +139,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Replication in both directions prefixes topic names: else each record would be copied back and forth for ever.",
+      "Replication in both directions must prefix topic names, because each record would otherwise be copied back and forth forever.",
     check: ({ mirrorMaker }) =>
       Object.entries(mirrorMaker.clusters).flatMap(([alias, { direction, names }]) =>
         mirrorMaker.enabled && direction === "both" && names === "same"
@@ -157,7 +158,8 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     id: "mirror-pattern-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Patterns of topics and groups are regular expressions, without a comma in one: Kafka splits lists there.",
+    summary:
+      "Topic and group patterns must be regular expressions without commas, because Kafka splits the list at each comma.",
     check: (stack) =>
       configuredPatterns(stack).flatMap(([path, pattern]) => {
         const problem = patternProblem(pattern);
@@ -168,7 +170,8 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     id: "mirror-topic-unknown",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Topics that are copied by their names are spelt as they are declared: a misspelt one would never arrive.",
+    summary:
+      "Topics that are listed by name should be spelt as they are declared, because a misspelt topic would never be copied.",
     check: (stack) => {
       const { mirrorMaker, topics } = stack;
       const known = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
@@ -178,7 +181,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
         return literalTopicNames(splitPatternList(cluster.topics ?? mirrorMaker.topics)).flatMap((name) => {
           const [similar] = known.includes(name) ? [] : suggestSimilarWords(name, known);
           if (similar === undefined) return [];
-          const expected = `a topic of topics.items, such as ${similar}`;
+          const expected = `a topic that is declared in topics.items, such as ${similar}`;
           return [
             {
               path: mirrorTopicsSettingPath(alias, cluster),
@@ -196,7 +199,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     id: "mirror-topic-left-out",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A topic that is to be replicated doesn't have a name that MirrorMaker skips or rewrites.",
+    summary: "A replicated topic should not have a name that MirrorMaker skips or rewrites.",
     check: (stack) => {
       const { mirrorMaker, kafka } = stack;
       if (!mirrorMaker.enabled) return [];
@@ -215,16 +218,19 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
           const isRenamed = targetName !== name;
           if (why === undefined && !isRenamed) return [];
           const found =
-            why ?? (targetName === undefined ? `taken for one of ${to}` : `arrives as ${targetName} for its ending`);
+            why ??
+            (targetName === undefined
+              ? `mistaken for a topic that came from ${to}`
+              : `renamed to ${targetName} because of its suffix`);
           const upgradeHint =
             findTopicExclusion(name, { mirrorsInternalNames: true })?.whose === why
               ? ""
               : ", or run Kafka 4.0 or later";
           const isDeclared = stack.topics.items.some((topic) => topic.name === name);
           const isNamed = literalTopicNames(splitPatternList(cluster.topics ?? mirrorMaker.topics)).includes(name);
-          const other = isNamed ? `take it out of ${path}` : `write a pattern into ${path} that doesn't match it`;
-          const remedy = isDeclared || isRenamed ? "give it another name" : other;
-          const expected = "topics that MirrorMaker copies as they are";
+          const other = isNamed ? `remove it from ${path}` : `use a pattern in ${path} that does not match it`;
+          const remedy = isDeclared || isRenamed ? "rename the topic" : other;
+          const expected = "topics that MirrorMaker copies unchanged";
           return [{ path, found: `${name}, ${found}`, expected, remedy: `${remedy}${upgradeHint}` }];
         });
       });
@@ -238,7 +244,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Records above Kafka's default of 1 MiB are allowed by their topics: a replicated topic gets the configs of its source topic, not those of the source brokers.",
+      "A size limit above Kafka's default of 1 MiB should be set on the topics, because a replicated topic gets the configs of its source topic but not those of the source brokers.",
     check: (stack) => {
       const path = `kafka.config["${MAX_MESSAGE_BYTES_KEYS.brokers}"]`;
       const limit = stack.kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers];
@@ -252,15 +258,16 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
         ({ name, config }) => topics.includes(name) && config[MAX_MESSAGE_BYTES_KEYS.topic] === undefined,
       );
       if (topic === undefined) return [];
-      const remedy = `set topics.items["${topic.name}"].config["${MAX_MESSAGE_BYTES_KEYS.topic}"]=${limit}, and at others with such records`;
-      return [{ path, found: limit, expected: "the same at each topic that is copied", remedy }];
+      const remedy = `set topics.items["${topic.name}"].config["${MAX_MESSAGE_BYTES_KEYS.topic}"]=${limit}, and do the same for other topics with large records`;
+      return [{ path, found: limit, expected: "the same limit on each replicated topic", remedy }];
     },
   },
   {
     id: "mirror-config-unknown",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Additional properties are known to MirrorMaker or its clients, and aren't derived from other settings.",
+    summary:
+      "Additional properties must be known to MirrorMaker or its clients, and must not be derived from other settings.",
     check: ({ mirrorMaker }) => {
       const maps = [
         ["mirrorMaker.config", mirrorMaker.config] as const,

@@ -16,33 +16,34 @@ import {
 const alias = z
   .string()
   .regex(/^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/, { error: 'expected a short name such as "dr": a-z, 0-9 and -' });
-const patterns = (what: string) => z.array(z.string().min(1)).meta({ description: `Regular expressions of ${what}` });
+const patterns = (what: string) =>
+  z.array(z.string().min(1)).meta({ description: `Regular expressions that match ${what}` });
 
 const cluster = z.strictObject({
-  brokers: z.string().min(1).meta({ description: "Its brokers, host:port separated by commas" }),
+  brokers: z.string().min(1).meta({ description: "Brokers of the other cluster, as host:port separated by commas" }),
   protocol: z
     .enum(["PLAINTEXT", "SASL_PLAINTEXT", "SSL", "SASL_SSL"])
     .optional()
-    .meta({ description: "How to connect; default SASL_SSL" }),
+    .meta({ description: "Security protocol of the connection; default SASL_SSL" }),
   secret: existingSecretNameSchema.optional().meta({
     description:
-      "Secret in the namespace with sasl.jaas.config, and ca.crt unless authority is public, as this program makes them for users",
+      "Secret in the platform's namespace, in the format of a user's Secret. It must contain sasl.jaas.config, and also ca.crt unless authority is public",
   }),
   mechanism: z.enum(CONNECT_SASL_MECHANISMS).optional().meta({
     description: "SASL mechanism; default SCRAM-SHA-512, PLAIN for Azure Event Hubs and Confluent Cloud",
   }),
   authority: z.enum(["own", "public"]).optional().meta({
     description:
-      "CA of its brokers: own, the CA in ca.crt of the Secret; public, any CA that Java trusts; default own, public for Amazon MSK, Azure Event Hubs and Confluent Cloud",
+      "CA of the other cluster. own: the CA in the Secret's ca.crt; public: any CA that Java trusts. Default: public for Amazon MSK, Azure Event Hubs and Confluent Cloud, otherwise own",
   }),
   direction: z
     .enum(["to", "from", "both"])
     .optional()
     .meta({ description: "Whether records are copied to that cluster, from it, or both; default to" }),
-  names: z
-    .enum(["prefix", "same"])
-    .optional()
-    .meta({ description: "prefix: a topic arrives as <alias>.<topic>; same: under its own name; default prefix" }),
+  names: z.enum(["prefix", "same"]).optional().meta({
+    description:
+      "prefix: the copy of a topic is named <alias>.<topic>; same: the copy keeps the topic's name; default prefix",
+  }),
   topics: patterns("the topics that are copied; default mirrorMaker.topics").optional(),
   groups: patterns("the consumer groups whose offsets are replicated; default mirrorMaker.groups").optional(),
   replicationFactor: countSchema
@@ -51,17 +52,17 @@ const cluster = z.strictObject({
   state: z
     .enum(CONNECTOR_STATES)
     .optional()
-    .meta({ description: "absent deletes its connectors; topics that were copied stay" }),
+    .meta({ description: "absent deletes the connectors for this cluster. Topics that were already copied are kept" }),
   config: propertyMapSchema
     .optional()
-    .meta({ description: "As mirrorMaker.config, for replication to and from that cluster" }),
+    .meta({ description: "Like mirrorMaker.config, but only for replication to and from that cluster" }),
 });
 
 export const mirrorMakerSettings = defineSettingsSection({
   key: "mirrorMaker",
   description: "MirrorMaker 2",
   schema: schemaWithEnabledFlag({
-    alias: alias.meta({ description: "Alias of this cluster in the others" }),
+    alias: alias.meta({ description: "Alias under which the other clusters know this cluster" }),
     replicas: countSchema.meta({ description: "Workers" }),
     heap: heapSizeSchema.meta({ description: "JVM heap of each worker" }),
     resources: resourcesSchema,
@@ -70,7 +71,7 @@ export const mirrorMakerSettings = defineSettingsSection({
     groups: patterns("the consumer groups whose offsets are replicated"),
     config: propertyMapSchema.meta({
       description:
-        "Further settings of MirrorMaker's connectors, such as offset.lag.max; producer.<key> and consumer.<key> for the clients that write and read records",
+        "Additional config of MirrorMaker's connectors, such as offset.lag.max. Use producer.<key> and consumer.<key> for the clients that write and read records",
     }),
     clusters: z.record(alias, cluster).meta({ description: "The other clusters, by alias" }),
   }),

@@ -18,7 +18,8 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
     id: "shared-host-copied",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "MirrorMaker reaches another cluster by that cluster's own names: the shared host can lead to this stack.",
+    summary:
+      "MirrorMaker must connect to another cluster through that cluster's own hosts, because after a failover the shared host points to this stack.",
     check: (stack) => {
       const shared = sharedFailoverHost(stack);
       if (!stack.mirrorMaker.enabled || shared === undefined) return [];
@@ -27,7 +28,7 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
         .map(([alias, { brokers }]) => ({
           path: mirrorSettingPath(alias, "brokers"),
           found: `${brokers}, with externalAccess.sharedHost`,
-          expected: "names of that cluster alone: after a failover the shared host leads to this stack",
+          expected: "hosts that belong only to that cluster",
           remedy: `set ${mirrorSettingPath(alias, "brokers")}=<its bootstrapHost>:<its mirrorPort>`,
         }));
     },
@@ -36,7 +37,8 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
     id: "shared-host-own",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "The shared host is none of the cluster's own names: those keep leading to it after a failover.",
+    summary:
+      "The shared host must differ from the cluster's own hosts, because those must still point to this cluster after a failover.",
     check: (stack) => {
       const [shared, access] = [sharedFailoverHost(stack), stack.externalAccess];
       const ownAccess = { ...access, bootstrapHost: access.bootstrapHost ?? null, sharedHost: null };
@@ -45,26 +47,28 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
       )
         return [];
       const path = "externalAccess.sharedHost";
-      const found = `${shared}, also the bootstrapHost or a broker's host`;
-      return [{ path, found, expected: "a name that neither cluster has otherwise", remedy: `change ${path}` }];
+      const found = `${shared}, which is also the bootstrapHost or a broker's host`;
+      return [
+        { path, found, expected: "a host that neither cluster uses for anything else", remedy: `change ${path}` },
+      ];
     },
   },
   {
     id: "mirror-port-unreachable",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "The listener for a standby's MirrorMaker has its own port on load balancers or a Gateway.",
+    summary: "The listener for a standby's MirrorMaker must have its own port, on load balancers or a Gateway.",
     check: ({ externalAccess: access }) => {
       const { enabled, type, mirrorPort = null } = access;
       if (!enabled || mirrorPort === null) return [];
       const path = "externalAccess.mirrorPort";
       if (type === "nodePort") {
-        const expected = "type loadBalancer or gateway: it has no node ports";
+        const expected = "type loadBalancer or gateway, because this listener has no node ports";
         return [{ path, found: `${mirrorPort}, with type nodePort`, expected, remedy: `set ${path}=null` }];
       }
       if (mirrorPort !== access.advertisedPort) return [];
-      const found = `${mirrorPort}, also of externalAccess.advertisedPort`;
-      return [{ path, found, expected: "a port of its own", remedy: `change ${path}` }];
+      const found = `${mirrorPort}, which is also used by externalAccess.advertisedPort`;
+      return [{ path, found, expected: "a port that is not in use", remedy: `change ${path}` }];
     },
   },
 ];

@@ -15,7 +15,7 @@ const PROMETHEUS_LOOKBACK_MS = 300_000;
 const intervalFinding = (interval: number) => ({
   path: "monitoring.interval",
   found: formatDuration(interval),
-  expected: `${formatDuration(MAX_SCRAPE_INTERVAL_MS)} at most`,
+  expected: `at most ${formatDuration(MAX_SCRAPE_INTERVAL_MS)}`,
   remedy: `set monitoring.interval=${formatDuration(MAX_SCRAPE_INTERVAL_MS)}, or less`,
 });
 
@@ -26,15 +26,16 @@ export const MONITORING_RULES: readonly ComponentRule<
     id: "receivers-without-operator",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Alert receivers need Prometheus Operator; without it they belong in Alertmanager's own configuration.",
+    summary:
+      "Alert receivers require Prometheus Operator. Without it, they must be defined in Alertmanager's own configuration.",
     check: ({ monitoring: { enabled, operator, notify } }) =>
       enabled && !operator && [notify.slack, notify.pagerduty, notify.email].some((receiver) => receiver !== null)
         ? [
             {
               path: "monitoring.notify",
               found: "receivers with monitoring.operator false",
-              expected: "none, or the operator",
-              remedy: "set monitoring.operator=true, or name the receivers in Alertmanager's own file",
+              expected: "no receivers, or monitoring.operator true",
+              remedy: "set monitoring.operator=true, or define the receivers in Alertmanager's own configuration",
             },
           ]
         : [],
@@ -44,7 +45,7 @@ export const MONITORING_RULES: readonly ComponentRule<
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Prometheus scrapes every five minutes at least: it forgets samples after that, and alerts would have no data.",
+      "The scrape interval must be at most five minutes, because Prometheus ignores older samples and alerts would have no data.",
     check: ({ monitoring: { enabled, interval } }) =>
       enabled && interval > PROMETHEUS_LOOKBACK_MS ? [intervalFinding(interval)] : [],
   },
@@ -52,7 +53,8 @@ export const MONITORING_RULES: readonly ComponentRule<
     id: "scrapes-far-apart",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Prometheus scrapes every two minutes at least: with a longer interval alerts fire while a pod restarts.",
+    summary:
+      "The scrape interval should be at most two minutes, because with a longer interval alerts fire while a pod restarts.",
     check: ({ monitoring: { enabled, interval } }) =>
       enabled && interval > MAX_SCRAPE_INTERVAL_MS && interval <= PROMETHEUS_LOOKBACK_MS
         ? [intervalFinding(interval)]
@@ -63,16 +65,16 @@ export const MONITORING_RULES: readonly ComponentRule<
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "An email receiver has `from` and `smarthost`: if Alertmanager's global configuration lacks them too, Prometheus Operator stops configuring it for all its users.",
+      "An email receiver must have `from` and `smarthost`. If Alertmanager's global configuration also lacks them, Prometheus Operator stops configuring Alertmanager for all its users.",
     check: ({ monitoring: { enabled, operator, notify } }) =>
       enabled && operator && notify.email && !(notify.email.from && notify.email.smarthost)
         ? [
             {
               path: "monitoring.notify.email",
-              found: notify.email.from ? "no mail server" : notify.email.smarthost ? "no sender" : "a mailbox alone",
+              found: notify.email.from ? "no mail server" : notify.email.smarthost ? "no sender" : "only a recipient",
               expected: "from and smarthost",
               remedy:
-                "set monitoring.notify.email.from=<address> and monitoring.notify.email.smarthost=<host:port>, or override the rule where Alertmanager's global configuration has both",
+                "set monitoring.notify.email.from=<address> and monitoring.notify.email.smarthost=<host:port>, or allow this rule if Alertmanager's global configuration has both",
             },
           ]
         : [],
@@ -81,14 +83,15 @@ export const MONITORING_RULES: readonly ComponentRule<
     id: "jmx-exporter-without-image",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "The JMX exporter needs an image with its agent: the jar is too large for a ConfigMap.",
+    summary:
+      "The JMX exporter must have an image that contains its Java agent, because the jar is too large for a ConfigMap.",
     check: ({ monitoring: { enabled, nodes } }) =>
       enabled && nodes.exporter === "jmx" && nodes.jmx.image === null
         ? [
             {
               path: "monitoring.nodes.jmx.image",
               found: "null",
-              expected: "an image that holds the agent",
+              expected: "an image that contains the Java agent",
               remedy:
                 "set monitoring.nodes.jmx.image=ghcr.io/adobe/koperator/jmx-javaagent:1.5.0, or monitoring.nodes.exporter=reporter",
             },
@@ -99,7 +102,8 @@ export const MONITORING_RULES: readonly ComponentRule<
     id: "metric-name-with-comma",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Names of further metrics have no comma, which separates them in the reporter's list.",
+    summary:
+      "Patterns of additional metrics must not contain commas, because the reporter splits its list at each comma.",
     check: ({ monitoring: { enabled, nodes } }) =>
       nodes.include.flatMap((text, index) =>
         enabled && nodes.exporter === "reporter" && text.includes(",")
@@ -108,7 +112,7 @@ export const MONITORING_RULES: readonly ComponentRule<
                 path: `monitoring.nodes.include[${index}]`,
                 found: text,
                 expected: "a regular expression without commas",
-                remedy: "write two entries, or a dot in place of the comma",
+                remedy: "write two entries, or replace the comma with a dot",
               },
             ]
           : [],

@@ -16,29 +16,31 @@ export const monitoringSettings = defineSettingsSection({
       namespace: z
         .string()
         .nullable()
-        .meta({ description: "Where Prometheus runs; network policies allow ingress from there" }),
-      labels: labelsSchema.meta({ description: "Labels of its pods" }),
+        .meta({ description: "Namespace in which Prometheus runs. Network policies allow ingress from it" }),
+      labels: labelsSchema.meta({ description: "Labels of the Prometheus pods" }),
     }),
     operator: z.boolean().meta({
       description:
-        "Whether Prometheus Operator is there and gets its objects; false puts the same into a ConfigMap, for a Prometheus without it",
+        "true: create objects for Prometheus Operator; false: write the same configuration to a ConfigMap, for a Prometheus without the operator",
     }),
     labels: labelsSchema.meta({
-      description: "Labels by which the operator's Prometheus picks its objects, e.g. release: kube-prometheus-stack",
+      description:
+        "Labels with which the operator's Prometheus selects its objects, for example release: kube-prometheus-stack",
     }),
     interval: durationSchema.meta({ description: "Time between two scrapes; default 30s" }),
     nodes: z.strictObject({
       exporter: z.enum(["reporter", "jmx"]).meta({
-        description:
-          "How brokers and controllers expose metrics: the reporter that comes with the program, or the JMX exporter",
+        description: "How brokers and controllers expose metrics: with the bundled reporter, or with the JMX exporter",
       }),
       include: z.array(regexSetting("kafka_log_log_size")).meta({
         description:
-          "Further metrics of brokers and controllers, updated without a restart: regular expressions of names, or MBeans for jmx",
+          "Additional metrics of brokers and controllers, as regular expressions of metric names (of MBeans for jmx). Changes need no restart",
       }),
       jmx: z.strictObject({
-        image: imageSchema.nullable().meta({ description: "Image that holds the JMX exporter's agent; for jmx" }),
-        jar: z.string().meta({ description: "Path of the agent in it" }),
+        image: imageSchema
+          .nullable()
+          .meta({ description: "Image that contains the JMX exporter's Java agent. Used only with the exporter jmx" }),
+        jar: z.string().meta({ description: "Path of the Java agent in the image" }),
       }),
     }),
     exporter: z

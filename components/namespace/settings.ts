@@ -12,7 +12,7 @@ export const namespaceSettings = defineSettingsSection({
     name: z.string().meta({ description: "Namespace of the platform; a DNS label" }),
     create: z.boolean().meta({
       description:
-        "false uses an existing namespace and never deletes it; one that the stack creates is deleted with the stack, with all records",
+        "If true, the stack creates the namespace, and deletes it with all records when it is destroyed. If false, the stack uses an existing namespace and never deletes it",
     }),
     clusterDomain: z
       .string()
@@ -20,13 +20,13 @@ export const namespaceSettings = defineSettingsSection({
         error: 'expected a DNS domain such as "cluster.local", without a dot at its end',
       })
       .meta({ description: "DNS domain of the Kubernetes cluster" }),
-    istioInjection: z.boolean().meta({ description: "Label istio-injection=enabled on the namespace" }),
+    istioInjection: z.boolean().meta({ description: "Adds the label istio-injection=enabled to the namespace" }),
     podSecurity: z
       .enum(["restricted", "baseline", "privileged"])
       .meta({ description: "Pod Security Standard that the namespace enforces" }),
     podUser: z.literal([1000, "assigned"]).nullable().meta({
       description:
-        "User id of all pods; assigned leaves it to OpenShift. null keeps what a running stack has, and is assigned for a new stack on OpenShift and 1000 otherwise",
+        "User id of all pods; assigned lets OpenShift choose it. If null, a running stack keeps its value, and a new stack gets assigned on OpenShift and 1000 elsewhere",
     }),
     quota: z
       .strictObject({ cpu: cpuSchema, memory: quantitySchema, storage: quantitySchema })
@@ -34,16 +34,16 @@ export const namespaceSettings = defineSettingsSection({
       .meta({ description: "ResourceQuota over all pods and claims of the namespace; null for none" }),
     limitRange: z
       .strictObject({
-        default: containerSize.meta({ description: "Limits of containers without any" }),
-        defaultRequest: containerSize.meta({ description: "Requests of containers without any" }),
-        max: containerSize.meta({ description: "Most that a container may have" }),
+        default: containerSize.meta({ description: "Default limits for containers that specify none" }),
+        defaultRequest: containerSize.meta({ description: "Default requests for containers that specify none" }),
+        max: containerSize.meta({ description: "Maximum resources of a container" }),
       })
       .partial()
       .nullable()
       .meta({ description: "LimitRange for the namespace's containers; null for none" }),
     imagePullSecrets: z.array(existingSecretNameSchema).meta({
       description:
-        "Secrets in the namespace, of type kubernetes.io/dockerconfigjson, by which its pods pull images; for them a new stack's namespace is made beforehand, with namespace.create=false",
+        "Secrets of type kubernetes.io/dockerconfigjson that pods use to pull images. For a new stack, create the namespace and the Secrets first, and set namespace.create=false",
     }),
   }),
   defaults: {

@@ -30,8 +30,8 @@ export function findAvroSchemaProblem(text: string): { readonly why: string; rea
     const [, name] = /^undefined type name: (.*[.A-Z].*)$/.exec(why) ?? [];
     if (name === undefined) return { why };
     return {
-      why: `the type ${name} is not in it, and a schema stands for itself`,
-      remedy: `write the type out where it is first used: "type": { "type": "record", "name": "${name}", "fields": […] }`,
+      why: `the type ${name} is not defined in the schema, which must be self-contained`,
+      remedy: `define the type where it is first used: "type": { "type": "record", "name": "${name}", "fields": […] }`,
     };
   }
 }
@@ -73,7 +73,7 @@ function findIncompatibilities(
         ? fieldIncompatibilities(writer, reader, direction, path)
         : nestedIncompatibilities(writer, reader, direction, path);
     const why = getErrorMessage(error);
-    return inside.length > 0 ? inside : [{ field, why: `does not fit: ${why}` }];
+    return inside.length > 0 ? inside : [{ field, why: `is incompatible: ${why}` }];
   }
 }
 
@@ -91,8 +91,10 @@ function nameMismatch(
   // An alias without a dot would be resolved in the new namespace.
   const alias = oldName.includes(".") || !newName.includes(".") ? oldName : `.${oldName}`;
   return {
-    why: `is named ${newName}, and was ${oldName}`,
-    remedy: back ? `add "aliases": ["${alias}"] beside its name` : `name it ${oldName} again, as consumers know it`,
+    why: `is named ${newName}, but was named ${oldName}`,
+    remedy: back
+      ? `add "aliases": ["${alias}"] next to its name`
+      : `rename it back to ${oldName}, which is the name that consumers know`,
   };
 }
 
@@ -108,12 +110,12 @@ function symbolMismatch(
   const [first = ""] = reader.symbols;
   return back
     ? {
-        why: `no longer has the symbol ${names}, which is in records`,
-        remedy: `keep ${names}, or give the enum a default for it: "default": "${first}"`,
+        why: `no longer has the symbol ${names}, which existing records may contain`,
+        remedy: `keep ${names}, or give the enum a default: "default": "${first}"`,
       }
     : {
-        why: `has the new symbol ${names}, which consumers of the version before cannot read: its enum has no default`,
-        remedy: `first add "default": "${first}" to the enum by a version of its own, and ${names} once all consumers have that`,
+        why: `has the new symbol ${names}, which consumers of the previous version cannot read because its enum has no default`,
+        remedy: `first add "default": "${first}" to the enum in a separate version, and add ${names} once all consumers use that version`,
       };
 }
 
@@ -155,7 +157,7 @@ function fieldIncompatibilities(
     if (field.defaultValue() !== undefined) return [];
     return direction.back
       ? [{ field: name, why: "is new and has no default", remedy: `give ${name} a default` }]
-      : [{ field: name, why: "is gone and had no default", remedy: `keep ${name}` }];
+      : [{ field: name, why: "was removed and had no default", remedy: `keep ${name}` }];
   });
 }
 

@@ -14,7 +14,7 @@ export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySetting
     id: "schema-unreadable",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Each declared schema is valid Avro, in JSON.",
+    summary: "Each declared schema must be valid Avro in JSON format.",
     check: ({ schemaRegistry: { enabled, schemas } }) =>
       Object.entries(schemas).flatMap(([subject, schema]) => {
         const problem = enabled ? findAvroSchemaProblem(schema) : undefined;
@@ -23,10 +23,10 @@ export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySetting
           {
             path: schemaKeyPath(subject),
             found: schema.length > 60 ? `${schema.slice(0, 60)}…` : schema,
-            expected: `an Avro schema, or the path of its file from the folder of Pulumi.yaml: ${problem.why}`,
+            expected: `an Avro schema, or the path of its file relative to Pulumi.yaml: ${problem.why}`,
             remedy:
               problem.remedy ??
-              `put it right, or name its file: schemaRegistry.schemas: { ${JSON.stringify(subject)}: schemas/name.avsc }`,
+              `correct the schema, or refer to its file: schemaRegistry.schemas: { ${JSON.stringify(subject)}: schemas/name.avsc }`,
           },
         ];
       }),
@@ -36,7 +36,7 @@ export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySetting
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The subject of a declared schema names a declared topic, as producers look for <topic>-value and <topic>-key.",
+      "A schema's subject should refer to a declared topic, because producers look up <topic>-value and <topic>-key.",
     check: ({ schemaRegistry: { enabled, schemas }, topics }) => {
       const names = topics.items.map(({ name }) => name);
       return Object.keys(schemas).flatMap((subject) => {
@@ -46,8 +46,8 @@ export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySetting
         return [
           {
             path: schemaKeyPath(subject),
-            found: `${topic}, which is no declared topic`,
-            expected: "the name of a topic and -value or -key",
+            found: `${topic}, which is not a declared topic`,
+            expected: "a topic's name followed by -value or -key",
             remedy:
               guess === undefined ? `declare the topic: topics.items: { ${topic}: {} }` : `did you mean ${guess}?`,
           },

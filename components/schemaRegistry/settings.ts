@@ -15,16 +15,18 @@ export const schemaRegistrySettings = defineSettingsSection({
   schema: schemaWithEnabledFlag({
     distribution: z.enum(SCHEMA_REGISTRY_KINDS).meta({
       description:
-        "Which registry runs; both have Confluent's API at the same names and ports. Confluent's has a licence of its own",
+        "Which registry to run. Both provide Confluent's API under the same names and ports. Confluent's registry is under Confluent's own licence",
     }),
-    image: imageSchema.nullable().meta({ description: "Its image; null for the distribution's own" }),
-    replicas: countSchema.optional().meta({ description: "Pods; default 2, or 1 with one broker" }),
+    image: imageSchema
+      .nullable()
+      .meta({ description: "Image of the registry. If null, the distribution's default image is used" }),
+    replicas: countSchema.optional().meta({ description: "Number of pods. Default: 2, or 1 if there is one broker" }),
     resources: resourcesSchema,
     compatibility: z
       .enum(COMPATIBILITY_LEVELS)
       .meta({ description: "Compatibility level that a new version of a schema must meet" }),
     applicationsRegister: z.boolean().meta({
-      description: "Whether applications may register schemas; otherwise only those of the stack file exist",
+      description: "Whether applications may register schemas. If false, only the schemas in the stack file exist",
     }),
     schemas: z
       .record(
@@ -37,7 +39,7 @@ export const schemaRegistrySettings = defineSettingsSection({
       )
       .meta({
         description:
-          "Avro schemas by subject, such as user.events-value: each the path of its .avsc file from the folder of Pulumi.yaml, or the schema itself",
+          "Avro schemas by subject, such as user.events-value. Each value is the schema itself, or the path of an .avsc file relative to Pulumi.yaml",
       }),
     aliases: z
       .array(
@@ -45,7 +47,7 @@ export const schemaRegistrySettings = defineSettingsSection({
           .string()
           .regex(/^[a-z](?:[-a-z0-9]{0,61}[a-z0-9])?$/, { error: 'expected a name such as "schema-registry-service"' }),
       )
-      .meta({ description: "Further names of its Service" }),
+      .meta({ description: "Additional names of the registry's Service" }),
   }),
   // The sizes come from the voicecore preset, which is the only preset that specifies any.
   defaults: {

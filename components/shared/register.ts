@@ -172,7 +172,7 @@ function readIssuedValue(
   const value = secretData.apply((keys) => {
     if (isSecret && keys && !keys[key])
       throw new Error(
-        `Secret ${secret}: found the keys ${Object.keys(keys).join(", ")}; expected ${key}: add it there`,
+        `Secret ${secret}: found the keys ${Object.keys(keys).join(", ")}, expected ${key}; add that key to the Secret`,
       );
     return Buffer.from(keys?.[key] ?? "", "base64").toString();
   });
@@ -234,7 +234,7 @@ function resourceLookup(
   const resource = (path: string): pulumi.Resource => {
     const [id = "", ...within] = path.split("/");
     const found = resources.get(id);
-    if (found === undefined) throw new Error(`${name}${path}: expected something of that id before`);
+    if (found === undefined) throw new Error(`${name}${path}: expected an earlier object with that id`);
     return found instanceof PlatformComponent && within.length > 0 ? found.made.resource(within.join("/")) : found;
   };
   const one = <K extends KubernetesKind>(kind: K, path: string): InstanceType<(typeof RESOURCE_CLASS_BY_KIND)[K]> => {
@@ -284,5 +284,5 @@ function resolveDeferred(value: unknown, find: (name: string) => StringInput | u
 }
 
 function throwUnknownValue(name: string): never {
-  throw new Error(`${name}: expected a value that something registered before has`);
+  throw new Error(`${name}: expected a value from an object that is already registered`);
 }

@@ -89,6 +89,6 @@ function fillPlaceholders(line: string, values: ShellTemplateValues): string[] {
 }
 
 function placeholderValue(name: string, values: ShellTemplateValues): ShellTemplateValues[string] {
-  if (!(name in values)) throw new Error(`shell that pods run: nothing stands for __${name}__`);
+  if (!(name in values)) throw new Error(`the pod's shell script has no value for the placeholder __${name}__`);
   return values[name];
 }

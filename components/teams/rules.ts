@@ -13,22 +13,22 @@ export const SELF_SERVICE_RULES: readonly ComponentRule<TeamRequestsSettingsView
     id: "team-requests-without-login",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "`teams.*.requests` needs a security mode with authentication.",
+    summary: "`teams.*.requests` requires a security mode with authentication.",
     check: (stack) =>
       findSaslEndpoint(stack)?.used === true
         ? []
         : selfServiceTeams(stack).map((team) => ({
             path: requestsPath(team),
-            found: "true, while applications connect without a login",
-            expected: "a security mode with logins",
-            remedy: "set security.mode=scram, or leave requests out and give the team a file",
+            found: "true, while applications connect without authentication",
+            expected: "a security mode with authentication",
+            remedy: "set security.mode=scram, or remove requests and give the team a file",
           })),
   },
   {
     id: "team-in-two-places",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A team declares its topics and users in its namespaces or in a file, not in both.",
+    summary: "A team must declare its topics and users either in its namespaces or in a file, but not in both.",
     check: (stack) =>
       selfServiceTeams(stack)
         .filter(
@@ -37,16 +37,16 @@ export const SELF_SERVICE_RULES: readonly ComponentRule<TeamRequestsSettingsView
         )
         .map((team) => ({
           path: requestsPath(team),
-          found: `true, beside a file of team ${team.name}`,
-          expected: "one of them",
-          remedy: `move the file's text into a ConfigMap of the team, or take ${requestsPath(team)} out`,
+          found: `true, while team ${team.name} also has a file`,
+          expected: "either requests or a file",
+          remedy: `move the file's contents into a ConfigMap of the team, or remove ${requestsPath(team)}`,
         })),
   },
   {
     id: "service-account-of-team",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "In the namespace of a team with `requests`, only the team maps ServiceAccounts to users.",
+    summary: "In the namespace of a team with `requests`, only that team may map ServiceAccounts to users.",
     check: (stack) => {
       const teamByNamespace = new Map(
         selfServiceTeams(stack).flatMap((team) => team.namespaces.map((namespace) => [namespace, team] as const)),
@@ -60,8 +60,8 @@ export const SELF_SERVICE_RULES: readonly ComponentRule<TeamRequestsSettingsView
                 {
                   path: formatSettingPath(["users", "items", name, "serviceAccounts"]),
                   found: `${account}, in a namespace of team ${team.name}`,
-                  expected: "an account of another namespace",
-                  remedy: `have team ${team.name} ask for the user, with its account`,
+                  expected: "a ServiceAccount in another namespace",
+                  remedy: `have team ${team.name} request the user with this ServiceAccount`,
                 },
               ];
         }),

@@ -14,25 +14,27 @@ const contact = z
   .string()
   .min(1)
   .nullable()
-  .meta({ description: "Whom to ask, such as a chat channel; null for nobody" });
+  .meta({ description: "How to reach the team, such as a chat channel; null for none" });
 
 const limits = z.strictObject({
-  partitions: countSchema.optional().meta({ description: "Partitions of all its topics; default no limit" }),
+  partitions: countSchema
+    .optional()
+    .meta({ description: "Maximum number of partitions across the team's topics; default no limit" }),
   storage: retentionBytesSchema.optional().meta({
     description:
-      "Sum of partitions × retentionBytes of its topics, each record counted once, e.g. 100Gi; default no limit",
+      "Maximum storage, as the sum of partitions × retentionBytes of the team's topics without replicas, such as 100Gi; default no limit",
   }),
-  retention: retentionSchema.optional().meta({ description: "Longest retention of a topic; default no limit" }),
+  retention: retentionSchema.optional().meta({ description: "Maximum retention of a topic; default no limit" }),
   producerRate: byteRateSchema
     .optional()
-    .meta({ description: "Bytes per second and broker that each of its users may write; default no limit" }),
-  consumerRate: byteRateSchema
-    .optional()
-    .meta({ description: "Bytes per second and broker that each of its users may read; default no limit" }),
+    .meta({ description: "Bytes per second that each of the team's users may write to each broker; default no limit" }),
+  consumerRate: byteRateSchema.optional().meta({
+    description: "Bytes per second that each of the team's users may read from each broker; default no limit",
+  }),
 });
 
 const configs = z.array(z.string().min(1)).meta({
-  description: "Topic configs that it may set beside those that every team may, e.g. segment.ms",
+  description: "Topic configs that the team may set in addition to those that all teams may set, such as segment.ms",
 });
 
 const name = /^[a-zA-Z0-9][a-zA-Z0-9._-]*$/;
@@ -40,42 +42,47 @@ const name = /^[a-zA-Z0-9][a-zA-Z0-9._-]*$/;
 const team = z.strictObject({
   contact: contact.optional(),
   namespaces: namespaceNamesSchema.optional().meta({
-    description: "Client namespaces of its applications, which get its logins; default one with the team's name",
+    description:
+      "Client namespaces of the team's applications, which receive its users' Secrets. Default: the namespace with the team's name",
   }),
   prefixes: z
     .array(
       z.string().regex(/^[a-zA-Z0-9][a-zA-Z0-9._-]*[._-]$/, {
-        error: 'expected the beginning of names, with ".", "-" or "_" at its end',
+        error: 'expected a prefix that ends with ".", "-" or "_"',
       }),
     )
     .optional()
-    .meta({ description: "Beginnings of its topics, groups and transactional ids; default <team>." }),
+    .meta({ description: "Prefixes of the team's topics, groups and transactional ids; default <team>." }),
   names: z
     .array(z.string().regex(name, { error: "expected a name of a-z A-Z 0-9 . _ -" }))
     .optional()
-    .meta({ description: "Single older names that are the team's as well; they win over another team's prefix" }),
-  limits: limits.optional().meta({ description: "In place of those of teams.defaults, key by key" }),
+    .meta({
+      description:
+        "Individual existing names that also belong to the team. They take precedence over another team's prefix",
+    }),
+  limits: limits.optional().meta({ description: "Overrides the limits in teams.defaults, key by key" }),
   configs: configs.optional(),
   requests: z.boolean().optional().meta({
-    description: "Whether it asks by labelled ConfigMaps in its namespaces, in place of a file; default false",
+    description:
+      "Whether the team declares its topics and users in labelled ConfigMaps in its namespaces instead of in a file; default false",
   }),
 });
 
 const teams = z.strictObject({
-  folder: z.string().min(1).meta({ description: "Folder with the teams' files, from that of Pulumi.yaml" }),
+  folder: z.string().min(1).meta({ description: "Folder that contains the teams' files, relative to Pulumi.yaml" }),
   grace: durationSchema.meta({
     description:
-      "With requests: time until a user that no request has any more is locked, and a topic with state absent deleted",
+      "For teams with requests: the delay before a user that is no longer requested is locked, and before a topic with state absent is deleted",
   }),
   defaults: z.strictObject({
     contact: contact.meta({
-      description: "Whom teams ask about the platform, such as a chat channel; null for nobody",
+      description: "How teams reach the platform's owner, such as a chat channel; null for none",
     }),
-    limits: limits.meta({ description: "Most that a team may have" }),
+    limits: limits.meta({ description: "Default limits of each team" }),
     configs,
   }),
   items: z.record(z.string(), team).meta({
-    description: "Team → what it has; {} is a whole team, whose topics and users are in <team>.yaml",
+    description: "Teams by name. An empty entry, {}, is enough. A team's topics and users are in <team>.yaml",
   }),
 });
 

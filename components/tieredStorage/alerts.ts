@@ -29,7 +29,8 @@ function errorRateAlert(what: string, action: "copy" | "fetch" | "delete") {
 export const TIERED_STORAGE_ALERTS = {
   KafkaTieredCopyFailing: { ...errorRateAlert("copy segments", "copy"), for: "15m", severity: "warning" },
   KafkaTieredCopyLagHigh: {
-    summary: "Segments that {{ $labels.pod }} has yet to copy take {{ $value | humanize }} % of its volume",
+    summary:
+      "Segments that {{ $labels.pod }} has not copied to remote storage yet use {{ $value | humanize }} % of its volume",
     runbook: RUNBOOK,
     threshold: 10,
     unit: "percent",

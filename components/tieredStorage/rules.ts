@@ -40,9 +40,9 @@ function findIncompleteSettings({
   return [
     ...when(bucket !== null && claim !== null, {
       path: "tieredStorage.claim",
-      found: `${formatRedacted(claim)} beside a bucket`,
-      expected: "one store",
-      remedy: "take one of the two out",
+      found: `${formatRedacted(claim)}, together with a bucket`,
+      expected: "either a bucket or a claim",
+      remedy: "remove one of the two",
     }),
     ...when(bucket !== null && endpoint === null && region === null, {
       path: "tieredStorage.region",
@@ -53,8 +53,8 @@ function findIncompleteSettings({
     ...when(sources !== 1, {
       path: "tieredStorage.plugin",
       found: sources === 0 ? "nothing" : "an image and archives",
-      expected: "either an image or archives, as Kafka brings no plugin of its own",
-      remedy: "name one of the two, see docs/tiered-storage.md",
+      expected: "either an image or archives, because Kafka does not include a plugin",
+      remedy: "specify exactly one of the two; see docs/tiered-storage.md",
     }),
   ];
 }
@@ -64,22 +64,23 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     id: "tiered-store-incomplete",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "`tieredStorage` names one store and one source of the plugin: brokers don't start without them.",
+    summary:
+      "`tieredStorage` must specify exactly one store and one source for the plugin, because brokers cannot start without them.",
     check: withStore(findIncompleteSettings),
   },
   {
     id: "tiered-store-unused",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Settings of `tieredStorage` come with a bucket or a claim: nothing reads them without one.",
+    summary: "`tieredStorage` should have a bucket or a claim, because its other settings have no effect without one.",
     check: ({ tieredStorage }, { own }) => {
       const configured = own(["tieredStorage"]);
       const keys = isJsonObject(configured) ? Object.keys(configured) : [];
       return when(!hasTieredStore(tieredStorage) && keys.length > 0 && !keys.includes("bucket"), {
         path: "tieredStorage.bucket",
-        found: `nothing, beside tieredStorage.${keys.join(", tieredStorage.")}`,
-        expected: "a bucket, as nothing reads these before",
-        remedy: "name one, or write bucket: null to keep them for later",
+        found: `none, although tieredStorage.${keys.join(", tieredStorage.")} is set`,
+        expected: "a bucket or a claim",
+        remedy: "specify a bucket, or write bucket: null to keep these settings for later",
       });
     },
   },
@@ -87,23 +88,22 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     id: "tiered-key-owned",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary:
-      "`kafka.config` may tune the plugin of `tieredStorage`, but not choose it or its store: one value, one place.",
+    summary: "`kafka.config` may tune the plugin of `tieredStorage`, but must not select the plugin or its store.",
     check: (settings, { parsed }) =>
       Object.keys(managedTieredProperties(settings))
         .filter((key) => Object.hasOwn(parsed.kafka.config, key))
         .map((key) => ({
           path: formatSettingPath(["kafka", "config", key]),
           found: formatRedacted(parsed.kafka.config[key], key),
-          expected: "nothing here, because it follows from tieredStorage",
-          remedy: "take it out",
+          expected: "no value, because it is derived from tieredStorage",
+          remedy: "remove it",
         })),
   },
   {
     id: "tiered-release",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: `Tiered storage runs on Kafka ${MIN_KAFKA_VERSION} or later: earlier releases may delete remote records too early (KAFKA-20732).`,
+    summary: `Tiered storage requires Kafka ${MIN_KAFKA_VERSION} or later, because earlier releases may delete remote records too early (KAFKA-20732).`,
     check: withStore(({ kafka: { version } }) =>
       when(
         findKafkaVersionInfo(version) !== undefined &&
@@ -112,7 +112,7 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
           path: "kafka.version",
           found: version,
           expected: `${MIN_KAFKA_VERSION} or later with tieredStorage`,
-          remedy: "upgrade Kafka first, see docs/upgrading.md",
+          remedy: "upgrade Kafka first; see docs/upgrading.md",
         },
       ),
     ),
@@ -121,7 +121,8 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     id: "tiered-heap-too-small",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
     overridable: true,
-    summary: "The brokers' heap has room for the buffers of tiered storage: a broker that runs out of it exits.",
+    summary:
+      "The brokers' heap must have room for the buffers of tiered storage, because a broker that runs out of heap exits.",
     check: withStore(({ kafka: { heap } }) =>
       when(sizeInBytes(heap) < sizeInBytes(MIN_HEAP), {
         path: "kafka.heap",
@@ -135,13 +136,14 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     id: "tiered-plugin-fetched",
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
-    summary: "In production the plugin comes from an image: archives are fetched for every new pod of a broker.",
+    summary:
+      "In production, the plugin should come from an image. Archives are downloaded for every new broker pod, so no broker can start while their server is down.",
     check: withStore(({ tieredStorage: { plugin } }) =>
       when(plugin.image === undefined && plugin.archives !== undefined, {
         path: "tieredStorage.plugin.archives",
         found: "archives",
-        expected: "an image, as no broker's pod starts while their server is down",
-        remedy: "set tieredStorage.plugin.image, or override this rule for a server of your own",
+        expected: "an image",
+        remedy: "set tieredStorage.plugin.image, or allow this rule if you run the download server yourself",
       }),
     ),
   },
@@ -150,17 +152,22 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Local retention belongs to a tiered topic, and is shorter than its retention: otherwise it frees no disk.",
+      "Local retention should only be set on a tiered topic, and should be shorter than the topic's retention, because it frees no disk space otherwise.",
     check: (settings, { parsed }) =>
       listNonAbsentTopics(settings).flatMap(({ name, config }) => {
         const { tiered, localRetention } = parsed.topics.items[name] ?? {};
         const path = topicSettingPath(name, "localRetention");
         const found = formatDuration(localRetention ?? settings.tieredStorage.localRetention);
         if (tiered !== true) {
-          const remedy = `take it out, or set ${topicSettingPath(name, "tiered")}=true`;
-          return when(localRetention !== undefined, { path, found, expected: "nothing without tiered: true", remedy });
+          const remedy = `remove it, or set ${topicSettingPath(name, "tiered")}=true`;
+          return when(localRetention !== undefined, {
+            path,
+            found,
+            expected: "no value, unless the topic has tiered: true",
+            remedy,
+          });
         }
-        const expected = "less than the topic's retention, as brokers keep all records otherwise";
+        const expected = "less than the topic's retention";
         const remedy = `lower it, or raise ${topicSettingPath(name, "retention")}`;
         return when(config["local.retention.ms"] === config["retention.ms"], { path, found, expected, remedy });
       }),

@@ -14,10 +14,11 @@ export const tieredStorageSettings = defineSettingsSection({
   schema: z.strictObject({
     ...s3BucketSchemaFields,
     accountAnnotations: accountAnnotations.meta({
-      description: "Annotations of the brokers' ServiceAccount, for a cloud role, e.g. eks.amazonaws.com/role-arn",
+      description: "Annotations of the brokers' ServiceAccount, for example eks.amazonaws.com/role-arn for an IAM role",
     }),
     claim: existingSecretNameSchema.nullable().meta({
-      description: "In place of a bucket: a PersistentVolumeClaim that all brokers can write to, such as one of NFS",
+      description:
+        "PersistentVolumeClaim that all brokers can write to, for example on NFS, as an alternative to a bucket",
     }),
     prefix: z
       .string()
@@ -31,9 +32,11 @@ export const tieredStorageSettings = defineSettingsSection({
       description: "Cache of remote reads, on the ephemeral storage of each broker's node",
     }),
     plugin: z.strictObject({
-      image: image.meta({ description: "Image with the jars of Aiven's plugin, and with find and cp" }),
-      folder: folder.meta({ description: "Folder of that image with the jars, at any depth; default /plugins" }),
-      archives: archives.meta({ description: "Archives of the plugin, in place of an image" }),
+      image: image.meta({ description: "Image that contains the jars of Aiven's plugin and the commands find and cp" }),
+      folder: folder.meta({
+        description: "Folder in the image that contains the jars, at any depth; default /plugins",
+      }),
+      archives: archives.meta({ description: "Archives of the plugin, as an alternative to an image" }),
     }),
   }),
   defaults: {

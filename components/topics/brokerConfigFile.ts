@@ -32,7 +32,9 @@ export function parseBrokerConfigFile(file: string, text: string): Record<string
   }
   for (const [key, found] of Object.entries(value)) {
     if (typeof found !== "string") {
-      throw new Error(`${file}: found ${key}: ${formatRedacted(found, key)}, expected a text, as Kafka's configs are`);
+      throw new Error(
+        `${file}: found ${key}: ${formatRedacted(found, key)}, expected a string, because Kafka's config values are strings`,
+      );
     }
   }
   return value as Record<string, string>;

@@ -23,10 +23,10 @@ const TOPIC_NAME_PATTERN = /^[a-zA-Z0-9._-]{1,249}$/;
 
 function nameProblem(name: string): string | undefined {
   if (!TOPIC_NAME_PATTERN.test(name) || name === "." || name === "..")
-    return "1 to 249 of a-z A-Z 0-9 . _ - (and neither . nor ..)";
+    return "1 to 249 characters from a-z A-Z 0-9 . _ - (and neither . nor ..)";
   // Each topic name is also a ConfigMap key.
-  if (name.startsWith("..")) return "a name without two dots in front, which Kubernetes keeps for itself";
-  return KAFKA_INTERNAL_TOPICS.includes(name) ? "another name, as Kafka makes this topic by itself" : undefined;
+  if (name.startsWith("..")) return "a name that does not begin with two dots, which Kubernetes reserves";
+  return KAFKA_INTERNAL_TOPICS.includes(name) ? "another name, because Kafka creates this topic itself" : undefined;
 }
 
 /**
@@ -56,7 +56,8 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     id: "producer-not-idempotent",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Recommended producer properties are consistent: idempotence needs acks=all and retries.",
+    summary:
+      "Recommended producer properties must be consistent with idempotence, which requires acks=all and retries.",
     check: ({ clients: { producer } }) =>
       producer["enable.idempotence"] === "false"
         ? []
@@ -71,7 +72,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
                     path,
                     found: formatRedacted(value),
                     expected,
-                    remedy: `take it out, or set ${idempotencePath}=false, after which records may come twice`,
+                    remedy: `remove it, or set ${idempotencePath}=false, which can cause duplicate records`,
                   },
                 ];
           }),
@@ -80,7 +81,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     id: "partitions-not-positive",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A topic has at least one partition.",
+    summary: "A topic must have at least one partition.",
     check: (settings) =>
       settings.topics.items
         .filter(({ partitions }) => partitions < 1)
@@ -88,14 +89,14 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
           path: topicSettingPath(name, "partitions"),
           found: String(partitions),
           expected: "at least 1",
-          remedy: `leave it out to inherit kafka.defaultPartitions (${settings.kafka.defaultPartitions})`,
+          remedy: `remove it to inherit kafka.defaultPartitions (${settings.kafka.defaultPartitions})`,
         })),
   },
   {
     id: "topic-name-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A topic's name is one that Kafka accepts and that is not Kafka's own.",
+    summary: "A topic's name must be valid in Kafka, and must not be the name of an internal topic.",
     check: ({ topics }) =>
       topics.items.flatMap(({ name }) => {
         const expected = nameProblem(name);
@@ -108,7 +109,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "No two topics differ only by . and _: they share the names of their metrics, so Kafka refuses the second.",
+      "Topic names must differ by more than . and _, because they would share metric names and Kafka rejects the second topic.",
     check: (settings) =>
       findNameCollisions(settings).map((group) => ({
         path: formatSettingPath(["topics", "items", group[1]?.name ?? ""]),
@@ -122,7 +123,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "The log cleaner stays enabled: without it compacted topics grow until the disk is full, starting with __consumer_offsets.",
+      "The log cleaner must stay enabled, because otherwise compacted topics such as __consumer_offsets grow until the disk is full.",
     check: (settings) => {
       const value = settings.kafka.config[LOG_CLEANER_KEY];
       if (value?.trim().toLowerCase() !== "false") return [];
@@ -131,14 +132,16 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
       );
       const path = formatSettingPath(["kafka", "config", LOG_CLEANER_KEY]);
       const topics = ["__consumer_offsets", ...compacted.map(({ name }) => name)].join(", ");
-      return [{ path, found: value, expected: `true, as it alone compacts ${topics}`, remedy: "take it out" }];
+      return [
+        { path, found: value, expected: `true, because only the log cleaner compacts ${topics}`, remedy: "remove it" },
+      ];
     },
   },
   {
     id: "compact-with-retention",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A topic with cleanup.policy=compact has no retention: Kafka would ignore it.",
+    summary: "A topic with cleanup.policy=compact should not set a retention, because Kafka ignores it.",
     check: (_, { parsed }) =>
       Object.entries(parsed.topics.items)
         .filter(([, topic]) => topic.cleanupPolicy === "compact")
@@ -147,7 +150,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
           path: topicSettingPath(name, "retention"),
           found: "a time limit on a compacted topic",
           expected: "no time limit, or cleanupPolicy compact,delete",
-          remedy: `set ${topicSettingPath(name, "cleanupPolicy")}=compact,delete for both`,
+          remedy: `set ${topicSettingPath(name, "cleanupPolicy")}=compact,delete to both compact and expire records`,
         })),
   },
   {
@@ -155,7 +158,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A topic with a longer retention than the default also sets retentionBytes: the brokers' size limit may delete its records earlier.",
+      "A topic with a longer retention than the default should also set retentionBytes, because the brokers' size limit may delete its records earlier.",
     check: (settings, { parsed }) =>
       listNonAbsentTopics(settings)
         .filter(({ name, config }) => {
@@ -170,16 +173,17 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
         )
         .map(({ name }) => ({
           path: topicSettingPath(name, "retention"),
-          found: `more than kafka.retention, with ${settings.kafka.retentionBytes} a partition from kafka.retentionBytes`,
-          expected: "a size that holds the records of that time",
-          remedy: `set ${topicSettingPath(name, "retentionBytes")}, or unlimited where the disk has room`,
+          found: `more than kafka.retention, with ${settings.kafka.retentionBytes} per partition from kafka.retentionBytes`,
+          expected: "a size limit that holds the records for the whole retention",
+          remedy: `set ${topicSettingPath(name, "retentionBytes")} to a larger size, or to unlimited if the disk has room`,
         })),
   },
   {
     id: "unbounded-topic",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A topic with cleanup.policy=delete has a limit by time or size: without one it fills the disk.",
+    summary:
+      "A topic with cleanup.policy=delete should have a time or size limit, because it fills the disk otherwise.",
     check: (settings) =>
       listNonAbsentTopics(settings)
         .filter(({ config }) => config["cleanup.policy"]?.includes("delete") && config["retention.ms"] === "-1")
@@ -192,7 +196,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
         .map(({ name }) => ({
           path: topicSettingPath(name, "retention"),
           found: "unlimited time and size",
-          expected: "a limit by time or size",
+          expected: "a time or size limit",
           remedy: `set ${topicSettingPath(name, "retentionBytes")}, or a retention`,
         })),
   },

@@ -7,9 +7,16 @@ import { durationSchema, propertyMapSchema, retentionBytesSchema, retentionSchem
 const shortText = z.string().min(1).max(200);
 
 const topicSchema = z.strictObject({
-  purpose: shortText.optional().meta({ description: "What a record is; shown on the exporter's page /topics" }),
-  contact: shortText.optional().meta({ description: "Who owns the topic and how to reach them; shown on that page" }),
-  partitions: z.int().optional().meta({ description: "Default kafka.defaultPartitions; may grow, never shrink" }),
+  purpose: shortText
+    .optional()
+    .meta({ description: "What the topic's records contain. Shown on the exporter's page /topics" }),
+  contact: shortText
+    .optional()
+    .meta({ description: "Who owns the topic and how to reach them. Shown on the exporter's page /topics" }),
+  partitions: z
+    .int()
+    .optional()
+    .meta({ description: "Number of partitions, which can grow but not shrink; default kafka.defaultPartitions" }),
   replicationFactor: z.int().optional().meta({ description: "Default kafka.replicationFactor" }),
   minInSyncReplicas: z.int().optional().meta({ description: "Default kafka.minInSyncReplicas" }),
   retention: retentionSchema
@@ -23,18 +30,21 @@ const topicSchema = z.strictObject({
     .optional()
     .meta({ description: "What happens to old records; default delete" }),
   compression: kafkaSchema.shape.compression.optional().meta({ description: "Default kafka.compression" }),
-  critical: z
-    .boolean()
-    .optional()
-    .meta({ description: "Exactly-once topic: replication is verified, no unclean election" }),
+  critical: z.boolean().optional().meta({
+    description:
+      "Marks a topic that is used for exactly-once processing. Its replication is verified, and unclean leader election is disabled",
+  }),
   tiered: z
     .union([z.boolean(), z.enum(["stopped"])], { error: 'expected true, false or "stopped"' })
     .optional()
-    .meta({ description: "Older segments move to tieredStorage; stopped copies no more, and keeps those readable" }),
+    .meta({
+      description:
+        "true: older segments move to tiered storage; stopped: no more segments are copied, but the copied segments stay readable",
+    }),
   localRetention: durationSchema.optional().meta({
     description: "How long a tiered topic's records stay on the brokers; default tieredStorage.localRetention",
   }),
-  config: propertyMapSchema.optional().meta({ description: "Further topic configs" }),
+  config: propertyMapSchema.optional().meta({ description: "Additional topic configs" }),
   state: z.enum(["present", "absent"]).optional().meta({ description: "absent deletes the topic and its data" }),
   recreate: z
     .boolean()
@@ -45,9 +55,10 @@ const topicSchema = z.strictObject({
 const topicsSchema = z.strictObject({
   items: z
     .record(z.string(), topicSchema)
-    .meta({ description: "Topic name → its settings; null removes a preset's topic" }),
+    .meta({ description: "Topics by name. Set an entry to null to remove a preset's topic" }),
   deadLetter: z.string().nullable().meta({
-    description: "Name of the dead-letter topic; null for none. Made with inherited values unless items declares it",
+    description:
+      "Name of the dead-letter topic; null for none. It is created with default settings unless `items` declares it",
   }),
   drift: z.strictObject({
     schedule: z.string().nullable().meta({ description: "Cron schedule of the drift check; null for none" }),

@@ -9,7 +9,8 @@ export const UI_RULES: readonly ComponentRule<UiSettingsView>[] = [
     id: "ui-open-without-login",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "The web UI has authentication, unless it can only be reached by a port-forward: it shows every record.",
+    summary:
+      "The web UI must have authentication unless it is only reachable through a port-forward, because it shows every record.",
     check: ({ ui: { enabled, namespaces, login, oidc } }) =>
       enabled && namespaces.length > 0 && login === null && !oidc
         ? [
@@ -26,14 +27,14 @@ export const UI_RULES: readonly ComponentRule<UiSettingsView>[] = [
     id: "ui-oidc-elsewhere",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "`ui.oidc` needs the product kafbat, and no `ui.login`.",
+    summary: "`ui.oidc` requires the product kafbat, and cannot be combined with `ui.login`.",
     check: ({ ui: { enabled, product, login, oidc } }) => {
       if (!enabled || !oidc || (product === "kafbat" && login === null)) return [];
       const [found, remedy] =
         product === "kafbat"
           ? ["set, with ui.login", "set ui.login=null"]
           : [`set, with ${product}`, "set ui.product=kafbat"];
-      return [{ path: "ui.oidc", found, expected: "kafbat's UI, without a login of its own", remedy }];
+      return [{ path: "ui.oidc", found, expected: "the product kafbat, without ui.login", remedy }];
     },
   },
 ];

@@ -23,28 +23,32 @@ const topicNames = (description: string) =>
     .meta({ description });
 
 const oidc = z.strictObject({
-  issuer: httpsUrl.meta({ description: "OpenID Connect issuer, as its tokens name it" }),
-  clientId: z.string().min(1).meta({ description: "Client that the UI is at the issuer" }),
+  issuer: httpsUrl.meta({ description: "OpenID Connect issuer, exactly as it appears in its tokens" }),
+  clientId: z.string().min(1).meta({ description: "Client id of the UI at the issuer" }),
   secret: existingSecretNameSchema.meta({
-    description: "Secret in the namespace whose key clientSecret is that of the client",
+    description: "Secret in the platform's namespace that has the client secret in its key clientSecret",
   }),
   url: httpsUrl.meta({
-    description: "Where people open the UI, path included; /login/oauth2/code/oidc is appended to redirect them",
+    description:
+      "URL at which users open the UI, including the path. The redirect URI is this URL followed by /login/oauth2/code/oidc",
   }),
   scopes: z.array(z.string()).optional().meta({ description: "Scopes to request; default openid, profile, email" }),
-  claim: z.string().optional().meta({ description: "Claim with a person's groups; default groups" }),
+  claim: z.string().optional().meta({ description: "Claim that lists a user's groups; default groups" }),
   groups: z
     .record(
       z.string(),
       z.strictObject({
         topics: topicNames('Topics by name; "*" for everything'),
-        prefixes: topicNames("Beginnings of topic names"),
+        prefixes: topicNames("Prefixes of topic names"),
       }),
     )
     .refine((groups) => Object.keys(groups).length > 0, {
-      error: "expected a group at least: without any everybody sees everything",
+      error: "expected at least one group, because without groups everybody sees everything",
     })
-    .meta({ description: "Group → topics that it sees, with their schemas and the consumer groups named like them" }),
+    .meta({
+      description:
+        "The topics that each group can see. A group also sees their schemas, and consumer groups with matching names",
+    }),
 });
 
 export const uiSettings = defineSettingsSection({
@@ -52,23 +56,27 @@ export const uiSettings = defineSettingsSection({
   description: "Web UI",
   schema: schemaWithEnabledFlag({
     product: z.enum(UI_PRODUCTS).meta({ description: "Which UI: kafbat's kafka-ui, or AKHQ" }),
-    image: imageSchema.optional().meta({ description: "Its image; default the product's own" }),
+    image: imageSchema.optional().meta({ description: "Image of the UI. Default: the product's default image" }),
     resources: resourcesSchema,
     login: existingSecretNameSchema.nullable().meta({
       description:
-        "Secret in the namespace with username and password, which the UI asks for; null for none, when only a port-forward leads to it",
+        "Secret in the platform's namespace with the username and password for the UI. If null, the UI has no login and is only reachable through a port-forward",
     }),
     oidc: oidc.optional().meta({
-      description: "People authenticate by OpenID Connect, and their groups decide what they see; default no",
+      description:
+        "Authenticates users with OpenID Connect. Their groups determine what they can see; disabled by default",
     }),
     namespaces: namespaceNamesSchema.meta({
-      description: "Namespaces whose pods may connect to it, such as that of an Ingress controller; needs a login",
+      description:
+        "Namespaces whose pods may connect to the UI, such as the namespace of an Ingress controller. Requires a login",
     }),
-    aliases: serviceNamesSchema.meta({ description: "Further names of its Service kafka-ui" }),
+    aliases: serviceNamesSchema.meta({ description: "Additional names of the Service kafka-ui" }),
     contextPath: z
       .string()
       .regex(/^(?:\/[a-zA-Z0-9._~-]+)*$/, { error: 'expected a path such as "/kafka-ui", without a slash at its end' })
-      .meta({ description: "Path that it is served below, where it shares a host with others; default none" }),
+      .meta({
+        description: "Path under which the UI is served, if it shares a host with other applications; default none",
+      }),
   }),
   defaults: {
     enabled: false,

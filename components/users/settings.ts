@@ -13,33 +13,38 @@ const nameList = (description: string) => z.array(z.string().min(1)).optional().
 /** A prefix must not contain `*`, because Kafka would treat it as a literal character instead of a wildcard. */
 const prefixList = (description: string) =>
   z
-    .array(z.string().regex(/^[^*]+$/, { error: 'expected the beginning of a name, without "*"' }))
+    .array(z.string().regex(/^[^*]+$/, { error: 'expected a prefix without "*"' }))
     .optional()
     .meta({ description });
 
 const role = z.strictObject({
   role: z.enum(USER_ROLES).meta({
     description:
-      "producer writes, consumer reads, queueConsumer reads in a share group, streamProcessor both, admin manages",
+      "producer writes, consumer reads, queueConsumer reads in a share group, streamProcessor reads and writes, and admin manages",
   }),
-  topics: nameList("Topics by name; what a streamProcessor reads"),
-  prefixes: prefixList("Beginnings of topic names"),
-  outputs: nameList("streamProcessor: topics that it writes"),
-  groups: nameList("consumer, queueConsumer, admin: groups; default of the first two: one with the user's name"),
-  groupPrefixes: prefixList("consumer, queueConsumer, admin: beginnings of group names"),
-  transactionalIds: nameList("producer: transactional ids"),
-  transactionalIdPrefixes: prefixList("producer: beginnings of transactional ids"),
+  topics: nameList("Topics by name. For a streamProcessor, these are the topics that it reads"),
+  prefixes: prefixList("Prefixes of topic names"),
+  outputs: nameList("Topics that a streamProcessor writes"),
+  groups: nameList(
+    "Groups of a consumer, queueConsumer or admin. Default for a consumer or queueConsumer: a group with the user's name",
+  ),
+  groupPrefixes: prefixList("Prefixes of group names, for a consumer, queueConsumer or admin"),
+  transactionalIds: nameList("Transactional ids of a producer"),
+  transactionalIdPrefixes: prefixList("Prefixes of a producer's transactional ids"),
   applicationId: z
     .string()
     .optional()
-    .meta({ description: "streamProcessor: its application.id; default the user's name" }),
+    .meta({ description: "The application.id of a streamProcessor. Default: the user's name" }),
 });
 
 const acl = z.strictObject({
   permission: z.enum(ACL_PERMISSIONS).optional().meta({ description: "Default allow" }),
-  operations: z.array(z.enum(ACL_OPERATIONS)).min(1).meta({ description: "What it is about, by Kafka's names" }),
+  operations: z
+    .array(z.enum(ACL_OPERATIONS))
+    .min(1)
+    .meta({ description: "Operations that the ACL covers, with Kafka's names" }),
   resource: z.enum(ACL_RESOURCE_TYPES).meta({ description: "Kind of the resource" }),
-  name: z.string().min(1).optional().meta({ description: "Name of the resource; left out for the cluster" }),
+  name: z.string().min(1).optional().meta({ description: "Name of the resource. Omit it for the cluster" }),
   pattern: z.enum(ACL_PATTERN_TYPES).optional().meta({ description: "Default literal" }),
   host: z.string().optional().meta({ description: "Address of the client; default any" }),
 });
@@ -47,10 +52,10 @@ const acl = z.strictObject({
 const limits = {
   producerRate: byteRateSchema
     .optional()
-    .meta({ description: "producer_byte_rate: bytes per second and broker, e.g. 10Mi" }),
+    .meta({ description: "producer_byte_rate: bytes per second for each broker, e.g. 10Mi" }),
   consumerRate: byteRateSchema
     .optional()
-    .meta({ description: "consumer_byte_rate: bytes per second and broker, e.g. 10Mi" }),
+    .meta({ description: "consumer_byte_rate: bytes per second for each broker, e.g. 10Mi" }),
   requestPercentage: z
     .number()
     .positive()
@@ -60,19 +65,19 @@ const limits = {
     .number()
     .positive()
     .optional()
-    .meta({ description: "controller_mutation_rate: partitions per second that it may create or delete" }),
+    .meta({ description: "controller_mutation_rate: partitions per second that the user may create or delete" }),
 };
 
 const user = z.strictObject({
   roles: z.array(role).optional().meta({ description: "Roles of the user, from which its ACLs are derived" }),
-  acls: z.array(acl).optional().meta({ description: "Additional ACLs, as Kafka has them" }),
+  acls: z.array(acl).optional().meta({ description: "Additional ACLs, in Kafka's terms" }),
   quotas: z
     .strictObject({
       ...limits,
       clientIds: z
         .record(z.string().min(1), z.strictObject(limits))
         .optional()
-        .meta({ description: "Client id → quotas that replace the user's for it" }),
+        .meta({ description: "Quotas for individual client ids, which replace the user's quotas" }),
     })
     .optional()
     .meta({ description: "Quotas that the brokers enforce; default none" }),
@@ -80,29 +85,29 @@ const user = z.strictObject({
     z
       .strictObject({
         generation: countSchema.meta({
-          description: "Number of the password, from 1; a new number creates a new password",
+          description: "Generation of the password, starting at 1. Raise it to create a new password",
         }),
         keepPrevious: z.boolean().optional().meta({
           description:
-            "The former password stays valid, under the user's other name, while clients change; default false",
+            "Keeps the previous username and password valid while clients switch to the new ones; default false",
         }),
       })
       .optional()
-      .meta({ description: "Which password is valid; default the first" }),
+      .meta({ description: "Which generation of the password is valid; default the first" }),
   ),
   serviceAccounts: serviceAccountsSchema,
   subjects: tokenSubjectsSchema,
   password: z.boolean().optional().meta({
-    description: "false: no password, for a user whose applications authenticate by tokens alone; default true",
+    description: "Set to false if the user's applications authenticate only with tokens; default true",
   }),
   passwordFrom: existingSecretNameSchema.optional().meta({
     description:
-      "Secret in the platform's namespace with its password, under the name that it authenticates by; default a generated password",
+      "Secret in the platform's namespace that contains the password, with the username as the key. Default: a generated password",
   }),
-  namespaces: nameList("Client namespaces whose applications get its Secret; default all"),
+  namespaces: nameList("Client namespaces that receive the user's Secret; default all"),
   state: z.enum(USER_STATES).optional().meta({
     description:
-      "locked denies its reads, writes and authentication and keeps the rest; absent revokes the password and deletes ACLs and quotas",
+      "locked: the user cannot authenticate, read or write, but is otherwise kept; absent: its password, ACLs and quotas are deleted",
   }),
 });
 
@@ -110,7 +115,9 @@ export const usersSettings = defineSettingsSection({
   key: "users",
   description: "Users with their roles, ACLs, quotas and passwords",
   schema: z.strictObject({
-    items: z.record(z.string(), user).meta({ description: "User name → its settings; null removes a preset's user" }),
+    items: z
+      .record(z.string(), user)
+      .meta({ description: "Users by name. Set an entry to null to remove a preset's user" }),
   }),
   defaults: { items: {} },
 });

@@ -27,17 +27,20 @@ export const tokenAuthSchema = markSharedByNodes(
         .strictObject({
           issuer: z
             .literal("kubernetes")
-            .meta({ description: "kubernetes: tokens of ServiceAccounts of this cluster" }),
+            .meta({ description: "kubernetes: accept the tokens of this Kubernetes cluster's ServiceAccounts" }),
           audience: audience
             .optional()
             .meta({ description: "Audience that tokens must have; default <names.bootstrap>.<namespace.name>" }),
         })
         .optional()
-        .meta({ description: "Pods authenticate by the tokens of their ServiceAccounts, next to SCRAM; default no" }),
+        .meta({
+          description:
+            "Lets pods authenticate with their ServiceAccount tokens, in addition to SCRAM; disabled by default",
+        }),
       external: z
         .strictObject({
-          issuer: httpsUrl.meta({ description: "Issuer (iss) of the tokens, exactly as it is in them" }),
-          keys: httpsUrl.meta({ description: "Its jwks_uri, where it publishes its keys" }),
+          issuer: httpsUrl.meta({ description: "Issuer, exactly as it appears in the tokens' iss claim" }),
+          keys: httpsUrl.meta({ description: "The issuer's jwks_uri, where it publishes its keys" }),
           audience: externalAudience.meta({
             description: "Audience (aud) that tokens must have, such as kafka or api://default",
           }),
@@ -45,32 +48,34 @@ export const tokenAuthSchema = markSharedByNodes(
             .string()
             .regex(/^[A-Za-z][\w.-]*$/, { error: 'expected the name of a claim, such as "azp"' })
             .optional()
-            .meta({ description: "Claim that names the client, such as azp; default sub" }),
+            .meta({ description: "Claim that identifies the client, such as azp; default sub" }),
           ca: z
             .string()
             .regex(/^-----BEGIN CERTIFICATE-----/, { error: "expected certificates in PEM" })
             .optional()
-            .meta({ description: "CA certificates of the server of the keys, in PEM; default the public CAs" }),
+            .meta({ description: "CA certificates of the server at `keys`, in PEM format. Default: the public CAs" }),
         })
         .optional()
         .meta({
           description:
-            "Clients outside the cluster authenticate by tokens of an OIDC issuer, next to SCRAM; default no",
+            "Lets external clients authenticate with tokens from an OIDC issuer, in addition to SCRAM; disabled by default",
         }),
     })
     .optional()
-    .meta({ description: "Authentication by tokens (OAUTHBEARER), for Kafka 4.1 and newer; default none" }),
+    .meta({ description: "Token authentication (OAUTHBEARER), for Kafka 4.1 and newer; default none" }),
 );
 
 export const tokenSubjectsSchema = z
   .array(
     z.string().regex(/^[\w.:/|@+-]{1,200}$/, {
-      error: 'expected the name of a client as its tokens have it, such as "f2c0b1de-1c8b-4f4e-9c1d-0123456789ab"',
+      error:
+        'expected the name of a client as it appears in its tokens, such as "f2c0b1de-1c8b-4f4e-9c1d-0123456789ab"',
     }),
   )
   .optional()
   .meta({
-    description: "Clients of security.tokens.external that authenticate as this user, as their tokens name them",
+    description:
+      "Clients of security.tokens.external that authenticate as this user, with the names that appear in their tokens",
   });
 
 export const serviceAccountsSchema = z
@@ -80,4 +85,6 @@ export const serviceAccountsSchema = z
     }),
   )
   .optional()
-  .meta({ description: "ServiceAccounts whose pods authenticate as this user by their tokens, as namespace/account" });
+  .meta({
+    description: "ServiceAccounts whose pods authenticate as this user with their tokens, as namespace/account",
+  });

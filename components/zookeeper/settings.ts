@@ -19,9 +19,9 @@ export const zookeeperSettings = defineSettingsSection({
   key: "zookeeper",
   description: "ZooKeeper ensemble",
   schema: z.strictObject({
-    version: z.string().meta({ description: "Apache ZooKeeper version, of the lines 3.8 and 3.9" }),
-    image: imageSchema.optional().meta({ description: "Image reference; default the official one of the version" }),
-    replicas: markSharedByNodes(countSchema.meta({ description: "Nodes of the ensemble; odd" })),
+    version: z.string().meta({ description: "Apache ZooKeeper version, 3.8.x or 3.9.x" }),
+    image: imageSchema.optional().meta({ description: "Image reference. Default: the official image for the version" }),
+    replicas: markSharedByNodes(countSchema.meta({ description: "Number of ZooKeeper servers, which must be odd" })),
     heap: heapSizeSchema.optional().meta({ description: "ZooKeeper JVM heap; default half of the memory request" }),
     chroot: z
       .string()

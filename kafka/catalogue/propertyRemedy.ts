@@ -15,7 +15,7 @@ const JAVA_INT_MAX = 2 ** 31 - 1;
 export function suggestPropertyValueFix(key: string, value: string): string {
   const intended = /^[+-]?\d+$/.test(value.trim()) ? undefined : guessIntendedNumber(key, value);
   return intended === undefined
-    ? "write it as Kafka's documentation of the key has it; numbers have no unit"
+    ? "use the format that Kafka's documentation specifies for this key; numbers have no unit"
     : `write ${intended}: numbers have no unit`;
 }
 

@@ -35,14 +35,14 @@ const UNDECLARED_LIMITS: Readonly<Record<string, ValueFormat>> = {
   },
   "group.coordinator.rebalance.protocols": {
     pattern: /(?:^|,)\s*classic\s*(?:,|$)/,
-    expected: "a list with classic, which no broker starts without",
+    expected: "a list that includes classic, which brokers need to start",
   },
   "log.cleaner.threads": POSITIVE,
   "log.roll.jitter.ms": { pattern: /^\+?\d/, expected: "at least 0" },
   "log.roll.ms": POSITIVE,
   "max.connections.per.ip.overrides": {
     pattern: /^(?:[^,]+:\s*\d+\s*(?:,|$))*$/,
-    expected: "addresses with their numbers, such as 10.0.0.1:100,10.0.0.2:200",
+    expected: "addresses with their limits, such as 10.0.0.1:100,10.0.0.2:200",
   },
   "offsets.topic.compression.codec": CODEC,
   "remote.log.manager.copier.thread.pool.size": ALL_OR_POSITIVE,

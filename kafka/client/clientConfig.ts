@@ -41,9 +41,7 @@ export function parseClientConfig(file: string, text: string, read: (path: strin
   const properties = parseJavaProperties(text);
   for (const [key, value] of properties) {
     if (!Object.hasOwn(ALLOWED_KEYS, key)) {
-      throw new Error(
-        `${file}: found key ${key}, expected one of ${Object.keys(ALLOWED_KEYS).join(", ")}; take it out`,
-      );
+      throw new Error(`${file}: found key ${key}, expected one of ${Object.keys(ALLOWED_KEYS).join(", ")}; remove it`);
     }
     const allowed: readonly string[] | undefined = ALLOWED_KEYS[key as Key];
     if (allowed && !allowed.includes(value)) {
@@ -77,7 +75,7 @@ function parseSaslSettings(file: string, mechanism: string | undefined, line: st
   if (username === undefined || password === undefined) {
     // The message omits the value, because it may contain a password.
     throw new Error(
-      `${file}: sasl.jaas.config is missing or none, expected <module> required username="…" password="…";`,
+      `${file}: sasl.jaas.config is missing or invalid, expected <module> required username="…" password="…";`,
     );
   }
   return { mechanism: known, username, password };

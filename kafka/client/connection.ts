@@ -245,7 +245,7 @@ export function wrapLibraryClient(client: Base): KafkaClusterClient {
     if (known && known.minVersion <= customApi.version && customApi.version <= known.maxVersion)
       return customApi as unknown as API<Arguments<N>, KafkaResponse<N>>;
     const range = known ? `${known.minVersion} to ${known.maxVersion}` : "none";
-    throw new UnsupportedApiError(`${name} version ${customApi.version}: the brokers know ${range}`);
+    throw new UnsupportedApiError(`${name} version ${customApi.version}: the brokers support ${range}`);
   };
 
   const call = async <N extends keyof Apis>(

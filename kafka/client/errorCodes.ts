@@ -6,14 +6,14 @@ import { protocolErrors, protocolErrorsCodesById } from "@platformatic/kafka";
 
 const NEWER_ERROR_CODES: readonly (readonly [code: number, id: string, message: string, canRetry?: true])[] = [
   [128, "INVALID_REGULAR_EXPRESSION", "not a valid regular expression"],
-  [129, "REBOOTSTRAP_REQUIRED", "what the client knows of the cluster is too old"],
+  [129, "REBOOTSTRAP_REQUIRED", "the client's metadata is out of date"],
   [130, "STREAMS_INVALID_TOPOLOGY", "not a valid topology"],
   [131, "STREAMS_INVALID_TOPOLOGY_EPOCH", "not a valid epoch of the topology"],
   [132, "STREAMS_TOPOLOGY_FENCED", "a newer topology is in use"],
   [133, "SHARE_SESSION_LIMIT_REACHED", "too many share sessions", true],
   [134, "GROUP_DELETION_FAILED", "the group was not deleted"],
   [135, "STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED", "the description of the topology was not stored"],
-  [136, "CONTROLLER_ID_NOT_REGISTERED", "no controller is registered by this id"],
+  [136, "CONTROLLER_ID_NOT_REGISTERED", "no controller is registered with this id"],
 ];
 
 /** Registers the error codes with the library. Codes that it already knows are left unchanged. */

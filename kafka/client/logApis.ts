@@ -63,7 +63,7 @@ const appendBatch = createAPI<[request: AppendBatchRequest], AppendBatchResponse
         return { errorCode, errorMessage: partition.readNullableString() ?? reasons[0] ?? null };
       });
     });
-    return topics[0]?.[0] ?? { errorCode: -1, errorMessage: "the answer names no partition" };
+    return topics[0]?.[0] ?? { errorCode: -1, errorMessage: "the response contains no partition" };
   },
 );
 

@@ -75,7 +75,7 @@ export async function fetchOffsetsAtTime<P extends PartitionWithLeader>(
     assertNoKafkaError(errorCode, `offsets of ${formatPartition(requested)}`);
   const offsets = new Map(results.map(({ asked: requested, offset }) => [requested, offset]));
   const missing = partitions.find((partition) => !offsets.has(partition));
-  if (missing) throw new TransientError(`offsets of ${formatPartition(missing)}: its leader gave none`);
+  if (missing) throw new TransientError(`offsets of ${formatPartition(missing)}: the leader returned none`);
   return offsets;
 }
 

@@ -69,7 +69,7 @@ export function* parseRecordBatches(bytes: Buffer): Generator<RecordBatch> {
     if (magic !== RECORD_BATCH_MAGIC)
       throw new Error(`offset ${first}: found record format ${magic}, expected ${RECORD_BATCH_MAGIC}`);
     if (crc32c(batch.subarray(BATCH_FIELD_OFFSETS.attributes)) !== batch.readUInt32BE(BATCH_FIELD_OFFSETS.crc))
-      throw new Error(`offset ${first}: the batch is damaged, as its checksum does not fit`);
+      throw new Error(`offset ${first}: the batch is corrupt, because its checksum does not match`);
     yield {
       first,
       next: first + batch.readInt32BE(BATCH_FIELD_OFFSETS.lastDelta) + 1,
@@ -86,7 +86,7 @@ export function* parseBatchRecords(batch: RecordBatch): Generator<LogRecord> {
   const codec = compressionsAlgorithmsByBitmask[attributes & COMPRESSION_CODEC_MASK];
   if (!codec)
     throw new Error(
-      `offset ${first}: found compression ${attributes & COMPRESSION_CODEC_MASK}, expected one of Kafka's`,
+      `offset ${first}: found compression ${attributes & COMPRESSION_CODEC_MASK}, expected a codec that Kafka supports`,
     );
   const records = codec.decompressSync(bytes.subarray(BATCH_FIELD_OFFSETS.records));
   const firstTime = Number(bytes.readBigInt64BE(BATCH_FIELD_OFFSETS.firstTime));

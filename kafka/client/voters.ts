@@ -100,15 +100,15 @@ export async function removeQuorumVoters(
     const healthy = remaining.filter(({ replicaId }) => !lagging.includes(replicaId)).length;
     if (remaining.length === 0 || healthy < majoritySize(remaining.length))
       throw new TransientError(
-        `without controller ${id} ${healthy} of ${remaining.length} voters would be left that keep up`,
+        `without controller ${id}, only ${healthy} of ${remaining.length} voters would be caught up`,
       );
     const response = await cluster.call("any", "RemoveRaftVoter", { id, directory: next.replicaDirectoryId });
-    assertVoterChanged(`controller ${id} leaves`, response, VOTER_NOT_FOUND);
+    assertVoterChanged(`removing controller ${id}`, response, VOTER_NOT_FOUND);
     removed.push(id);
     return true;
   };
   const removeAll = () =>
-    retryUntilDeadline("voters that leave", retry, async () => {
+    retryUntilDeadline("voters to leave the quorum", retry, async () => {
       while (await removeNext());
     });
   await removeAll();
@@ -145,7 +145,7 @@ export async function addQuorumVoters(
       const [newest] = observers
         .filter(({ replicaId }) => replicaId === id)
         .toSorted((a, b) => Number(b.lastFetchTimestamp - a.lastFetchTimestamp));
-      if (!newest) throw new TransientError(`controller ${id} has not asked for the metadata log yet`);
+      if (!newest) throw new TransientError(`controller ${id} has not started fetching the metadata log yet`);
       if (findLaggingVoterIds([...currentVoters, newest], MAX_VOTER_LAG_MS).includes(id))
         throw new TransientError(`controller ${id} has not copied the metadata log yet`);
       return { id, directory: newest.replicaDirectoryId, endpoints };
@@ -158,7 +158,7 @@ export async function addQuorumVoters(
         endpoints,
         ADMIN_OPERATION_TIMEOUT_MS,
       );
-      assertVoterChanged(`controller ${id} joins`, response, DUPLICATE_VOTER);
+      assertVoterChanged(`adding controller ${id}`, response, DUPLICATE_VOTER);
       added.push(id);
     }
   });

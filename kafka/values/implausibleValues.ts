@@ -25,9 +25,9 @@ interface ValueProblem {
 export const findMissingUnitProblem = (value: unknown): ValueProblem | undefined =>
   typeof value === "string" && /^[\d.]+$/.test(value) && Number(value) < MIN_UNITLESS_BYTES
     ? {
-        found: `${value}, which is of bytes`,
+        found: `${value}, which means bytes`,
         expected: "a size with its unit",
-        remedy: "write the unit that is meant, such as 10Mi or 10Gi",
+        remedy: "add the intended unit, such as 10Mi or 10Gi",
       }
     : undefined;
 
@@ -44,7 +44,7 @@ export function findTinyRecordLimitProblem(key: string, value: string): ValuePro
   if (!RECORD_LIMIT_KEY.test(key) || !/^\d+$/.test(value.trim()) || bytes >= MIN_RECORD_LIMIT_BYTES) return undefined;
   const intendedMiB = Math.max(1, bytes);
   return {
-    found: `${value}, which is of bytes: no record fits`,
+    found: `${value}, which means bytes and is too small for any record`,
     expected: "bytes, as a number without a unit",
     remedy: `write ${intendedMiB * MEBIBYTE} for ${intendedMiB} MiB`,
   };
@@ -62,7 +62,7 @@ export function findShortRetentionProblem(
   if (time < 0 || time >= Math.min(checkIntervalMs, RETENTION_CHECK_INTERVAL_MS)) return undefined;
   return {
     found: formatDuration(time),
-    expected: `${formatDuration(checkIntervalMs)} at least, as brokers look for old records that often`,
+    expected: `at least ${formatDuration(checkIntervalMs)}, which is how often brokers check for old records`,
     remedy: `set ${path}=${formatDuration(checkIntervalMs)}; a month is 30d`,
   };
 }

@@ -121,7 +121,9 @@ async function copyAndPatch(module: string, copy: string, corrections: readonly 
     }
     const code = readFileSync(path, "utf8");
     if (!code.includes(text)) {
-      throw new LocalSetupError(`${file} has no ${JSON.stringify(text)} to correct: is the module newer?`);
+      throw new LocalSetupError(
+        `${file} does not contain the text ${JSON.stringify(text)} that the patch replaces; check the module's version`,
+      );
     }
     writeFileSync(path, code.replace(text, instead));
   }

@@ -76,7 +76,7 @@ export async function ensureKubernetes(
       await buildFolderOnce(downloadFolder(cache, prebuilt), (folder) => download(tool, prebuilt, folder));
       return;
     } catch (error) {
-      progress(`Kubernetes is built from source, because the download failed: ${messageFromThrownValue(error)}`);
+      progress(`building Kubernetes from source, because the download failed: ${messageFromThrownValue(error)}`);
     }
   }
   await buildGoBinaries(cache, set, progress, signal);

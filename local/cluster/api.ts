@@ -57,7 +57,7 @@ export async function callEmbeddedApiServer(
     );
     call.on("error", reject);
     call.on("timeout", () =>
-      call.destroy(new LocalSetupError(`${method} ${path} had no answer within ${RESPONSE_TIMEOUT_MS / 1000} s`)),
+      call.destroy(new LocalSetupError(`${method} ${path} got no response within ${RESPONSE_TIMEOUT_MS / 1000} s`)),
     );
     call.end(body === undefined ? undefined : JSON.stringify(body));
   });

@@ -22,19 +22,22 @@ import { stopClusterProcess, terminateProcess } from "./processes.ts";
 export async function destroyEmbeddedCluster(cache: string, progress: ProgressCallback): Promise<void> {
   const paths = embeddedClusterPaths(cache);
   if (!existsSync(paths.root) && !existsSync(CLUSTER_RUNTIME_FOLDER)) return;
-  if (process.geteuid?.() !== 0) throw new LocalSetupError("The cluster runs as root; ending it takes root too.");
+  if (process.geteuid?.() !== 0)
+    throw new LocalSetupError(
+      "The local cluster runs as root, so only root can stop it. Run the command with sudo -E.",
+    );
   assertNoOtherEmbeddedCluster(paths);
   await destroyHosts(paths, progress);
   // First stop the processes that would restart pods, then the pods, and then containerd and etcd.
-  progress("ending the node");
+  progress("stopping the node");
   await Promise.all(
     CLUSTER_PROCESS_NAMES.filter((name) => name !== "containerd" && name !== "etcd").map((name) =>
       stopClusterProcess(paths, name),
     ),
   );
-  progress("ending the pods");
+  progress("stopping the pods");
   await killCgroupProcesses(POD_CGROUP_NAME);
-  progress("ending containerd and etcd");
+  progress("stopping containerd and etcd");
   await Promise.all([stopClusterProcess(paths, "containerd"), stopClusterProcess(paths, "etcd")]);
   for (const pid of findPidsByCommandLine(`-address ${CONTAINERD_SOCKET}`)) await terminateProcess(pid, ["SIGKILL"]);
   progress("removing mounts, network and data");

@@ -39,7 +39,7 @@ export async function importImagesIntoContainerd(
     const tarExitCode = new Promise<number | null>((resolve) => archive.once("exit", resolve));
     await runHostCommand(ctr, [...flags, "images", "import", "-"], { input: archive });
     const code = await tarExitCode;
-    if (code !== 0) throw new LocalSetupError(`The images could not be packed: tar ended with ${code ?? "a signal"}.`);
+    if (code !== 0) throw new LocalSetupError(`The images could not be packed: tar exited with ${code ?? "a signal"}.`);
     for (const image of missing) writeFileSync(join(markers, imageFingerprint(image)), image.name);
   } finally {
     // If the import failed, tar would wait forever for a reader.

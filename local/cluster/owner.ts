@@ -1,5 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import { LocalSetupError } from "../errors.ts";
 import { CLUSTER_RUNTIME_FOLDER, type EmbeddedClusterPaths } from "../layout.ts";
 
@@ -23,7 +24,6 @@ export function assertNoOtherEmbeddedCluster(paths: EmbeddedClusterPaths): void 
   const owner = existsSync(ownerFile) ? readFileSync(ownerFile, "utf8") : paths.root;
   if (owner === paths.root || !existsSync(owner)) return;
   throw new LocalSetupError(
-    `Another embedded cluster holds this machine's addresses: the one in ${owner}.\n` +
-      `Use it, or end it by \`KAFKA_PLATFORM_CACHE=${dirname(owner)} npm run local -- down\`.`,
+    `Another local cluster, in ${owner}, is already using this machine's addresses.\nUse that cluster, or delete it with \`KAFKA_PLATFORM_CACHE=${dirname(owner)} ${commandLine("local down")}\`.`,
   );
 }

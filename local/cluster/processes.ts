@@ -90,7 +90,7 @@ export async function waitForProcessHealthy(
   while (Date.now() < deadline) {
     if (findRunningPid(paths, definition.name) === undefined) {
       throw errorWithLogTail(
-        `${definition.name} ended right after its start. The end of its log:`,
+        `${definition.name} exited immediately after it started. The end of its log:`,
         processLogFile(paths, definition.name),
       );
     }

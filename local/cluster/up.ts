@@ -73,7 +73,7 @@ export function clusterStartupSteps(cache: string, needs?: ClusterRequirements):
         assertNoOtherEmbeddedCluster(paths);
         if (paths.kubelet.length > 70) {
           throw new LocalSetupError(
-            `The cache folder ${cache} is too long a path for sockets. Set KAFKA_PLATFORM_CACHE to a shorter one.`,
+            `The path of the cache folder ${cache} is too long for Unix sockets. Set KAFKA_PLATFORM_CACHE to a shorter path.`,
           );
         }
         mkdirSync(cache, { recursive: true });

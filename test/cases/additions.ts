@@ -76,7 +76,7 @@ export const cases: ComponentCases = {
         says: "volume api",
       },
       ofBrokers("the volume of a claim", volume("data"), volume("more"), "volumes[0].name", "volume data"),
-      takenMount("a mount below the data", "/var/lib/kafka/data/kafka-log0", "/var/lib/kafka/data2", "kafka/data of"),
+      takenMount("a mount below the data", "/var/lib/kafka/data/kafka-log0", "/var/lib/kafka/data2", "kafka/data in"),
       takenMount("a mount above the configuration", "/etc/", "/etc/krb5", "/etc/kafka-platform"),
       ofBrokers("the sidecar's name", shipper({ name: "sidecar" }), shipper(), "containers[0].name", "sidecar"),
       ofBrokers(

@@ -13,7 +13,7 @@ const RULES: CasesByRule = {
       bad: { backup: { enabled: true } },
       good: { backup: { enabled: false } },
       at: "backup.region",
-      says: "there are no backups before",
+      says: "the AWS region of the bucket",
     },
     {
       what: "backups without keys to their bucket",

@@ -122,7 +122,7 @@ const RULES: CasesByRule = {
       bad: stack({ config: { "group.id": "mine" } }),
       good: stack({ config: { "offset.flush.interval.ms": 5000 } }),
       at: 'connect.config["group.id"]',
-      says: "topics are made by it",
+      says: "creates their topics",
     },
   ],
   "connect-secret-in-config": [
@@ -234,7 +234,7 @@ const RULES: CasesByRule = {
         { connect: { connectors: { copy: toTable({ "value.converter": JSON_CONVERTER }) } } },
       ),
       at: 'connect.connectors.copy.config["value.converter"]',
-      says: "at both ends",
+      says: "in both the source and the sink",
     },
     {
       what: "to pass in silence the source that writes them so",
@@ -274,7 +274,7 @@ const RULES: CasesByRule = {
       ),
       good: source({}, { connect: { connectors: { copy: toFile({}) } } }),
       at: 'connect.connectors.copy.config["value.converter"]',
-      says: "write value.converter and its settings as in connect.connectors.shop.config",
+      says: "give value.converter and its settings the same values as in connect.connectors.shop.config",
     },
   ],
   "source-cannot-register": [

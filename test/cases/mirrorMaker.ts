@@ -57,7 +57,7 @@ const RULES: CasesByRule = {
       bad: outside({ mirrorPort: 9443, advertisedPort: 9443 }),
       good: outside({ mirrorPort: 9095, advertisedPort: 9443 }),
       at: "externalAccess.mirrorPort",
-      says: "also of externalAccess.advertisedPort",
+      says: "also used by externalAccess.advertisedPort",
     },
     {
       what: "node ports",
@@ -117,7 +117,7 @@ const RULES: CasesByRule = {
       bad: copy({ groups: ["(shop,stock)-.*"] }),
       good: copy({ groups: ["(shop|stock)-.*"] }),
       at: "mirrorMaker.clusters.dr.groups[0]",
-      says: "a pattern for each",
+      says: "pattern for each",
     },
     {
       what: "a pattern of what is left out that Kafka would split as well",
@@ -169,7 +169,7 @@ const RULES: CasesByRule = {
       bad: { ...both(), topics: { items: { "stock.replica": {} } } },
       good: { ...both(), topics: { items: { stock: {} } } },
       at: "mirrorMaker.topics",
-      says: "give it another name",
+      says: "rename the topic",
     },
     {
       what: "a name that changes on its way although it is to stay",
@@ -191,7 +191,7 @@ const RULES: CasesByRule = {
       bad: copy({ topics: ["_schemas", "orders"] }),
       good: copy({ topics: ["orders"] }),
       at: "mirrorMaker.clusters.dr.topics",
-      says: "take it out of mirrorMaker.clusters.dr.topics",
+      says: "remove it from mirrorMaker.clusters.dr.topics",
     },
     {
       what: "to leave out in silence a registry's schemas that a pattern is about",
@@ -266,7 +266,7 @@ const RULES: CasesByRule = {
       bad: copy({ config: { "emit.checkpoints.enabled": "true" } }),
       good: copy({ config: { "emit.checkpoints.interval.seconds": 10 } }),
       at: 'mirrorMaker.clusters.dr.config["emit.checkpoints.enabled"]',
-      says: "it is always on",
+      says: "it is always enabled",
     },
     {
       what: "a property without the client that it is of",
@@ -287,7 +287,7 @@ const RULES: CasesByRule = {
       bad: copy({ config: { "replication.factor": 2 } }),
       good: copy({ replicationFactor: 2 }),
       at: 'mirrorMaker.clusters.dr.config["replication.factor"]',
-      says: "take it out",
+      says: "remove it",
     },
   ],
 };

@@ -31,7 +31,7 @@ const RULES: CasesByRule = {
       bad: { monitoring: { ...on, interval: "5m" } },
       good: { monitoring: { ...on, interval: "2m" } },
       at: "monitoring.interval",
-      says: "2m at most",
+      says: "at most 2m",
     },
   ],
   "email-without-server": [
@@ -98,7 +98,7 @@ const RULES: CasesByRule = {
       bad: alert("KafkaBrokerDown", { for: "10s" }),
       good: alert("KafkaBrokerDown", { for: "1m" }),
       at: "monitoring.alerts.KafkaBrokerDown.for",
-      says: "1m at least",
+      says: "at least 1m",
     },
   ],
 };

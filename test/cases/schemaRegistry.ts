@@ -26,7 +26,7 @@ const RULES: CasesByRule = {
           '{"type":"record","name":"A","fields":[{"name":"a","type":{"type":"record","name":"acme.B","fields":[]}}]}',
       }),
       at: `schemaRegistry.schemas["${SUBJECT}"]`,
-      says: "write the type out where it is first used",
+      says: "define the type where it is first used",
     },
     {
       what: "a type that Avro does not know",

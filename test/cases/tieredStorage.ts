@@ -56,7 +56,7 @@ export const cases: ComponentCases = {
         "a second prefix",
         stack({ kafka: { config: { "rsm.config.key.prefix": "mine/" } } }),
         'kafka.config["rsm.config.key.prefix"]',
-        "follows from tieredStorage",
+        "derived from tieredStorage",
         stack({ kafka: { config: { "rsm.config.chunk.size": 1_048_576 } } }),
       ),
     ],

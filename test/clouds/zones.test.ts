@@ -95,7 +95,7 @@ describe("zones on the real scheduler", function () {
     await cloud.fillZone(C);
     await applyNodeSets();
     for (const pod of await settle(2))
-      assert.match(findRemediesForError(schedulerMessage(pod) ?? "").join(), /add a Kubernetes node in another zone/);
+      assert.match(findRemediesForError(schedulerMessage(pod) ?? "").join(), /Add a Kubernetes node in another zone/);
     await cloud.freeZone(C);
     await settle();
     assert.deepEqual(await zonesOf("kafka", 3), [A, B, C]);

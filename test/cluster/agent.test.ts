@@ -218,7 +218,7 @@ describe("agent against real brokers", function () {
     const set = await configure(wanted);
     assert.equal(set.code, 0, set.stdout);
     assert.match(set.stdout, /^~ configure brokers .*num\.io\.threads default → 40/m);
-    assert.match(set.stdout, /^brokers: num\.io\.threads at 16 on its way to 40$/m);
+    assert.match(set.stdout, /^brokers: num\.io\.threads at 16 as a step towards 40$/m);
     assert.equal((await configure(wanted, { check: true })).code, 0);
     const refused = await configure({ ...wanted, "log.cleaner.threads": "none" });
     assert.equal(refused.code, 1, refused.stdout);

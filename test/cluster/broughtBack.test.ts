@@ -50,7 +50,7 @@ describe("a stack that is brought back", function () {
 
     await platform.destroy();
     const { volumePlan } = await platform.preview();
-    assert.match(volumePlan.join("\n"), new RegExp(`data-kafka-0.*used again[^]*${String(clusterId)}`));
+    assert.match(volumePlan.join("\n"), new RegExp(`data-kafka-0.*are reused[^]*${String(clusterId)}`));
     await platform.up();
     assert.equal(platform.outputs["clusterId"], clusterId);
     assert.deepEqual(await readTopic(login, TOPIC), records);

@@ -103,7 +103,7 @@ describe("copies on three real brokers", function () {
   it("R-OPS-02 R-PRG-15 is cut short, and nobody asks for more copies in sync meanwhile", async () => {
     const slow = await reconcile(3, 2, moving(3, 256 * 1024), 4_000);
     assert.equal(slow.code, 1, slow.lines.join("\n"));
-    assert.match(slow.lines.join("\n"), /still to move: .*; the next run goes on from here/);
+    assert.match(slow.lines.join("\n"), /still to move: .*; the next run continues from here/);
     const scheduled = await reconcile(3, 2, { unattended: true }, 2_000);
     assert.equal(scheduled.code, 1, scheduled.lines.join("\n"));
     const [orders, , transactions, ofBrokers] = await state();

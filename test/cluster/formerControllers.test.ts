@@ -58,8 +58,8 @@ describe("a controller that has left the quorum", function () {
       () => sleep(100),
     );
     assert.deepEqual(
-      log.map((line) => line.split(":")[0]),
-      [`controller ${FORMER} is gone`],
+      log.map((line) => line.split(",")[0]),
+      [`controller ${FORMER} was removed`],
     );
     assert.deepEqual((await raise(10_000)).failures, []);
     assert.deepEqual(await findFeatureUpgrades(cluster, "4.3-IV0"), []);

@@ -81,7 +81,7 @@ describe("schemas of a cluster that was lost", function () {
     platform = await open();
     await up(SECOND);
     const { log } = await platform.pods.jobLog("schema-registry-schemas");
-    assert.match(log, /begins with 2 subjects of backup/);
+    assert.match(log, /restored 2 subjects from backup/);
     assert.match(
       await runBackupCli(platform, "restore", "--topic", TOPIC, "--to", TOPIC, "--yes"),
       /restored: 2 records/,

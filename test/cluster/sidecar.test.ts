@@ -133,7 +133,7 @@ describe("sidecar beside real brokers", function () {
     arm();
     assert.equal(await enter(1), "this node may stop");
     arm();
-    assert.deepEqual(await Promise.all([enter(0), enter(1)]), ["all nodes are to stop", "all nodes are to stop"]);
+    assert.deepEqual(await Promise.all([enter(0), enter(1)]), ["all nodes are stopping", "all nodes are stopping"]);
   });
 
   it("stays ready when its peer dies, but holds its own stop up until time is up", async () => {
@@ -145,7 +145,7 @@ describe("sidecar beside real brokers", function () {
     const { all, active, hosts } = await at(0).members();
     assert.deepEqual([[...all], [...active], [...hosts]], [[1], [0], [[1, "127.0.0.1"]]], "it may be on its way back");
     arm(3_000);
-    assert.match(await enter(0), /^time is up after 3 s: the stop takes two-0 below min\.insync\.replicas$/);
+    assert.match(await enter(0), /^timed out after 3 s: stopping would take two-0 below min\.insync\.replicas$/);
   });
 
   it("tells which replicas a broker is only being given", async () => {

@@ -146,7 +146,7 @@ describe("balance of two uneven brokers under load", function () {
     await platform.up({ kafka: { rebalance: { throttle: "20Mi" } } });
     const { outcome, reason } = await ended;
     assert.equal(outcome, "paused");
-    assert.match(reason ?? "", /an `up` is under way/);
+    assert.match(reason ?? "", /a deployment is in progress/);
   });
 
   it("then gets even, with every record, and a second run has nothing to do", async () => {

@@ -40,7 +40,7 @@ describe("an ensemble of three members", function () {
     ) {
       await assert.rejects(
         platform.up({ zookeeper: { replicas: 5 } }),
-        new RegExp(`cannot join before zookeeper-0 leads, and zookeeper-${leading} does: delete that pod`),
+        new RegExp(`cannot join until zookeeper-0 is the leader, but zookeeper-${leading} is the leader now`),
       );
       assert.equal((await platform.pods.list("zookeeper")).length, 3, "nothing was touched");
       await lost();

@@ -210,7 +210,7 @@ describe("the hosts of the local cluster", function () {
     const cache = mkdtempSync(join(tmpdir(), "other-cache-"));
     try {
       mkdirSync(join(embeddedClusterPaths(cache).hosts, "a"), { recursive: true });
-      await assert.rejects(runLocal("host cut a", { KAFKA_PLATFORM_CACHE: cache }), /Another embedded cluster/);
+      await assert.rejects(runLocal("host cut a", { KAFKA_PLATFORM_CACHE: cache }), /Another local cluster/);
       assert.match(await hostRow("a"), / running$/);
     } finally {
       rmSync(cache, { recursive: true });
@@ -231,6 +231,9 @@ describe("the hosts of the local cluster", function () {
       (await pods.list("web")).flatMap(({ spec }) => spec?.nodeName ?? []),
       [],
     );
-    await assert.rejects(runLocal("host start a"), /has no hosts\. Add them with `npm run local -- up --nodes 3`/);
+    await assert.rejects(
+      runLocal("host start a"),
+      /has no hosts\. Add them with `npx kafka-platform local up --nodes 3`/,
+    );
   });
 });

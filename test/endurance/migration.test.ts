@@ -107,7 +107,7 @@ for (const mode of AUTH_MODES)
       for (const phase of ["controllers", "zookeeper"] as const) {
         await assert.rejects(
           platform.up(at(phase), { dataLoss: "allow" }),
-          /a quorum of controllers leads the brokers/,
+          /a KRaft quorum already controls the brokers/,
         );
       }
       assert.deepEqual(await uids("kafka"), before, "nothing was touched");

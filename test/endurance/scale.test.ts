@@ -178,7 +178,10 @@ describe("three brokers, five, and three again", function () {
     load = undefined;
     assertIntactDelivery(report, 600, "five brokers become three");
     const preflight = await platform.pods.jobLog("kafka-preflight");
-    assert.match(preflight.log, /ready for a roll: nothing on brokers from 3 up, \d+ partitions moved/);
+    assert.match(
+      preflight.log,
+      /ready for a rolling restart: no replicas on brokers 3 and higher, \d+ partitions moved/,
+    );
     const settle = await platform.pods.jobLog("kafka-settle");
     assert.match(settle.log, /brokers 3, 4 unregistered/);
   });

@@ -112,7 +112,7 @@ for (const mode of AUTH_MODES)
       // What was applied last still allows it; the cluster does not any more.
       await assert.rejects(
         platform.up(BACK),
-        /finalised metadata version \S+, and the release .* reads none above 3\.9-IV0/,
+        /finalised metadata version \S+, but the requested Kafka release supports at most 3\.9-IV0/,
       );
       await platform.up({ kafka: { version: NEW } });
       assert.deepEqual(await uids("kafka"), before);

@@ -287,7 +287,10 @@ describe("a stack's life on the engine", function () {
   });
 
   it("the next up uses them again, as its preview says", async () => {
-    assert.match((await stack.preview(ADOPTED)).volumePlan.join("\n"), /^there already: data-kafka-0; used again/);
+    assert.match(
+      (await stack.preview(ADOPTED)).volumePlan.join("\n"),
+      /^existing claims: data-kafka-0; they are reused/,
+    );
     assert.equal((await stack.up(ADOPTED)).outputs["clusterId"], clusterId);
     await stack.preview(ADOPTED, { refresh: true, expectNoChanges: true });
   });

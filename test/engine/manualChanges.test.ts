@@ -41,7 +41,7 @@ describe("changes made with kubectl", function () {
   it("a first deployment takes over an empty namespace, as a recovery needs it to", async () => {
     kubectl("create", "namespace", platform.stack.namespace);
     const { warnings } = await platform.up();
-    assert.match(warnings.map(({ text }) => text).join("\n"), /an empty Namespace \S+-kubectl, which the stack takes/);
+    assert.match(warnings.map(({ text }) => text).join("\n"), /takes over the empty namespace \S+-kubectl, /);
   });
 
   it("R-OPS-18 drift detection lists every difference and exits with 4, and the stack file wins", async () => {

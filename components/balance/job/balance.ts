@@ -59,13 +59,17 @@ export async function rebalanceCluster(
     return code;
   };
   const refuse = (reason: string) =>
-    finish(AGENT_EXIT_CODES.refused, { outcome: "refused", reason }, `refused: ${reason}; try again once that is over`);
-  const state = await retryUntilDeadline("an answer about replicas", shortRetry, () => readClusterState(cluster));
+    finish(
+      AGENT_EXIT_CODES.refused,
+      { outcome: "refused", reason },
+      `refused: ${reason}; try again when that is resolved`,
+    );
+  const state = await retryUntilDeadline("the replica assignments", shortRetry, () => readClusterState(cluster));
   // If a broker were missing, the plan would overload the other brokers.
   const reason =
     findBalanceHealthProblem(state, replicas) ?? (await retryUntilDeadline("the API server", shortRetry, giveWay));
   if (reason !== undefined) return refuse(reason);
-  const rates = await retryUntilDeadline("an answer about throttles", shortRetry, () =>
+  const rates = await retryUntilDeadline("the replication throttles", shortRetry, () =>
     readThrottleRates(cluster, state.brokers),
   );
   const foreignMove = action === "finish" ? undefined : findForeignReassignment(state, rates, throttle);
@@ -77,7 +81,7 @@ export async function rebalanceCluster(
   const brokerWithoutVolume = brokers.find(({ id }) => !volumes.some((volume) => volume.id === id));
   if (brokerWithoutVolume)
     return refuse(`broker ${brokerWithoutVolume.id} reports no volume: its log directory may be offline`);
-  const cordoned = await retryUntilDeadline("an answer about cordons", shortRetry, () =>
+  const cordoned = await retryUntilDeadline("the list of cordoned brokers", shortRetry, () =>
     findCordonedBrokers(cluster, state.brokers),
   );
   const fullPlan = planBalance(
@@ -126,10 +130,10 @@ export async function rebalanceCluster(
   } = await executeBalancePlan(cluster, moves, { retry, brokers, throttle, keepFree, fitsThrottle, giveWay });
   const summary = `${pluralize(moved.partitions, "partition")} reassigned, ${formatBytes(moved.bytes)} copied`;
   if (stopReason === undefined)
-    return finish(AGENT_EXIT_CODES.ok, { outcome, plan, moved }, `done: ${summary}; no reassignment runs`);
+    return finish(AGENT_EXIT_CODES.ok, { outcome, plan, moved }, `done: ${summary}; no reassignment is running`);
   return finish(
     AGENT_EXIT_CODES.refused,
     { outcome, reason: stopReason, plan, moved },
-    `${outcome}: ${stopReason}. ${summary}; the next run goes on from here`,
+    `${outcome}: ${stopReason}. ${summary}; the next run continues from here`,
   );
 }

@@ -39,7 +39,8 @@ export const balanceCommand = defineJsonCommand<BalanceInput>({
 
 export const diskGuardCommand = defineJsonCommand<DiskGuardInput>({
   name: "guard",
-  description: "Expand brokers' volumes that fill, and throttle producers before one is full; runs until stopped",
+  description:
+    "Expand broker volumes as they fill up, and throttle producers before a volume is full; runs until stopped",
   async run(input, { env, connected, stopped, out }) {
     const signal = stopped();
     const { DiskGuard } = await import("./guard/guard.ts");
@@ -65,7 +66,7 @@ export const diskGuardCommand = defineJsonCommand<DiskGuardInput>({
 
 export const removeDiskGuardCommand = defineJsonCommand<{ readonly after: number }>({
   name: "unguard",
-  description: "Remove the quotas of a disk guard that is switched off, after so many milliseconds for its pod to end",
+  description: "Remove the quotas of a disabled disk guard, after waiting the given milliseconds for its pod to exit",
   async run({ after }, { connected, retry, out }) {
     const { removeGuardQuotas } = await import("./guard/quotaRequests.ts");
     const { retryUntilDeadline } = await import("../../../kafka/client/retry.ts");

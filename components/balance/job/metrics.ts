@@ -46,7 +46,8 @@ export class DiskMetrics {
       this.#rate = [[{}, currentDiskGuardProducerRate(await readClientQuotas(cluster)) ?? 0]];
       if (Date.now() - this.#forecastAt >= FORECAST_EVERY_MS) await this.#forecast(cluster);
     } catch (error) {
-      if (describeError(error) !== this.#lastError) this.#log(`no metrics of disks: ${describeError(error)}`);
+      if (describeError(error) !== this.#lastError)
+        this.#log(`could not read the disk metrics: ${describeError(error)}`);
       this.#lastError = describeError(error);
     }
   }
@@ -70,17 +71,17 @@ export class DiskMetrics {
     return [
       {
         name: "kafka_disk_guard_producer_byte_rate",
-        help: "Bytes a second to which the disk guard throttles each producer; 0 while it throttles nobody.",
+        help: "Bytes per second to which the disk guard throttles each producer; 0 if no producer is throttled.",
         samples: this.#rate,
       },
       {
         name: "kafka_broker_disk_full_seconds",
-        help: "Time until a broker's data volume is full, by the last hour's writes and the retention of topics; 30 days at most.",
+        help: "Time until a broker's data volume is full, estimated from the last hour's writes and the topics' retention; at most 30 days.",
         samples: this.#untilFull,
       },
       {
         name: "kafka_broker_over_average_percent",
-        help: "How far a broker's disk usage or writes are over the average, or over 40 % and 1 MiB/s where that is more.",
+        help: "How far a broker's disk usage or write rate is above the average. The average counts as at least 40 % and 1 MiB/s.",
         samples: this.#overAverage,
       },
     ];

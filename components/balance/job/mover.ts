@@ -83,7 +83,7 @@ export async function executeBalancePlan(
   const queue = new PartitionMoveQueue(moves, options.brokers, Date.now());
   const finish = (outcome: BalanceExecutionResult["outcome"], reason?: string): BalanceExecutionResult => {
     if (queue.skipped.length > 0)
-      retry.say(`left alone, as others changed them meanwhile: ${summarizeList(queue.skipped)}`);
+      retry.say(`skipped, because someone else changed them in the meantime: ${summarizeList(queue.skipped)}`);
     return { outcome, ...(reason === undefined ? {} : { reason }), partitions: queue.moved, bytes: queue.copied };
   };
   let [healthyAt, busyAt] = [Date.now(), Date.now()];
@@ -112,14 +112,14 @@ export async function executeBalancePlan(
     if (problem !== undefined || queue.running.length > 0 || state.partitions.some(({ moving }) => moving))
       busyAt = now;
     else if (now - busyAt > FREE_SPACE_WAIT_MS && pending.length > 0)
-      cancelled = `no room for ${pluralize(pending.length, "partition")} beside what is there; raise kafka.storage.data`;
+      cancelled = `not enough free disk space for ${pluralize(pending.length, "partition")}; raise kafka.storage.data`;
     return pending;
   };
   try {
     await runReassignmentLoop(cluster, { retry, throttle: options.throttle, keepsForeignRates: true }, step);
   } catch (error) {
     if (error instanceof PausedError) return finish("paused", error.message);
-    if (error instanceof ReassignmentTimeoutError) return finish("paused", "kafka.rebalance.timeout is over");
+    if (error instanceof ReassignmentTimeoutError) return finish("paused", "kafka.rebalance.timeout has expired");
     throw error;
   }
   if (cancelled !== undefined) return finish("cancelled", cancelled);

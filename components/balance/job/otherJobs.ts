@@ -61,7 +61,7 @@ export function findConflictingJob(
   const deploymentJob =
     [...withPrefix(names.preflight), ...withPrefix(names.settle)].find(isActive) ??
     withPrefix(names.preflight).find(hasDrained);
-  if (deploymentJob) return `an \`up\` is under way (Job ${deploymentJob.metadata.name})`;
+  if (deploymentJob) return `a deployment is in progress (Job ${deploymentJob.metadata.name})`;
   const topics = jobs.filter(isActive).find(changesReplicationFactors);
   if (topics) return `a deployment is changing replication factors (Job ${topics.metadata.name})`;
   const volumes = withPrefix(NEW_VOLUMES_JOB).find(isActive);
@@ -69,12 +69,12 @@ export function findConflictingJob(
   const renewal = withPrefix(names.renewals).find(
     (job) => isActive(job) && Date.now() - Date.parse(job.metadata.creationTimestamp) > RENEWAL_CHECK_MS,
   );
-  if (renewal) return `nodes restart for renewed certificates (Job ${renewal.metadata.name})`;
+  if (renewal) return `Kafka nodes are restarting to load renewed certificates (Job ${renewal.metadata.name})`;
   const [first] = withPrefix(names.balance)
     .filter(isActive)
     .sort((a, b) => (creationSortKey(a) < creationSortKey(b) ? -1 : 1));
   return first && !pod.startsWith(`${first.metadata.name}-`)
-    ? `Job ${first.metadata.name} balances already`
+    ? `Job ${first.metadata.name} is already rebalancing`
     : undefined;
 }
 

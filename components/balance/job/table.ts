@@ -37,14 +37,16 @@ function summaryLines(
   const busiest = Math.max(0, ...incomingBytesByBroker(copies).values());
   const leaders = moves.length - copies.length;
   const time =
-    throttle === null ? "" : `, at least ${formatDuration(busiest / throttle)} at ${formatBytes(throttle)}/s a broker`;
+    throttle === null
+      ? ""
+      : `, at least ${formatDuration(busiest / throttle)} at ${formatBytes(throttle)}/s per broker`;
   const least =
     unbalanced.length === 0 && leastBytes <= bytes ? ` No plan copies less than ${formatBytes(leastBytes)}.` : "";
   const lines = [
     copies.length > 0 && `${pluralize(copies.length, "partition")} to move: ${formatBytes(bytes)}${time}.${least}`,
-    leaders > 0 && `${pluralize(leaders, "partition")} to get another leader, which copies nothing.`,
+    leaders > 0 && `${pluralize(leaders, "partition")} to get a new leader, which copies no data.`,
     unbalanced.length > 0 &&
-      `No move evens out broker ${unbalanced.join(", ")}: racks, the replication factor or large partitions prevent it. More partitions or brokers would help.`,
+      `No move can balance broker ${unbalanced.join(", ")}, because of racks, the replication factor or large partitions. Add partitions or brokers.`,
   ].filter((line) => line !== false);
   return lines.length > 0 ? lines : [`Nothing to move: no busy broker is more than ${within} % over the average.`];
 }

@@ -42,14 +42,18 @@ function brokerConflicts(settings: Settings): Conflict[] {
     ...ORDERED_BROKER_KEY_PAIRS.filter(([lower, , upper]) => isKnownKey(lower) && isKnownKey(upper)).map(
       ([lower, least, upper, most]) => {
         const [low, high] = [value(lower, least), value(upper, most)];
-        return { keys: [lower, upper], wrong: low > high, expected: `${lower} (${low}) of at most ${upper} (${high})` };
+        return {
+          keys: [lower, upper],
+          wrong: low > high,
+          expected: `${lower} (${low}) to be at most ${upper} (${high})`,
+        };
       },
     ),
     ...STRICTLY_ORDERED_KEY_PAIRS.filter(
       ([lower]) => isKnownKey(lower) && findKafkaVersionInfo(version)?.consumerProtocol,
     ).map(([lower, least, upper, most]) => {
       const [low, high] = [value(lower, least), value(upper, most)];
-      return { keys: [lower, upper], wrong: low >= high, expected: `${lower} (${low}) below ${upper} (${high})` };
+      return { keys: [lower, upper], wrong: low >= high, expected: `${lower} (${low}) to be below ${upper} (${high})` };
     }),
     {
       keys: ["queued.max.request.bytes"],
@@ -59,22 +63,22 @@ function brokerConflicts(settings: Settings): Conflict[] {
     {
       keys: ["connections.max.idle.ms", "connection.failed.authentication.delay.ms"],
       wrong: idle >= 0 && idle <= delay,
-      expected: `connections.max.idle.ms (${idle}) above connection.failed.authentication.delay.ms (${delay})`,
+      expected: `connections.max.idle.ms (${idle}) to be above connection.failed.authentication.delay.ms (${delay})`,
     },
     {
       keys: [LOG_CLEANER_BUFFER.key, "log.cleaner.threads"],
       wrong: Math.floor(buffer / threads) <= MIB,
-      expected: `log.cleaner.dedupe.buffer.size (${buffer}) above ${MIB} for each of log.cleaner.threads (${threads})`,
+      expected: `log.cleaner.dedupe.buffer.size (${buffer}) to be above ${MIB} for each of log.cleaner.threads (${threads})`,
     },
     {
       keys: ["cordoned.log.dirs"],
       wrong: isKnownKey("cordoned.log.dirs") && !["", "*", dataDirectories().log].includes(cordoned),
-      expected: `* or ${dataDirectories().log}, the one folder of log.dirs`,
+      expected: `* or ${dataDirectories().log}, which is the only folder in log.dirs`,
     },
     {
       keys: ["max.connections.per.ip"],
       wrong: value("max.connections.per.ip", 1) === 0 && !config["max.connections.per.ip.overrides"],
-      expected: "at least 1, or max.connections.per.ip.overrides beside it",
+      expected: "at least 1, unless max.connections.per.ip.overrides is set",
     },
   ];
 }
@@ -92,7 +96,7 @@ function topicConflicts(settings: Settings): RuleFinding[] {
       {
         path: formatSettingPath(["topics", "items", name, "config", specifiedKey]),
         found: formatRedacted(own[specifiedKey]),
-        expected: `min.compaction.lag.ms (${min}) of at most max.compaction.lag.ms (${max})`,
+        expected: `min.compaction.lag.ms (${min}) to be at most max.compaction.lag.ms (${max})`,
         remedy: "change one of the two",
       },
     ];
@@ -105,7 +109,7 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Values of kafka.config, and of a topic's config, keep to the order that Kafka asks for among them: brokers would not start.",
+      "Related values in kafka.config and in a topic's config must be consistent, because Kafka rejects them otherwise.",
     check: (settings) => [
       ...brokerConflicts(settings)
         .filter(({ wrong }) => wrong)
@@ -116,7 +120,7 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
             path: formatSettingPath(["kafka", "config", key]),
             found: formatRedacted(config[key]),
             expected,
-            remedy: "change this one, or state the other one beside it",
+            remedy: "change this value, or set the related one as well",
           };
         }),
       ...topicConflicts(settings),
@@ -128,7 +132,7 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The largest record fits into a request: brokers close the connection over a larger one, and its producer tries again in vain.",
+      "The largest record should fit into a request, because brokers close the connection on a larger request and the producer retries without success.",
     check: (settings) => {
       const limit = brokerMaxRequestBytes(settings);
       const request = formatSettingPath(["kafka", "config", MAX_REQUEST_BYTES_KEY]);
@@ -140,7 +144,7 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
               ? formatSettingPath(["kafka", "config", MAX_MESSAGE_BYTES_KEYS.brokers])
               : formatSettingPath(["topics", "items", topic, "config", MAX_MESSAGE_BYTES_KEYS.topic]),
           found: String(bytes),
-          expected: `at most ${limit}, as ${MAX_REQUEST_BYTES_KEY} is`,
+          expected: `at most ${limit} (${MAX_REQUEST_BYTES_KEY})`,
           remedy: `lower it, or set ${request}=${requestBytesForRecord(bytes)}`,
         }));
     },

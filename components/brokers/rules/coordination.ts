@@ -23,11 +23,11 @@ function dynamicQuorumFindings(pods: readonly string[], emptyVoters: readonly st
       path: "coordination.emptyVoters",
       found: emptyVoters.join(", "),
       expected: isAll
-        ? "none, as long as one volume is left: the first of them begins without any topic"
-        : "none: a voter without its volume copies the metadata from the others",
+        ? "none if any volume is left, because the first empty voter would start without any topics"
+        : "none, because a voter that lost its volume copies the metadata from the other voters",
       remedy: isAll
-        ? "where all volumes are lost, allow this rule with that as its reason"
-        : "take it out; where all volumes are lost, name all voters",
+        ? "if all volumes are lost, allow this rule and give that as the reason"
+        : "remove it; if all volumes are lost, list all voters",
     },
   ];
 }
@@ -37,7 +37,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     id: "dynamic-quorum-release",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A dynamic quorum needs KRaft and Kafka 4.1 or newer.",
+    summary: "A dynamic quorum requires KRaft and Kafka 4.1 or newer.",
     check: (settings) => {
       const { coordination, kafka } = settings;
       const facts = findKafkaVersionInfo(kafka.version);
@@ -49,7 +49,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
           path: "coordination.quorum",
           found: `${kind}, with Kafka ${kafka.version} on ${coordination.mode === "kraft" ? "KRaft" : "ZooKeeper"}`,
           expected: "KRaft and Kafka 4.1 or newer",
-          remedy: "take coordination.quorum out",
+          remedy: "remove coordination.quorum",
         },
       ];
     },
@@ -58,7 +58,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     id: "empty-voter-unknown",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "coordination.emptyVoters names pods that are voters.",
+    summary: "coordination.emptyVoters must list only pods that are voters.",
     check: (settings) => {
       const pods = voterPodNames(settings);
       return settings.coordination.emptyVoters
@@ -66,8 +66,8 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
         .map((pod) => ({
           path: "coordination.emptyVoters",
           found: pod,
-          expected: `some of ${pods.join(", ")}`,
-          remedy: "name the pod whose volume is lost, or leave it out",
+          expected: `one or more of ${pods.join(", ")}`,
+          remedy: "list the pod that lost its volume, or remove the entry",
         }));
     },
   },
@@ -76,7 +76,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "coordination.emptyVoters is removed afterwards: a majority of empty voters could elect an empty metadata log.",
+      "coordination.emptyVoters should be removed after the recovery, because a majority of empty voters could elect an empty metadata log.",
     check: ({ coordination: { emptyVoters } }) =>
       emptyVoters.length === 0
         ? []
@@ -84,8 +84,8 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
             {
               path: "coordination.emptyVoters",
               found: emptyVoters.join(", "),
-              expected: "none, once these are Ready again",
-              remedy: "take coordination.emptyVoters out with the next up",
+              expected: "none, once these pods are Ready again",
+              remedy: "remove coordination.emptyVoters in the next deployment",
             },
           ],
   },
@@ -94,7 +94,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Only a minority of voters may start with empty volumes: a majority could elect an empty metadata log and lose every topic.",
+      "Only a minority of voters may start with empty volumes, because a majority could elect an empty metadata log and lose every topic.",
     check: (settings) => {
       const { emptyVoters } = settings.coordination;
       if (isDynamicQuorum(settings)) return dynamicQuorumFindings(voterPodNames(settings), emptyVoters);
@@ -113,7 +113,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
             path: "coordination.emptyVoters",
             found: named.join(", "),
             expected: `at most ${maxEmpty} of ${pods.length}`,
-            remedy: `name ${maxEmpty} and run an up; the next one once that is Ready, as docs/runbooks/volumes.md says`,
+            remedy: `list only ${maxEmpty} and deploy, then continue with the next pod when it is Ready; see docs/runbooks/volumes.md`,
           },
         ];
       });
@@ -123,7 +123,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     id: "phase-without-zookeeper",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "coordination.phase only applies on ZooKeeper; a stack on KRaft has nothing to migrate.",
+    summary: "coordination.phase must only be set on ZooKeeper, because a stack on KRaft has nothing to migrate.",
     check: ({ coordination: { mode, phase } }) =>
       mode === "zookeeper" || phase === "kraft"
         ? []
@@ -132,7 +132,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
               path: "coordination.phase",
               found: `${phase} with coordination.mode kraft`,
               expected: "nothing, or kraft",
-              remedy: "take coordination.phase out, or set coordination.mode=zookeeper where ZooKeeper still runs",
+              remedy: "remove coordination.phase, or set coordination.mode=zookeeper if ZooKeeper is still running",
             },
           ],
   },
@@ -140,7 +140,8 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     id: "migration-needs-dedicated",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A migration from ZooKeeper needs dedicated controllers: Kafka can't migrate to combined nodes.",
+    summary:
+      "A migration from ZooKeeper must use dedicated controllers, because Kafka cannot migrate to combined nodes.",
     check: ({ coordination: { mode, phase }, controllers }) =>
       mode === "kraft" || phase === "zookeeper" || controllers.mode === "dedicated"
         ? []

@@ -80,7 +80,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A volume for logs has room for all rotated log files of a node: a full volume loses lines, of the audit log too.",
+      "A log volume should have room for all rotated log files of a node, because a full volume loses log lines, including those of the audit log.",
     check: (settings) => {
       const needed = maxLogFileBytes(usesSasl(settings));
       // ZooKeeper is excluded, because it uses this volume for its transaction log.
@@ -103,7 +103,8 @@ export const DISK_RULES: readonly SettingsRule[] = [
     id: "disk-too-small",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "The expected rate over each topic's retention, with its replicas, fits into 80 % of the data volumes.",
+    summary:
+      "The records that the expected load produces during each topic's retention should fit into 80 % of the data volumes, including replicas.",
     check: (settings) => {
       const { load, replicas, storage } = settings.kafka;
       if (!load) return [];
@@ -120,9 +121,9 @@ export const DISK_RULES: readonly SettingsRule[] = [
       return [
         {
           path: "kafka.storage.data",
-          found: `${storage.data} a broker for ${formatBytes(bytesPerBroker)} (${rate}, kept as each topic says, over ${replicas} brokers)`,
-          expected: `the records within ${USABLE_DISK_FRACTION * 100} % of the disk`,
-          remedy: `set kafka.storage.data=${needed}Gi, shorten retention, or limit it by kafka.retentionBytes`,
+          found: `${storage.data} per broker for ${formatBytes(bytesPerBroker)} of records (${rate}, with each topic's retention, over ${replicas} brokers)`,
+          expected: `the records to fit into ${USABLE_DISK_FRACTION * 100} % of the volume`,
+          remedy: `set kafka.storage.data=${needed}Gi, shorten retention, or limit the size with kafka.retentionBytes`,
         },
       ];
     },
@@ -132,7 +133,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The size limits of all topics together fit into 80 % of the data volumes: otherwise they protect nothing.",
+      "The size limits of all topics together should fit into 80 % of the data volumes, because otherwise they cannot prevent a full disk.",
     check: (settings) => {
       const { storage, retentionBytes } = settings.kafka;
       const limited = topicDiskUsage(settings).filter(({ bySize }) => Number.isFinite(bySize));
@@ -146,11 +147,11 @@ export const DISK_RULES: readonly SettingsRule[] = [
         : formatSettingPath(["topics", "items", largest.name, "retentionBytes"]);
       const limits = isClusterLimit
         ? `${retentionBytes} a partition`
-        : `what topics state, most of it for ${largest.name}`;
+        : `the topics' own limits, of which ${largest.name} has the largest`;
       return [
         {
           path,
-          found: `${limits}, with a segment on top ${formatBytes(bytesPerBroker)} a broker`,
+          found: `${limits}, which is ${formatBytes(bytesPerBroker)} per broker with one extra segment per partition`,
           expected: `at most ${formatBytes(usableBytes)}, ${USABLE_DISK_FRACTION * 100} % of kafka.storage.data`,
           remedy: `lower ${path} or kafka.config["log.segment.bytes"], or raise kafka.storage.data`,
         },
@@ -162,7 +163,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The data volumes have room for Kafka's internal topics: __consumer_offsets alone takes a segment for each partition before it is compacted.",
+      "The data volumes should have room for Kafka's internal topics. __consumer_offsets alone fills one segment per partition before it is compacted.",
     check: (settings) => {
       const { config, replicas, replicationFactor, storage } = settings.kafka;
       const partitions = Number(config["offsets.topic.num.partitions"] ?? 50);
@@ -172,8 +173,8 @@ export const DISK_RULES: readonly SettingsRule[] = [
       return [
         {
           path: "kafka.storage.data",
-          found: `${storage.data} a broker for ${formatBytes(needed)} of __consumer_offsets`,
-          expected: "room for these, and for records",
+          found: `${storage.data} per broker, while __consumer_offsets needs ${formatBytes(needed)}`,
+          expected: "room for the internal topics and for records",
           remedy: `set kafka.storage.data=${Math.ceil(needed / USABLE_DISK_FRACTION / 2 ** 30)}Gi`,
         },
       ];

@@ -8,7 +8,7 @@ import { SIDECAR_CONTRACT } from "../sidecarContract.ts";
 const RESERVED_PORTS: Readonly<Record<number, string>> = {
   7071: "broker metrics",
   [SIDECAR_CONTRACT.port]: "the sidecar",
-  [SIDECAR_CONTRACT.gatePort]: "the sidecar's gate",
+  [SIDECAR_CONTRACT.gatePort]: "the sidecar's stop gate",
 };
 
 export const LISTENER_RULES: readonly SettingsRule[] = [
@@ -17,7 +17,7 @@ export const LISTENER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Each listener has a port of its own, and none has that of the metrics (7071) or of the sidecar (9080, 9081).",
+      "Each listener must have its own port, and must not use the port of the metrics (7071) or of the sidecar (9080, 9081).",
     check: ({ listeners, externalAccess, security: { alongside } }) => {
       const taken = new Map<number, string>(Object.entries(RESERVED_PORTS).map(([port, user]) => [Number(port), user]));
       const ports = (path: string, listenerPorts: ListenerPorts) =>
@@ -37,7 +37,14 @@ export const LISTENER_RULES: readonly SettingsRule[] = [
         const other = taken.get(port);
         taken.set(port, other ?? path);
         if (other === undefined) return [];
-        return [{ path, found: `${port}, also of ${other}`, expected: "a port of its own", remedy: `change ${path}` }];
+        return [
+          {
+            path,
+            found: `${port}, which is also used by ${other}`,
+            expected: "a port that is not in use",
+            remedy: `change ${path}`,
+          },
+        ];
       });
     },
   },
@@ -45,15 +52,15 @@ export const LISTENER_RULES: readonly SettingsRule[] = [
     id: "alongside-same-mode",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Additional listeners have another security mode than those in use.",
+    summary: "The additional listeners must use a different security mode than the current listeners.",
     check: ({ security: { mode, alongside } }) =>
       alongside?.mode === mode
         ? [
             {
               path: "security.alongside.mode",
               found: mode,
-              expected: `another mode than security.mode=${mode}`,
-              remedy: "set security.alongside=null, or its mode to the one that the stack goes to",
+              expected: `a mode that differs from security.mode=${mode}`,
+              remedy: "set security.alongside=null, or change its mode to the mode that you are migrating to",
             },
           ]
         : [],
@@ -62,16 +69,17 @@ export const LISTENER_RULES: readonly SettingsRule[] = [
     id: "alongside-external-access",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "External clients have one listener, in the mode in use: a change disconnects them until they change too.",
+    summary:
+      "External clients have only one listener, so a change of security mode disconnects them until they switch to the new mode.",
     check: ({ security: { alongside }, externalAccess }) =>
       alongside !== null && externalAccess.enabled
         ? [
             {
               path: "security.alongside",
               found: `mode ${alongside.mode}, with externalAccess.enabled`,
-              expected: "no clients outside the cluster while the mode changes",
+              expected: "no external clients while the mode changes",
               remedy:
-                "agree on the time of the up that changes security.mode with those who run these clients, and name alongside-external-access in allowUnsafe",
+                "agree with the owners of these clients on when security.mode changes, and allow the rule alongside-external-access",
             },
           ]
         : [],

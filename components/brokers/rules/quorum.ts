@@ -1,5 +1,6 @@
 /** Rules for the number of brokers and voters, and for where the voters run. */
 
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
@@ -31,12 +32,13 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     id: "even-quorum",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "A quorum has an odd number of voters: one more would not tolerate more failures.",
+    summary:
+      "A quorum must have an odd number of voters, because an even number tolerates no more failures than one voter fewer.",
     check: (settings) =>
       quorums(settings).flatMap(({ path, count }) => {
         if (count % 2 === 1) return [];
         const combined = path === PATHS.brokers;
-        const remedy = `set ${path}=${count + 1}${combined ? ", or controllers.mode=dedicated for voters of their own" : ""}`;
+        const remedy = `set ${path}=${count + 1}${combined ? ", or controllers.mode=dedicated to run the controllers separately" : ""}`;
         return [{ path, found: `${count} voters`, expected: "an odd number", remedy }];
       }),
   },
@@ -45,7 +47,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "There are at most seven voters (five with combined nodes): more slow down every metadata change without adding safety.",
+      "A quorum should have at most seven voters (five with combined nodes), because more voters slow down every metadata change without adding safety.",
     check: (settings) =>
       quorums(settings).flatMap(({ path, count }) => {
         const combined = path === PATHS.brokers;
@@ -59,7 +61,8 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     id: "prod-single-voter",
     severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
-    summary: "In production metadata has at least three voters: with one, its loss stops the cluster.",
+    summary:
+      "In production, the metadata must have at least three voters, because losing a single voter would stop the cluster.",
     check: (settings) =>
       quorums(settings)
         // Skip combined nodes, because another rule already requires three brokers.
@@ -71,7 +74,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary:
-      "In production there are at least three brokers: with fewer, a rolling restart or a failure stops writes or risks data.",
+      "In production, there must be at least three brokers, because with fewer a rolling restart or a failure stops writes or risks data.",
     check: ({ kafka: { replicas } }) =>
       replicas >= 3
         ? []
@@ -81,7 +84,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     id: "prod-combined-controllers",
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
-    summary: "In production controllers are dedicated: a busy broker must not delay elections.",
+    summary: "In production, controllers should be dedicated, so that a busy broker cannot delay elections.",
     check: (settings) =>
       quorumNodeSet(settings) !== "brokers"
         ? []
@@ -90,8 +93,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
               path: "controllers.mode",
               found: "combined",
               expected: "dedicated",
-              remedy:
-                "set controllers.mode=dedicated; a running stack gets there by `npm run deploy -- next <stack> controllers`",
+              remedy: `set controllers.mode=dedicated; for a running stack, run \`${commandLine("migrate <stack> controllers")}\``,
             },
           ],
   },
@@ -99,7 +101,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     id: "too-many-brokers",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "At most 100 brokers: node ids from 100 on belong to the controllers.",
+    summary: "A cluster must have at most 100 brokers, because node ids from 100 are reserved for the controllers.",
     check: ({ kafka: { replicas } }) =>
       replicas <= MAX_BROKERS
         ? []
@@ -116,7 +118,8 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     id: "partitions-per-broker",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A broker holds at most 4,000 partition replicas: beyond that recovery and failover take minutes.",
+    summary:
+      "A broker should hold at most 4,000 partition replicas, because with more, recovery and failover take minutes.",
     check: (settings) => {
       const total = listNonAbsentTopics(settings).reduce((sum, t) => sum + t.partitions * t.replicationFactor, 0);
       const perBroker = Math.ceil(total / settings.kafka.replicas);
@@ -125,9 +128,9 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
       return [
         {
           path: "topics.items",
-          found: `${perBroker} replicas a broker (${total} over ${settings.kafka.replicas})`,
+          found: `${perBroker} replicas per broker (${total} across ${settings.kafka.replicas} brokers)`,
           expected: `at most ${PARTITIONS_PER_BROKER}`,
-          remedy: `set kafka.replicas=${enough}, or fewer partitions`,
+          remedy: `set kafka.replicas=${enough}, or use fewer partitions`,
         },
       ];
     },

@@ -35,7 +35,8 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     id: "throttle-under-writes",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "The reassignment throttle is above the write rate: otherwise moving replicas never catch up.",
+    summary:
+      "The reassignment throttle should be above the write rate, because otherwise moving replicas never catch up.",
     check: ({ kafka: { load, rebalance, replicas, replicationFactor } }) => {
       if (!load || rebalance.throttle === "unlimited") return [];
       const rate = brokerWriteBytesPerSecond(load, replicationFactor, replicas);
@@ -43,8 +44,8 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
       return [
         {
           path: "kafka.rebalance.throttle",
-          found: `${rebalance.throttle} a second`,
-          expected: `more than the ${formatBytes(rate)} a second that each broker takes in by kafka.load`,
+          found: `${rebalance.throttle} per second`,
+          expected: `more than the ${formatBytes(rate)} per second that each broker receives according to kafka.load`,
           remedy: `set kafka.rebalance.throttle=${Math.ceil((2 * rate) / 2 ** 20)}Mi, or unlimited`,
         },
       ];
@@ -54,7 +55,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     id: "replication-factor-over-brokers",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A replication factor is at most the number of brokers: each replica needs its own broker.",
+    summary: "The replication factor must not exceed the number of brokers, because each replica needs its own broker.",
     check: (settings) => {
       const { replicas } = settings.kafka;
       return replicationFactors(settings)
@@ -62,7 +63,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
         .map(({ path, factor }) => ({
           path,
           found: String(factor),
-          expected: `at most ${replicas}, as kafka.replicas is ${replicas}`,
+          expected: `at most ${replicas}, because kafka.replicas is ${replicas}`,
           remedy: `set ${path}=${replicas} or kafka.replicas=${factor}`,
         }));
     },
@@ -71,7 +72,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     id: "replication-not-positive",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A topic has at least one replica, and min.insync.replicas is at least 1.",
+    summary: "A topic's replication factor and min.insync.replicas must be at least 1.",
     check: (settings) =>
       settings.topics.items.flatMap((topic) =>
         (["replicationFactor", "minInSyncReplicas"] as const)
@@ -80,7 +81,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
             path: topicSettingPath(topic.name, setting),
             found: String(topic[setting]),
             expected: "at least 1",
-            remedy: `leave it out to inherit ${SETTING_PATHS[setting]} (${settings.kafka[setting]})`,
+            remedy: `remove it to inherit ${SETTING_PATHS[setting]} (${settings.kafka[setting]})`,
           })),
       ),
   },
@@ -89,7 +90,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "minInSyncReplicas is below the replication factor (both 1 with one replica): otherwise one unavailable broker, during a rolling restart too, blocks every acks=all producer.",
+      "minInSyncReplicas must be below the replication factor, unless both are 1. Otherwise one unavailable broker blocks every acks=all producer, even during a rolling restart.",
     check: (settings) => {
       const { replicationFactor, minInSyncReplicas } = settings.kafka;
       const inherited = { path: SETTING_PATHS.minInSyncReplicas, replicationFactor, minInSyncReplicas };
@@ -103,7 +104,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
         .map((entry) => ({
           path: entry.path,
           found: String(entry.minInSyncReplicas),
-          expected: `at most ${Math.max(1, entry.replicationFactor - 1)}, as the replication factor is ${entry.replicationFactor}`,
+          expected: `at most ${Math.max(1, entry.replicationFactor - 1)}, because the replication factor is ${entry.replicationFactor}`,
           remedy: `set ${entry.path}=${Math.max(1, entry.replicationFactor - 1)}`,
         }));
     },
@@ -113,7 +114,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary:
-      "In production topics have a replication factor of at least 2, where there are brokers for it: one lost disk loses no records.",
+      "In production, topics must have a replication factor of at least 2 if there are enough brokers, so that losing one disk loses no records.",
     check: (settings) => {
       const { replicas } = settings.kafka;
       return replicationFactors(settings)
@@ -121,7 +122,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
         .map(({ path }) => ({
           path,
           found: "1",
-          expected: "3, or 2 at the least",
+          expected: "at least 2, preferably 3",
           remedy: `set ${path}=${Math.min(3, replicas)}`,
         }));
     },
@@ -130,7 +131,8 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     id: "production-single-acknowledgement",
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
-    summary: "In production `min.insync.replicas` is at least 2: a record on one broker only can be lost with it.",
+    summary:
+      "In production, `min.insync.replicas` should be at least 2, because a record that is on only one broker is lost with that broker.",
     check: (settings) => {
       const { replicationFactor, minInSyncReplicas } = settings.kafka;
       const overriding = listNonAbsentTopics(settings).filter((topic) => topic.minInSyncReplicas !== minInSyncReplicas);
@@ -147,16 +149,16 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary:
-      "In production a critical topic has three replicas and min.insync.replicas=2: exactly-once depends on them.",
+      "In production, a critical topic must have three replicas and min.insync.replicas=2, because exactly-once processing depends on them.",
     check: (settings) =>
       listNonAbsentTopics(settings)
         .filter((topic) => topic.critical && (topic.replicationFactor < 3 || topic.minInSyncReplicas < 2))
         .map((topic) => ({
           path: topicSettingPath(topic.name, "critical"),
           found: `replicationFactor ${topic.replicationFactor}, minInSyncReplicas ${topic.minInSyncReplicas}`,
-          expected: "at least 3 and 2",
+          expected: "a replicationFactor of at least 3 and a minInSyncReplicas of at least 2",
           remedy:
-            "give the topic replicationFactor: 3 and minInSyncReplicas: 2, on three brokers or more, or take critical off it",
+            "give the topic replicationFactor: 3 and minInSyncReplicas: 2, which needs at least three brokers, or remove critical",
         })),
   },
 ];

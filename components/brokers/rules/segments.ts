@@ -9,9 +9,9 @@ import type { RuleFinding } from "../../shared/settings/problem.ts";
 
 const finding = (path: string, time: number, retention: number, whose: string): RuleFinding => ({
   path,
-  found: `segments that take records for ${formatDuration(time)}, with a retention of ${formatDuration(retention)}${whose}`,
-  expected: "no more than the retention: brokers delete whole segments, so records stay for that much longer",
-  remedy: "take it out, and it follows from the retention",
+  found: `segments that roll after ${formatDuration(time)}, with a retention of ${formatDuration(retention)}${whose}`,
+  expected: "a segment time no longer than the retention",
+  remedy: "remove it, so that it is derived from the retention",
 });
 
 function check(settings: Settings): RuleFinding[] {
@@ -51,7 +51,7 @@ export const SEGMENT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Segments are rolled at least as often as records expire: brokers only delete whole segments, after their last record has expired.",
+      "Segments should roll at least once per retention period. Brokers delete only whole segments, so records would otherwise be kept much longer.",
     check,
   },
 ];

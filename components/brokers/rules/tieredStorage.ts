@@ -48,7 +48,7 @@ export function localRetentionFindings(settings: Settings): RuleFinding[] {
   const finding = (path: string, value: string | undefined, limit: number, limited: string): RuleFinding => ({
     path,
     found: formatRedacted(value),
-    expected: `at most ${limit}, as ${limited} says`,
+    expected: `at most ${limit} (${limited})`,
     remedy: `set ${path}=${limit}, or raise ${limited}`,
   });
   return LOCAL_RETENTION_KEYS.flatMap(({ key, of, setting }) => {
@@ -76,7 +76,7 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Brokers have tiered storage only with a plugin for it, and topics only where brokers do and nothing is compacted: Kafka refuses them otherwise.",
+      "Tiered storage requires a plugin on the brokers, and a tiered topic requires such brokers and must not be compacted. Kafka rejects anything else.",
     check: (settings, { parsed }) => {
       const { config } = settings.kafka;
       const [brokers, plugin] = [brokerPath(TIERED_STORAGE_KEYS.system), brokerPath(TIERED_STORAGE_KEYS.plugin)];
@@ -95,7 +95,7 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
               {
                 path: brokers,
                 found: "true",
-                expected: `${TIERED_STORAGE_KEYS.plugin} beside it`,
+                expected: `${TIERED_STORAGE_KEYS.plugin} to be set as well`,
                 remedy: `set ${plugin}`,
               },
             ]
@@ -103,15 +103,11 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
         ...tieredTopics
           .filter(() => !hasRemoteStorage(settings))
           .map(({ name }) =>
-            refused(
-              name,
-              `brokers with ${TIERED_STORAGE_KEYS.system}=true`,
-              "take it out, or set tieredStorage.bucket",
-            ),
+            refused(name, `brokers with ${TIERED_STORAGE_KEYS.system}=true`, "remove it, or set tieredStorage.bucket"),
           ),
         ...tieredTopics
           .filter(({ config: own }) => own["cleanup.policy"]?.includes("compact"))
-          .map(({ name }) => refused(name, "a topic that is not compacted", "take it out")),
+          .map(({ name }) => refused(name, "a topic that is not compacted", "remove it")),
       ];
     },
   },
@@ -119,7 +115,8 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
     id: "tiered-metadata-unreachable",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Brokers with tiered storage can create and reach its metadata topic: otherwise they exit.",
+    summary:
+      "Brokers with tiered storage must be able to create and reach its metadata topic, because they exit otherwise.",
     check: (settings) => {
       if (!hasRemoteStorage(settings)) return [];
       const { config, replicas } = settings.kafka;
@@ -134,7 +131,7 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
                 path: brokerPath(TIERED_STORAGE_KEYS.listener),
                 found: formatRedacted(listener),
                 expected: `a listener of the brokers: ${names.join(", ")}`,
-                remedy: "take it out: brokers use their listener for clients",
+                remedy: "remove it, so that brokers use their client listener",
               },
             ]),
         ...(Number(config[factor] ?? 0) > replicas
@@ -142,8 +139,8 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
               {
                 path: brokerPath(factor),
                 found: formatRedacted(config[factor]),
-                expected: `at most ${replicas}, as kafka.replicas is ${replicas}`,
-                remedy: "take it out: it is as high as the number of brokers allows, up to 3",
+                expected: `at most ${replicas}, because kafka.replicas is ${replicas}`,
+                remedy: "remove it, so that it follows the number of brokers, up to 3",
               },
             ]
           : []),
@@ -154,7 +151,7 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
     id: "local-retention-without-tiers",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Local retention is only set with tiered storage: without it Kafka ignores it.",
+    summary: "Local retention should only be set with tiered storage, because Kafka ignores it otherwise.",
     check: (settings) => {
       const isSet = (config: Settings["kafka"]["config"], key: string) =>
         Number(config[key] ?? FULL_LOCAL_RETENTION) !== FULL_LOCAL_RETENTION;
@@ -166,7 +163,7 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
         const finding = (path: string, value: string | undefined, system: string, limit: string): RuleFinding => ({
           path,
           found: formatRedacted(value),
-          expected: `nothing, as it counts only with ${system}=true`,
+          expected: `no value, unless ${system}=true`,
           remedy: `set ${limit} instead`,
         });
         return [

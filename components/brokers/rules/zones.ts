@@ -11,7 +11,7 @@ export const ZONE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Zones are only listed with rackAwareness: without it no broker has one, and replicas of a partition may share a zone.",
+      "Zones must only be listed if rack awareness is enabled. Without it, brokers have no zone, and the replicas of a partition may share a zone.",
     check: ({ rackAwareness: { enabled, zones } }) =>
       enabled || zones.length === 0
         ? []
@@ -29,7 +29,7 @@ export const ZONE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "More than three pods of a set are spread evenly over zones by preference only, because each pod must be able to return to the zone of its volume.",
+      "With more than three pods in a set, the zone spread should be preferred rather than required, because each pod must be able to return to the zone of its volume.",
     check: (settings) => {
       const large = listStatefulNodeSets(settings).find(({ replicas }) => replicas > USUAL_ZONES);
       if (settings.scheduling.zoneSpread !== "required" || !large) return [];
@@ -48,7 +48,7 @@ export const ZONE_RULES: readonly SettingsRule[] = [
     id: "zones-all-alike",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Listed zones differ: with the same one for all brokers, replicas aren't spread.",
+    summary: "The listed zones should differ, because replicas are not spread if all brokers have the same zone.",
     check: ({ kafka: { replicas }, rackAwareness: { enabled, zones } }) => {
       // Zones are assigned round-robin, so entries beyond the number of brokers are unused.
       const used = new Set(zones.slice(0, replicas));
@@ -58,7 +58,8 @@ export const ZONE_RULES: readonly SettingsRule[] = [
           path: "rackAwareness.zones",
           found: `${[...used].join()} for all ${replicas} brokers`,
           expected: "at least two zones",
-          remedy: "list the zone of each broker by its ordinal, or leave the list out to read those of the nodes",
+          remedy:
+            "list the zone of each broker by ordinal, or remove the list to read the zones from the Kubernetes nodes",
         },
       ];
     },

@@ -49,12 +49,12 @@ export function parseConnector(file: string, text: string): ConnectorSpec {
   const { name, state, config } = (value ?? {}) as Partial<Record<keyof ConnectorSpec, unknown>>;
   const expected = (key: string, what: string, found: unknown) =>
     new Error(`${file}: ${key}: found ${formatRedacted(found, key)}, expected ${what}`);
-  if (typeof name !== "string" || name === "") throw expected("name", "a text that is not empty", name);
+  if (typeof name !== "string" || name === "") throw expected("name", "a non-empty string", name);
   const known = CONNECTOR_STATES.find((candidate) => candidate === state);
   if (known === undefined) throw expected("state", CONNECTOR_STATES.join(" or "), state);
   if (typeof config !== "object" || config === null || Array.isArray(config))
     throw expected("config", "an object", config);
   const wrong = Object.entries(config).find(([, setting]) => typeof setting !== "string");
-  if (wrong) throw expected(`config.${wrong[0]}`, "a text", wrong[1]);
+  if (wrong) throw expected(`config.${wrong[0]}`, "a string", wrong[1]);
   return { name, state: known, config: config as Record<string, string> };
 }

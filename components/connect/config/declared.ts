@@ -22,13 +22,13 @@ import { type ClusterConnection, CONNECT_WORKER_PATHS } from "./workers.ts";
 
 /** The connector config keys that are derived from the rest of the declaration, each with what to use instead. */
 export const RESERVED_CONNECTOR_KEYS: Readonly<Record<string, string>> = {
-  name: "its name in connect.connectors",
+  name: "the connector's key in connect.connectors",
   "connector.class": "class",
   topics: "topics",
-  "topics.regex": "topics, which its rights follow from",
-  "iceberg.control.topic": "the topic that each Iceberg sink gets",
-  "iceberg.control.group-id-prefix": "the groups that its rights are for",
-  "iceberg.coordinator.transactional.prefix": "the transactions that its rights are for",
+  "topics.regex": "topics, from which the connector's ACLs are derived",
+  "iceberg.control.topic": "the control topic that the platform creates for each Iceberg sink",
+  "iceberg.control.group-id-prefix": "the default group prefix, which the connector's ACLs cover",
+  "iceberg.coordinator.transactional.prefix": "the default transactional prefix, which the connector's ACLs cover",
 };
 
 /** The config key of the topic that receives the records which a sink cannot process. */

@@ -63,11 +63,14 @@ export function applyConnectWorkerSettings(
 }
 
 const RESERVED_KEYS: readonly (readonly [key: RegExp, why: string])[] = [
-  [/^(?:group\.id|(?:config|offset|status)\.storage\..+)$/, "the workers' topics are made by it"],
-  [/^(?:listeners|rest\..+)$/, "Service and network policy are made with it"],
-  [/^config\.providers/, "by them connectors read Secrets"],
+  [
+    /^(?:group\.id|(?:config|offset|status)\.storage\..+)$/,
+    "the platform sets the workers' group and creates their topics",
+  ],
+  [/^(?:listeners|rest\..+)$/, "the Service and the network policy depend on it"],
+  [/^config\.providers/, "connectors read Secrets through the platform's config providers"],
   [/^plugin\.path$/, "use connect.plugins"],
-  [/^exactly\.once\.source\.support$/, "a running group cannot change it in one step"],
+  [/^exactly\.once\.source\.support$/, "a running worker group cannot change it in one step"],
   [
     /^(?:(?:producer|consumer|admin)\.)?(?:bootstrap\.servers|security\.protocol|sasl\..+|ssl\..+)$/,
     "use security.mode",

@@ -30,7 +30,7 @@ export async function validateConnectorConfig(
     } catch (error) {
       exceptions += 1;
       if (!(error instanceof ConnectWorkerException) || exceptions < MAX_ATTEMPTS) throw error;
-      return [`its plugin fails as it checks the settings: ${createSecretRedactor(config, [])(error.message)}`];
+      return [`the plugin failed while it validated the config: ${createSecretRedactor(config, [])(error.message)}`];
     }
   });
 }
@@ -40,8 +40,8 @@ async function findConfigProblems(api: ConnectRestClient, config: Readonly<Recor
   const classes = await api.classes();
   if (!classes.flatMap(classAliases).includes(wanted)) {
     const [similar] = suggestSimilarWords(wanted, classes);
-    const advice = similar === undefined ? "name its plugin in connect.plugins" : `did you mean ${similar}?`;
-    return [`connector.class: found ${wanted}, which no plugin of the workers has: ${advice}`];
+    const advice = similar === undefined ? "add its plugin to connect.plugins" : `did you mean ${similar}?`;
+    return [`connector.class: found ${wanted}, which none of the workers' plugins provides: ${advice}`];
   }
   const checked = await api.validate(config);
   const hide = createSecretRedactor(config, checked);

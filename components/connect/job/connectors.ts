@@ -2,8 +2,10 @@
  * Implements the command that reconciles connectors. All connectors are validated first, so that nothing changes if one
  * of them is invalid.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import type { ConnectorSpec } from "../config/connector.ts";
@@ -51,12 +53,14 @@ export async function reconcileConnectors(
     const starts = change.kind === "resume" || (change.kind === "create" && change.state === "running");
     if (starts && startsFirst.has(change.name)) await waitForTasks(api, change.name, retry);
   }
-  for (const name of left) out.line(`no longer declared, stopped: ${name}; state: absent deletes it`);
+  for (const name of left) out.line(`no longer declared, stopped: ${name}; set state: absent to delete it`);
   for (const name of others) out.line(`not declared, left alone: ${name}`);
 
   const switched = declared.filter(({ name }) => isConnectorSwitchedOver(found.get(name))).map(({ name }) => name);
   for (const name of switched)
-    out.line(`left stopped after a switchover or failover: ${name}; \`dr back\` starts it again`);
+    out.line(
+      `left stopped after a switchover or failover: ${name}; \`${commandLine("dr failback <stack>")}\` starts it again`,
+    );
   const running = declared
     .filter(({ name, state }) => state === "running" && !switched.includes(name))
     .map(({ name }) => name);
@@ -120,11 +124,11 @@ async function waitUntilAllRunning(
         return AGENT_EXIT_CODES.failed;
       }
       restarts.set(name, tried + 1);
-      out.progress(`starting ${name} again: ${reason}`);
+      out.progress(`restarting ${name}: ${reason}`);
       await retryUntilDeadline(`the restart of ${name}`, retry, () => api.restart(name));
     }
     if (Date.now() > retry.deadline) {
-      out.error(`failed: not running in time: ${waiting.join(", ")}`);
+      out.error(`failed: did not start in time: ${waiting.join(", ")}`);
       return AGENT_EXIT_CODES.failed;
     }
     await sleep(POLL_INTERVAL_MS);

@@ -10,7 +10,7 @@ export interface ConnectorsCommandInput {
 
 export const reconcileConnectorsCommand = defineJsonCommand<ConnectorsCommandInput>({
   name: "connectors",
-  description: "Create, update, pause and stop connectors so that the workers run those that are declared",
+  description: "Create, update, pause and stop connectors to match the stack file",
   async run({ connectors, url }, { deadline, out }) {
     const { reconcileConnectors } = await import("./connectors.ts");
     const { readConnectorFolder } = await import("./connectorFolder.ts");

@@ -72,6 +72,6 @@ export function redactedValidationErrors(
   return errors.map((reason) =>
     isKnown || /^Invalid value /.test(reason)
       ? redact(reason)
-      : "its plugin cannot read the value, which is not shown here",
+      : "the plugin cannot parse the value, which is hidden because it may be a secret",
   );
 }

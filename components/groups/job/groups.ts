@@ -78,13 +78,13 @@ async function readIdleGroupOffsets(
   const { entries, busy } = await readConsumerGroups(cluster);
   if (busy.has(group))
     throw new RejectedRequestError(
-      `Group ${group} has members. Stop its consumers first; one that was killed counts until its session.timeout.ms has passed.`,
+      `Group ${group} has active members. Stop its consumers first. A consumer that was killed remains a member until its session.timeout.ms has passed.`,
     );
   const found = entries.find(({ name }) => name === group);
   if (found) return found.offsets;
   const [suggestion] = suggestSimilarWords(group, [...entries.map(({ name }) => name), ...busy]);
   const remedy =
-    suggestion === undefined ? "A share group is reset by kafka-share-groups.sh." : `Did you mean ${suggestion}?`;
+    suggestion === undefined ? "To reset a share group, use kafka-share-groups.sh." : `Did you mean ${suggestion}?`;
   throw new RejectedRequestError(
     `Found ${JSON.stringify(group)}, expected a consumer group with committed offsets. ${remedy}`,
   );
@@ -103,7 +103,7 @@ async function planReset(
     chosen.length > 0 ? selectPartitions(all, chosen) : all.filter(({ topic }) => Object.hasOwn(committed, topic));
   if (typeof to === "object" && "offset" in to && partitions.length !== 1)
     throw new RejectedRequestError(
-      `Found ${partitions.length} partitions for offset ${to.offset}, expected one, as each has offsets of its own. Name it: --topic <topic>:<partition>.`,
+      `Found ${partitions.length} partitions for offset ${to.offset}, expected one, because each partition has its own offsets. Select one with --topic <topic>:<partition>.`,
     );
   const readOffsets = (time: number) => fetchOffsetsAtTime(cluster, partitions, time);
   // Read the end offsets before looking up the timestamp. If no record is new enough, a record that arrives between the
@@ -131,7 +131,7 @@ function selectPartitions(
   const found = chosen.flatMap(({ topic, partitions }) => {
     const topicPartitions = all.filter((entry) => entry.topic === topic);
     if (topicPartitions.length === 0)
-      throw new RejectedRequestError(`Found ${JSON.stringify(topic)}, expected a topic that Kafka has.`);
+      throw new RejectedRequestError(`Found ${JSON.stringify(topic)}, expected an existing topic.`);
     const missing = partitions?.find((partition) => partition >= topicPartitions.length);
     if (missing !== undefined)
       throw new RejectedRequestError(
@@ -157,7 +157,7 @@ function resolveTargetOffset(to: OffsetResetTarget, { name, start, end, atTime }
   // A consumer at an out-of-range offset would fall back to its auto.offset.reset.
   if (to.offset < start || to.offset > end)
     throw new RejectedRequestError(
-      `Found offset ${to.offset}, expected one from ${start} to ${end}, which ${name} has.`,
+      `Found offset ${to.offset}, expected an offset from ${start} to ${end}, which is the range of ${name}.`,
     );
   return to.offset;
 }
@@ -171,7 +171,7 @@ async function commitReset(cluster: KafkaClusterClient, { group, moves }: InputF
   );
   if (changed.length > 0)
     throw new RejectedRequestError(
-      `Group ${group} has committed other offsets since the plan, in ${summarizeList(changed)}. Plan again.`,
+      `Group ${group} has committed new offsets since the plan was made, in ${summarizeList(changed)}. Run the command again.`,
     );
   const offsets = Object.entries(moves).map(
     ([topic, changes]) =>

@@ -6,7 +6,7 @@ import type { ConsumerGroupsInput } from "./input.ts";
 
 export const consumerGroupsCommand = defineJsonCommand<ConsumerGroupsInput>({
   name: "groups",
-  description: "List consumer groups with their lag, or plan or commit other offsets for one",
+  description: "List consumer groups with their lag, or reset the offsets of a group",
   async run(input, { connected, retry, out }) {
     const { runConsumerGroupAction } = await import("./groups.ts");
     const { retryUntilDeadline } = await import("../../../kafka/client/retry.ts");

@@ -108,7 +108,7 @@ export const CLUSTER_HEALTH_ALERTS = {
     expr: ({ of }, threshold) => `max(${of("kafka_controller_kafkacontroller_offlinepartitionscount")}) > ${threshold}`,
   },
   KafkaAvailabilityLow: {
-    summary: "Over the last 30 days all partitions could be read and written in {{ $value | humanize }} % of the time",
+    summary: "Over the last 30 days, all partitions were available for only {{ $value | humanize }} % of the time",
     runbook: "alerts.md#availability",
     threshold: 99.9,
     unit: "percent",
@@ -160,7 +160,7 @@ export const CLUSTER_HEALTH_ALERTS = {
   },
   KafkaUnderMinIsrPartitions: {
     summary:
-      "{{ $value }} partitions that {{ $labels.pod }} leads have fewer in-sync replicas than min.insync.replicas: they refuse writes with acks=all",
+      "{{ $value }} partitions that {{ $labels.pod }} leads have fewer in-sync replicas than min.insync.replicas, so they reject writes with acks=all",
     runbook: "kafka-operations.md#under-replicated-partitions",
     threshold: 0,
     unit: "partitions of a broker",

@@ -42,7 +42,8 @@ export const INFRASTRUCTURE_ALERTS = {
     expr: (query, threshold) => `${usedPercent(query)} > ${threshold}`,
   },
   KafkaDiskUsageCritical: {
-    summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full: a node without space stops",
+    summary:
+      "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full, and the node stops when it runs out of space",
     runbook: "alerts.md#disks",
     threshold: 90,
     unit: "percent",

@@ -120,7 +120,7 @@ export const KAFKA_LOAD_ALERTS = {
   },
   KafkaConsumerGroupStalled: {
     summary:
-      "{{ $labels.consumergroup }} has members, and reads none of the {{ $value }} records that wait in {{ $labels.topic }}",
+      "{{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in {{ $labels.topic }}",
     runbook: "kafka-operations.md#lag-that-grows",
     threshold: 0,
     unit: "records more than the topic has partitions",

@@ -5,17 +5,22 @@ import { existingSecretNameSchema } from "../../shared/settings/values.ts";
 
 export const alertReceiversSchema = z.strictObject({
   contact: z.string().min(1).nullable().meta({
-    description: "Contact, shown with each alert, e.g. team streaming, #kafka-support, then the on-call lead",
+    description: "Contact information that is shown with each alert, for example: team streaming, #kafka-support",
   }),
   slack: z
     .strictObject({
-      channel: z.string().min(1).meta({ description: "Such as #kafka-support" }),
-      secret: z.string().min(1).meta({ description: "Secret of the namespace whose key url holds the webhook" }),
+      channel: z.string().min(1).meta({ description: "Slack channel, such as #kafka-support" }),
+      secret: z
+        .string()
+        .min(1)
+        .meta({ description: "Secret in the platform's namespace that has the webhook URL in its key `url`" }),
     })
     .nullable()
     .meta({ description: "Slack channel that receives alerts" }),
   pagerduty: z
-    .strictObject({ secret: z.string().min(1).meta({ description: "Secret whose key key holds the routing key" }) })
+    .strictObject({
+      secret: z.string().min(1).meta({ description: "Secret that has the routing key in its key `key`" }),
+    })
     .nullable()
     .meta({ description: "PagerDuty service that receives alerts" }),
   email: z
@@ -28,12 +33,15 @@ export const alertReceiversSchema = z.strictObject({
           error: 'expected host and port of a mail server such as "mail.example.com:587"',
         })
         .optional()
-        .meta({ description: "Mail server that takes the messages, e.g. mail.example.com:587; it must offer TLS" }),
+        .meta({ description: "Mail server that sends the alerts, such as mail.example.com:587. It must support TLS" }),
       login: z
         .strictObject({
-          username: z.string().min(1).meta({ description: "User name of Alertmanager" }),
+          username: z
+            .string()
+            .min(1)
+            .meta({ description: "Username with which Alertmanager logs in to the mail server" }),
           secret: existingSecretNameSchema.meta({
-            description: "Secret of the namespace whose key password holds the password",
+            description: "Secret in the platform's namespace that has the password in its key `password`",
           }),
         })
         .optional()

@@ -33,7 +33,8 @@ export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] =
   {
     ...WARNING,
     id: "alert-threshold-fraction",
-    summary: "Thresholds in percent are above 1: as a fraction an alert would fire always, or never.",
+    summary:
+      "Thresholds in percent must be above 1, because an alert with a fraction as its threshold would fire always or never.",
     check: (stack) =>
       overriddenAlerts(stack).flatMap(({ name, alert: { unit, below }, own: { threshold = 0 } }): RuleFinding[] => {
         if (!unit.startsWith("percent") || threshold <= 0 || threshold > 1) return [];
@@ -41,8 +42,8 @@ export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] =
         return [
           {
             path,
-            found: `${threshold}, ${below ? "below" : "above"} which it fires`,
-            expected: "a number of percent, from 1 to 100",
+            found: `${threshold}, and the alert fires ${below ? "below" : "above"} that value`,
+            expected: "a percentage from 1 to 100",
             remedy: `set ${path}=${toPercent(threshold)}`,
           },
         ];
@@ -51,7 +52,7 @@ export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] =
   {
     ...WARNING,
     id: "alert-steps-reversed",
-    summary: "A warning alert has a lower threshold than its critical counterpart, so that it fires first.",
+    summary: "A warning alert must have a lower threshold than its critical counterpart, so that it fires first.",
     check: (stack) => {
       const all = new Map<string, MonitoringAlert>(stack.monitoring.enabled ? listEnabledAlerts(stack) : []);
       return ESCALATION_PAIRS.flatMap(([first, second]) => {
@@ -66,8 +67,8 @@ export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] =
         return [
           {
             path: alertKeyPath(isWarningOverridden ? first : second, "threshold"),
-            found: `${first} from ${low} on, and ${second} from ${high} on`,
-            expected: "the critical alert after the warning",
+            found: `${first} at ${low}, and ${second} at ${high}`,
+            expected: "a higher threshold for the critical alert than for the warning",
             remedy: isWarningOverridden
               ? `set ${alertKeyPath(second, "threshold")} above ${low}`
               : `set ${alertKeyPath(first, "threshold")} below ${high}`,
@@ -79,7 +80,7 @@ export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] =
   {
     ...WARNING,
     id: "alert-under-scrapes",
-    summary: "An alert's `for` is at least two scrape intervals: a shorter one is raised to that.",
+    summary: "An alert's `for` must be at least two scrape intervals. A shorter value is raised to that minimum.",
     check: (stack) => {
       const least = MIN_SCRAPES_BEFORE_ALERT * stack.monitoring.interval;
       return overriddenAlerts(stack).flatMap(({ name, own: { for: lasts = least } }) =>
@@ -89,7 +90,7 @@ export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] =
               {
                 path: alertKeyPath(name, "for"),
                 found: formatDuration(lasts),
-                expected: `${formatDuration(least)} at least, as pods are scraped every ${formatDuration(stack.monitoring.interval)}`,
+                expected: `at least ${formatDuration(least)}, because pods are scraped every ${formatDuration(stack.monitoring.interval)}`,
                 remedy: `set ${alertKeyPath(name, "for")}=${formatDuration(least)}, or a shorter monitoring.interval`,
               },
             ],

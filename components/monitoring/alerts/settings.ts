@@ -15,14 +15,18 @@ const alertOverride = z.strictObject({
     .number()
     .min(0)
     .optional()
-    .meta({ description: "Threshold, in the unit that docs/runbooks/alerts.md names" }),
+    .meta({ description: "Threshold, in the unit that docs/runbooks/alerts.md lists for the alert" }),
   for: durationSchema.optional().meta({ description: "How long the condition must hold, e.g. 10m" }),
-  severity: z.enum(ALERT_SEVERITIES).optional().meta({ description: "Label by which Alertmanager routes it" }),
+  severity: z
+    .enum(ALERT_SEVERITIES)
+    .optional()
+    .meta({ description: "Severity label, which Alertmanager uses to route the alert" }),
 });
 
 export const alertSettingsShape = {
   allAlerts: z.boolean().meta({
-    description: "true: every alert of docs/runbooks/alerts.md; false: only those that monitoring.alerts names",
+    description:
+      "true: create every alert in docs/runbooks/alerts.md; false: create only the alerts in monitoring.alerts",
   }),
   alerts: z
     .record(z.string(), alertOverride)
@@ -32,21 +36,22 @@ export const alertSettingsShape = {
         context.addIssue({
           code: "custom",
           path: [name],
-          message: `expected an alert of docs/runbooks/alerts.md, such as ${guess ?? "KafkaBrokerDown"}`,
+          message: `expected an alert that docs/runbooks/alerts.md lists, such as ${guess ?? "KafkaBrokerDown"}`,
           params: {
             remedy:
-              guess === undefined ? "take it out: alerts of your own are no part of this" : `did you mean ${guess}?`,
+              guess === undefined
+                ? "remove it, and define your own alerts outside the stack file"
+                : `did you mean ${guess}?`,
           },
         });
       }
     })
-    .meta({ description: "Alerts that differ, by name", propertyNames: { enum: ALERT_NAMES } }),
+    .meta({ description: "Overrides for individual alerts, by alert name", propertyNames: { enum: ALERT_NAMES } }),
   dashboards: z
     .array(z.enum(DASHBOARD_KEYS))
-    .meta({ description: "Dashboards that Grafana gets; docs/monitoring.md names them" }),
+    .meta({ description: "Grafana dashboards to create; docs/monitoring.md lists them" }),
   notify: alertReceiversSchema,
   runbooks: z.string().min(1).meta({
-    description:
-      "Where people on call open docs/runbooks, e.g. https://git.example.com/kafka/docs/runbooks; alerts link there",
+    description: "URL of docs/runbooks that alerts link to, such as https://git.example.com/kafka/docs/runbooks",
   }),
 };

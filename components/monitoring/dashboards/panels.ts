@@ -1,5 +1,6 @@
 /** Defines each dashboard panel once, because most panels appear on several dashboards. */
 
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { CONNECT_WORKERS_MATCHER, isMirrorMakerEnabled, runsConnectors } from "../../connect/alerts.ts";
 import type { AlertSettingsView } from "../alerts/alert.ts";
 import type { AlertName } from "../alerts/catalogue.ts";
@@ -51,7 +52,7 @@ const p99RequestTime = (request: string, legend: string) => ({
 export const DASHBOARD_PANELS = {
   brokersUp: {
     title: "Brokers that are up",
-    about: "Brokers that answer; red where some are missing.",
+    about: "Brokers that respond. The panel turns red if any are missing.",
     unit: "short",
     queries: { [`max(${series("kafka_brokers")})`]: "" },
     as: "number",
@@ -59,7 +60,7 @@ export const DASHBOARD_PANELS = {
   },
   activeController: {
     title: "Active controllers",
-    about: "One controller is active; none or two is an alarm.",
+    about: "Exactly one controller must be active.",
     unit: "short",
     queries: { [`sum(${series("kafka_controller_kafkacontroller_activecontrollercount")})`]: "" },
     as: "number",
@@ -75,7 +76,7 @@ export const DASHBOARD_PANELS = {
   },
   underReplicated: {
     title: "Under-replicated",
-    about: "Partitions with replicas out of sync, as while a broker restarts.",
+    about: "Partitions with out-of-sync replicas, for example while a broker restarts.",
     unit: "short",
     queries: { [`sum(${series("kafka_server_replicamanager_underreplicatedpartitions")})`]: "" },
     as: "number",
@@ -100,7 +101,7 @@ export const DASHBOARD_PANELS = {
   },
   topics: {
     title: "Topics",
-    about: "Topics, with those that Kafka makes for itself.",
+    about: "Number of topics, including Kafka's internal topics.",
     unit: "short",
     queries: { [`count(${series("kafka_topic_partitions")})`]: "" },
     as: "number",
@@ -159,7 +160,7 @@ export const DASHBOARD_PANELS = {
   },
   groupStates: {
     title: "Groups by state",
-    about: "Groups by state: Stable ones read, Empty ones have no members.",
+    about: "Consumer groups by state. Stable groups are reading, and Empty groups have no members.",
     unit: "short",
     queries: { [aggregateBy("state", series("kafka_consumergroup_state"))]: "{{state}}" },
   },
@@ -183,7 +184,7 @@ export const DASHBOARD_PANELS = {
   },
   disk: {
     title: "Disk usage",
-    about: "Used share of each node's volumes, by the kubelet.",
+    about: "Used share of each node's volumes, as reported by the kubelet.",
     unit: "percent",
     max: 100,
     queries: {
@@ -194,28 +195,28 @@ export const DASHBOARD_PANELS = {
   },
   diskFull: {
     title: "Time until a disk is full",
-    about: "By the last hour's writes and the retention of topics; 30 days stands for never.",
+    about: "Estimated from the last hour's writes and the topics' retention. 30 days means 30 days or more.",
     unit: "s",
     queries: { [aggregateBy("broker", series("kafka_broker_disk_full_seconds"), "min")]: "broker {{broker}}" },
     alerts: ["KafkaDiskFullBeforeRetention"],
   },
   overAverage: {
     title: "Load over the average",
-    about: "Disk usage or writes of each busy broker. `deploy balance` evens them out.",
+    about: `Disk usage or write rate of each busy broker. Run \`${commandLine("rebalance <stack>")}\` to even them out.`,
     unit: "percent",
     queries: { [aggregateBy("broker", series("kafka_broker_over_average_percent"), "max")]: "broker {{broker}}" },
     alerts: ["KafkaBrokersUneven"],
   },
   guardRate: {
     title: "Quota of the disk guard",
-    about: "What each producer may write while a disk is nearly full; 0 while nobody is throttled.",
+    about: "Rate at which each producer may write while a disk is nearly full; 0 if no producer is throttled.",
     unit: "Bps",
     queries: { [`max(${series("kafka_disk_guard_producer_byte_rate")})`]: "quota" },
     alerts: ["KafkaProducersThrottled"],
   },
   network: {
     title: "Bytes in and out, by broker",
-    about: "Bytes a second of clients, in and out of each broker.",
+    about: "Client traffic in and out of each broker, in bytes per second.",
     unit: "Bps",
     queries: {
       [aggregateBy("pod", rate(topicMetric("bytesin"), 'topic=""'))]: "{{pod}} in",
@@ -224,7 +225,7 @@ export const DASHBOARD_PANELS = {
   },
   networkIdle: {
     title: "Idle network threads",
-    about: "Share of time in which network threads have nothing to do. Under the line they are too few.",
+    about: "Share of time in which the network threads are idle. Below the line, there are too few threads.",
     unit: "percent",
     max: 100,
     queries: {
@@ -246,14 +247,14 @@ export const DASHBOARD_PANELS = {
   },
   requestTimes: {
     title: "99th percentile of request time",
-    about: "Slowest 1 % of requests. A fetch waits for records, so half a second is usual.",
+    about: "Time of the slowest 1 % of requests. Fetch requests wait for records, so half a second is normal for them.",
     unit: "ms",
     queries: { ...p99RequestTime("Produce", "write"), ...p99RequestTime("FetchConsumer", "read") },
     alerts: ["KafkaProduceTailLatencyHigh"],
   },
   producerLatency: {
     title: "Mean time of a produce request",
-    about: "Mean time that a broker takes for a produce request, with replication where acks=all.",
+    about: "Mean time that a broker takes for a produce request, including replication if acks=all.",
     unit: "ms",
     queries: { [aggregateBy("pod", series("kafka_producer_request_latency_avg"), "max")]: "{{pod}}" },
     alerts: ["KafkaProducerLatencyHigh"],
@@ -266,7 +267,8 @@ export const DASHBOARD_PANELS = {
   },
   leaders: {
     title: "Leaders by broker",
-    about: "Partitions that a broker leads. Each step is an election; they should be spread evenly.",
+    about:
+      "Partitions that each broker leads, which should be spread evenly. A step in the graph is a leader election.",
     unit: "short",
     queries: perPod("kafka_server_replicamanager_leadercount"),
   },
@@ -278,7 +280,7 @@ export const DASHBOARD_PANELS = {
   },
   topicPartitions: {
     title: "Partitions by topic",
-    about: "Partitions of each topic: as many consumers of a group can share it.",
+    about: "Partitions of each topic. A group can use at most this many consumers for the topic.",
     unit: "short",
     // Topics that start with `_` belong to Kafka and its tools. They are left out because applications do not consume
     // them and they have the most partitions.
@@ -289,25 +291,25 @@ export const DASHBOARD_PANELS = {
   },
   retained: {
     title: "Bytes on disk, by topic",
-    about: "What retention leaves of each topic on disk, all replicas together.",
+    about: "Disk space that each topic uses, including all replicas.",
     unit: "bytes",
     queries: { [aggregateBy("topic", series("kafka_log_size"), "max")]: "{{topic}}" },
   },
   teamPartitions: {
     title: "Partitions by team",
-    about: "Partitions of all topics that belong to a team, those that nobody asks for any more as well.",
+    about: "Partitions of all topics that belong to a team, including topics that it no longer declares.",
     unit: "short",
     queries: teamMetric("partitions"),
   },
   teamBytes: {
     title: "Bytes on disk, by team",
-    about: "What a team's topics have on disk, all replicas together.",
+    about: "Disk space that a team's topics use, including all replicas.",
     unit: "bytes",
     queries: teamMetric("bytes"),
   },
   teamShare: {
     title: "Share of the partition limit",
-    about: "Partitions of a team, of those that it may have.",
+    about: "A team's partitions as a percentage of its limit.",
     unit: "percent",
     max: 100,
     queries: {
@@ -317,7 +319,7 @@ export const DASHBOARD_PANELS = {
   },
   teamCost: {
     title: "Cost by team",
-    about: "Partitions and GiB on disk, each by the price on top of the page.",
+    about: "Partitions and GiB on disk, multiplied by the prices at the top of the page.",
     unit: "short",
     queries: {
       [`sort_desc(${aggregateBy("team", series("kafka_team_partitions"), "max")} * $partitionPrice + ${aggregateBy("team", series("kafka_team_bytes"), "max")} / 2^30 * $gibPrice)`]:
@@ -357,7 +359,7 @@ export const DASHBOARD_PANELS = {
   },
   connectorsFailed: {
     title: "Tasks that failed",
-    about: "Failed tasks of each connector: they stay so until somebody starts them again.",
+    about: "Failed tasks of each connector. They stay failed until someone restarts them.",
     unit: "short",
     queries: {
       [aggregateBy(
@@ -370,7 +372,7 @@ export const DASHBOARD_PANELS = {
   },
   recordErrors: {
     title: "Records with errors",
-    about: "Records since the tasks' start that a connector could not read, change or write.",
+    about: "Records that a connector could not read, transform or write since its tasks started.",
     unit: "short",
     queries: {
       [aggregateBy(
@@ -382,7 +384,7 @@ export const DASHBOARD_PANELS = {
   },
   copyLag: {
     title: "Replication latency",
-    about: "Time from a record's writing to its arrival at the other cluster.",
+    about: "Time from when a record is written until it arrives in the other cluster.",
     unit: "s",
     queries: {
       [`${aggregateBy("target, topic", series("kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg"), "max")} / 1000`]:

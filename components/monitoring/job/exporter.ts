@@ -59,13 +59,13 @@ export class KafkaMetricsExporter {
       this.#history.remember(observation.at, observation.ends);
       this.#history.keep(existingPartitions(observation));
       if (!this.#latest || this.#failure !== undefined) {
-        this.#log(`the cluster answers: ${observation.brokers} brokers, ${observation.groups.length} groups`);
+        this.#log(`connected to the cluster: ${observation.brokers} brokers, ${observation.groups.length} groups`);
       }
       this.#latest = { observation, seconds: (this.#now() - start) / 1000 };
       this.#failure = undefined;
     } catch (error) {
       const failure = describeError(error);
-      if (failure !== this.#failure) this.#log(`no answer of the cluster: ${failure}`);
+      if (failure !== this.#failure) this.#log(`the cluster did not respond: ${failure}`);
       this.#failure = failure;
     }
     return this.#failure === undefined;
@@ -75,12 +75,12 @@ export class KafkaMetricsExporter {
   text(): string {
     const up = this.#failure === undefined && this.ready ? 1 : 0;
     const baseFamilies: PrometheusMetricFamily[] = [
-      { name: "kafka_exporter_up", help: "Whether the last look at the cluster succeeded.", samples: [[{}, up]] },
+      { name: "kafka_exporter_up", help: "Whether the last poll of the cluster succeeded.", samples: [[{}, up]] },
       ...this.#extraFamilies(),
     ];
     const latest = this.#latest;
     if (!latest || this.#now() - latest.observation.at > this.#maxAgeMs) return formatPrometheusMetrics(baseFamilies);
-    const durationMetric = { name: "kafka_exporter_look_seconds", help: "How long the last look took." };
+    const durationMetric = { name: "kafka_exporter_look_seconds", help: "How long the last poll of the cluster took." };
     return formatPrometheusMetrics([
       ...baseFamilies,
       { ...durationMetric, samples: [[{}, latest.seconds]] },

@@ -43,7 +43,7 @@ export function clusterMetricFamilies(
     },
     {
       name: "kafka_consumergroup_lag_seconds",
-      help: "Age of the oldest record of a topic that a group has not read yet, where it lacks more than one of a partition; of one from before the exporter's start at least.",
+      help: "Age of the oldest unread record of a topic, in partitions where the group is more than one record behind. For a record from before the exporter started, this is a lower bound.",
       samples: lagSamples(({ seconds }) => Number(seconds.toFixed(1))),
     },
     {

@@ -18,7 +18,7 @@ export function restoreDrillMetricFamily(folder: string | undefined): Prometheus
     .map((topic) => [{ topic }, Date.parse(readFileSync(join(folder ?? "", topic), "utf8")) / 1000] as const);
   return {
     name: "kafka_last_proven_restore_timestamp_seconds",
-    help: "When a drill last restored archived records of a topic as they are archived.",
+    help: "When a drill last restored a topic's archived records and found them intact.",
     samples: samples.filter(([, seconds]) => Number.isFinite(seconds)),
   };
 }

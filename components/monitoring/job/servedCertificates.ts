@@ -41,7 +41,7 @@ export class ServedCertificateMetrics {
             { labels: { broker: String(nodeId), listener }, certificate: await fetchServedCertificate(host, port) },
           ];
         } catch (error) {
-          failures.add(`no certificate of ${host}:${port}: ${describeError(error)}`);
+          failures.add(`could not read the certificate of ${host}:${port}: ${describeError(error)}`);
           return [];
         }
       }),
@@ -75,7 +75,7 @@ async function fetchServedCertificate(host: string, port: number): Promise<X509C
   try {
     await once(socket, "secureConnect", { signal: AbortSignal.timeout(TIMEOUT_MS) });
     const certificate = socket.getPeerX509Certificate();
-    if (certificate === undefined) throw new Error("it has shown none");
+    if (certificate === undefined) throw new Error("the listener presented no certificate");
     return certificate;
   } finally {
     socket.destroy();

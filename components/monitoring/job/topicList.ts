@@ -68,7 +68,7 @@ export function teamMetricFamilies(stats: TopicStats, all: readonly TopicCatalog
     },
     {
       name: "kafka_team_limit",
-      help: "Most that a team may have: partitions, or bytes of storage without replicas.",
+      help: "A team's limit: partitions, or bytes of storage without replicas.",
       samples: limits,
     },
   ];

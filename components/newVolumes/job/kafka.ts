@@ -66,7 +66,7 @@ export async function checkBrokerDataRedundancy(
     refusals: [
       ...describeAll("with replication factor 1 would lose all records; raise it first", "topic", single),
       ...describeAll(
-        `would take no writes with acks=all meanwhile; raise the replication factor above ${MIN_ISR} first`,
+        `would reject writes with acks=all during the replacement; raise the replication factor above ${MIN_ISR} first`,
         "topic",
         tight.filter((topic) => !single.includes(topic)),
       ),

@@ -62,7 +62,8 @@ function findStatefulSetProblem(set: StatefulSet | undefined, desired: DesiredBr
   const name = `StatefulSet ${desired.set}`;
   if (set === undefined || set.metadata.deletionTimestamp !== undefined) return `there is no ${name}`;
   const { spec, status } = set;
-  if (!claimTemplatesMatch(spec.volumeClaimTemplates ?? [], desired)) return `${name} has other claim templates`;
+  if (!claimTemplatesMatch(spec.volumeClaimTemplates ?? [], desired))
+    return `${name} has different volume claim templates`;
   if (spec.replicas !== desired.replicas) return `${name} has ${spec.replicas} replicas, expected ${desired.replicas}`;
   const isRolled =
     status?.observedGeneration === set.metadata.generation && status?.updatedReplicas === status?.replicas;

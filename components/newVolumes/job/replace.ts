@@ -124,7 +124,7 @@ async function replaceRound(
   if (next !== undefined && problem !== undefined) return [problem];
   const claims = next ? claimsToReplace(next).filter(({ isDeleted }) => !isDeleted) : [];
   if (next !== undefined && next.podUid === undefined && claims.length === 0)
-    return [`the old pod and claims of ${next.name} are still there`];
+    return [`the old pod and claims of ${next.name} still exist`];
   // This slower check comes first, so that the check of the replicas is still fresh when a claim is deleted.
   const { refusals = [] } = next && isSteady ? await assessQueue(context, input, queue) : {};
   if (refusals.length > 0) return { outcome: "refused", reasons: refusals };
@@ -142,5 +142,5 @@ async function replaceRound(
     await context.brokers.deleteClaim(claim);
     context.say(`- claim ${claim.name} (${claim.size}, class ${claim.class ?? "none"})`);
   }
-  return [(await evict(false)) ?? `pod ${name} stops`];
+  return [(await evict(false)) ?? `pod ${name} is stopping`];
 }

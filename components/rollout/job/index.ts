@@ -29,7 +29,7 @@ export const preflightCommand = defineJsonCommand<PreflightInput>({
 
 export const repairPodsCommand = defineJsonCommand<{ readonly sets: readonly PlannedStatefulSet[] }>({
   name: "repair",
-  description: "While nodes change: replace pods that are down with a previous template, with the pod's own token",
+  description: "While nodes change: replace pods that are down and have a previous template",
   async run({ sets }, { env, deadline, out }) {
     const { repairStuckPods } = await import("./preflight/repair.ts");
     const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
@@ -66,7 +66,7 @@ export const expandVolumesCommand = defineJsonCommand<{
   readonly isNew: boolean;
 }>({
   name: "grow",
-  description: "Expand PersistentVolumeClaims to their sizes, with the pod's own token; nothing ever shrinks",
+  description: "Expand PersistentVolumeClaims to their declared sizes; never shrinks a claim",
   async run({ claims, isNew }, { env, deadline, out }) {
     const { expandClaims } = await import("./volumes/grow.ts");
     const { createVolumeClaimClient } = await import("./volumes/kubernetes.ts");
@@ -82,7 +82,7 @@ export interface CertificateRestartInput extends CertificateRestartTiming {
 
 export const certificateRestartCommand = defineJsonCommand<CertificateRestartInput>({
   name: "renew",
-  description: "Restart nodes that hold an older certificate, one at a time, with the pod's own token",
+  description: "Restart nodes that use an outdated certificate, one at a time",
   async run({ sets, ...timing }, { env, deadline, out }) {
     const { restartForNewCertificates } = await import("./renewals/renew.ts");
     const { createNodePodClient } = await import("./renewals/kubernetes.ts");

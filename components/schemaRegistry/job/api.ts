@@ -39,7 +39,7 @@ export class SchemaRegistryClient {
     const versions = level.endsWith("_TRANSITIVE") ? "" : "/latest";
     const requestPath = `/compatibility${subjectPath(subject)}/versions${versions}`;
     const response = await this.#post<{ is_compatible: boolean }>(requestPath, schema);
-    return this.#required(response, `whether a schema fits ${subject}`).is_compatible;
+    return this.#required(response, `whether a schema is compatible with ${subject}`).is_compatible;
   }
 
   /** Registers a schema and returns its id, which records refer to. */
@@ -58,7 +58,7 @@ export class SchemaRegistryClient {
   }
 
   #required<T>(response: T | undefined, what: string): T {
-    if (response === undefined) throw new Error(`the schema registry does not tell ${what}`);
+    if (response === undefined) throw new Error(`the schema registry did not report ${what}`);
     return response;
   }
 }

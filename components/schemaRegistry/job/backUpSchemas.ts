@@ -26,6 +26,6 @@ export async function backUpAfterRegistration(
     const options = { reason: "change", keep: Number.POSITIVE_INFINITY, registry, retry } as const;
     await connected((cluster) => backUpMetadata(cluster, store, options, { ...out, document: () => undefined }));
   } catch (error) {
-    out.line(`these ids are in no backup before the next one by schedule: ${describeError(error)}`);
+    out.line(`the new schema ids are not backed up until the next scheduled backup: ${describeError(error)}`);
   }
 }

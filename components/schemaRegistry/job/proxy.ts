@@ -112,7 +112,7 @@ export function createRegistryProxy({ upstream, prefix, key }: RegistryProxyOpti
 }
 
 const READ_ONLY_MESSAGE =
-  "only the stack file of the platform changes schemas here: schemaRegistry.schemas, or schemaRegistry.applicationsRegister to let applications do so";
+  "schemas can only be changed in the platform's stack file: add the schema to schemaRegistry.schemas, or set schemaRegistry.applicationsRegister=true to let applications register schemas";
 
 const omitHeaders = (headers: IncomingHttpHeaders, ...names: readonly string[]): OutgoingHttpHeaders =>
   Object.fromEntries(Object.entries(headers).filter(([name]) => !names.includes(name)));

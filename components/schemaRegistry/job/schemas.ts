@@ -41,7 +41,7 @@ export async function reconcileSchemas(
       if (newest === undefined || (await retrying(subject, () => api.fits(subject, schema)))) continue;
       refused += 1;
       out.error(
-        `refused: ${subject}: the declared schema does not go with those that are registered, up to version ${newest}`,
+        `refused: ${subject}: the declared schema is incompatible with the registered versions, up to version ${newest}`,
       );
     } else if (newest !== undefined && version < newest) {
       drift.push(`${subject}: the newest version is ${newest}, the declared schema is version ${version}`);

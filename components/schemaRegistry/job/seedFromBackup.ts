@@ -37,8 +37,8 @@ export async function seedRegistryFromBackup(
     const isTransient = error instanceof TransientError;
     if (isTransient || (await retryUntilDeadline("the schema registry", retry, () => registry.isBegun()))) throw error;
     // This is normal in the very first deployment, which creates the credentials later.
-    out.error(`schemas get new ids, as no backup can be read: ${describeError(error)}`);
-    out.error(`where records of a lost cluster are to come back, ${REGISTRY_RESET_HINT}`);
+    out.error(`schemas get new ids, because no backup can be read: ${describeError(error)}`);
+    out.error(`if you plan to restore the records of a lost cluster, ${REGISTRY_RESET_HINT}`);
     return;
   }
   try {
@@ -49,15 +49,15 @@ export async function seedRegistryFromBackup(
     }
     await importSchemasWithIds(registry, found.schemas, retry);
     out.line(
-      `the registry begins with ${pluralize(found.schemas.length, "subject")} of backup ${found.id}, by their ids`,
+      `restored ${pluralize(found.schemas.length, "subject")} from backup ${found.id} to the new registry, with their original ids`,
     );
   } catch (error) {
     if (error instanceof Error && error.message.includes("NoSuchBucket")) {
-      out.line("the registry is new, and so is the bucket of its backups");
+      out.line("the registry is new, and the backup bucket does not exist yet");
       return;
     }
     throw new Error(
-      `the registry is new, and begins with the schemas of a backup, or records could not be read by their ids: ${describeError(error)}. Put that right and run \`up\` again; with backup.enabled=false it begins without them`,
+      `the new registry could not restore its schemas from a backup, which it needs because records refer to schemas by id: ${describeError(error)}. Fix the cause and deploy again, or set backup.enabled=false to start with an empty registry`,
       { cause: error },
     );
   }

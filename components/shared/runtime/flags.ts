@@ -16,7 +16,7 @@ export function parseSizeFlag(text: string): number {
 
 export function parsePositiveIntegerFlag(text: string): number {
   const value = Number(text);
-  if (!/^\d+$/.test(text) || value < 1) throw new InvalidArgumentError("expected an integer from 1");
+  if (!/^\d+$/.test(text) || value < 1) throw new InvalidArgumentError("expected an integer of at least 1");
   return value;
 }
 

@@ -34,7 +34,7 @@ export async function sendHttpsRequest(
       response.setEncoding("utf8");
       response.on("data", (chunk: string) => {
         text += chunk;
-        if (text.length > longest) response.destroy(new Error(`${url} answered more than ${longest} bytes`));
+        if (text.length > longest) response.destroy(new Error(`${url} returned more than ${longest} bytes`));
       });
       response.on("error", reject);
       response.on("end", () => {
@@ -42,7 +42,7 @@ export async function sendHttpsRequest(
       });
     });
     call.on("timeout", () =>
-      call.destroy(new Error(`${url} gave no answer within ${requestOptions.timeout / 1000} s`)),
+      call.destroy(new Error(`${url} did not respond within ${requestOptions.timeout / 1000} s`)),
     );
     call.on("error", reject);
     call.end(body);

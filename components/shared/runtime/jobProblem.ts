@@ -25,6 +25,6 @@ export async function reportJobProblem(api: () => ApiServerClient, problem: stri
       responseBodyOrThrow(await api().send("PATCH", ref, patch), `Job ${job}`),
     );
   } catch (error) {
-    out.line(`the \`up\` will not tell of it: ${describeError(error)}`);
+    out.line(`could not report this problem to the deployment: ${describeError(error)}`);
   }
 }

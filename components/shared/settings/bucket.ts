@@ -10,13 +10,13 @@ export const s3BucketSchemaFields = {
     .string()
     .regex(BUCKET_NAME, { error: 'expected the name of a bucket such as "kafka-backups"' })
     .nullable()
-    .meta({ description: "S3 bucket that exists; null for none" }),
+    .meta({ description: "Name of an existing S3 bucket; null for none" }),
   region: z
     .string()
-    .regex(/^[\w.-]+$/, { error: 'expected a region such as "eu-central-1", or "fr-par" of another server' })
+    .regex(/^[\w.-]+$/, { error: 'expected a region such as "eu-central-1", or "fr-par" for another S3 provider' })
     .nullable()
     .meta({
-      description: "Region of the bucket, as its server calls it: eu-central-1, fr-par, garage; null where it has none",
+      description: "Region of the bucket, such as eu-central-1, fr-par or garage; null if the server has no regions",
     }),
   endpoint: z
     .string()

@@ -34,7 +34,7 @@ export const defineSettingsSection = <const Key extends string, Schema extends z
 
 /** Returns the schema for an optional component: the given fields plus `enabled`. */
 export const schemaWithEnabledFlag = <Shape extends z.ZodRawShape>(shape: Shape) =>
-  z.strictObject({ enabled: z.boolean().meta({ description: "Deploys the component" }), ...shape });
+  z.strictObject({ enabled: z.boolean().meta({ description: "Enables this feature" }), ...shape });
 
 /** The type of a section's settings after they are parsed, resolved and frozen. */
 export type SectionSettings<S> =

@@ -65,7 +65,7 @@ export const cpuSchema = numberOrPatternSchema(
 export const heapSizeSchema = patternSchema(
   HEAP_SIZE_PATTERN,
   "size-unparsable",
-  'a JVM heap size such as "4g" or "512m", 64m at least',
+  'a JVM heap size of at least 64m, such as "4g" or "512m"',
   (value) => (parseHeapBytes(value) ?? 0) >= MIN_HEAP_BYTES,
 ).meta({
   description: "JVM heap, e.g. 4g or 512m",
@@ -88,7 +88,7 @@ export const durationSchema = minimumDurationSchema('a duration such as "7d", "1
  * The time that a server gets to start or stop. It must be at least 30 seconds, or the server would be killed before it
  * finishes.
  */
-export const serverTimeoutSchema = minimumDurationSchema('a duration such as "300s", 30s at least', 30_000);
+export const serverTimeoutSchema = minimumDurationSchema('a duration of at least 30s, such as "300s"', 30_000);
 
 const orUnlimited = (pattern: RegExp) => new RegExp(`^(?:unlimited|${pattern.source.replace(/^\^|\$$/g, "")})$`);
 
@@ -117,7 +117,7 @@ export const byteRateSchema = numberOrPatternSchema(
   'a size such as "50Mi", or "unlimited"',
   isPositiveOrUnlimited,
 ).meta({
-  description: "Bytes a second, e.g. 50Mi, or unlimited",
+  description: "Bytes per second, e.g. 50Mi, or unlimited",
 });
 
 /**
@@ -219,6 +219,6 @@ export const nodeStorageSchema = z.strictObject({
   class: classNameSchema
     .nullable()
     .meta({ description: "StorageClass; if null, new pods use `kafka.storage.class`, or else the cluster's default" }),
-  data: quantitySchema.meta({ description: "Size of the data volume, e.g. 500Gi; may grow, never shrink" }),
+  data: quantitySchema.meta({ description: "Size of the data volume, such as 500Gi. It can grow but not shrink" }),
   logs: quantitySchema.nullable().meta({ description: "Size of a second volume for logs; null for none" }),
 });

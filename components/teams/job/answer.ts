@@ -67,7 +67,7 @@ export function buildTeamRequestReply(
     ...decision.deletions.flatMap(({ topic, by, at }): AnswerLine[] => {
       if (by !== request.id || at <= now) return [];
       const path = formatSettingPath(["topics", topic]);
-      const text = `${path}: deleted at ${formatUtcTime(at)}, with every record in it; take state: absent out to keep it`;
+      const text = `${path}: will be deleted at ${formatUtcTime(at)}, with all its records; remove state: absent to keep it`;
       return [{ kind: "waits", item: itemLabel(["topics", topic]), text }];
     }),
   ];

@@ -108,7 +108,7 @@ export async function applyTeamChanges(
         .map((topic) => withReplicationFactor(topic, existingFactors.get(topic.name)));
       users = users.filter(({ name }) => !refused.has(`user ${name}`));
     }
-    return { problems, others, failure: "the brokers go on refusing changes" };
+    return { problems, others, failure: "the brokers keep rejecting changes" };
   } catch (error) {
     return { problems, others, failure: describeError(error) };
   }
@@ -158,7 +158,11 @@ function problemFromPlan(
   contact: string | null,
 ): RequestProblem {
   if (field === "partitions") {
-    const details = { found: String(wanted), expected: `${found} or more`, remedy: "Kafka can't take partitions away" };
+    const details = {
+      found: String(wanted),
+      expected: `${found} or more`,
+      remedy: "keep the current number, because Kafka cannot remove partitions",
+    };
     return requestProblem("topic-shrinks", ["topics", topic, "partitions"], details);
   }
   const [why = reason] = reason.split(";");
@@ -171,7 +175,11 @@ function problemFromPlan(
 }
 
 const problemFromBroker = (at: readonly string[], message: string): RequestProblem =>
-  requestProblem("refused-by-brokers", at, { found: message, expected: "what brokers accept", remedy: "correct it" });
+  requestProblem("refused-by-brokers", at, {
+    found: message,
+    expected: "a value that the brokers accept",
+    remedy: "correct it",
+  });
 
 /** Runs the `reconcile` command without printing its output. It reads only the topics of these teams. */
 async function reconcileQuietly(

@@ -78,9 +78,9 @@ export function mergeSubmittedRequests(
       found.set(name, { item: first.request[map][name] as ItemOf<M>, by: first, isBroken });
       for (const { id } of others) {
         const details = {
-          found: `${name}, also in request ${first.id}`,
+          found: `${name}, which is also in request ${first.id}`,
           expected: "one request",
-          remedy: "keep it in one",
+          remedy: "keep it in only one request",
         };
         problems.get(id)?.push(requestProblem("team-item-twice", [map, name], details));
       }

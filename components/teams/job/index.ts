@@ -16,7 +16,8 @@ export interface TeamRequestsInput {
 
 export const teamRequestsCommand = defineJsonCommand<TeamRequestsInput>({
   name: "requests",
-  description: "Create the topics and users that teams ask for by ConfigMaps, and answer there; runs until stopped",
+  description:
+    "Create the topics and users that teams request in ConfigMaps, and report the results; runs until stopped",
   async run({ rules, key, interval }, { env, clusterId, login, stopped, connected, out }) {
     const { serveTeamRequests } = await import("./serve.ts");
     const { createTeamObjectsClient } = await import("./objects.ts");

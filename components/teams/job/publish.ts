@@ -2,6 +2,7 @@
 
 import { teamSecretName } from "../../../kafka/access/secrets.ts";
 import { TransientError } from "../../../kafka/client/retry.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { teamUserName } from "../request/items.ts";
 import { buildTeamRulesFile } from "../request/rulesFile.ts";
@@ -48,7 +49,9 @@ export async function publishTeamResults(context: TeamPublishContext): Promise<v
 }
 
 const missingObjectError = (what: string, namespace: string): Error =>
-  new Error(`found no ${what} in namespace ${namespace}, expected the one that up --refresh makes`);
+  new Error(
+    `found no ${what} in namespace ${namespace}; run \`${commandLine("up <stack> --refresh")}\` to create it again`,
+  );
 
 async function publishCredentials(
   { objects, platform, decision, outcome, logins }: TeamPublishContext,
@@ -108,8 +111,7 @@ async function publishAnswers(
 function fitSizeLimit(wanted: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
   const size = Object.entries(wanted).reduce((sum, entry) => sum + Buffer.byteLength(entry.join("")), 0);
   if (size <= MAX_DATA_BYTES) return wanted;
-  const why =
-    "# The rules are too large for a ConfigMap: `kafka-platform request rules` writes them from the platform's stack file.\n";
+  const why = `# The rules are too large for a ConfigMap. \`${commandLine("team rules <stack> <team>")}\` prints them from the platform's stack file.\n`;
   return { ...wanted, [RULES_KEY]: why };
 }
 
@@ -121,7 +123,8 @@ function teamWideEntries({ defaults, contact }: RequestServerConfig, { team, aro
   const topics = Object.entries(rules.topics).map(([name, topic]) => {
     return [name, topic.team === team.name ? topic : { ...topic, usedBy: [] }] as const;
   });
-  const why = "No request has these topics. They stay, with their records, and count as the team's.";
+  const why =
+    "No request declares these topics. They are kept with their records, and count towards the team's limits.";
   return {
     [RULES_KEY]: `${JSON.stringify({ ...rules, topics: Object.fromEntries(topics) })}\n`,
     ...(left.length > 0 ? { [UNREQUESTED_TOPICS_KEY]: `${left.join("\n")}\n${why}\n` } : {}),

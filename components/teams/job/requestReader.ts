@@ -127,14 +127,14 @@ const tooManyRequests = (metadata: RequestObjectMetadata, count: number): Submit
   unreadRequest(metadata, {
     found: `one of ${count} requests`,
     expected: `at most ${MAX_REQUESTS_PER_NAMESPACE} in a namespace`,
-    remedy: "put the texts of several into one",
+    remedy: "combine several requests into one",
   });
 
 const requestInAnswerConfigMap = (metadata: RequestObjectMetadata): SubmittedRequest =>
   unreadRequest(metadata, {
     found: `a request in ${metadata.name}`,
-    expected: "answers alone there",
-    remedy: "put the text into a ConfigMap of another name, and take the label off this one",
+    expected: "only answers in that ConfigMap",
+    remedy: "move the request to a ConfigMap with another name, and remove the label from this one",
   });
 
 function unreadRequest(
@@ -156,7 +156,7 @@ function missingKeyRequest(keys: readonly string[]): ParsedTeamRequest {
   const details = {
     found,
     expected: `the key ${TEAM_REQUEST_DATA_KEY}`,
-    remedy: `put the text below data, as ${TEAM_REQUEST_DATA_KEY}: |`,
+    remedy: `put the request under data, as ${TEAM_REQUEST_DATA_KEY}: |`,
   };
   return unreadableRequest(details);
 }

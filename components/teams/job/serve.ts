@@ -156,7 +156,7 @@ export class TeamRequestServer {
     const options = { brokerEndpoint, clusterId, unattended, contact: platform.contact, say };
     const { problems, others, failure } = await this.#apply(cluster, wanted, options);
     if (failure !== undefined && wanted.length > 1) {
-      say(`${wanted.length} teams are served one by one, as together they failed: ${failure}`);
+      say(`processing ${wanted.length} teams one at a time, because processing them together failed: ${failure}`);
       for (const { team } of wanted) failures.set(team.name, BATCH_FAILURE);
       return failures;
     }

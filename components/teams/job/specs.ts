@@ -39,8 +39,8 @@ export function passwordRotationProblem(
   if (validPasswordGenerations({ generation, keepPrevious }).includes(used)) return undefined;
   return requestProblem("password-replaced-at-once", ["users", name, "credential"], {
     found: `generation ${generation}, while ${used} is in use`,
-    expected: "both to be valid while clients change over",
-    remedy: `set { generation: ${used + 1}, keepPrevious: true }, and leave keepPrevious out once all clients use the new password`,
+    expected: "both passwords to be valid while clients switch",
+    remedy: `set { generation: ${used + 1}, keepPrevious: true }, and remove keepPrevious once all clients use the new password`,
   });
 }
 

@@ -70,7 +70,7 @@ export const listField = (element: RequestFieldParser<string>): RequestFieldPars
   });
 
 /** Parses topic configs. The values must be scalars, because Kafka receives them as strings. */
-export const topicConfigField = fieldParser("a mapping of topic configs, each with text or a number", (value) => {
+export const topicConfigField = fieldParser("a mapping of topic configs to strings or numbers", (value) => {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return undefined;
   const entries = Object.entries(value).map(([key, entry]: [string, unknown]) => [key, scalarToString(entry)] as const);
   return entries.every(([, entry]) => entry !== undefined)

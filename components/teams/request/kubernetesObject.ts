@@ -19,8 +19,8 @@ export function kubernetesManifestProblem(tree: YamlMapping): RequestProblem | u
   const { apiVersion, kind } = tree;
   if (typeof apiVersion !== "string" || typeof kind !== "string") return undefined;
   return requestProblem("request-unreadable", [], {
-    found: `an object of Kubernetes, a ${kind}`,
-    expected: "topics and users, each with its entries",
+    found: `a Kubernetes object of kind ${kind}`,
+    expected: "a mapping with the keys topics and users",
     remedy: remedyFor(kind, tree),
   });
 }
@@ -33,8 +33,8 @@ function remedyFor(kind: string, tree: YamlMapping): string {
   if (kind === "KafkaUser" && typeof name === "string")
     return `write users: ${formatFlowYaml({ [name]: { reads: [], writes: [] } })}, with the topics that it reads and writes`;
   return kind === "ConfigMap"
-    ? `write here what it has in data, below ${TEAM_REQUEST_DATA_KEY}`
-    : "write what is wanted of Kafka alone";
+    ? `use only the text under data, in its key ${TEAM_REQUEST_DATA_KEY}`
+    : "declare only topics and users";
 }
 
 /**

@@ -11,9 +11,10 @@ import { type RequestProblem, requestProblem } from "./problem.ts";
 export type TopicLimitFields = Pick<TopicSpec, "name" | "partitions" | "config" | "state">;
 
 export const TEAM_LIMIT_RULES = {
-  "team-over-limit": "A team keeps to its limits; a lower limit refuses growth, not what is there.",
+  "team-over-limit":
+    "A team must stay within its limits. If a limit is lowered, existing topics are kept but cannot grow.",
   "team-topic-unbounded":
-    "With a limit on storage, a topic that deletes old records has a `retentionBytes`: by it the storage is counted.",
+    "If a team has a storage limit, each topic that deletes old records must set `retentionBytes`, from which the team's storage is calculated.",
 } as const;
 
 interface TopicUsage {
@@ -121,8 +122,8 @@ export function teamLimitProblems(
     const hasMore = use.partitions > former.partitions;
     const partitions = use.partitions + (hasMore ? others : used).partitions;
     if (max.partitions !== undefined && partitions > max.partitions) {
-      const found = `${partitions} partitions of team ${team.name} with this topic`;
-      const remedy = `take ${partitions - max.partitions} fewer, or ${ask}`;
+      const found = `${partitions} partitions for team ${team.name}, including this topic`;
+      const remedy = `use ${partitions - max.partitions} fewer, or ${ask}`;
       const isFirst = used.partitions <= max.partitions;
       check("partitions", hasMore, isFirst, found, String(max.partitions), remedy);
     }
@@ -132,20 +133,27 @@ export function teamLimitProblems(
       check("retention", use.retention > former.retention, true, found, limit, `set ${limit}, or ${ask}`);
     }
     if (max.storage !== undefined && use.storage === undefined && former.storage !== undefined) {
-      const found = `no size, with a limit of ${limits.storage ?? ""} for team ${team.name}`;
+      const found = `no size limit, while team ${team.name} has a storage limit of ${limits.storage ?? ""}`;
       const left = Math.max(0, max.storage - others.storage);
       const size = suggestRetentionBytes(left / topic.partitions);
       const room = `${topic.partitions} partitions, ${formatBytes(left)} left`;
       const remedy =
-        size === undefined ? `take fewer partitions, or ${ask}: ${room}` : `set it, such as ${size}: ${room}`;
-      const details = { found, expected: "a retentionBytes", remedy };
+        size === undefined ? `use fewer partitions, or ${ask}: ${room}` : `set it, for example to ${size}: ${room}`;
+      const details = { found, expected: "a value for retentionBytes", remedy };
       problems.push(requestProblem("team-topic-unbounded", ["topics", topic.name, "retentionBytes"], details));
     }
     const grows = (use.storage ?? 0) > (former.storage ?? Number.POSITIVE_INFINITY);
     const storage = (use.storage ?? 0) + (grows ? others : used).storage;
     if (max.storage !== undefined && storage > max.storage) {
-      const found = `${formatBytes(storage)} of team ${team.name} with this topic`;
-      check("retentionBytes", grows, used.storage <= max.storage, found, limits.storage ?? "", `set less, or ${ask}`);
+      const found = `${formatBytes(storage)} for team ${team.name}, including this topic`;
+      check(
+        "retentionBytes",
+        grows,
+        used.storage <= max.storage,
+        found,
+        limits.storage ?? "",
+        `use a lower value, or ${ask}`,
+      );
     }
     // A refused topic keeps its previous usage, so it takes nothing from the other topics.
     const effective = problems.some(({ severity }) => severity === "error") ? former : use;

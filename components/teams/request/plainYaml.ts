@@ -30,7 +30,7 @@ export function parseUntrustedYaml(text: string): ParsedUntrustedYaml {
     const [found, expected] = [`${Math.ceil(bytes / 1024)} KiB`, `at most ${MAX_BYTES / 1024} KiB`];
     return {
       ...empty,
-      problems: [unreadableProblem(1, found, expected, "split it: each application may have its own")],
+      problems: [unreadableProblem(1, found, expected, "split it, for example into one request per application")],
     };
   }
   try {
@@ -39,7 +39,7 @@ export function parseUntrustedYaml(text: string): ParsedUntrustedYaml {
     if (!(error instanceof RangeError)) throw error;
     const problem = unreadableProblem(
       1,
-      "lists or mappings in each other without end",
+      "lists or mappings that are nested too deeply",
       "topics and users",
       "correct the text",
     );
@@ -58,7 +58,7 @@ function parseWithinLimits(text: string): ParsedUntrustedYaml {
   // The parser is recursive, so extreme nesting overflows its stack. No valid request is nested that deeply.
   if (error?.message.includes("call stack")) throw new RangeError(error.message);
   if (error) {
-    const remedy = error.code === "TAB_AS_INDENT" ? "indent the line by blanks" : "correct the line";
+    const remedy = error.code === "TAB_AS_INDENT" ? "indent the line with spaces" : "correct the line";
     const problem = unreadableProblem(lineAt(error.pos[0]), error.message, "YAML", remedy);
     return { tree: {}, problems: [problem], lineOf: () => lineAt(error.pos[0]) };
   }
@@ -83,10 +83,10 @@ function parseWithinLimits(text: string): ParsedUntrustedYaml {
       const [name, keyLine] = isScalar(key) ? [String(key.value), lineAt(key.range?.[0])] : ["", line];
       const path = [...at, name];
       if (entries.has(name)) {
-        const remedy = "take one of the two out";
+        const remedy = "remove one of the two";
         problems.push({
           ...requestProblem("duplicate-key", path, {
-            found: "the key a second time",
+            found: "a duplicate key",
             expected: "each key once",
             remedy,
           }),
@@ -101,7 +101,7 @@ function parseWithinLimits(text: string): ParsedUntrustedYaml {
   const tree = contents === null ? {} : toPlainValue(contents, []);
   const isMapping = typeof tree === "object" && tree !== null && !Array.isArray(tree);
   if (!isMapping && problems.length === 0)
-    problems.push(unreadableProblem(1, "no mapping", "topics and users, each with its entries", "begin with topics:"));
+    problems.push(unreadableProblem(1, "no mapping", "a mapping with the keys topics and users", "begin with topics:"));
   const lineOf = (at: readonly string[]): number =>
     lines.get(JSON.stringify(at)) ?? (at.length === 0 ? 1 : lineOf(at.slice(0, -1)));
   return { tree: isMapping ? (tree as Record<string, unknown>) : {}, problems, lineOf };

@@ -56,7 +56,7 @@ const USER_FIELDS = {
   // `default` is rejected, because every pod in the namespace runs as that account unless it specifies another.
   account: patternField(
     /^(?!default$)[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?$/,
-    "the name of the application's own ServiceAccount, which is not default",
+    "the name of the application's own ServiceAccount, other than default",
   ),
   credential: { generation: positiveIntegerField(1_000_000), keepPrevious: booleanField },
   state: enumField(USER_STATES),
@@ -92,13 +92,16 @@ const STACK_ONLY_KEY_REMEDIES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
     ["replicationFactor", "minInSyncReplicas", "critical", "recreate"].map((key) => [
       key,
-      "leave it out: the platform sets it",
+      "remove it, because the platform sets it",
     ]),
   ),
-  serviceAccounts: "state the name alone as account: the namespace is the team's",
-  ...Object.fromEntries(["acls", "roles"].map((key) => [key, "name the topics in reads and writes"])),
+  serviceAccounts: "use account with only the ServiceAccount's name, because the namespace is always the team's",
+  ...Object.fromEntries(["acls", "roles"].map((key) => [key, "list the topics in reads and writes"])),
   ...Object.fromEntries(
-    ["team", "owner", "namespace"].map((key) => [key, "leave it out: where the text stands says whose it is"]),
+    ["team", "owner", "namespace"].map((key) => [
+      key,
+      "remove it, because the location of the request determines the team",
+    ]),
   ),
 };
 
@@ -180,7 +183,7 @@ function reportUnknownKeys(
     const [guess] = suggestSimilarWords(key, known);
     const remedy =
       (Object.hasOwn(STACK_ONLY_KEY_REMEDIES, key) ? STACK_ONLY_KEY_REMEDIES[key] : undefined) ??
-      (guess ? `did you mean ${guess}?` : "take it out");
+      (guess ? `did you mean ${guess}?` : "remove it");
     problems.push(
       requestProblem("unknown-key", [...at, key], {
         found: formatRedacted(key),

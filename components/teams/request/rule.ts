@@ -66,6 +66,5 @@ export const describeAllowedTeamNames = ({ prefixes }: Team): string =>
 /** The id and summary that the topic rule and the application id rule share. */
 export const NAME_OUTSIDE_TEAM_RULE = {
   id: "team-name-outside",
-  summary:
-    "A team's topics and application ids have names of its own: what begins with its prefixes, or is one of its names.",
+  summary: "A team's topics and application ids must begin with one of its prefixes, or be listed in its names.",
 } as const;

@@ -18,7 +18,7 @@ export interface RequestValidationResult {
 
 /** The summary of every request rule, keyed by rule id. */
 export const TEAM_REQUEST_RULES: Readonly<Record<string, string>> = {
-  "request-unreadable": "A team's text is plain YAML of at most 256 KiB, without anchors and tags.",
+  "request-unreadable": "A team's request must be plain YAML of at most 256 KiB, without anchors or tags.",
   ...Object.fromEntries([...TEAM_TOPIC_RULES, ...TEAM_USER_RULES].map(({ id, summary }) => [id, summary])),
   ...TEAM_TOPIC_ACCESS_RULES,
 };

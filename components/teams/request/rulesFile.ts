@@ -4,6 +4,7 @@
  */
 
 import { resolveTopicSettings } from "../../../kafka/topicSettings.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { toTopicDeclaration } from "./items.ts";
 import { type TeamLimitDefaults, type TopicLimitFields, teamLimitProblems } from "./limits.ts";
 import { createTeamOwnerLookup, type Team } from "./owner.ts";
@@ -85,7 +86,10 @@ export const toTopicForTeamLimitCheck = (
 export function validateAgainstRulesFile(request: TeamRequest, rules: TeamRulesFile): readonly RequestProblem[] {
   const { platform, defaults, applied } = rules;
   const team = rules.teams.find(({ name }) => name === rules.team);
-  if (team === undefined) throw new Error(`found no team ${rules.team} among its rules, expected the rules of a team`);
+  if (team === undefined)
+    throw new Error(
+      `team ${rules.team} is missing from the rules file; expected a file written by \`${commandLine("team rules <stack> <team>")}\``,
+    );
   const result = validateTeamRequest(team, request, {
     teams: rules.teams,
     topics: new Map(Object.entries(rules.topics)),

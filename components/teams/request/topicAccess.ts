@@ -12,8 +12,8 @@ export const TOPIC_NOT_SHARED_RULE_ID = "team-topic-not-shared";
 export const UNKNOWN_TOPIC_RULE_ID = "user-topic-unknown";
 export const TEAM_TOPIC_ACCESS_RULES: Readonly<Record<string, string>> = {
   [TOPIC_NOT_SHARED_RULE_ID]:
-    "To read or write another team's topic takes both: its owner lists the team, the team lists the topic.",
-  [UNKNOWN_TOPIC_RULE_ID]: "A role names declared topics.",
+    "To read or write another team's topic, a team must list the topic, and the topic's owner must list the team.",
+  [UNKNOWN_TOPIC_RULE_ID]: "A role must only refer to declared topics.",
 };
 
 const ACCESS_TERMS = {
@@ -40,9 +40,9 @@ export function topicAccessProblem(
     // This is only a warning, because an owner who removes a reader must not block everyone's changes.
     return {
       ...requestProblem(TOPIC_NOT_SHARED_RULE_ID, at, {
-        found: `${topic}, which is ${shared.team}'s`,
+        found: `${topic}, which belongs to team ${shared.team}`,
         expected: `${team.name} among its ${list}`,
-        remedy: `have ${shared.team} add ${list}: [${team.name}] to ${topic} (${contactTeamHint(context, shared.team)}); until then the user has no right to it`,
+        remedy: `have ${shared.team} add ${list}: [${team.name}] to ${topic} (${contactTeamHint(context, shared.team)}); until then the user has no access to the topic`,
       }),
       severity: "warning",
     };
@@ -50,7 +50,7 @@ export function topicAccessProblem(
   if (context.platform.topics.has(topic)) {
     return requestProblem(TOPIC_NOT_SHARED_RULE_ID, at, {
       found: `${topic}, which the platform's owner declares`,
-      expected: "a topic of a team",
+      expected: "a topic that belongs to a team",
       remedy: `${contactPlatformOwnerHint(context)} for a user that may ${verb} it`,
     });
   }

@@ -45,7 +45,7 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
         const remedy = contactTeamHint(around, owner.name);
         return [
           {
-            found: `${JSON.stringify(name)}, which is ${owner.name}'s`,
+            found: `${JSON.stringify(name)}, which belongs to team ${owner.name}`,
             expected: describeAllowedTeamNames(team),
             remedy,
           },
@@ -61,22 +61,28 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
   },
   {
     id: "topic-name-invalid",
-    summary: "A topic's name is one that Kafka accepts and that is not Kafka's own.",
+    summary: "A topic's name must be valid in Kafka, and must not be the name of an internal topic.",
     check: ({ name }) =>
       isValidTopicName(name)
         ? []
-        : [{ found: JSON.stringify(name), expected: "1 to 249 of a-z A-Z 0-9 . _ -", remedy: "rename it" }],
+        : [
+            {
+              found: JSON.stringify(name),
+              expected: "1 to 249 characters from a-z A-Z 0-9 . _ -",
+              remedy: "rename it",
+            },
+          ],
   },
   {
     id: "team-topic-of-stack",
-    summary: "A topic is declared in one place: by its team, or in the stack file.",
+    summary: "A topic must be declared in only one place: by its team, or in the stack file.",
     check: ({ name, around }) =>
       around.platform.topics.has(name)
         ? [
             {
               found: `${name}, declared in the stack file`,
-              expected: "one place",
-              remedy: `${contactPlatformOwnerHint(around)} to take it out there in the same change: its records stay`,
+              expected: "only one declaration",
+              remedy: `${contactPlatformOwnerHint(around)} to remove it from the stack file in the same change, which keeps its records`,
             },
           ]
         : [],
@@ -84,7 +90,7 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
   {
     id: "team-config-refused",
     summary:
-      "A team sets those topic configs that cost nobody else anything, and those that the platform's owner allows it.",
+      "A team may only set topic configs that do not affect other teams, or that the platform's owner has allowed.",
     check: ({ item, team }) => {
       const allowed = [...ALLOWED_TEAM_TOPIC_CONFIGS, ...team.configs].filter(
         (key) => managedTopicKeyReason(key) === undefined,
@@ -99,38 +105,47 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
         .map((key) => {
           const [, instead] = managedTopicKeyReason(key)?.split("; ") ?? [];
           const remedy =
-            instead === undefined || key === "min.insync.replicas" ? "leave it out: the platform sets it" : instead;
+            instead === undefined || key === "min.insync.replicas"
+              ? "remove it, because the platform sets it"
+              : instead;
           return { key: ["config", key], found: key, expected: `one of ${allowed.sort().join(", ")}`, remedy };
         });
     },
   },
   {
     id: "team-topic-undescribed",
-    summary: "A topic for other teams says what it is for.",
+    summary: "A topic that is shared with other teams must have a purpose.",
     check: ({ item }) =>
       [...(item.readers ?? []), ...(item.writers ?? [])].length > 0 && item.purpose === undefined
         ? [
             {
               found: "readers or writers without a purpose",
-              expected: "a line for those who look for it",
-              remedy: "say in purpose what a record is",
+              expected: "a one-line description for other teams",
+              remedy: "describe the records in purpose",
             },
           ]
         : [],
   },
   {
     id: "team-topic-in-use",
-    summary: "A topic that other teams read or write is not deleted.",
+    summary: "A topic must not be deleted while other teams read or write it.",
     check: ({ name, item, around }) => {
       const users = around.topics.get(name)?.usedBy ?? [];
       if (item.state !== "absent" || users.length === 0) return [];
-      const remedy = `have them take it out first: ${[...new Set(users.map((user) => contactTeamHint(around, user.split(".")[0] ?? "")))].join(", ")}`;
-      return [{ key: ["state"], found: "absent", expected: `nobody who lists it: ${users.join(", ")} does`, remedy }];
+      const remedy = `have the other teams stop using it first: ${[...new Set(users.map((user) => contactTeamHint(around, user.split(".")[0] ?? "")))].join(", ")}`;
+      return [
+        {
+          key: ["state"],
+          found: "absent",
+          expected: `no users of other teams, but it is used by ${users.join(", ")}`,
+          remedy,
+        },
+      ];
     },
   },
   {
     id: "team-unknown",
-    summary: "Readers and writers are teams of this platform.",
+    summary: "Readers and writers must be teams of this platform.",
     check: ({ item, around }) => {
       const known = around.teams.map(({ name }) => name);
       return (["readers", "writers"] as const).flatMap((key) =>
@@ -138,7 +153,7 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
           .filter((name) => name !== ALL_TEAMS && !known.includes(name))
           .map((name): RequestRuleFinding => {
             const [guess] = suggestSimilarWords(name, known);
-            const remedy = guess === undefined ? "take it out" : `did you mean ${guess}?`;
+            const remedy = guess === undefined ? "remove it" : `did you mean ${guess}?`;
             // This is only a warning, because removing a team must not block the teams that shared topics with it.
             return { key: [key], found: JSON.stringify(name), expected: "a team, or all", remedy, isWarning: true };
           }),

@@ -25,7 +25,7 @@ export const TEAM_USER_RULES: readonly RequestedTopicOrUserRule<RequestedUser>[]
   {
     id: "user-name-invalid",
     summary:
-      "A user's name is one that can name a Secret and a file too, and that is not the platform's own; so are client ids with limits.",
+      "User names, and client ids with limits, must be valid in the names of Secrets and files, and must not be reserved by the platform.",
     check: ({ name, team }) => {
       const fullName = teamUserName(team.name, name);
       const isValid =
@@ -42,43 +42,51 @@ export const TEAM_USER_RULES: readonly RequestedTopicOrUserRule<RequestedUser>[]
   },
   {
     id: "team-user-of-stack",
-    summary: "A user is declared in one place: by its team, or in the stack file.",
+    summary: "A user must be declared in only one place: by its team, or in the stack file.",
     check: ({ name, team, around }) => {
       const fullName = teamUserName(team.name, name);
       if (!around.platform.users.has(fullName)) return [];
-      const remedy = `${contactPlatformOwnerHint(around)} to take it out there in the same change, or rename it`;
-      return [{ found: `${fullName}, declared in the stack file`, expected: "one place", remedy }];
+      const remedy = `${contactPlatformOwnerHint(around)} to remove it from the stack file in the same change, or rename it`;
+      return [{ found: `${fullName}, declared in the stack file`, expected: "only one declaration", remedy }];
     },
   },
   {
     id: "accounts-without-tokens",
-    summary: "Users have ServiceAccounts only where brokers accept their tokens.",
+    summary: "A user may only have a ServiceAccount if the brokers accept ServiceAccount tokens.",
     check: ({ item: { account }, around }) =>
       account === undefined || around.platform.acceptsTokens === true
         ? []
         : [
             {
               key: ["account"],
-              found: `${account}, on a platform without such tokens`,
-              expected: "a login by password",
-              remedy: `leave it out, or ${contactPlatformOwnerHint(around)} for security.tokens.client`,
+              found: `${account}, but the platform does not accept ServiceAccount tokens`,
+              expected: "password authentication",
+              remedy: `remove it, or ${contactPlatformOwnerHint(around)} for security.tokens.client`,
             },
           ],
   },
   {
     id: "service-account-twice",
-    summary: "A ServiceAccount belongs to one user: brokers see its name and not the user's.",
+    summary:
+      "A ServiceAccount must belong to only one user, because brokers see the account's name and not the user's.",
     check: ({ name, item: { account, state }, request: { users } }) => {
       const all = Object.entries(users).filter(([, user]) => user.account === account && user.state !== "absent");
       const [first = name] = all.map(([other]) => other);
       if (account === undefined || state === "absent" || first === name) return [];
-      const remedy = "give one user the topics of both, or each application an account of its own";
-      return [{ key: ["account"], found: `${account}, also of ${first}`, expected: "an account of one user", remedy }];
+      const remedy = "give one user the topics of both, or give each application its own ServiceAccount";
+      return [
+        {
+          key: ["account"],
+          found: `${account}, which is also used by ${first}`,
+          expected: "an account that no other user has",
+          remedy,
+        },
+      ];
     },
   },
   {
     id: "role-without-topics",
-    summary: "A role names topics.",
+    summary: "A role must list at least one topic.",
     check: ({ item: { streams, reads = [] } }) =>
       streams !== undefined && reads.length === 0
         ? [
@@ -99,7 +107,7 @@ export const TEAM_USER_RULES: readonly RequestedTopicOrUserRule<RequestedUser>[]
       const isOwn = owners(streams)?.name === team.name && teamOwnsPrefix(around.teams, team, internalPrefix);
       const taken = [...around.platform.topics].find((topic) => topic.startsWith(internalPrefix));
       if (isOwn && taken === undefined) return [];
-      const found = `${JSON.stringify(streams)}${taken === undefined ? "" : `, by which it could delete ${taken}`}`;
+      const found = `${JSON.stringify(streams)}${taken === undefined ? "" : `, which would allow it to delete ${taken}`}`;
       return [
         { key: ["streams"], found, expected: describeAllowedTeamNames(team), remedy: "give it another application.id" },
       ];

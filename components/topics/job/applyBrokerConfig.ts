@@ -124,7 +124,7 @@ export async function applyBrokerConfigChanges(
 }
 
 const describeStep = ({ key, to }: ConfigChange, next: readonly ConfigChange[]) =>
-  `${key} at ${next.find((change) => change.key === key)?.to ?? ""} on its way to ${to ?? "its default"}`;
+  `${key} at ${next.find((change) => change.key === key)?.to ?? ""} as a step towards ${to ?? "its default"}`;
 
 /** @returns the broker's error message if it rejects a change */
 async function sendChanges(
@@ -139,7 +139,7 @@ async function sendChanges(
       : { name: key, configOperation: IncrementalAlterConfigOperationTypes.SET, value: to },
   );
   const resource = { resourceType: ConfigResourceTypes.BROKER, resourceName: CLUSTER_WIDE, configs };
-  return retryUntilDeadline("brokers to take their configuration", retry, async () => {
+  return retryUntilDeadline("brokers to apply their configuration", retry, async () => {
     const { responses } = await cluster.call("controller", "IncrementalAlterConfigs", [resource], validateOnly);
     const { errorCode, errorMessage } = responses[0] ?? { errorCode: -1, errorMessage: null };
     if (errorCode === 0) return undefined;
@@ -173,7 +173,7 @@ async function waitForBrokersToApply(
             const found = values.get(key);
             if (!found || found.own || found.value === null || isSameConfigValue(found.value, to ?? "")) continue;
             throw new TransientError(
-              `broker ${broker.id} runs with ${key}=${redactPropertyValue(key, found.value)} although the cluster has ${redactPropertyValue(key, to ?? "")}; its log says why`,
+              `broker ${broker.id} runs with ${key}=${redactPropertyValue(key, found.value)} although the cluster has ${redactPropertyValue(key, to ?? "")}; see the broker's log`,
             );
           }
         },

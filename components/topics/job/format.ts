@@ -27,7 +27,7 @@ export function formatReconcileSummary(plan: ReconcilePlan): string[] {
 export function formatReconcileAction(action: ReconcileAction): string {
   switch (action.kind) {
     case "finalise":
-      return `^ finalise ${action.features.map(formatFeature).join(", ")}; cannot be taken back`;
+      return `^ finalise ${action.features.map(formatFeature).join(", ")}; cannot be undone`;
     case "configure":
       return `~ configure brokers  ${action.changes.map(formatConfigChange).join(", ")}`;
     case "create":

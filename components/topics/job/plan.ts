@@ -164,7 +164,7 @@ function planTopic(
       field: "partitions",
       found: actual.partitions,
       wanted: spec.partitions,
-      reason: `Kafka cannot take partitions away; set partitions to ${actual.partitions} or more, or set recreate on this topic, which deletes its data`,
+      reason: `Kafka cannot remove partitions; set partitions to ${actual.partitions} or more, or set recreate on this topic, which deletes its data`,
     });
   }
   if (spec.replicationFactor !== actual.replicationFactor && !movesReplicas) {
@@ -174,7 +174,7 @@ function planTopic(
       field: "replication.factor",
       found: actual.replicationFactor,
       wanted: spec.replicationFactor,
-      reason: `replicas move only where that is asked for; set replicationFactor to ${actual.replicationFactor}, or allow the rule replication-factor-changed for one \`up\``,
+      reason: `the replication factor is only changed if you allow it; set replicationFactor to ${actual.replicationFactor}, or allow the rule replication-factor-changed for one deployment`,
     });
   }
   const [previous, next] = [actual.config, spec.config].map((config) => ({ ...actual.defaults, ...config })) as [
@@ -189,7 +189,7 @@ function planTopic(
       found: previous[CLEANUP_POLICY_KEY] ?? "default",
       wanted: spec.config[CLEANUP_POLICY_KEY] ?? "default",
       reason:
-        "the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up`",
+        "the latest record of a key could be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one deployment",
     });
   }
   const changes = diffConfigs(spec.config, actual.config);
@@ -208,7 +208,7 @@ function planTopic(
       field,
       found,
       wanted: wanted ?? "default",
-      reason: `somebody else made this topic, and older records would go at once; state that ${field} for it, and less in a later \`up\``,
+      reason: `this topic was created outside the stack, and its older records would be deleted immediately; declare its current ${field} first, and lower it in a later deployment`,
     });
   }
   if (refusals.length > 0) return refusals;

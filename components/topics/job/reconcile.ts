@@ -2,12 +2,14 @@
  * The `reconcile` agent command. It reads the cluster, plans the changes, validates them and applies them. It starts
  * over if somebody else changed something in the meantime.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import type { AdminRequestFailure } from "../../../kafka/client/outcome.ts";
 import { backoffDelayMs, type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { findClusterMismatch } from "../../rollout/job/preflight/clusterIdentity.ts";
 import { applyReplicationFactors, findReplicationFactorBlocker } from "../../rollout/job/reassign/replicationFactor.ts";
@@ -179,14 +181,14 @@ export async function reconcileCluster(
     findClusterMismatch(cluster, { clusterId, voters: [] }),
   );
   if (mismatch !== undefined) {
-    const line = `refused: ${mismatch}; nothing of Kafka was changed. Then run the other stack's \`up --refresh\``;
+    const line = `refused: ${mismatch}. Nothing in Kafka was changed. Afterwards, run \`${commandLine("up <stack> --refresh")}\` for the other stack`;
     return finish("refused", EMPTY_PLAN, line);
   }
   for (let round = 0; ; round += 1) {
     let observed = await readTopics();
     if (options.unattended && round === 0 && Date.now() - start > STALE_MS) {
-      const line = "failed: brokers took so long to answer that something else may be declared by now";
-      return finish("failed", EMPTY_PLAN, `${line}; the next run sees to it`);
+      const line = "failed: the brokers took so long to respond that the declared topics may be out of date";
+      return finish("failed", EMPTY_PLAN, `${line}; the next run will try again`);
     }
     const { features, configs, users } = await findClusterChanges(observed.brokers);
     const internal = internalSpecs(observed, desired, options);
@@ -199,11 +201,11 @@ export async function reconcileCluster(
       ? splitUnattendedActions(fullPlan.actions)
       : { scheduled: fullPlan.actions, left: [] };
     const plan = { ...fullPlan, actions: scheduled };
-    for (const action of left) out.error(`${formatReconcileAction(action)}; left to the Job of an \`up\``);
+    for (const action of left) out.error(`${formatReconcileAction(action)}; only a deployment may make this change`);
     const finishSuccessfully = (outcome: "applied" | "unchanged", line: string) =>
       left.length === 0
         ? finish(outcome, plan, line)
-        : finish("drift", plan, `drift: ${pluralize(left.length, "change")} left to the Job of an \`up\`; ${line}`);
+        : finish("drift", plan, `drift: ${pluralize(left.length, "change")} that only a deployment may make; ${line}`);
     for (const action of plan.actions) {
       const print = action.kind === "refuse" || options.check ? out.error : out.line;
       print(formatReconcileAction(action));
@@ -218,7 +220,7 @@ export async function reconcileCluster(
       const actions = options.check || !access ? [] : plan.actions.filter(affectsRemovedUser(access));
       if (!access || actions.length === 0) return finish(outcome, plan, `${reason}; nothing was changed`, failures);
       const locked = await applyAccessPlan(cluster, { actions }, access, retry);
-      const line = `${reason}; users that are to go were shut out, and nothing else was changed`;
+      const line = `${reason}; users that are being removed were locked out, and nothing else was changed`;
       return finish(outcome, plan, line, [...failures, ...locked.failures]);
     };
     const refused = plan.actions.filter((action) => action.kind === "refuse");
@@ -236,7 +238,7 @@ export async function reconcileCluster(
         action.kind === "replicationFactor" ? [[action.topic, action.to] as const] : [],
       ),
     );
-    const replicationBlocker = await retryUntilDeadline("an answer about replicas", retry, () =>
+    const replicationBlocker = await retryUntilDeadline("the replica assignments", retry, () =>
       findReplicationFactorBlocker(cluster, replicationFactors, replication?.room ?? true, replication),
     );
     if (replicationBlocker !== undefined) return lockUsersAndFinish("refused", `refused: ${replicationBlocker}`);
@@ -276,12 +278,17 @@ export async function reconcileCluster(
     if (isDone() && options.wait && access) await waitForCredentialPropagation(plan, access, retry);
     const raised = isDone() ? await applyFeatureUpgrades(cluster, featureChanges(plan.actions), retry) : applied;
     if (raised.failures.length > 0) {
-      return finish("failed", plan, "failed: features of the cluster; everything else is as declared", raised.failures);
+      return finish(
+        "failed",
+        plan,
+        "failed: could not finalise the cluster's features; everything else is as declared",
+        raised.failures,
+      );
     }
     if (!applied.raced) return finishSuccessfully("applied", `applied: ${pluralize(plan.actions.length, "change")}`);
     if (Date.now() > retry.deadline)
       return finish("failed", plan, "failed: topics kept changing while they were reconciled");
-    out.progress("topics changed meanwhile; looking again");
+    out.progress("topics changed in the meantime; checking again");
     await sleep(backoffDelayMs(round));
   }
 }
@@ -358,7 +365,7 @@ async function waitForEnoughBrokers(
   const deadline = Math.min(retry.deadline, Date.now() + BROKERS_JOIN_MS);
   let observed = first;
   for (let round = 0; observed.brokers.length < needed && Date.now() < deadline; round += 1) {
-    if (round % 4 === 0) retry.say(`waiting for ${needed} brokers (${observed.brokers.length} there)`);
+    if (round % 4 === 0) retry.say(`waiting for ${needed} brokers (${observed.brokers.length} are up)`);
     await sleep(backoffDelayMs(round));
     observed = await readTopics();
   }

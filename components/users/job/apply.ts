@@ -69,7 +69,7 @@ export async function applyAccessPlan(
       principal: `${USER_PRINCIPAL_PREFIX}${login}`,
     }));
     const results = await sendWithRetry(
-      "access control entries to be made",
+      "ACLs to be created",
       async () => (await cluster.call("controller", "CreateAcls", request)).results,
     );
     for (const [index, { login }] of batch.entries()) recordResult(login, results[index]);
@@ -106,7 +106,7 @@ export async function applyAccessPlan(
       principal: `${USER_PRINCIPAL_PREFIX}${login}`,
     }));
     const filterResults = await sendWithRetry(
-      "access control entries to be removed",
+      "ACLs to be removed",
       async () => (await cluster.call("controller", "DeleteAcls", filters)).filterResults,
     );
     for (const [index, { login }] of batch.entries()) recordResult(login, filterResults[index]);

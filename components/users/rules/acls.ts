@@ -21,7 +21,7 @@ function narrowerExpectation({ permission, operation, resource, name, pattern }:
   if (permission === "deny") return undefined;
   const everything = name === "*" && pattern === "literal";
   if (resource === "cluster" && operation !== "Describe" && operation !== "IdempotentWrite") {
-    return "no right on the whole cluster beyond Describe";
+    return "no cluster-wide permission other than Describe";
   }
   return everything && resource !== "cluster" ? `a name or prefix of the ${resource}s that it needs` : undefined;
 }
@@ -36,7 +36,7 @@ const overlyWideAclFindings = ({ name, user }: NamedUser): RuleFinding[] =>
             path: userSettingPath(name, "acls"),
             found: formatAcl(acl),
             expected,
-            remedy: "narrow it, or allow the rule with a reason",
+            remedy: "narrow the ACL, or allow this rule with a reason",
           },
         ];
   });
@@ -61,17 +61,18 @@ const invalidAclFindings = ({ name, user }: NamedUser, version: string): RuleFin
       ];
     }
     if (acl.host !== "*" && isIP(acl.host) === 0) {
-      const expected = "an IP address as the host, or none for any: Kafka compares it as text, and resolves no names";
-      return [{ ...location, expected, remedy: "state each address in an entry of its own" }];
+      const expected =
+        "an IP address as the host, or no host to match any, because Kafka compares hosts as text and does not resolve names";
+      return [{ ...location, expected, remedy: "write a separate entry for each address" }];
     }
     if (acl.pattern === "prefixed" && acl.name.includes("*")) {
-      const expected = "the beginning of a name: Kafka has no wildcard there";
-      return [{ ...location, expected, remedy: `leave the "*" out, or the pattern for all of them` }];
+      const expected = "a prefix without a wildcard, which Kafka does not support in prefixes";
+      return [{ ...location, expected, remedy: 'remove the "*", or remove the pattern to match all resources' }];
     }
     const isCluster = acl.resource === "cluster";
     if (isCluster === (acl.name === ACL_CLUSTER_RESOURCE_NAME) && !(isCluster && acl.pattern === "prefixed")) return [];
-    const expected = isCluster ? "no name and no pattern: there is one cluster" : `the name of a ${acl.resource}`;
-    return [{ ...location, expected, remedy: isCluster ? "leave both out" : "state the name" }];
+    const expected = isCluster ? "no name and no pattern for the cluster resource" : `the name of a ${acl.resource}`;
+    return [{ ...location, expected, remedy: isCluster ? "remove both" : "add the name" }];
   });
 
 export const USER_ACL_RULES: readonly SettingsRule[] = [
@@ -79,14 +80,14 @@ export const USER_ACL_RULES: readonly SettingsRule[] = [
     id: "acl-too-wide",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
     overridable: true,
-    summary: "No application user has ACLs on all resources: that is what the admin user is for.",
+    summary: "An application user must not have ACLs on all resources. Use the admin user for that.",
     check: (settings) => listNonAbsentUsers(settings).flatMap(overlyWideAclFindings),
   },
   {
     id: "acl-impossible",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "ACLs have a form that Kafka accepts.",
+    summary: "ACLs must have a form that Kafka accepts.",
     check: (settings) =>
       listNonAbsentUsers(settings).flatMap((user) => invalidAclFindings(user, settings.kafka.version)),
   },

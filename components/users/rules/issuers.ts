@@ -15,8 +15,8 @@ const MISSING_TRAILING_SLASH = /^https:\/\/(?:[\w.-]+\.auth0\.com|sts\.windows\.
 
 function issuerUrlFindings(path: string, issuer: string): RuleFinding[] {
   const [corrected, expected] = UNEXPECTED_TRAILING_SLASH.test(issuer)
-    ? [issuer.slice(0, -1), "no slash at its end, as tokens of this issuer have none"]
-    : [`${issuer}/`, "a slash at its end, as tokens of this issuer have one"];
+    ? [issuer.slice(0, -1), "no trailing slash, because this issuer's tokens have none"]
+    : [`${issuer}/`, "a trailing slash, because this issuer's tokens have one"];
   return UNEXPECTED_TRAILING_SLASH.test(issuer) || MISSING_TRAILING_SLASH.test(issuer)
     ? [{ path, found: issuer, expected, remedy: `set ${path}=${corrected}` }]
     : [];
@@ -32,7 +32,7 @@ function jwksUrlFindings(issuer: string, keys: string): RuleFinding[] {
   const path = "security.tokens.external.keys";
   const remedy = /\/realms\/[^/]+$/.test(base)
     ? `set ${path}=${base}/protocol/openid-connect/certs`
-    : `set ${path} to the jwks_uri that ${base}/${DISCOVERY_PATH} names`;
+    : `set ${path} to the jwks_uri that ${base}/${DISCOVERY_PATH} lists`;
   return [{ path, found: keys, expected: "the address of the issuer's keys, its jwks_uri", remedy }];
 }
 
@@ -50,8 +50,8 @@ function externalIssuerFindings({ security: { tokens } }: Settings): RuleFinding
       ? [
           {
             path: `${at}.audience`,
-            found: `${audience}, which every token of Keycloak has`,
-            expected: "an audience that is for Kafka alone",
+            found: `${audience}, which every Keycloak token contains`,
+            expected: "an audience that only Kafka uses",
             remedy: `set ${at}.audience=kafka, and give the clients an audience mapper for it`,
           },
         ]
@@ -61,8 +61,8 @@ function externalIssuerFindings({ security: { tokens } }: Settings): RuleFinding
           {
             path: `${at}.claim`,
             found: claim,
-            expected: "a claim at the top of the token: Kafka looks into none",
-            remedy: `set ${at}.claim=azp, or leave it out for sub`,
+            expected: "a top-level claim, because Kafka does not read nested claims",
+            remedy: `set ${at}.claim=azp, or remove it to use sub`,
           },
         ]
       : []),
@@ -75,7 +75,7 @@ export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Issuer, keys, audience and claim are as the OpenID Connect issuer has them: else brokers or the web UI refuse every token.",
+      "The issuer, keys, audience and claim should match the OpenID Connect issuer, because otherwise the brokers or the web UI reject every token.",
     check: (settings) => [
       ...externalIssuerFindings(settings),
       ...(settings.ui.enabled && settings.ui.oidc ? issuerUrlFindings("ui.oidc.issuer", settings.ui.oidc.issuer) : []),
@@ -85,13 +85,14 @@ export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
     id: "subject-with-prefix",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Subjects are written as in the token: the prefixes `User:` and `oidc:` are added automatically.",
+    summary:
+      "Subjects should be written as they appear in the token. The prefixes `User:` and `oidc:` are added automatically.",
     check: (settings) =>
       listNonAbsentUsers(settings).flatMap(({ name, user: { subjects = [] } }) =>
         subjects.flatMap((subject) => {
           const bare = subject.replace(/^(?:User:|oidc:)+/i, "");
           const path = userSettingPath(name, "subjects");
-          const expected = "the name alone, as the token has it";
+          const expected = "the name without a prefix, as it appears in the token";
           return bare === subject ? [] : [{ path, found: subject, expected, remedy: `write ${bare}` }];
         }),
       ),
@@ -100,7 +101,8 @@ export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
     id: "account-outside-clients",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "ServiceAccounts of users are in client namespaces: pods of a misspelt one get no ACLs.",
+    summary:
+      "A user's ServiceAccounts should be in client namespaces, because pods get no ACLs if the namespace is misspelt.",
     check: (settings) => {
       const known = Object.keys(settings.clients.namespaces);
       return listNonAbsentUsers(settings).flatMap(({ name, user: { serviceAccounts = [] } }) =>
@@ -112,11 +114,11 @@ export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
             {
               path: userSettingPath(name, "serviceAccounts"),
               found: account,
-              expected: "an account in a namespace of clients.namespaces",
+              expected: "a ServiceAccount in a namespace that is declared in clients.namespaces",
               remedy:
                 similar === undefined
                   ? `declare clients.namespaces.${namespace}`
-                  : `did you mean ${similar}/${accountName}? Else declare clients.namespaces.${namespace}`,
+                  : `did you mean ${similar}/${accountName}? Otherwise, declare clients.namespaces.${namespace}`,
             },
           ];
         }),

@@ -9,7 +9,7 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
     id: "user-namespace-unknown",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A user's Secret is created in declared client namespaces.",
+    summary: "A user's namespaces must be declared as client namespaces.",
     check: (settings) => {
       const known = Object.keys(settings.clients.namespaces);
       const suggested = namespacesWithoutTeam(settings);
@@ -19,7 +19,8 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
           .map((namespace) => ({
             path: userSettingPath(name, "namespaces"),
             found: JSON.stringify(namespace),
-            expected: suggested.length === 0 ? "a namespace of clients.namespaces" : suggested.join(" or "),
+            expected:
+              suggested.length === 0 ? "a namespace that is declared in clients.namespaces" : suggested.join(" or "),
             remedy: `declare clients.namespaces.${namespace}, or correct the name`,
           })),
       );
@@ -29,17 +30,16 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
     id: "user-without-namespace",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Each user's Secret is created in at least one namespace.",
+    summary: "Each user should have at least one namespace in which its Secret is created.",
     check: (settings) =>
       usesSasl(settings)
         ? listNonAbsentUsers(settings)
             .filter(({ user }) => user.namespaces.length === 0 && (user.password !== false || user.serviceAccounts))
             .map(({ name }) => ({
               path: userSettingPath(name, "namespaces"),
-              found: "none, so that nobody gets its Secret",
-              expected: "a namespace of clients.namespaces",
-              remedy:
-                "for clients outside the cluster declare one such as clients.namespaces.partners: { create: true }",
+              found: "none, so nobody receives the user's Secret",
+              expected: "a namespace that is declared in clients.namespaces",
+              remedy: "for external clients, declare a namespace such as clients.namespaces.partners: { create: true }",
             }))
         : [],
   },
@@ -47,7 +47,8 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
     id: "login-in-every-namespace",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A user's Secret is created in the namespaces of its applications, not in all client namespaces.",
+    summary:
+      "A user's Secret should only be created in the namespaces of its applications, rather than in all client namespaces.",
     check: (settings, { running }) => {
       const all = Object.keys(settings.clients.namespaces);
       // A team's users always get their Secret in the team's namespaces, so there is nothing to set for them.
@@ -64,7 +65,7 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
       return [
         {
           path: userSettingPath(first.name, "namespaces"),
-          found: `all ${all.length}, as for ${everywhere.length} of the users`,
+          found: `all ${all.length} client namespaces, which is the case for ${everywhere.length} of the users`,
           expected: "the namespaces of its applications",
           remedy: userNamespacesRemedy(settings, first.name) + override,
         },

@@ -4,6 +4,7 @@
  */
 
 import { findSaslEndpoint } from "../../../kafka/clientEndpoints.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
 import {
   ALWAYS_ERROR,
@@ -47,8 +48,8 @@ const missingLoginFindings = ({ name, user }: NamedUser): RuleFinding[] =>
         {
           path: userSettingPath(name, "password"),
           found: "false, without serviceAccounts or subjects",
-          expected: "some way to authenticate",
-          remedy: `state ${userSettingPath(name, "serviceAccounts")}, or leave password out`,
+          expected: "at least one way to authenticate",
+          remedy: `add ${userSettingPath(name, "serviceAccounts")}, or remove password`,
         },
       ]
     : [];
@@ -59,7 +60,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Authentication by tokens needs Kafka 4.1 or newer: older brokers never notice that an issuer's keys change.",
+      "Token authentication requires Kafka 4.1 or newer, because older brokers do not notice when an issuer's keys change.",
     check: (settings) =>
       usesTokens(settings) && ["3.9", "4.0"].includes(findKafkaVersionInfo(settings.kafka.version)?.line ?? "")
         ? [
@@ -67,7 +68,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
               path: "security.tokens",
               found: `set, with Kafka ${settings.kafka.version}`,
               expected: "Kafka 4.1 or newer",
-              remedy: "upgrade first, or leave it out",
+              remedy: "upgrade Kafka first, or remove it",
             },
           ]
         : [],
@@ -76,7 +77,8 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     id: "tokens-without-authentication",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Tokens need a security mode with authentication: in plaintext brokers ask for none.",
+    summary:
+      "Tokens require a security mode with authentication, because brokers in plaintext mode do not ask for them.",
     check: (settings) =>
       usesTokens(settings) && findSaslEndpoint(settings) === undefined
         ? [
@@ -84,7 +86,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
               path: "security.tokens",
               found: "set, with security.mode plaintext",
               expected: "security.mode scram-tls, or its listeners in security.alongside",
-              remedy: "change the mode first, by `npm run deploy -- next <stack> security`",
+              remedy: `change the mode first with \`${commandLine("migrate <stack> security")}\``,
             },
           ]
         : [],
@@ -93,16 +95,16 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     id: "tokens-unencrypted",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "Tokens are sent over TLS: whoever sees one can authenticate with it until it expires.",
+    summary: "Tokens must be sent over TLS, because anyone who sees a token can authenticate with it until it expires.",
     check: (settings) =>
       usesTokens(settings) && findSaslEndpoint(settings)?.protocol === "SASL_PLAINTEXT"
         ? [
             {
               path: "security.tokens",
-              found: "set, with listeners that don't encrypt",
+              found: "set, with unencrypted listeners",
               expected: "security.mode scram-tls",
               remedy:
-                "change the mode first; where a service mesh encrypts all of it, allow this rule with that reason",
+                "change the mode first; if a service mesh encrypts all traffic, allow this rule and give that as the reason",
             },
           ]
         : [],
@@ -111,15 +113,15 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     id: "external-tokens-without-access",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Tokens of an external issuer need externalAccess: only its listener accepts them.",
+    summary: "Tokens from an external issuer require externalAccess, because only the external listener accepts them.",
     check: ({ security: { tokens }, externalAccess }) =>
       tokens?.external && !externalAccess.enabled
         ? [
             {
               path: "security.tokens.external",
               found: "set, without externalAccess",
-              expected: "a listener for clients outside the cluster",
-              remedy: "set externalAccess.enabled=true, or leave it out: pods have tokens of Kubernetes",
+              expected: "a listener for external clients",
+              remedy: "set externalAccess.enabled=true, or remove it and let pods use their ServiceAccount tokens",
             },
           ]
         : [],
@@ -128,15 +130,16 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     id: "token-audience-elsewhere",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "No other service accepts the audience of Kafka's tokens: brokers could use them there.",
+    summary:
+      "The audience of Kafka's tokens must not be accepted by any other service, because brokers could use the tokens there.",
     check: ({ security: { tokens } }) =>
       RESERVED_AUDIENCES.test(tokens?.client?.audience ?? "")
         ? [
             {
               path: "security.tokens.client.audience",
               found: tokens?.client?.audience ?? "",
-              expected: "a name that is this cluster's alone",
-              remedy: "leave it out",
+              expected: "an audience that only this Kafka cluster uses",
+              remedy: "remove it",
             },
           ]
         : [],
@@ -145,7 +148,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     id: "accounts-without-tokens",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Users have ServiceAccounts, or clients of another issuer, only where brokers accept their tokens.",
+    summary: "A user may only have ServiceAccounts or subjects if the brokers accept their tokens.",
     check: (settings) =>
       TOKEN_CLIENT_KINDS.flatMap(({ key, of, set }) => {
         const [first] = tokenAccounts(settings, { key });
@@ -156,7 +159,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
                 path: userSettingPath(first.name, key),
                 found: `${first.account}, without security.tokens.${of}`,
                 expected: "brokers that accept its tokens",
-                remedy: `set security.tokens=${set}, or leave ${key} out`,
+                remedy: `set security.tokens=${set}, or remove ${key}`,
               },
             ];
       }),
@@ -166,14 +169,14 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A ServiceAccount, or client of another issuer, belongs to one user: brokers see its name and not the user's.",
+      "A ServiceAccount or subject must belong to only one user, because brokers see its name and not the user's.",
     check: (settings) =>
       TOKEN_CLIENT_KINDS.flatMap(({ key }) =>
         findDuplicateGroups(tokenAccounts(settings, { key }), ({ account }) => account).map((group) => ({
           path: userSettingPath(group[1]?.name ?? "", key),
-          found: `${group[0]?.account ?? ""}, also of ${group[0]?.name ?? ""}`,
-          expected: "an account of one user",
-          remedy: "give one user the roles of both, or each application an account of its own",
+          found: `${group[0]?.account ?? ""}, which is also used by ${group[0]?.name ?? ""}`,
+          expected: "an account that no other user has",
+          remedy: "give one user the roles of both, or give each application its own account",
         })),
       ),
   },
@@ -181,22 +184,23 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     id: "service-account-default",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A user's ServiceAccount is its application's own: pods that state none have the account default.",
+    summary:
+      "A user's ServiceAccount should be dedicated to its application, because every pod that specifies none runs as the account default.",
     check: (settings) =>
       tokenAccounts(settings)
         .filter(({ account }) => account.endsWith("/default"))
         .map(({ name, account }) => ({
           path: userSettingPath(name, "serviceAccounts"),
-          found: `${account}, which every pod of the namespace has that states no other`,
-          expected: "an account of its application",
-          remedy: "create one, and set it as the pod's serviceAccountName",
+          found: `${account}, which is used by every pod in the namespace that specifies no ServiceAccount`,
+          expected: "the application's own ServiceAccount",
+          remedy: "create a ServiceAccount, and use it as the pod's serviceAccountName",
         })),
   },
   {
     id: "user-without-login",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A user without a password has a ServiceAccount, or is a client of another issuer.",
+    summary: "A user without a password must have a ServiceAccount or a subject.",
     check: (settings) => listNonAbsentUsers(settings).flatMap(missingLoginFindings),
   },
 ];

@@ -35,20 +35,20 @@ const SHARE_GROUPS_METADATA_VERSION = "4.2-IV0";
 
 const RESERVED_USER_NAMES: readonly string[] = [...Object.values(PLATFORM_USERS), ANONYMOUS_USER];
 
-const NAME_FORMAT = "1 to 63 of a-z A-Z 0-9 . _ - with a letter or digit at both ends";
+const NAME_FORMAT = "1 to 63 characters from a-z A-Z 0-9 . _ - with a letter or digit at both ends";
 const SECOND_LOGIN_SUFFIX = passwordRotationUsernames("")[1];
 
 function nameProblem(name: string): string | undefined {
   if (!USER_NAME_PATTERN.test(name)) return NAME_FORMAT;
   if (!USER_NAME_PATTERN.test(passwordRotationUsernames(name)[1])) {
-    return `at most ${63 - SECOND_LOGIN_SUFFIX.length} characters, as its second password comes under ${JSON.stringify(`<name>${SECOND_LOGIN_SUFFIX}`)}`;
+    return `at most ${63 - SECOND_LOGIN_SUFFIX.length} characters, because a password rotation uses the username ${JSON.stringify(`<name>${SECOND_LOGIN_SUFFIX}`)}`;
   }
   if (!DNS_SUBDOMAIN_PATTERN.test(userSecretName("", name).slice(1)))
     return "a name with a letter or digit on both sides of each dot";
   if (RESERVED_USER_NAMES.includes(baseUsername(name))) return "a name that the platform does not use itself";
   return baseUsername(name) === name
     ? undefined
-    : `a name without ${SECOND_LOGIN_SUFFIX} at its end, which marks a user's second one`;
+    : `a name that does not end with ${SECOND_LOGIN_SUFFIX}, which is reserved for password rotation`;
 }
 
 /** Returns the topics that a user's roles name, each with its settings path. */
@@ -89,9 +89,12 @@ function unknownTopicFindings(settings: Settings): RuleFinding[] {
       return {
         path: at,
         found: JSON.stringify(topic),
-        expected: similar === undefined ? "a topic of topics.items" : `a topic of topics.items, such as ${similar}`,
+        expected:
+          similar === undefined
+            ? "a topic that is declared in topics.items"
+            : `a topic that is declared in topics.items, such as ${similar}`,
         remedy: /.\*$/.test(topic)
-          ? `take it out, and write prefixes: [${topic.replace(/\*+$/, "")}] beside it`
+          ? `remove it, and add prefixes: [${topic.replace(/\*+$/, "")}] to the role`
           : "correct the name, or declare the topic",
       };
     });
@@ -102,7 +105,8 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "platform-passwords-without-previous",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Only a generation above 1 of the platform's passwords has a predecessor to replace.",
+    summary:
+      "A rotation of the platform's passwords requires a generation above 1, because generation 1 has no previous passwords.",
     check: ({ security: { platformPasswords } }) =>
       platformPasswords.generation > 1 || platformPasswords.rotation === "done"
         ? []
@@ -120,7 +124,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "User names, and client ids with quotas, are valid in names of Secrets and files, and aren't reserved by the platform.",
+      "User names, and client ids with quotas, must be valid in the names of Secrets and files, and must not be reserved by the platform.",
     check: (settings) =>
       listUsers(settings).flatMap(({ name, user: { quotas } }) => {
         const problem = (at: string, found: string, expected: string | undefined) =>
@@ -140,7 +144,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "user-name-collision",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "No two users share the name of their Secret.",
+    summary: "Two users must not have names that result in the same Secret name.",
     check: (settings) =>
       findDuplicateGroups(listUsers(settings), ({ name }) => userSecretName(settings.names.client, name)).map(
         (group) => ({
@@ -155,7 +159,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "users-without-login",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Users need a security mode with authentication; without it everybody may do everything.",
+    summary: "Users require a security mode with authentication, because without it every client may do everything.",
     check: (settings) =>
       !usesSasl(settings) && listUsers(settings).length > 0
         ? [
@@ -172,7 +176,8 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "logins-without-users",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "With authentication there are users: without any, only the platform itself can connect.",
+    summary:
+      "A stack with authentication should declare users, because otherwise only the platform itself can connect.",
     check: (settings) =>
       // Self-service teams create their own users.
       usesSasl(settings) &&
@@ -183,7 +188,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
               path: "users.items",
               found: `none, with security.mode ${settings.security.mode}`,
               expected: "a user for each application",
-              remedy: "declare them, each with its roles and topics",
+              remedy: "declare them in users.items, each with its roles and topics",
             },
           ]
         : [],
@@ -192,14 +197,14 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "user-topic-unknown",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "A role names declared topics.",
+    summary: "A role must only refer to declared topics.",
     check: unknownTopicFindings,
   },
   {
     id: "role-without-topics",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A role names topics.",
+    summary: "A role must list at least one topic or prefix.",
     check: (settings) =>
       listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ role, topics, prefixes }, index) =>
@@ -208,9 +213,9 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
             : [
                 {
                   path: userSettingPath(name, "roles", index),
-                  found: `${role} of nothing`,
+                  found: `${role} without topics`,
                   expected: "topics or prefixes",
-                  remedy: "state the topics that it is for",
+                  remedy: "list the topics that the role applies to",
                 },
               ],
         ),
@@ -220,7 +225,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "share-groups-release",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "Share groups, in which a `queueConsumer` reads, need Kafka 4.2 or newer, and its metadata version.",
+    summary: "A `queueConsumer` reads in a share group, which requires Kafka 4.2 or newer and its metadata version.",
     check: (settings) => {
       const { version, metadataVersion } = settings.kafka;
       const needed = metadataVersionLevel(SHARE_GROUPS_METADATA_VERSION) ?? 0;
@@ -236,7 +241,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
             // This is only a warning, because the metadata version is raised later in an upgrade.
             severity: "warning" as const,
             found: `queueConsumer, with kafka.metadataVersion ${metadataVersion}`,
-            expected: `${SHARE_GROUPS_METADATA_VERSION} or newer: brokers refuse share groups before`,
+            expected: `${SHARE_GROUPS_METADATA_VERSION} or newer`,
             remedy: `set kafka.metadataVersion=${SHARE_GROUPS_METADATA_VERSION} once every broker runs ${version}`,
           };
       return listNonAbsentUsers(settings).flatMap(({ name, user }) =>
@@ -250,15 +255,15 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "role-key-needless",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A role has no settings that it ignores: they would suggest ACLs that it doesn't grant.",
+    summary: "A role must not have settings that it ignores, because they suggest ACLs that the role does not grant.",
     check: (settings) =>
       listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap((grant, index) =>
           findInapplicableGrantKeys(grant).map(({ key, roles }) => ({
             path: userSettingPath(name, "roles", index, key),
             found: `${JSON.stringify(grant[key])} for a ${grant.role}`,
-            expected: `none: it is for a ${roles.join(" or ")}`,
-            remedy: `leave it out, or add a role ${roles[0] ?? ""} that has it`,
+            expected: `no value, because it only applies to a ${roles.join(" or ")}`,
+            remedy: `remove it, or add a ${roles[0] ?? ""} role with this setting`,
           })),
         ),
       ),
@@ -268,7 +273,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "No declared topic and no other user's application id starts with a stream processor's prefix: it may write to and delete these topics.",
+      "A stream processor's prefix must not match a declared topic or another user's application id, because the processor may write to and delete all topics with that prefix.",
     check: (settings) => {
       const applications = listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ applicationId }, index) =>
@@ -302,7 +307,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "credential-without-previous",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "keepPrevious needs a generation above 1.",
+    summary: "keepPrevious requires a generation above 1, because generation 1 has no previous password.",
     check: (settings) =>
       listNonAbsentUsers(settings)
         .filter(({ user: { credential } }) => credential.keepPrevious && credential.generation === 1)

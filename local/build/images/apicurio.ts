@@ -14,7 +14,7 @@ export async function buildApicurioImage(context: ImageBuildContext): Promise<Co
   const layer = layerFolder(context.cache, "apicurio", version, "tar");
   const base = buildRootLayer(context, APICURIO_ROOT);
   const registry = buildImageLayer(layer, async (root) => {
-    context.progress(`making the image of Apicurio Registry ${version} (Maven)`);
+    context.progress(`building the image of Apicurio Registry ${version} (Maven)`);
     await context.installTools();
     const home = join(root, "deployments");
     mkdirSync(home);

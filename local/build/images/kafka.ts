@@ -58,7 +58,7 @@ export async function buildKafkaImage(context: ImageBuildContext, version: strin
   };
   const base = buildRootLayer(context, KAFKA_ROOT);
   const kafka = buildImageLayer(layer, async (root) => {
-    context.progress(`making the image of Kafka ${version} (Maven)`);
+    context.progress(`building the image of Kafka ${version} (Maven)`);
     await context.installTools();
     addImageUser(root, "appuser");
     writeInstallation(join(root, "opt/kafka"), files);
@@ -76,7 +76,6 @@ export async function buildKafkaImage(context: ImageBuildContext, version: strin
 function imageBuildError(version: string, error: unknown): unknown {
   if (EMBEDDED_VERSIONS.kafka.includes(version)) return error;
   return new LocalSetupError(
-    `${messageFromThrownValue(error)}\nkafka.version: found ${version}, whose image could not be built, as above. Expected a release whose ` +
-      `jars Maven can fetch; this machine's cluster is tested with ${EMBEDDED_VERSIONS.kafka.join(" and ")}.`,
+    `${messageFromThrownValue(error)}\nkafka.version: found ${version}, expected a release whose jars Maven can download. The image could not be built because of the error above. The local cluster is tested with ${EMBEDDED_VERSIONS.kafka.join(" and ")}.`,
   );
 }

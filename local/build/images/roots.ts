@@ -133,7 +133,7 @@ export const rootLayerFolder = (cache: string, recipe: RootRecipe): ImageLayerFo
 export function buildRootLayer(context: ImageBuildContext, recipe: RootRecipe): Promise<ImageLayerFolder> {
   const layer = rootLayerFolder(context.cache, recipe);
   const unpack = async (root: string): Promise<void> => {
-    context.progress(`making the root file system ${recipe.name} from Debian ${recipe.release} (mmdebstrap)`);
+    context.progress(`building the root file system ${recipe.name} from Debian ${recipe.release} (mmdebstrap)`);
     await context.installTools();
     const log = layerLogFile(layer);
     const options = ["--variant=extract", `--include=${recipe.packages.join(",")}`, `--setup-hook=${MERGE_USR_HOOK}`];

@@ -24,7 +24,7 @@ export async function buildZooKeeperImage(context: ImageBuildContext, version: s
   const layer = layerFolder(context.cache, "zookeeper", version, [ZOOKEEPER_LAUNCH_SCRIPTS, artifacts, USER_FOLDERS]);
   const base = buildRootLayer(context, ZOOKEEPER_ROOT);
   const zookeeper = buildImageLayer(layer, async (root) => {
-    context.progress(`making the image of ZooKeeper ${version} (Maven)`);
+    context.progress(`building the image of ZooKeeper ${version} (Maven)`);
     await context.installTools();
     addImageUser(root, "zookeeper");
     writeInstallation(join(root, home), ZOOKEEPER_LAUNCH_SCRIPTS);

@@ -1,6 +1,8 @@
 /** Adds hosts to the running cluster and removes them. Each function can be run again after an interruption. */
+
 import { existsSync, renameSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { buildContainerImages } from "../../build/images.ts";
 import { buildFolderOnce, type ProgressCallback } from "../../cache.ts";
 import { finishAll } from "../../concurrency.ts";
@@ -42,7 +44,9 @@ export async function startHost(cache: string, name: HostName, progress: Progres
   const paths = embeddedClusterPaths(cache);
   assertHostsCanBeChanged(paths);
   if (findRunningPid(paths, "kube-apiserver") === undefined) {
-    throw new LocalSetupError("The local cluster is not running. Start it with `npm run local -- up --nodes 3`.");
+    throw new LocalSetupError(
+      `The local cluster is not running. Start it with \`${commandLine("local up --nodes 3")}\`.`,
+    );
   }
   await startHosts(cache, [name], progress);
 }

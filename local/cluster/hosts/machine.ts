@@ -41,7 +41,7 @@ export async function powerOn(cache: string, name: HostName): Promise<boolean> {
 
 export const hostExitedError = (paths: EmbeddedClusterPaths, name: HostName): Error =>
   errorWithLogTail(
-    `Host ${name} exited right after its start. The end of its log:`,
+    `Host ${name} exited immediately after it started. The end of its log:`,
     processLogFile(paths, hostProcessName(name)),
   );
 

@@ -1,6 +1,8 @@
 /** The names of a host's folder, process, cgroup and logs. A host exists if its folder does. */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { LocalSetupError } from "../../errors.ts";
 import { type EmbeddedClusterPaths, HOST_NAMES, type HostName } from "../../layout.ts";
 import { assertNoOtherEmbeddedCluster } from "../owner.ts";
@@ -37,7 +39,9 @@ export function assertHostsCanBeChanged(paths: EmbeddedClusterPaths): void {
   // The hosts of every cache folder have the same network devices and cgroups.
   assertNoOtherEmbeddedCluster(paths);
   if (listHosts(paths).length === 0) {
-    throw new LocalSetupError("The local cluster has no hosts. Add them with `npm run local -- up --nodes 3`.");
+    throw new LocalSetupError(
+      `The local cluster has no hosts. Add them with \`${commandLine("local up --nodes 3")}\`.`,
+    );
   }
   if (process.geteuid?.() !== 0) throw new LocalSetupError("Hosts run as root. Run the command with sudo -E.");
 }
@@ -48,6 +52,6 @@ export function assertHostExists(paths: EmbeddedClusterPaths, name: HostName): v
   const hosts = listHosts(paths);
   if (hosts.includes(name)) return;
   throw new LocalSetupError(
-    `The local cluster has no host ${name}, only ${hosts.join(", ")}. Add it with \`npm run local -- host start ${name}\`.`,
+    `The local cluster has no host ${name}, only ${hosts.join(", ")}. Add it with \`${commandLine(`local host start ${name}`)}\`.`,
   );
 }

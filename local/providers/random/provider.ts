@@ -19,7 +19,7 @@ function requireResourceType(type: string): RandomResourceType {
   if (kind) return kind;
   const known = Object.keys(RANDOM_RESOURCE_TYPES).map((token) => token.split(":")[2]);
   throw new Error(
-    `${type}: not offered by the stand-in; expected one of ${known.join(", ")}. Install the real plugin to use it.`,
+    `${type}: not supported by the built-in substitute for the random provider; expected one of ${known.join(", ")}. Install the real plugin to use it.`,
   );
 }
 
@@ -39,10 +39,10 @@ export function checkRandomInputs(type: string, rawInputs: PropertyMap): InputCh
   return [
     ...kind.required
       .filter((key) => (inputs[key] ?? null) === null)
-      .map((property) => ({ property, reason: "missing; it must be given" })),
+      .map((property) => ({ property, reason: "is required" })),
     ...unknown.map((property) => ({
       property,
-      reason: `not offered by the stand-in; expected one of ${known.join(", ")}`,
+      reason: `not supported by the built-in substitute for the random provider; expected one of ${known.join(", ")}`,
     })),
   ];
 }

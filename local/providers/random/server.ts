@@ -26,7 +26,9 @@ const unary =
 
 const unsupported = (what: string) =>
   unary(() => {
-    throw new Error(`The stand-in provider has no ${what}; install the real plugin to use them.`);
+    throw new Error(
+      `The built-in substitute for the random provider has no ${what}; install the real plugin to use them.`,
+    );
   });
 const emptyResponse = unary(() => new emptyPb.Empty());
 
@@ -96,7 +98,7 @@ const service = {
   }),
   read: unary((request: pb.ReadRequest) => {
     if (Object.keys(fromProtobufStruct(request.getProperties())).length === 0) {
-      throw new Error(`${request.getId()}: a random value cannot be read back; the state holds it.`);
+      throw new Error(`${request.getId()}: a random value cannot be read back, because it exists only in the state.`);
     }
     const response = new providerPb.ReadResponse();
     response.setId(request.getId());

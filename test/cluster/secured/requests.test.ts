@@ -153,7 +153,7 @@ describe("teams that ask in their own namespaces", function () {
     assert.match(said, /^refused .*blue\.taken.*team-name-outside.*which is blue's/m);
     assert.match(said, /^refused .*user\.events.*team-name-outside/m);
     assert.match(said, /^refused .*red\.greedy.*team-config-refused/m);
-    assert.match(said, /^refused .*spy.*acls.*name the topics in reads and writes/m);
+    assert.match(said, /^refused .*spy.*acls.*list the topics in reads and writes/m);
     await answered("red", "second", /2 done/);
     const [red, blue] = [await login("red", "app"), await login("blue", "app")];
     await write(red, "red.orders", "of red");

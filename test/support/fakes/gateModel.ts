@@ -96,8 +96,8 @@ export class GateModel {
 
   #gate(id: number): SafeShutdownGate {
     const log = (line: string) => {
-      if (!line.startsWith("stop let through")) return;
-      const isLate = line.includes("time is up");
+      if (!line.startsWith("stop allowed")) return;
+      const isLate = line.includes("timed out");
       if (!isLate && !this.#whole) this.#judge(id);
       if (isLate) this.#late.add(id);
       this.#away.add(id);
@@ -113,16 +113,16 @@ export class GateModel {
     });
   }
 
-  /** Whether all nodes are to stop: nothing can be kept available then. */
+  /** Whether all nodes are stopping: nothing can be kept available then. */
   get #whole(): boolean {
     return this.shape.stops.length === this.shape.nodes;
   }
 
-  /** What a pass before time is up must leave standing, by the truth and not by what the node has been told. */
+  /** What a pass before timed out must leave standing, by the truth and not by what the node has been told. */
   #judge(id: number): void {
     for (const { topic, replicas, minIsr, isr } of this.shape.partitions) {
       if (!isr.includes(id) || replicas.length <= minIsr) continue;
-      // Whose time is up while an answer of before is under way is itself to blame.
+      // Whose timed out while an answer of before is under way is itself to blame.
       const isUnseen = (one: number) => this.#late.has(one) && this.#told.get(`${one} by ${id}`) === false;
       const left = isr.filter((one) => one !== id && (!this.#away.has(one) || isUnseen(one)));
       if (left.length < minIsr) this.broken.push(`${id} stops and leaves ${left.length} of ${minIsr} to ${topic}`);

@@ -63,7 +63,7 @@ describe("agent command line", () => {
     ["no brokers", RECONCILE, /'--brokers <list>' not specified/],
     ["a broker without a port", [...RECONCILE, "--brokers", "kafka"], /found broker "kafka", expected host:port/],
     ["a time-out that is none", [...RECONCILE, "--brokers", "k:1", "--timeout", "soon"], /such as 300s/],
-    ["no records", [...VERIFY, "--brokers", "k:1", "--records", "0"], /integer from 1/],
+    ["no records", [...VERIFY, "--brokers", "k:1", "--records", "0"], /integer of at least 1/],
     ["no order", ["renew", "--brokers", "k:1"], /missing required argument 'input'/],
     ["an order that is cut off", ["renew", '{"sets":[', "--brokers", "k:1"], /expected a JSON object/],
     ["an order that is no object", ["renew", "null", "--brokers", "k:1"], /expected a JSON object/],

@@ -194,10 +194,10 @@ describe("the agent's legacy flags", () => {
     ["verify --topics t", /required option '--spec <file>' not specified/],
     ['reconcile {"topics":"t"} --check', /'--check' cannot be used with a JSON input/],
     ['reconcile {"topics":"t"} --no-wait', /'--no-wait' cannot be used with a JSON input/],
-    ["reconcile --topics t --users u", /--users is given without --passwords/],
+    ["reconcile --topics t --users u", /--users requires --passwords/],
     ["reconcile --topics t --throttle fast", /such as 50Mi, or unlimited/],
     ["reconcile --topics t --metadata-version 9", /expected one of .*4\.3-IV0/],
-    ["reconcile --topics t --copies 0", /integer from 1/],
+    ["reconcile --topics t --copies 0", /integer of at least 1/],
     ["reconcile --topics t --login-brokers kafka", /expected host:port/],
   ] as const) {
     it(`exit with 64 before any request for: ${args}`, async () => {

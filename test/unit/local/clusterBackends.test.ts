@@ -330,7 +330,7 @@ describe("the local cluster on a laptop", () => {
 
       it("keeps its state and reports the cause if Docker is stopped or the cluster stays unready", async () => {
         laptop.failures.readyz = Infinity;
-        await assert.rejects(laptop.start(undefined, 0), /was not ready within 0 s: .*etcd failed.*\n.*local -- down/);
+        await assert.rejects(laptop.start(undefined, 0), /was not ready within 0 s: .*etcd failed.*\n.*local down/);
         laptop.install("docker", STOPPED);
         laptop.install(tool, "exit 1");
         await assert.rejects(

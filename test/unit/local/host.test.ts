@@ -17,7 +17,7 @@ describe("local host: where the embedded cluster runs, and what a refusal says",
     ["another distribution", { distribution: "ubuntu 24.04" }, /This is ubuntu 24\.04, not Debian 12/],
     ["another release of Debian", { distribution: "debian 13" }, /This is debian 13, not Debian 12/],
     ["another processor", { arch: "arm64" }, /The processor is arm64, not x64/],
-    ["a user that is not root", { uid: 1000 }, /this is user id 1000\. Run it with sudo/],
+    ["a user that is not root", { uid: 1000 }, /this is user id 1000\. Run the command with sudo/],
     ["no Go", { go: undefined }, /no `go` on PATH\. Install Go 1\.25 or later/],
     ["an old Go", { go: "1.9.7" }, /The `go` on PATH is 1\.9\.7\. Install Go 1\.25 or later/],
   ];
@@ -25,7 +25,7 @@ describe("local host: where the embedded cluster runs, and what a refusal says",
     it(`refuses ${what}, and tells the way that needs none of this`, () => {
       const text = unsupportedHostMessage({ ...bare, ...change }) ?? "";
       assert.match(text, says);
-      assert.match(text, /Pulumi CLI .* and the kubeconfig of a cluster/);
+      assert.match(text, /Install the Pulumi CLI\n.* that cluster's kubeconfig/);
       assert.equal(text.split("\n").filter((line) => line.startsWith("  - ")).length, 1);
     });
   }

@@ -80,7 +80,7 @@ describeOnLinux("local processes: only what was started is ended", () => {
     await assert.rejects(
       waitForProcessHealthy(at, { ...failing, healthy: () => Promise.resolve(false) }),
       (error: Error) => {
-        assert.match(error.message, /part ended right after its start/);
+        assert.match(error.message, /part exited immediately after it started/);
         assert.match(error.message, /port 6443 is taken/);
         assert.ok(error.message.includes(join(at.logs, "part.log")));
         return true;

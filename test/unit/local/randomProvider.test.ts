@@ -117,7 +117,7 @@ describe("random provider: values", () => {
   it("names what it does not offer", () => {
     assert.throws(
       () => drawn("Shuffle", {}),
-      /RandomShuffle: not offered by the stand-in; expected one of RandomPassword/,
+      /RandomShuffle: not supported by the built-in substitute for the random provider; expected one of RandomPassword/,
     );
   });
 });

@@ -126,7 +126,7 @@ export class ClaimResizer {
     if (size > requestedBytes(brokerClaim.claim)) {
       await this.#claims?.grow(brokerClaim.name, formatQuantity(size));
       this.#requested.set(brokerClaim.id, size);
-      this.#log(`${brokerClaim.name} ${reason}: expansion to ${formatBytes(size)} requested`);
+      this.#log(`${brokerClaim.name} ${reason}: requested an expansion to ${formatBytes(size)}`);
     }
     this.#failures.delete(brokerClaim.name);
   }

@@ -72,7 +72,7 @@ export class DiskGuard {
     const wait = (ms: number) => sleep(ms, undefined, { signal: stopped }).catch(() => undefined);
     let failure: string | undefined = "";
     const report = (error: unknown): void => {
-      if (describeError(error) !== failure) this.#log(`no answer of the cluster: ${describeError(error)}`);
+      if (describeError(error) !== failure) this.#log(`the cluster did not respond: ${describeError(error)}`);
       failure = describeError(error);
     };
     const check = async (cluster: KafkaClusterClient): Promise<number> => {
@@ -177,14 +177,16 @@ export class DiskGuard {
       `producers are throttled to ${formatBytes(rate)}/s: ${summarizeList(brokers)}. ${advice}, or lower retention`,
     );
     if (before === undefined && exempt.length > 0)
-      this.#log(`not throttled, as their client ids have quotas of their own: ${summarizeList(exempt)}`);
+      this.#log(`not throttled, because their client ids have their own quotas: ${summarizeList(exempt)}`);
   }
 
   async #unthrottle(cluster: KafkaClusterClient): Promise<void> {
     try {
       const brokers = await this.#staleThrottles.remove(cluster);
       if (brokers > 0)
-        this.#log(`replication throttles removed from ${pluralize(brokers, "broker")}: no reassignment runs`);
+        this.#log(
+          `replication throttles removed from ${pluralize(brokers, "broker")}, because no reassignment is running`,
+        );
     } catch (error) {
       if (!isTransientError(error)) this.#log(`replication throttles were not checked: ${describeError(error)}`);
     }

@@ -79,7 +79,7 @@ export function createSidecarClusterReader(
   /** Returns the voters, starting with the last known leader. */
   const votersLeaderFirst = () => [...voters].sort(([a], [b]) => Number(b === lastLeader) - Number(a === lastLeader));
   const broker = () => {
-    if (!node.broker) throw new Error(`node ${node.id} is no broker`);
+    if (!node.broker) throw new Error(`node ${node.id} is not a broker`);
     return node.broker;
   };
   const controllerOf = (brokers: BrokerMetadataView["brokers"], controller: number) => {
@@ -148,7 +148,7 @@ export function createSidecarClusterReader(
     quorum: readQuorum,
     askLeader: async (request) => {
       const leader = voters.get(lastLeader);
-      if (!leader) throw new Error("the metadata quorum has no leader that answers");
+      if (!leader) throw new Error("the metadata quorum has no reachable leader");
       return sendSidecarRequest(leader, request);
     },
     reload: async (listener) => {

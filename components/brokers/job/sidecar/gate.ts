@@ -105,12 +105,12 @@ export function createSafeShutdownGate(
         silentSince = isResponseTimeout(error) ? (silentSince ?? now()) : undefined;
         const message = error instanceof Error ? error.message : String(error);
         const dead = silentSince !== undefined && now() - silentSince >= SERVER_SILENT_MS;
-        verdict = dead ? pass(`its server does not answer: ${message}`) : wait(message);
+        verdict = dead ? pass(`the Kafka server does not respond: ${message}`) : wait(message);
       }
-      if (!verdict.pass && now() >= deadline) verdict = pass(`time is up after ${budget / 1000} s: ${verdict.why}`);
+      if (!verdict.pass && now() >= deadline) verdict = pass(`timed out after ${budget / 1000} s: ${verdict.why}`);
       if (verdict.pass) {
         passedAt = now();
-        log(`stop let through: ${verdict.why}`);
+        log(`stop allowed: ${verdict.why}`);
         return verdict.why;
       }
       if (verdict.why !== lastLogged) log(`stop waits: ${verdict.why}`);
@@ -121,7 +121,7 @@ export function createSafeShutdownGate(
 
   /** Queues for a turn and checks once whether stopping is safe. A blocked node goes to the back of the queue. */
   async function attemptStop(): Promise<Verdict> {
-    if (!(await clusterView.serving())) return pass("its server is down already");
+    if (!(await clusterView.serving())) return pass("the Kafka server is already down");
     const members = await clusterView.members();
     const readPeers = async (): Promise<PeerStatesById> => {
       const peers = await clusterView.peers(members.hosts);
@@ -165,24 +165,24 @@ export function createSafeShutdownGate(
     const gone = [...(await readPeers()).values()].filter(
       ({ id: peerId, passed }) => passed && peers.get(peerId)?.passed !== true,
     );
-    if (gone.length > 0) return wait(`nodes ${gone.map((peer) => peer.id).join(", ")} have just been let through`);
+    if (gone.length > 0) return wait(`nodes ${gone.map((peer) => peer.id).join(", ")} have just been allowed to stop`);
     // Set this before releasing the ticket, so that the next node treats this node as gone.
     passedAt = now();
     return pass("this node may stop");
   }
 
   async function shutdownVerdict(): Promise<Verdict> {
-    if (broker) return pass("all nodes are to stop");
+    if (broker) return pass("all nodes are stopping");
     const until = Math.min(deadline, now() + BROKERS_FIRST_MS);
     for (let missed = 0; now() < until; ) {
       const view = await clusterView.quorum();
       missed = view ? 0 : missed + 1;
       const brokers = [...(view?.observers ?? [])].filter(([, silent]) => silent < BROKER_SILENT_MS);
       if (missed >= MAX_LEADER_MISSES || (view && brokers.length === 0))
-        return pass("no controller goes on, and no broker is left");
+        return pass("all controllers are stopping, and no broker is left");
       await pause(ROUND_INTERVAL_MS);
     }
-    return pass("no controller goes on, and the brokers have had their time");
+    return pass("all controllers are stopping, and the wait for the brokers has timed out");
   }
 
   return {
@@ -204,7 +204,7 @@ export function createSafeShutdownGate(
       // If the server still runs after the grace period, the caller did not intend to stop it.
       const cameBack = serving && (wasDown || now() - passedAt > 2 * budget);
       if (!cameBack) return;
-      log("the server runs again: its stop is over");
+      log("the Kafka server is running again, so the stop has finished");
       entered = undefined;
       passedAt = undefined;
       deadline = Number.POSITIVE_INFINITY;

@@ -52,7 +52,7 @@ export async function watchLostVoter(
   /** A replacement that was started but not confirmed. If a response is lost, the request may still have succeeded. */
   let pending: VoterReplacement | undefined;
   const finish = () => {
-    log(`controller ${id} votes again, with a new volume`);
+    log(`controller ${id} is a voter again, with a new volume`);
     pending = undefined;
   };
   for (;;) {
@@ -68,7 +68,7 @@ export async function watchLostVoter(
         finish();
       }
     } catch (error) {
-      log(`the place of a lost voter: ${error instanceof Error ? error.message : String(error)}`);
+      log(`could not replace a lost voter: ${error instanceof Error ? error.message : String(error)}`);
     }
     await pause();
   }

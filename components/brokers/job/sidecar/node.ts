@@ -56,7 +56,7 @@ export function parseLocalKafkaNode(
   const id = optional("node.id") ?? optional("broker.id");
   if (id === undefined || !/^\d+$/.test(id)) {
     throw new Error(
-      `${file}: found node.id ${id ?? "nowhere"}, expected a number: was the init script's work cut short?`,
+      `${file}: found node.id ${id ?? "nowhere"}, expected a number; check that the init container finished`,
     );
   }
   const roles = (optional("process.roles") ?? "broker").split(",");
@@ -64,7 +64,7 @@ export function parseLocalKafkaNode(
   const protocols = new Map(parsePairs(optional("listener.security.protocol.map") ?? ""));
   const readStoreFile = (key: string): string => {
     const path = optional(key);
-    if (path === undefined) throw new Error(`${file}: expected ${key}, as a listener speaks TLS`);
+    if (path === undefined) throw new Error(`${file}: expected ${key}, because a listener uses TLS`);
     return readSecret(path);
   };
   // A single PEM file contains both the key and the certificate.
@@ -85,7 +85,7 @@ export function parseLocalKafkaNode(
     const key = `listener.name.${name.toLowerCase()}.${mechanism.toLowerCase()}.sasl.jaas.config`;
     const { username, password } = parseJaasOptions(optional(key) ?? "") ?? {};
     if ((mechanism !== "SCRAM-SHA-512" && mechanism !== "PLAIN") || username === undefined || password === undefined) {
-      throw new Error(`${file}: expected ${mechanismKey}, and in ${key} a username and a password`);
+      throw new Error(`${file}: expected ${mechanismKey}, and a username and password in ${key}`);
     }
     const path = parseSecretFileReference(password);
     return { mechanism, username, password: path === undefined ? password : readSecret(path) };

@@ -47,7 +47,7 @@ export function watchReadiness(
   gate: SafeShutdownGate,
   log: (line: string) => void,
 ): NodeReadiness {
-  const readiness = { reasons: ["not looked at yet"] };
+  const readiness = { reasons: ["not checked yet"] };
   const poll = async () => {
     let lastLogged = "";
     for (;;) {

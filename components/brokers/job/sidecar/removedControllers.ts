@@ -38,7 +38,7 @@ async function reregisterRemoved(
     if (node === "broker" || registered.has(id) || isCurrentController(id, quorum, clusterView.node)) return false;
     await clusterView.askLeader(registerControllerRequest(id, supported));
     registered.add(id);
-    log(`controller ${id} is gone: its registration no longer keeps the metadata version from being raised`);
+    log(`controller ${id} was removed, and its registration no longer blocks a higher metadata version`);
   }
 }
 
@@ -76,7 +76,7 @@ export async function watchRemovedControllers(
         if (await reregisterRemoved(clusterView, quorum, await readLocalFeatures(), log)) return;
       }
     } catch (error) {
-      const line = `controllers that are gone: ${error instanceof Error ? error.message : String(error)}`;
+      const line = `could not check for removed controllers: ${error instanceof Error ? error.message : String(error)}`;
       if (line !== lastLogged) log(line);
       lastLogged = line;
     }

@@ -36,7 +36,9 @@ export async function ensureCertificateLoaded(
   const mounted = new X509Certificate(cert);
   const { certifiedHost: host } = listener;
   if (host !== undefined && mounted.checkHost(host, { subject: "never" }) === undefined) {
-    throw new Error(`it is for ${mounted.subjectAltName ?? "no host"}, expected the advertised ${host}`);
+    throw new Error(
+      `the certificate is for ${mounted.subjectAltName ?? "no host"}, expected the advertised host ${host}`,
+    );
   }
   // Reload on the first check too, because the files may have changed since startup, and a dynamic config may override
   // the path.
@@ -50,7 +52,7 @@ export async function ensureCertificateLoaded(
     if (served === mounted.serialNumber) return cert + ca;
     if (Date.now() > deadline) {
       throw new Error(
-        `port ${listener.port} serves serial ${served ?? "none"}, expected ${mounted.serialNumber}: the log of container kafka says why`,
+        `port ${listener.port} serves serial ${served ?? "none"}, expected ${mounted.serialNumber}; see the log of container kafka`,
       );
     }
     await sleep(timeout / 20);

@@ -52,7 +52,7 @@ export function brokerUnreadyReasons(
   added: ReadonlySet<string>,
   wasReady: boolean,
 ): string[] {
-  if (!metadata.brokers.has(id)) return [`broker ${id} is not registered, or fenced`];
+  if (!metadata.brokers.has(id)) return [`broker ${id} is not registered or is fenced`];
   const behind = outOfSyncReplicas(id, metadata.held).filter((replica) => !added.has(partitionName(replica)));
   const leaders = new Set(behind.map(({ leader }) => leader));
   const others = behind.some(({ replicas, isr }) =>
@@ -77,7 +77,9 @@ export function brokerIsolationReasons(
 ): string[] {
   if ((fencing.length + silent.length) * 2 <= others + 1) return [];
   return [
-    ...(fencing.length === 0 ? [] : [`broker ${id} is not registered, or fenced, by brokers ${fencing.join(", ")}`]),
+    ...(fencing.length === 0
+      ? []
+      : [`broker ${id} is not registered or is fenced, according to brokers ${fencing.join(", ")}`]),
     ...(silent.length === 0 ? [] : [`broker ${id} is cut off: no answer from brokers ${silent.join(", ")}`]),
   ];
 }
@@ -88,7 +90,7 @@ export function brokerIsolationReasons(
  * @param mayJoin whether a caught-up non-voter counts as ready, because it is made a voter only after it is ready
  */
 export function controllerUnreadyReasons(id: number, view: QuorumStatus | undefined, mayJoin = false): string[] {
-  if (!view) return ["the metadata quorum has no leader that answers"];
+  if (!view) return ["the metadata quorum has no reachable leader"];
   const joining = mayJoin ? view.replicas.filter((replica) => replica.id === id && !replica.votes) : [];
   const lag = view.lag.get(id) ?? (joining.length > 0 ? Math.min(...joining.map((replica) => replica.lag)) : undefined);
   if (lag === undefined) return [`controller ${id} is not a voter`];
@@ -147,10 +149,10 @@ export function brokerStopBlockers(
   return [
     ...(short.length === 0
       ? []
-      : [`the stop takes ${summarizePartitions(short.map(partitionName))} below min.insync.replicas`]),
+      : [`stopping would take ${summarizePartitions(short.map(partitionName))} below min.insync.replicas`]),
     ...(last.length === 0
       ? []
-      : [`the stop takes the last in-sync replica of ${summarizePartitions(last.map(partitionName))}`]),
+      : [`stopping would remove the last in-sync replica of ${summarizePartitions(last.map(partitionName))}`]),
   ];
 }
 
@@ -164,7 +166,7 @@ export function controllerStopBlockers(
   view: QuorumStatus | undefined,
   mayVote: ReadonlySet<number> = new Set(),
 ): string[] {
-  if (!view) return ["the metadata quorum has no leader that answers"];
+  if (!view) return ["the metadata quorum has no reachable leader"];
   const needed = majoritySize(view.lag.size);
   if (!view.lag.has(id)) return [];
   // A controller that lost its volume leaves the quorum briefly, and becomes ready before it votes again.
@@ -176,8 +178,10 @@ export function controllerStopBlockers(
   if (needed >= view.lag.size && !areTwo) return [];
   const others = [...view.lag].filter(([voter, lag]) => voter !== id && up.has(voter) && lag <= MAX_QUORUM_LAG_MS);
   if (others.length >= needed) return [];
-  const late = areTwo ? `, and controllers ${joining.join(", ")} do not vote yet` : "";
-  return [`${others.length} of ${view.lag.size} voters would be left that have caught up, ${needed} are needed${late}`];
+  const late = areTwo ? `, and controllers ${joining.join(", ")} are not voters yet` : "";
+  return [
+    `only ${others.length} of ${view.lag.size} voters would be up and caught up, but ${needed} are needed${late}`,
+  ];
 }
 
 const partitionName = ({ topic, partition }: HostedReplica): string => `${topic}-${partition}`;

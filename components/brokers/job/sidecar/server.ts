@@ -31,7 +31,9 @@ const STARTUP_ROUTES: Routes = {
   [SIDECAR_CONTRACT.paths.ready]: () => unavailable("the node is not prepared yet\n"),
   [SIDECAR_CONTRACT.paths.state]: () => unavailable(""),
 };
-const GATE_STARTUP_ROUTES: Routes = { [SIDECAR_CONTRACT.paths.gate]: () => ok("no server runs yet\n") };
+const GATE_STARTUP_ROUTES: Routes = {
+  [SIDECAR_CONTRACT.paths.gate]: () => ok("the Kafka server has not started yet\n"),
+};
 
 type GetSidecarState = () => SidecarState | undefined;
 

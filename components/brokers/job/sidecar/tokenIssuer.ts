@@ -62,7 +62,7 @@ function readIssuerClaim(token: string): string {
   }
   if (typeof name !== "string" || !ISSUER_URL_PATTERN.test(name))
     throw new InvalidIssuerError(
-      `found issuer ${JSON.stringify(name)} in the pod's token, expected a URL, as --service-account-issuer of the API server`,
+      `found issuer ${JSON.stringify(name)} in the pod's token, expected a URL; check --service-account-issuer of the API server`,
     );
   return name;
 }

@@ -58,7 +58,8 @@ function createKeyFetcher(source: TokenKeySource, folder: string, access: string
       names = [issuer.name, ...names.filter((name) => name !== issuer.name)];
       writeAtomically(list, `${names.join("\n")}\n`);
       writeAtomically(file, issuer.name);
-      if (last !== undefined) log(`Kubernetes issues tokens as ${issuer.name} now; those of ${last} stay valid here`);
+      if (last !== undefined)
+        log(`Kubernetes now issues tokens as ${issuer.name}; tokens from ${last} are still accepted`);
     }
     return issuer;
   };
@@ -105,7 +106,7 @@ export async function refreshTokenKeyFile(
     log(`${file}: keys ${ids.join(", ")}`);
     return found;
   } catch (error) {
-    log(`${file} stays as it is: ${error instanceof Error ? error.message : String(error)}`);
+    log(`${file} was not updated: ${error instanceof Error ? error.message : String(error)}`);
     return current;
   }
 }
@@ -119,7 +120,7 @@ function keyIds(text: string): string[] {
     throw new Error(`found ${JSON.stringify(text.slice(0, 80))}, expected a key set in JSON`);
   }
   const keys = (found as { keys?: unknown } | null)?.keys;
-  if (!Array.isArray(keys) || keys.length === 0) throw new Error("found a key set without keys, expected one at least");
+  if (!Array.isArray(keys) || keys.length === 0) throw new Error("found an empty key set, expected at least one key");
   return keys.map((key: { kid?: unknown } | null) => (typeof key?.kid === "string" ? key.kid : "without an id"));
 }
 

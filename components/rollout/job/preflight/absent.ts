@@ -8,8 +8,8 @@ import { type ConnectionProbeResult, probeConnection } from "./reachability.ts";
 const ABSENCE_LIMIT_MS = 90_000;
 
 const PROBE_EXPLANATIONS: Readonly<Partial<Record<ConnectionProbeResult, string>>> = {
-  nameless: "has no address: no node has taken its pod, or its volume is not there",
-  silent: "does not answer, nor refuse to: its host may be down",
+  nameless: "has no address: its pod is not scheduled, or its volume is missing",
+  silent: "neither accepts nor refuses connections: its Kubernetes node may be down",
 };
 
 /**

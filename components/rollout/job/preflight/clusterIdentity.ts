@@ -3,9 +3,11 @@
  * with the previous deployment, so it cannot detect a kubeconfig that now points elsewhere, or a first deployment that
  * did not finish.
  */
+
 import { UnsupportedApiError } from "@platformatic/kafka";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeQuorum } from "../../../../kafka/client/quorum.ts";
+import { commandLine } from "../../../../kafka/values/commandLine.ts";
 import { areVotersInMetadataLog } from "../settle/prepareQuorum.ts";
 
 export interface ClusterIdentity {
@@ -32,7 +34,7 @@ async function findClusterIdMismatch(
   if (clusterId === null) return undefined;
   const { clusterId: found } = await cluster.call("any", "Metadata", [], false, false);
   if (found === null || found === clusterId) return undefined;
-  return `Kafka cluster ${found} runs here, and this stack's is ${clusterId}: the kubeconfig leads to another Kubernetes cluster (hold the stack to its own by kubernetes.context), or another stack has this namespace (choose one by namespace.name)`;
+  return `Kafka cluster ${found} is running here, but this stack's cluster is ${clusterId}. Either the kubeconfig points to another Kubernetes cluster (pin the right one with kubernetes.context), or another stack uses this namespace (change namespace.name)`;
 }
 
 async function findVoterMismatch(cluster: KafkaClusterClient, expected: ClusterIdentity): Promise<string | undefined> {
@@ -41,11 +43,11 @@ async function findVoterMismatch(cluster: KafkaClusterClient, expected: ClusterI
   if (dynamicQuorum) return (await isStaticQuorum(cluster)) ? QUORUM_NOT_PREPARED : undefined;
   const found = (await runningVoters(cluster)).toSorted((a, b) => a - b);
   if (found.length === 0 || String(found) === String(voters.toSorted((a, b) => a - b))) return undefined;
-  return `the quorum has voters [${found.join(", ")}], and this change gives it [${voters.join(", ")}]: it is a fixed set, and nodes that disagree about it can elect two leaders; go back to controllers.mode, controllers.replicas and kafka.replicas as they were, or, where nothing is stored yet, take the StatefulSet and its claims away and run \`up --refresh\``;
+  return `the quorum has voters [${found.join(", ")}], but this change would give it [${voters.join(", ")}]. The voters of a static quorum are fixed, and nodes that disagree about them can elect two leaders. Restore the previous controllers.mode, controllers.replicas and kafka.replicas. If no data is stored yet, you can instead delete the StatefulSet and its claims and run \`${commandLine("up <stack> --refresh")}\``;
 }
 
 const QUORUM_NOT_PREPARED =
-  "the metadata log does not know its voters, so that nodes which ask it could elect no leader; bring the stack up with coordination.quorum=prepared first";
+  "the metadata log does not record the voters yet, so the nodes could not elect a leader; deploy with coordination.quorum=prepared first";
 
 async function isStaticQuorum(cluster: KafkaClusterClient): Promise<boolean> {
   return (await runningVoters(cluster)).length > 0 && !(await areVotersInMetadataLog(cluster));

@@ -27,7 +27,7 @@ const noBrokerOn = (source: MetadataSource) => (sources: readonly MetadataSource
 /** The metadata has not been copied as long as at least one broker does not know about the quorum. */
 const BEFORE_METADATA_COPY: PhasePrecondition = {
   fits: (sources) => noBrokerOn("kraft")(sources) && sources.some((source) => source !== "migrating"),
-  else: "a quorum of controllers leads the brokers already, and on ZooKeeper alone they would have no controller; go on with coordination.phase=dual-write, or back by coordination.phase=rollback",
+  else: "a KRaft quorum already controls the brokers, so they would have no controller with ZooKeeper alone; continue with coordination.phase=dual-write, or go back with coordination.phase=rollback",
 };
 const PHASE_PRECONDITIONS: Readonly<Record<MigrationPhase, PhasePrecondition | null>> = {
   zookeeper: BEFORE_METADATA_COPY,
@@ -35,7 +35,7 @@ const PHASE_PRECONDITIONS: Readonly<Record<MigrationPhase, PhasePrecondition | n
   "dual-write": null,
   "brokers-kraft": {
     fits: noBrokerOn("zookeeper"),
-    else: "the way back to ZooKeeper has begun; finish it with coordination.phase=rollback",
+    else: "the rollback to ZooKeeper has begun; finish it with coordination.phase=rollback",
   },
   kraft: {
     fits: (sources) => noBrokerOn("zookeeper")(sources) && noBrokerOn("migrating")(sources),

@@ -17,7 +17,7 @@ export function findClusterDomainMismatch(service: string, resolver: string): st
   const [clusterDomain] = domains;
   if (clusterDomain === undefined || !service.includes(".svc.")) return undefined;
   if (domains.some((domain) => service.endsWith(`.svc.${domain}`))) return undefined;
-  return `${service} is no name of this Kubernetes cluster, in which they end with svc.${clusterDomain}: set namespace.clusterDomain=${clusterDomain}`;
+  return `${service} does not resolve in this Kubernetes cluster, whose Service names end with svc.${clusterDomain}: set namespace.clusterDomain=${clusterDomain}`;
 }
 
 /** Returns the text of this pod's `resolv.conf`, or an empty string if the file does not exist. */

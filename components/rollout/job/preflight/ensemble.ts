@@ -34,7 +34,7 @@ export async function findEnsembleProblems(members: readonly string[]): Promise<
   // A rolling restart begins with the last member, and may be the change that fixes it.
   if (silent[0] === members[size - 1]) return [];
   return [
-    `ZooKeeper has ${serving.length} of ${size} members, and no majority without one of them: ${silent.join(", ")}`,
+    `ZooKeeper has ${serving.length} of ${size} members serving, and would lose its majority if one more stopped: ${silent.join(", ")}`,
   ];
 }
 
@@ -52,12 +52,12 @@ export async function findEnsembleGrowthBlocker(members: readonly string[]): Pro
   const silent = answers.slice(0, size).filter(({ serves }) => !serves);
   if (size - silent.length < Math.min(size, majoritySize(members.length))) {
     const names = silent.map(({ address }) => pod(address)).join(", ");
-    return `new members of ZooKeeper cannot join while ${names} is away: together they could elect what that one knew last; bring it back first`;
+    return `new ZooKeeper members cannot join while ${names} is down, because they could elect a leader that lacks the latest data; bring it back first`;
   }
   const leader = answers.find(({ leads }) => leads);
   const [first = ""] = members;
   if (!leader || leader.address === first) return undefined;
-  return `new members of ZooKeeper cannot join before ${pod(first)} leads, and ${pod(leader.address)} does: delete that pod while all others are Ready, then run this again`;
+  return `new ZooKeeper members cannot join until ${pod(first)} is the leader, but ${pod(leader.address)} is the leader now: delete the leader's pod while all other members are Ready, then deploy again`;
 }
 
 /** Returns whether any member leads or follows a leader. Without a majority, no member does. */

@@ -117,7 +117,7 @@ async function quorumProblems(
     const areRepaired = late.every((id) => repaired.includes(id));
     if (areRepaired || canSpareOne || late.join() === String(Math.max(...ids))) return [];
     return [
-      `controllers ${formatIds(late)} of ${formatIds(ids)} lag behind, and without one more there is no majority`,
+      `controllers ${formatIds(late)} of ${formatIds(ids)} are lagging, so the quorum would lose its majority if one more stopped`,
     ];
   } catch (error) {
     // Brokers on ZooKeeper do not support this request. The check depends on the mode that is running now, not on the
@@ -140,7 +140,7 @@ async function minIsrProblems(cluster: KafkaClusterClient, state: ClusterState):
   return describePartitions(
     `below ${MIN_ISR}`,
     below,
-    ({ isr, topic }) => `in sync ${formatIds(isr)}, asked for ${minimum.get(topic) ?? 1}`,
+    ({ isr, topic }) => `in sync ${formatIds(isr)}, required ${minimum.get(topic) ?? 1}`,
   );
 }
 

@@ -88,8 +88,8 @@ export interface PreflightReport {
   readonly moved: number;
 }
 
-const HOW_TO_OVERRIDE = "let it pass by allowUnsafe: [{ rule: preflight, reason: …, until: … }]";
-const FIX_OR_OVERRIDE = `mend this first, or ${HOW_TO_OVERRIDE}`;
+const HOW_TO_OVERRIDE = "skip this check with allowUnsafe: [{ rule: preflight, reason: …, until: … }]";
+const FIX_OR_OVERRIDE = `fix this first, or ${HOW_TO_OVERRIDE}`;
 
 /** A pod that keeps failing rarely recovers by itself, so the preflight gives up on it sooner. */
 const FAILING_POD_WAIT_MS = 60_000;
@@ -122,7 +122,7 @@ export async function runPreflight(
     leavingVoter !== null && (await hostnameResolves(leavingVoter))
       ? finish(
           "refused",
-          `refused: ${leavingVoter} is about to go and still votes, and ${line}; bring the brokers up first`,
+          `refused: ${leavingVoter} would be removed but is still a voter, and ${line}; bring the brokers up first`,
         )
       : finish(outcome, line);
 
@@ -135,10 +135,10 @@ export async function runPreflight(
   if (options.discovery !== null && !(await hostnameResolves(options.discovery))) {
     const { discovery, former, replicas, checks } = options;
     if (former !== null && checks) {
-      const line = `refused: ${discovery} has no address, so that no broker tells what those from ${replicas} to ${former - 1} hold`;
+      const line = `refused: ${discovery} has no address, so the preflight cannot check whether brokers ${replicas} to ${former - 1} still hold replicas`;
       return finish(
         "refused",
-        `${line}; bring the brokers up first, or, where nothing is to be kept, ${HOW_TO_OVERRIDE}`,
+        `${line}; bring the brokers up first, or, if you do not need their data, ${HOW_TO_OVERRIDE}`,
       );
     }
     return finishWithoutBrokers("no cluster", `no cluster yet: ${discovery} has no address`);
@@ -146,16 +146,16 @@ export async function runPreflight(
   const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
   if (!(await waitForAnyBroker(options, retry))) {
     if (options.leaving !== null && (await hostnameResolves(options.leaving))) {
-      const line = `refused: ${options.leaving} is about to go, and no broker answers that could say what it holds`;
+      const line = `refused: ${options.leaving} would be removed, but no broker responds, so the preflight cannot check whether it still holds replicas`;
       return finish("refused", `${line}; bring the brokers up first`);
     }
     if (phaseNeedsLiveBrokers(options.phase) && options.checks) {
       return finish(
         "refused",
-        `refused: no broker answers that could say whether it is on ZooKeeper; ${FIX_OR_OVERRIDE}`,
+        `refused: no broker responds, so the preflight cannot check whether the brokers are on ZooKeeper; ${FIX_OR_OVERRIDE}`,
       );
     }
-    return finishWithoutBrokers("not running", "no broker runs, so that a change takes nothing away from clients");
+    return finishWithoutBrokers("not running", "no broker is running, so the change cannot disrupt clients");
   }
 
   /**
@@ -168,10 +168,10 @@ export async function runPreflight(
     return isScalingDown || !(mayFix || restoresQuorum)
       ? finish(
           "refused",
-          `refused: ${line}; ${isScalingDown ? `${options.leaving} can't go before that is mended` : FIX_OR_OVERRIDE}`,
+          `refused: ${line}; ${isScalingDown ? `${options.leaving} cannot be removed until that is fixed` : FIX_OR_OVERRIDE}`,
           obstacles,
         )
-      : finishWithoutBrokers("not running", `let pass: ${line}`);
+      : finishWithoutBrokers("not running", `continuing despite this problem: ${line}`);
   };
   // Brokers on ZooKeeper read their configs from it, so config requests would hang while the ensemble is down.
   if (options.members.length > 0 && !(await waitForEnsemble(options, retry))) {
@@ -188,7 +188,7 @@ export async function runPreflight(
 
   const findBlocker = () =>
     retryUntilDeadline(
-      "an answer of the brokers",
+      "a response from the brokers",
       withProblemDeadline(options, retry),
       async () =>
         (await findClusterMismatch(cluster, controllerProblem === undefined ? options : { ...options, voters: [] })) ??
@@ -199,7 +199,7 @@ export async function runPreflight(
   const first = await findBlocker();
   if (first !== undefined) return finish("refused", `refused: ${first}`);
   if (controllerProblem !== undefined)
-    return finishWithoutLeader(`no controller leads the brokers: ${controllerProblem}`, mayFix);
+    return finishWithoutLeader(`the brokers have no active controller: ${controllerProblem}`, mayFix);
   const voters = { stay: options.voters, sameSet: true };
   // Remove the voters that have stopped permanently, because they would otherwise fail the health check forever.
   if (options.dynamicQuorum)
@@ -225,9 +225,14 @@ export async function runPreflight(
     const removedVoters = options.dynamicQuorum
       ? await removeQuorumVoters(cluster, voters, withProblemDeadline(options, retry))
       : [];
-    if (removedVoters.length > 0) out.line(`controllers ${removedVoters.join(", ")} vote no more`);
-    const empty = `nothing on brokers from ${options.replicas} up${moved > 0 ? `, ${pluralize(moved, "partition")} moved` : ""}`;
-    return finish("ready", `${problems.length > 0 ? "let pass" : "ready for a roll"}: ${empty}`, problems, moved);
+    if (removedVoters.length > 0) out.line(`controllers ${removedVoters.join(", ")} are no longer voters`);
+    const empty = `no replicas on brokers ${options.replicas} and higher${moved > 0 ? `, ${pluralize(moved, "partition")} moved` : ""}`;
+    return finish(
+      "ready",
+      `${problems.length > 0 ? "continuing despite these problems" : "ready for a rolling restart"}: ${empty}`,
+      problems,
+      moved,
+    );
   } catch (error) {
     if (!(error instanceof ImpossibleReassignmentError)) throw error;
     await uncordonLeavingBrokers(cluster, options.replicas, out);
@@ -252,9 +257,11 @@ async function cordonLeavingBrokers(cluster: KafkaClusterClient, replicas: numbe
       cluster,
       brokers.filter(({ id }) => id >= replicas),
     );
-    if (closed > 0) out.progress(`no new replicas go to ${pluralize(closed, "broker")} from now on`);
+    if (closed > 0) out.progress(`cordoned ${pluralize(closed, "broker")}, so that no new replicas are placed there`);
   } catch (error) {
-    out.progress(`new replicas may still go to brokers from ${replicas} up: ${describeError(error)}`);
+    out.progress(
+      `could not cordon brokers ${replicas} and higher, so they may still get new replicas: ${describeError(error)}`,
+    );
   }
 }
 
@@ -267,7 +274,9 @@ async function uncordonLeavingBrokers(cluster: KafkaClusterClient, replicas: num
       { say: out.progress },
     );
   } catch (error) {
-    out.progress(`brokers from ${replicas} up may still take no new replicas: ${describeError(error)}`);
+    out.progress(
+      `could not uncordon brokers ${replicas} and higher, so they may still reject new replicas: ${describeError(error)}`,
+    );
   }
 }
 
@@ -315,11 +324,11 @@ async function waitForReassignments(
   options: PreflightOptions,
   retry: RetryOptions,
 ): Promise<void> {
-  await retryUntilDeadline("an answer about reassignments", retry, async () =>
+  await retryUntilDeadline("the list of running reassignments", retry, async () =>
     throttleRunningMoves(cluster, await readClusterState(cluster), options.throttle, retry.say),
   );
   const throttled = new ThrottledReplicaLists(retry.say);
-  await retryUntilDeadline("partitions that move", retry, async () => {
+  await retryUntilDeadline("running reassignments to finish", retry, async () => {
     const names = await findProgressingMoves(cluster, options);
     if (names.length > 0 && options.throttle !== null)
       await throttled.releaseFinished(cluster, await readClusterState(cluster));
@@ -384,7 +393,7 @@ async function waitForAnyBroker(
     if (Date.now() > limit) {
       if (reach === "down") return false;
       throw new Error(
-        "no broker accepts connections, nor do all refuse them: a network policy, or a node that is gone, may stand in between",
+        "no broker accepts connections, and some connection attempts get no response: a network policy may block them, or a Kubernetes node may be down",
       );
     }
     if (round % 5 === 1) say(`waiting for a broker to accept connections: ${brokers.join(",")}`);

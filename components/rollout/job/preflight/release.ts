@@ -34,7 +34,7 @@ export async function findReleaseIncompatibility(
   if (level <= newest)
     return level < SEGMENT_LIMIT.since && newest >= SEGMENT_LIMIT.since ? findSmallSegmentTopics(cluster) : undefined;
   const found = formatFeatureLevel(METADATA_VERSION_FEATURE, level);
-  return `the cluster has finalised metadata version ${found}, and the release that is to run reads none above ${maxMetadataVersion}: no node of it would start; keep the newer kafka.version`;
+  return `the cluster has finalised metadata version ${found}, but the requested Kafka release supports at most ${maxMetadataVersion}, so its nodes would not start; keep the newer kafka.version`;
 }
 
 async function findSmallSegmentTopics(cluster: KafkaClusterClient): Promise<string | undefined> {
@@ -52,5 +52,5 @@ async function findSmallSegmentTopics(cluster: KafkaClusterClient): Promise<stri
   );
   if (small.length === 0) return undefined;
   const names = summarizeList(small.map(({ resourceName }) => resourceName));
-  return `${pluralize(small.length, "topic")} with ${SEGMENT_LIMIT.key} below ${SEGMENT_LIMIT.least}: ${names}; no broker of the release that is to run would start: raise it in an \`up\` before, or by kafka-configs where the stack does not name the topic`;
+  return `${pluralize(small.length, "topic")} with ${SEGMENT_LIMIT.key} below ${SEGMENT_LIMIT.least}: ${names}; brokers of the requested Kafka release would not start. Raise the value in a separate deployment first, or with kafka-configs.sh if the stack does not declare the topic`;
 }

@@ -85,7 +85,7 @@ export async function runReassignmentLoop(
   const findForeignRates = async ({ brokers }: ClusterState) =>
     keepsForeignRates ? foreignThrottleRates(await readThrottleRates(cluster, brokers), rate) : [];
   for (let isFirst = limit !== undefined && !keepsForeignRates; ; isFirst = false) {
-    const pending = await retryUntilDeadline("an answer about reassignments", retry, async () => {
+    const pending = await retryUntilDeadline("the list of running reassignments", retry, async () => {
       const state = await readClusterState(cluster);
       if (isFirst) await throttleRunningMoves(cluster, state, rate, retry.say);
       // The step must run even while a broker does not answer, because it may have to cancel copies. The next poll
@@ -102,7 +102,7 @@ export async function runReassignmentLoop(
     idlePolls = pending.length === 0 ? idlePolls + 1 : 0;
     if (pending.length === 0 && (idlePolls > 1 || maxPending === 0)) {
       const foreignThrottles = keepsForeignRates
-        ? await retryUntilDeadline("an answer about throttles", retry, async () =>
+        ? await retryUntilDeadline("the replication throttles", retry, async () =>
             findForeignRates(await readClusterState(cluster)),
           )
         : [];
@@ -117,9 +117,9 @@ export async function runReassignmentLoop(
       const hint =
         rate === null
           ? ""
-          : `. Where brokers take in more than the throttle of ${formatBytes(rate)}/s no replica gets there`;
+          : `. Replicas cannot catch up if brokers receive more than the throttle of ${formatBytes(rate)}/s`;
       throw new ReassignmentTimeoutError(
-        `after ${seconds} s ${pluralize(pending.length, "partition")} still to move: ${names}; the next run goes on from here${hint}`,
+        `after ${seconds} s ${pluralize(pending.length, "partition")} still to move: ${names}; the next run continues from here${hint}`,
       );
     }
     if (pending.length > 0 && Date.now() - lastReportAt > PROGRESS_INTERVAL_MS) {

@@ -84,7 +84,7 @@ export async function drainBrokers(
     const { moves, impossible } = planDrain(remaining, partitions.filter(isKnown), isLeaving);
     if (impossible.length > 0 && remaining.length < replicas && !options.asTheyAre) {
       throw new TransientError(
-        `${remaining.length}/${replicas} brokers that stay are up, too few for what others hold`,
+        `${remaining.length}/${replicas} remaining brokers are up, which is too few to take over the replicas`,
       );
     }
     if (impossible.length > 0) {
@@ -100,8 +100,10 @@ export async function drainBrokers(
     const full = options.asTheyAre ? [] : findDiskSpaceShortages(volumes, moves, options.keepFree);
     if (full.length > 0) {
       const remedy =
-        "grow kafka.storage.data in an `up` before, keep more brokers, or shorten retention; where that disk holds other things as well, allow the rule preflight";
-      throw new ImpossibleReassignmentError(`too little room on brokers that stay: ${summarizeList(full)}; ${remedy}`);
+        "raise kafka.storage.data in a separate deployment first, keep more brokers, or shorten retention; if the disk is shared with other data, allow the rule preflight";
+      throw new ImpossibleReassignmentError(
+        `not enough disk space on the remaining brokers: ${summarizeList(full)}; ${remedy}`,
+      );
     }
     const tooSlow = options.asTheyAre
       ? undefined
@@ -144,7 +146,7 @@ export async function spreadOntoNewBrokers(
   const { retry } = options;
   const start = Date.now();
   const growth = { ...retry, deadline: Math.min(retry.deadline, start + VOLUME_GROWTH_WAIT_MS) };
-  const batches = await retryUntilDeadline("room on brokers that joined", growth, async () => {
+  const batches = await retryUntilDeadline("disk space on the new brokers", growth, async () => {
     const state = await readClusterState(cluster);
     const { brokers, volumes, partitions } = await readClusterLoad(cluster, state);
     const remaining = markCordonedBrokers(brokers, await findCordonedBrokers(cluster, state.brokers)).filter(
@@ -168,7 +170,7 @@ export async function spreadOntoNewBrokers(
         : `the new volumes have not been expanded to the ${formatBytes(size)} of the others yet. If that does not happen, ` +
           "read the log of kafka-disk-guard and the events of the claims, raise kafka.storage.data to that size";
     throw new TransientError(
-      `too little room for an even share: ${summarizeList(full)}; ${remedy}, or set kafka.rebalance.onScaleUp=leave`,
+      `not enough disk space to spread the partitions evenly: ${summarizeList(full)}; ${remedy}, or set kafka.rebalance.onScaleUp=leave`,
     );
   });
   for (const [index, batch] of batches.entries()) {

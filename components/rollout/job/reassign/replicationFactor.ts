@@ -15,7 +15,7 @@ import { ReplicationThrottleBudget } from "./throttledWrites.ts";
 import { findDiskSpaceShortages } from "./volumes.ts";
 
 const DISK_SPACE_REMEDY =
-  "grow kafka.storage.data in an `up` before, or shorten retention; where that disk holds other things as well, allow the rule preflight";
+  "raise kafka.storage.data in a separate deployment first, or shorten retention; if the disk is shared with other data, allow the rule preflight";
 
 export type ReplicationFactorByTopic = ReadonlyMap<string, number>;
 
@@ -124,7 +124,7 @@ export async function applyReplicationFactors(
   factors: ReplicationFactorByTopic,
   options: ReassignmentOptions & Pick<BrokerDrainOptions, "asTheyAre">,
 ): Promise<void> {
-  const planned = await retryUntilDeadline("an answer about replicas", options.retry, async () => {
+  const planned = await retryUntilDeadline("the replica assignments", options.retry, async () => {
     const { moves, unavailable, misplaced } = await planFactorChange(cluster, factors, {});
     const problem = unavailable ?? (options.asTheyAre ? undefined : misplaced);
     // The earlier check found no problem, so a broker has only just gone down and may come back.

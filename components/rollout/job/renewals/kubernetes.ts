@@ -48,7 +48,7 @@ export function createNodePodClient({ namespace, send }: ApiServerClient): NodeP
       };
       try {
         const answer = await send("POST", { ...pod(name), subresource: "eviction" }, eviction);
-        if (answer.code === 404) return `pod ${name} is gone already`;
+        if (answer.code === 404) return `pod ${name} has already been deleted`;
         responseBodyOrThrow(answer, `pod ${name}`);
         return undefined;
       } catch (error) {

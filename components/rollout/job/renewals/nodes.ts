@@ -85,7 +85,7 @@ export function findStaleCertificates(
     for (const { name, pod } of [...nodes].reverse()) {
       const stopping = pod?.metadata?.deletionTimestamp !== undefined || evictedUids.has(pod?.metadata?.uid ?? "");
       if (!pod) away.set(name, "does not exist");
-      else if (stopping) away.set(name, "is about to stop");
+      else if (stopping) away.set(name, "is stopping");
       else if (!hasTrueCondition(pod.status?.conditions, "Ready")) away.set(name, "is not Ready");
       const started = serverStartTime(pod);
       const uid = pod?.metadata?.uid;
@@ -113,7 +113,11 @@ export function nextCertificateRestartStep(
 ): CertificateRestartStep {
   const due = older.filter((node) => node.due <= now);
   const again = due.find(({ name }) => restarted.has(name));
-  if (again) return { kind: "stuck", why: `${again.name} was restarted and counts as old still: clocks differ` };
+  if (again)
+    return {
+      kind: "stuck",
+      why: `${again.name} was restarted but still appears older than its certificate; check that the clocks are synchronised`,
+    };
   if (unknown.length > 0) return { kind: "wait", why: unknown.join("; ") };
   const isRestartPending = [...away.keys()].some((name) => restarted.has(name));
   if (due.length === 0 && !isRestartPending) return { kind: "done" };
@@ -153,7 +157,7 @@ function newestCertificateStart({
     return `certificate ${name} is not Ready${message ? `: ${message}` : ""}`;
   }
   const at = Date.parse(notBefore ?? "");
-  return Number.isNaN(at) ? `certificate ${name} does not tell its start` : { at, first: revision === 1 };
+  return Number.isNaN(at) ? `certificate ${name} has no start time` : { at, first: revision === 1 };
 }
 
 function serverStartTime(pod: PodWithStartTime | undefined): number | undefined {

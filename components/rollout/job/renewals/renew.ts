@@ -55,7 +55,9 @@ export async function restartForNewCertificates(
     const evictionProblem = await nodes.evict(name, uid);
     if (evictionProblem !== undefined) return evictionProblem;
     restarted.set(name, { uid, at: Date.now() });
-    out.line(`~ restart ${name}  ${certificate} was renewed, and its server runs since ${formatTime(started)}`);
+    out.line(
+      `~ restart ${name}  ${certificate} was renewed, and the server has been running since ${formatTime(started)}`,
+    );
     return undefined;
   };
 
@@ -76,7 +78,7 @@ export async function restartForNewCertificates(
     const reason = step.kind === "wait" ? step.why : await restart(step.node);
     if (reason !== undefined && reason !== lastReason) out.progress(`waiting: ${reason}`);
     lastReason = reason ?? "";
-    if (Date.now() + period > deadline) return finish(`time is up: ${reason ?? "a restart has only begun"}`);
+    if (Date.now() + period > deadline) return finish(`timed out: ${reason ?? "a restart has only begun"}`);
     await sleep(period);
   }
 }
@@ -92,7 +94,7 @@ function reportResult(
   out.document({ ...report, ...(problem === undefined ? {} : { problem }) } satisfies CertificateRestartReport);
   if (problem !== undefined) {
     const due = older.filter((node) => node.due <= Date.now());
-    for (const { name, certificate } of due) out.error(`x ${name} holds an older one than the newest ${certificate}`);
+    for (const { name, certificate } of due) out.error(`x ${name} is not using the newest ${certificate}`);
     out.error(`failed: ${restarted.length} of ${pluralize(nodes, "node")} restarted; ${problem}`);
     return AGENT_EXIT_CODES.failed;
   }
@@ -102,7 +104,7 @@ function reportResult(
   const rest =
     first === undefined
       ? `all ${nodes} have their newest certificate`
-      : `${older.length} of ${nodes} hold an older certificate, due from ${formatTime(first)}`;
+      : `${older.length} of ${nodes} use an older certificate; restarts are due from ${formatTime(first)}`;
   out.line(`${done}: ${rest}`);
   return AGENT_EXIT_CODES.ok;
 }

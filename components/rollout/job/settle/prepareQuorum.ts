@@ -18,12 +18,12 @@ export async function areVotersInMetadataLog(cluster: KafkaClusterClient): Promi
 /** @returns false if the quorum was already prepared */
 export async function prepareDynamicQuorum(cluster: KafkaClusterClient, retry: RetryOptions): Promise<boolean> {
   if (await retryUntilDeadline("the voters", retry, () => areVotersInMetadataLog(cluster))) return false;
-  await retryUntilDeadline("a metadata log that knows its voters", retry, async () => {
+  await retryUntilDeadline("the metadata log to record its voters", retry, async () => {
     const errors = await updateFeatureLevels(cluster, DYNAMIC_QUORUM_FEATURE, retry);
     if (errors.length > 0) throw new Error(`kraft.version: ${errors.join("; ")}`);
     // Kafka 3.9 controllers report success without changing anything.
     if (!(await areVotersInMetadataLog(cluster)))
-      throw new TransientError("controllers have yet to say by which directory they vote");
+      throw new TransientError("the controllers have not reported their directory ids yet");
   });
   return true;
 }

@@ -73,7 +73,7 @@ export async function runPostRolloutTasks(
   // A remaining broker may be cordoned if its removal was cancelled, or if it reuses the id of a removed broker.
   // This step connects to every broker by name, so it also keeps the election below from choosing a restarted broker
   // whose old address is still cached (test/endurance/dnsCache.test.ts).
-  const cordoned = await retryUntilDeadline("brokers that stay", retry, async () => {
+  const cordoned = await retryUntilDeadline("the remaining brokers", retry, async () => {
     const remaining = (await readClusterState(cluster)).brokers.filter(({ id }) => id < replicas);
     await uncordonBrokers(cluster, remaining, { joinedFrom, say: out.line });
     return findCordonedBrokers(cluster, remaining);
@@ -89,7 +89,9 @@ export async function runPostRolloutTasks(
   });
   let moved = 0;
   if (joined.length > 0 && !options.spread)
-    out.line(`${formatBrokerIds(joined)} hold few replicas; kafka.rebalance.onScaleUp says to leave it so`);
+    out.line(
+      `${formatBrokerIds(joined)} hold few replicas; no partitions are moved, because kafka.rebalance.onScaleUp is leave`,
+    );
   if (joined.length > 0 && options.spread) {
     const added = joined.filter((id) => joinedFrom !== undefined && id >= joinedFrom);
     if (added.length > 0) await options.waitUntilReachable?.(added, retry);
@@ -100,15 +102,15 @@ export async function runPostRolloutTasks(
   const elected = await electPreferredLeaders(cluster, retry);
   const unregistered = await unregisterRemovedBrokers(cluster, replicas, retry);
 
-  if (removedVoters.length > 0) out.line(`nodes ${removedVoters.join(", ")} vote no more`);
+  if (removedVoters.length > 0) out.line(`nodes ${removedVoters.join(", ")} are no longer voters`);
   const isPrepared = options.prepareQuorum === true && (await prepareDynamicQuorum(cluster, retry));
 
   const done = [
-    ...(isPrepared ? ["the metadata log knows its voters"] : []),
+    ...(isPrepared ? ["the metadata log now records its voters"] : []),
     ...(voters.length > 0
-      ? [`${voters.length === 1 ? "controller" : "controllers"} ${voters.join(", ")} vote from now on`]
+      ? [`${voters.length === 1 ? "controller" : "controllers"} ${voters.join(", ")} joined the quorum`]
       : []),
-    ...(rescued > 0 ? [`${pluralize(rescued, "partition")} moved away from brokers that are gone`] : []),
+    ...(rescued > 0 ? [`${pluralize(rescued, "partition")} moved off removed brokers`] : []),
     ...(moved > 0 ? [`${pluralize(moved, "partition")} moved onto ${formatBrokerIds(joined)}`] : []),
     ...(elected > 0 ? [`${pluralize(elected, "partition")} led by their preferred leader again`] : []),
     ...(unregistered.length > 0 ? [`${formatBrokerIds(unregistered)} unregistered`] : []),

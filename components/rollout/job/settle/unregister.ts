@@ -19,7 +19,7 @@ export async function unregisterRemovedBrokers(
   replicas: number,
   retry: RetryOptions,
 ): Promise<number[]> {
-  return retryUntilDeadline("brokers that are gone", retry, async () => {
+  return retryUntilDeadline("the removed brokers to stop", retry, async () => {
     const up = (await cluster.call("any", "Metadata", [], false, false)).brokers.filter(
       ({ nodeId }) => nodeId >= replicas,
     );

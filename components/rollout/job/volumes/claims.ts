@@ -36,7 +36,7 @@ export function nextClaimExpansionStep({ size }: DesiredClaimSize, claim: Volume
   const conditions = (claim.status.conditions ?? [])
     .filter(({ status }) => status === "True")
     .map(({ type, message }) => (message ? `${type}: ${message}` : type));
-  const why = conditions.length > 0 ? conditions.join("; ") : "its storage class's provisioner has not answered";
+  const why = conditions.length > 0 ? conditions.join("; ") : "the provisioner of its StorageClass has not responded";
   return { kind: "wait", why: `it has ${formatBytes(capacityBytes)} of ${size}, ${why}` };
 }
 

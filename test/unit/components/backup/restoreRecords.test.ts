@@ -135,7 +135,7 @@ describe("the archive of records", () => {
     for (const bytes of archive.objects.values()) bytes[bytes.length - 3] = 0;
     await assert.rejects(
       archive.restore("copy", { date: "2024-01-01" }),
-      /s3:\/\/memory\/dev\/records\/v1\/orders\/first\/0\/0+-3\.\S+: offset 2: .*damaged/,
+      /s3:\/\/memory\/dev\/records\/v1\/orders\/first\/0\/0+-3\.\S+: offset 2: .*corrupt/,
     );
     assert.equal(archive.log.topics.has("copy"), false);
   });

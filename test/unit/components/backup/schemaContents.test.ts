@@ -139,7 +139,7 @@ describe("a new registry", () => {
   });
 
   it("begins with the schemas of the newest backup that has some", async () => {
-    assert.match(await begin(), /begins with 2 subjects of backup 2027-01-02T00-00-00Z-0002/);
+    assert.match(await begin(), /restored 2 subjects from backup 2027-01-02T00-00-00Z-0002/);
     assert.deepEqual(held, [ORDERS, EVENTS]);
     assert.equal(mode, false);
     await begin();
@@ -151,7 +151,7 @@ describe("a new registry", () => {
       held = [EVENTS];
       throw new Error("gone");
     };
-    await assert.rejects(begin(), /begins with the schemas of a backup.*gone/);
+    await assert.rejects(begin(), /could not restore its schemas from a backup.*gone/);
     assert.ok(mode);
     breaks = () => undefined;
     await begin();

@@ -196,7 +196,7 @@ describe("when a balance gives way", () => {
     );
 
   it("to the Jobs of an up while they run", () => {
-    assert.match(reason(job("p-1", 55)) ?? "", /`up` is under way \(Job p-1\)/);
+    assert.match(reason(job("p-1", 55)) ?? "", /a deployment is in progress \(Job p-1\)/);
     assert.match(reason(job("p-1", 55, "Complete"), job("s-1", 56)) ?? "", /Job s-1/);
     assert.equal(reason(job("p-1", 55, "Complete"), job("s-1", 56, "Failed")), undefined);
   });
@@ -226,6 +226,6 @@ describe("when a balance gives way", () => {
   });
 
   it("to an older balance, and not to a younger one", () => {
-    assert.deepEqual([reason(job("b-1", 40)), reason(job("b-2", 55))], ["Job b-1 balances already", undefined]);
+    assert.deepEqual([reason(job("b-1", 40)), reason(job("b-2", 55))], ["Job b-1 is already rebalancing", undefined]);
   });
 });

@@ -110,7 +110,7 @@ describe("the planner of balance", () => {
   it("says so where one partition is too large, and moves nothing", () => {
     const plan = planBalance(brokersOf(2), placed([80, 0], [10, 1]), GOALS);
     assert.deepEqual(plan.moves, []);
-    assert.match(formatBalancePlan(plan, 10, null).join("\n"), /No move evens out broker 0, 1/);
+    assert.match(formatBalancePlan(plan, 10, null).join("\n"), /No move can balance broker 0, 1/);
   });
 
   it("without a question, leaves alone disks that have plenty of room, and brokers that are just over the limit", () => {
@@ -128,7 +128,7 @@ describe("the planner of balance", () => {
       "broker   disk              written   sent    leaders",
       "0        60.0 % → 40.0 %   0 B/s     0 B/s   3 → 2",
       "1        20.0 % → 40.0 %   0 B/s     0 B/s   1 → 2",
-      "1 partition to move: 20 GiB, at least 7 min at 50 MiB/s a broker. No plan copies less than 16 GiB.",
+      "1 partition to move: 20 GiB, at least 7 min at 50 MiB/s per broker. No plan copies less than 16 GiB.",
     ]);
   });
 });

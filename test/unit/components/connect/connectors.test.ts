@@ -238,7 +238,7 @@ describe("agent connectors", () => {
   it("asks a few times only where a plugin fails as it checks the settings", async () => {
     connect.broken = true;
     assert.equal(await run(connector("a")), AGENT_EXIT_CODES.refused);
-    assert.match(said, /refused: a: its plugin fails as it checks the settings: .*Cannot invoke String\.trim/);
+    assert.match(said, /refused: a: the plugin failed while it validated the config: .*Cannot invoke String\.trim/);
     assert.ok(connect.checks < 10, `asked ${connect.checks} times`);
   });
 

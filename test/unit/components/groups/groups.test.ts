@@ -161,8 +161,8 @@ describe("a reset of a consumer group", () => {
     const { plan, agent, own, hooks, committed } = broker();
     const shown = await plan("latest");
     own.members = 1;
-    await assert.rejects(plan("latest"), refusal(/has members/));
-    await assert.rejects(applyOffsetReset(agent, GROUP, shown), refusal(/has members/));
+    await assert.rejects(plan("latest"), refusal(/has active members/));
+    await assert.rejects(applyOffsetReset(agent, GROUP, shown), refusal(/has active members/));
     own.members = 0;
     hooks["FindCoordinator"] = () => {
       own.members = 1;
@@ -175,7 +175,7 @@ describe("a reset of a consumer group", () => {
     const { plan, agent, own, committed } = broker();
     const shown = await plan("earliest");
     own.offsets.set("1", 21);
-    await assert.rejects(applyOffsetReset(agent, GROUP, shown), refusal(/since the plan, in orders-1\./));
+    await assert.rejects(applyOffsetReset(agent, GROUP, shown), refusal(/since the plan was made, in orders-1\./));
     assert.deepEqual(committed(), { ...UNTOUCHED, 1: 21 });
   });
 
@@ -183,7 +183,7 @@ describe("a reset of a consumer group", () => {
     const { plan, agent } = broker();
     const slip = planOffsetReset(agent, { group: "shop.biling", topics: [], to: "latest" });
     await assert.rejects(slip, refusal(/Did you mean shop\.billing\?/));
-    await assert.rejects(plan("latest", "order"), refusal(/"order", expected a topic/));
+    await assert.rejects(plan("latest", "order"), refusal(/"order", expected an existing topic/));
     await assert.rejects(plan("latest", "orders:3"), refusal(/from 0 to 2/));
     await assert.rejects(plan({ offset: 20 }), refusal(/3 partitions for offset 20/));
     for (const offset of [9, 101]) await assert.rejects(plan({ offset }, "orders:0"), refusal(/from 10 to 100/));

@@ -91,7 +91,7 @@ describe("alerts", () => {
       assert.equal(problem?.path, `monitoring.alerts.${name}`);
       assert.equal(problem.remedy, `did you mean ${known}?`);
     }
-    assert.match(settingsProblems({ monitoring: { alerts: { PaymentsSlow: {} } } })[0]?.remedy ?? "", /^take it out/);
+    assert.match(settingsProblems({ monitoring: { alerts: { PaymentsSlow: {} } } })[0]?.remedy ?? "", /^remove it/);
   });
 
   it("R-BKP-08 wait for a backup as long as its schedule has it", () => {

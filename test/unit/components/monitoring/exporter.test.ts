@@ -254,7 +254,10 @@ describe("the exporter", () => {
     assert.deepEqual([value("kafka_exporter_up"), value("kafka_brokers"), exporter.ready], [0, 2, true]);
     now += 2 * MINUTE;
     assert.deepEqual([value("kafka_exporter_up"), value("kafka_brokers")], [0, undefined]);
-    assert.deepEqual(said, ["the cluster answers: 2 brokers, 0 groups", "no answer of the cluster: nobody there"]);
+    assert.deepEqual(said, [
+      "connected to the cluster: 2 brokers, 0 groups",
+      "the cluster did not respond: nobody there",
+    ]);
   });
 
   it("connects anew when its login is another one, and ends when it is stopped", async () => {

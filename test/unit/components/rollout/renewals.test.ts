@@ -137,7 +137,7 @@ describe("which node is restarted next", () => {
   it("is none while another node of any set is not Ready, stops or is missing", () => {
     for (const [away, why] of [
       [pod(DUE, { isReady: false }), "wait: kafka-controller-1 is not Ready"],
-      [pod(DUE, { stops: true }), "wait: kafka-controller-1 is about to stop"],
+      [pod(DUE, { stops: true }), "wait: kafka-controller-1 is stopping"],
       [undefined, "wait: kafka-controller-1 does not exist"],
     ] as const) {
       assert.equal(step([set("kafka-controller", [pod(DUE), away]), set("kafka", [old, old])]), why);
@@ -148,7 +148,7 @@ describe("which node is restarted next", () => {
 
   it("is the one that is not Ready itself: its certificate may be why", () => {
     assert.equal(step([set("kafka", [pod(LONG_AGO, { isReady: false }), old])]), "restart kafka-0");
-    assert.equal(step([set("kafka", [pod(LONG_AGO, { stops: true }), old])]), "wait: kafka-0 is about to stop");
+    assert.equal(step([set("kafka", [pod(LONG_AGO, { stops: true }), old])]), "wait: kafka-0 is stopping");
   });
 
   it("is none where nothing is due, whoever is not Ready; but those that this run restarted are waited for", () => {
@@ -168,19 +168,20 @@ describe("which node is restarted next", () => {
     const expired = certificate({ conditions: ready("False", "it has expired") });
     assert.equal(step(sets(expired)), "wait: certificate c is not Ready: it has expired");
     const unstarted: CertManagerCertificate = { status: { revision: 2, conditions: ready() } };
-    assert.equal(step(sets(unstarted)), "wait: certificate c does not tell its start");
+    assert.equal(step(sets(unstarted)), "wait: certificate c has no start time");
   });
 
   it("is not one that was asked to go, however Ready it still looks", () => {
     const found = findStaleCertificates([set("kafka", [old, pod(LONG_AGO, { uid: "u2" })])], TIMING, new Set(["u2"]));
     assert.deepEqual(nextCertificateRestartStep(found, DUE, new Set(["kafka-1"])), {
       kind: "wait",
-      why: "kafka-1 is about to stop",
+      why: "kafka-1 is stopping",
     });
   });
 
-  it("is none at all once a node was restarted and counts as old still: that would never end", () => {
-    const why = "stuck: kafka-0 was restarted and counts as old still: clocks differ";
+  it("is none at all once a node was restarted but still appears older: that would never end", () => {
+    const why =
+      "stuck: kafka-0 was restarted but still appears older than its certificate; check that the clocks are synchronised";
     assert.equal(step([set("kafka", [old, old])], DUE, ["kafka-0"]), why);
   });
 });
@@ -268,11 +269,11 @@ describe("the role that restarts nodes over renewed certificates", () => {
     assert.equal(code, 0, text);
     assert.deepEqual(evicted, ["kafka-controller-0", "kafka-1", "kafka-0"]);
     assert.deepEqual(report, { outcome: "restarted", restarted: evicted, older: [] });
-    assert.match(text, /^~ restart kafka-1 {2}kafka-certificate was renewed, and its server runs since 20\S+Z$/m);
     assert.match(
       text,
-      /kafka-1 is about to stop\n.*kafka-1 does not exist\n.*kafka-1 is not Ready\n {2}kafka-1 is Ready/,
+      /^~ restart kafka-1 {2}kafka-certificate was renewed, and the server has been running since 20\S+Z$/m,
     );
+    assert.match(text, /kafka-1 is stopping\n.*kafka-1 does not exist\n.*kafka-1 is not Ready\n {2}kafka-1 is Ready/);
     assert.match(text, /3 nodes of 3 restarted: all 3 have their newest certificate\n$/);
     const again = await run();
     assert.deepEqual([again.code, again.report.outcome], [0, "unchanged"]);
@@ -286,7 +287,7 @@ describe("the role that restarts nodes over renewed certificates", () => {
     const { code, text, report } = await run();
     assert.deepEqual([code, report.older.length], [0, 3]);
     const due = at(renewed + TIMING.grace).replace(/\.\d+Z/, "Z");
-    assert.equal(text, `nothing to restart: 3 of 3 hold an older certificate, due from ${due}\n`);
+    assert.equal(text, `nothing to restart: 3 of 3 use an older certificate; restarts are due from ${due}\n`);
     const names = ["kafka-0", "kafka-1", "kafka-controller-0"].map((name) => `/api/v1/namespaces/kafka/pods/${name}`);
     const certificates = ["kafka-certificate", "kafka-controller-certificate"].map(
       (name) => `/apis/cert-manager.io/v1/namespaces/kafka/certificates/${name}`,
@@ -309,7 +310,7 @@ describe("the role that restarts nodes over renewed certificates", () => {
     const { code, text } = await run();
     assert.deepEqual([code, evicted.length], [0, 3], text);
     assert.ok(text.includes(`waiting: pod kafka-controller-0: the API server answered 429 ${budget}\n`), text);
-    for (const why of ["Precondition failed: UID", "leader changed", "is gone already"])
+    for (const why of ["Precondition failed: UID", "leader changed", "has already been deleted"])
       assert.ok(text.includes(why), why);
   });
 
@@ -318,8 +319,8 @@ describe("the role that restarts nodes over renewed certificates", () => {
     const { code, text, report } = await run(60);
     assert.deepEqual([code, evicted], [1, []]);
     assert.deepEqual(report.older, ["kafka-controller-0", "kafka-0"]);
-    assert.match(text, /^x kafka-0 holds an older one than the newest kafka-certificate$/m);
-    assert.match(text, /^failed: 0 of 3 nodes restarted; time is up: kafka-1 is not Ready\n$/m);
+    assert.match(text, /^x kafka-0 is not using the newest kafka-certificate$/m);
+    assert.match(text, /^failed: 0 of 3 nodes restarted; timed out: kafka-1 is not Ready\n$/m);
     assert.equal(text.match(/waiting: /g)?.length, 1, "said once");
   });
 
@@ -351,6 +352,6 @@ describe("the role that restarts nodes over renewed certificates", () => {
     };
     const { code, text, report } = await run(8_000, TIMING, behind);
     assert.deepEqual([code, report.restarted], [1, ["kafka-controller-0"]]);
-    assert.match(text, /^failed: 1 of 3 nodes restarted; kafka-controller-0 was restarted and counts as old still/m);
+    assert.match(text, /^failed: 1 of 3 nodes restarted; kafka-controller-0 was restarted but still appears older/m);
   });
 });

@@ -66,7 +66,7 @@ describe("settle", () => {
     fake.volume = 3 * 2 ** 30;
     await assert.rejects(
       settling(fake, { deadline: Date.now() + 1_000 }),
-      /too little room for an even share: broker 2 would hold 4 GiB of 3 GiB/,
+      /not enough disk space to spread the partitions evenly: broker 2 would hold 4 GiB of 3 GiB/,
     );
     assert.deepEqual(replicaLayout(fake), layout);
     let looks = 0;
@@ -99,7 +99,10 @@ describe("settle", () => {
     const fake = fakeBrokers(2, { "a-0": [0], "a-1": [0], "a-2": [0] });
     const { report, lines } = await settling(fake, { spread: false });
     assert.equal(report["spread"], 0);
-    assert.match(lines.join("\n"), /broker 1 hold few replicas; kafka.rebalance.onScaleUp says to leave it so/);
+    assert.match(
+      lines.join("\n"),
+      /broker 1 hold few replicas; no partitions are moved, because kafka.rebalance.onScaleUp is leave/,
+    );
     assert.deepEqual(findBrokersWithFewReplicas(await readClusterState(fake.cluster)), [1]);
   });
 
@@ -126,7 +129,7 @@ describe("settle", () => {
     for (const id of [3, 4]) fake.registered.add(id);
     fake.before = (call) => {
       if (call === "DescribeCluster")
-        throw new UnsupportedApiError("DescribeCluster version 2: the brokers know 0 to 1");
+        throw new UnsupportedApiError("DescribeCluster version 2: the brokers support 0 to 1");
     };
     assert.deepEqual((await settling(fake)).report["unregistered"], [3, 4]);
   });

@@ -79,7 +79,7 @@ describe("growth of claims", () => {
     );
     assert.match(
       JSON.stringify(nextClaimExpansionStep(want, claim("2Gi", "1Gi"))),
-      /1 GiB of 2Gi, its storage class's provisioner/,
+      /1 GiB of 2Gi, the provisioner of its StorageClass/,
     );
     const conditions = [
       { type: "Resizing", status: "False" },

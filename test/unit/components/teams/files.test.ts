@@ -159,7 +159,7 @@ describe("files of teams", () => {
       [over?.rule, over?.severity, over?.path],
       ["team-over-limit", "error", 'teams/shop.yaml:2 topics["shop.orders"].partitions'],
     );
-    assert.match(over?.remedy ?? "", /take 2 fewer, or ask #kafka/);
+    assert.match(over?.remedy ?? "", /use 2 fewer, or ask #kafka/);
     const running = load(FILES).settings;
     assert.deepEqual(
       problemsOf(FILES, limited, () => running).map(({ rule, severity }) => [rule, severity]),

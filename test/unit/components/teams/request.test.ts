@@ -60,7 +60,7 @@ users:
       problemsOf(text).map(({ rule, line, at, remedy }) => [rule, line, at, remedy]),
       [
         ["unknown-key", 4, "user", "did you mean users?"],
-        ["unknown-key", 2, "topics shop.orders replicationFactor", "leave it out: the platform sets it"],
+        ["unknown-key", 2, "topics shop.orders replicationFactor", "remove it, because the platform sets it"],
         [
           "invalid-value",
           2,
@@ -68,7 +68,7 @@ users:
           'give topics["shop.orders"].partitions a value of that form',
         ],
         ["invalid-value", 3, "topics shop.returns", "write shop.returns: {}, with its keys between the braces"],
-        ["unknown-key", 7, "users b acls", "name the topics in reads and writes"],
+        ["unknown-key", 7, "users b acls", "list the topics in reads and writes"],
         ["invalid-value", 7, "users b reads", "write reads: [shop.orders]"],
       ],
     );
@@ -129,9 +129,9 @@ users:
   it("refuse what is no plain YAML of a sane size", () => {
     const anchors = `a: &a [x, x]\nb: &b [*a, *a]\ntopics: *b\n`;
     assert.match(firstOf(anchors).found, /anchor/);
-    assert.match(firstOf(`topics: ${"[".repeat(9_000)}`).found, /without end/);
+    assert.match(firstOf(`topics: ${"[".repeat(9_000)}`).found, /nested too deeply/);
     assert.match(firstOf("topics: !!binary aGk=").found, /tag/);
-    assert.match(firstOf("topics:\n\tshop.a: {}").remedy, /blanks/);
+    assert.match(firstOf("topics:\n\tshop.a: {}").remedy, /with spaces/);
     assert.equal(firstOf("topics:\n  a: {}\n\tshop.a: {}").line, 3);
     assert.match(firstOf(`# ${"x".repeat(300_000)}`).found, /KiB/);
     assert.equal(firstOf("topics: {}\n---\ntopics: {}").rule, "request-unreadable");

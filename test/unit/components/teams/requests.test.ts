@@ -303,7 +303,7 @@ users:
     assert.ok(request);
     assert.match(
       buildTeamRequestReply(request, waits, { problems: [] }, 2 * HOUR).text,
-      /waits .*every record in it; take state: absent out/,
+      /waits .*all its records; remove state: absent/,
     );
     assert.deepEqual(
       next({ shop: text(", state: absent"), billing: free }, 30).topics.map(({ name, state }) => [name, state]),

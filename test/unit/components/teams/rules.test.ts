@@ -32,11 +32,11 @@ const REFUSED = [
     "another application.id",
   ],
   ["topic-name-invalid", 'topics: { "shop.a b": {} }', "rename it"],
-  ["team-topic-of-stack", "topics: { shop.audit: {} }", "ask #kafka to take it out there"],
+  ["team-topic-of-stack", "topics: { shop.audit: {} }", "ask #kafka to remove it from the stack file"],
   ["team-config-refused", "topics: { shop.a: { config: { min.insync.replicas: 1 } } }", "the platform sets it"],
   ["team-config-refused", "topics: { shop.a: { config: { retention.ms: 1 } } }", "use retention instead"],
   ["team-config-refused", "topics: { shop.a: { config: { max.compaction.lag.ms: 1 } } }", "600000 or more"],
-  ["team-topic-undescribed", "topics: { shop.a: { readers: [all] } }", "what a record is"],
+  ["team-topic-undescribed", "topics: { shop.a: { readers: [all] } }", "describe the records"],
   ["team-topic-in-use", "topics: { shop.used: { state: absent } }", "ask #billing"],
   ["user-name-invalid", 'users: { "2": {} }', "rename it"],
   ["user-name-invalid", "users: { a.b: {} }", "rename it"],
@@ -183,9 +183,9 @@ describe("limits of teams", () => {
           contact: "#kafka",
         },
       ).map((problem) => problem.remedy);
-    assert.deepEqual(remedy(12, "100Gi"), ["set it, such as 1Gi: 12 partitions, 100 GiB left"]);
-    assert.deepEqual(remedy(500, "100Gi"), ["set it, such as 128Mi: 500 partitions, 100 GiB left"]);
-    assert.deepEqual(remedy(12, "10Mi"), ["take fewer partitions, or ask #kafka: 12 partitions, 10 MiB left"]);
+    assert.deepEqual(remedy(12, "100Gi"), ["set it, for example to 1Gi: 12 partitions, 100 GiB left"]);
+    assert.deepEqual(remedy(500, "100Gi"), ["set it, for example to 128Mi: 500 partitions, 100 GiB left"]);
+    assert.deepEqual(remedy(12, "10Mi"), ["use fewer partitions, or ask #kafka: 12 partitions, 10 MiB left"]);
   });
 
   it("leave each topic what it has, whatever stands before it", () => {

@@ -119,7 +119,7 @@ describe("the topics and users of many teams", function () {
     assert.match(answer("team1"), /^50 done, 1 refused\nrefused {2}users\.app /);
     assert.deepEqual([answer("team2"), answer("team3")], ["51 done\n", "51 done\n"]);
     assert.equal(kafka.topics.size, 4 * TOPICS - 1);
-    assert.ok(!said.some((line) => line.includes("one by one")));
+    assert.ok(!said.some((line) => line.includes("one at a time")));
   });
 
   it("are made team by team where one team's topic fails a whole request, and no other team hears of it", async () => {

@@ -150,7 +150,11 @@ describe("the program that answers teams", () => {
     const answer = () => world.data("configmaps", "kafka-answer", "shop")["orders"] ?? "";
     assert.match(answer(), /: 2 waits\nwaits {4}for Kafka: no broker answers\n$/);
     assert.deepEqual(world.data("secrets", "kafka-logins", "shop"), {}, "no login that may not open");
-    const said = { found: "1", expected: "3 or more", remedy: "Kafka can't take partitions away" };
+    const said = {
+      found: "1",
+      expected: "3 or more",
+      remedy: "keep the current number, because Kafka cannot remove partitions",
+    };
     fake.outcome = { problems: [requestProblem("topic-shrinks", ["topics", "shop.orders"], said)], others: new Set() };
     await round(server);
     assert.match(answer(), /: 1 done, 1 refused\nrefused {2}topics\["shop\.orders"\].*\[topic-shrinks\]/);
@@ -284,6 +288,6 @@ describe("the program that answers teams", () => {
     world.ask("shop", "orders", ORDERS);
     await round(open());
     assert.match(world.data("configmaps", "kafka-answer", "shop")["orders"] ?? "", /2 done/);
-    assert.match(said.join(), /no Secret kafka-logins in namespace shop.*up --refresh/);
+    assert.match(said.join(), /no Secret kafka-logins in namespace shop.*up <stack> --refresh/);
   });
 });

@@ -92,7 +92,9 @@ describe("broker configuration", () => {
     );
     assert.equal(sent(kafka).filter((call) => !call.endsWith("?")).length, 4);
     assert.ok(
-      lines.includes("brokers: log.cleaner.threads at 8 on its way to 2, num.io.threads at 16 on its way to 100"),
+      lines.includes(
+        "brokers: log.cleaner.threads at 8 as a step towards 2, num.io.threads at 16 as a step towards 100",
+      ),
     );
   });
 
@@ -102,7 +104,7 @@ describe("broker configuration", () => {
     const { code, lines } = await run(kafka, {});
     assert.equal(code, 0, lines.join("\n"));
     assert.deepEqual([...kafka.brokerConfig], []);
-    assert.ok(lines.includes("brokers: num.io.threads at 10 on its way to its default"), lines.join("\n"));
+    assert.ok(lines.includes("brokers: num.io.threads at 10 as a step towards its default"), lines.join("\n"));
   });
 
   it("sends nothing but the rehearsal where the brokers do not take a value, and gives their words", async () => {
@@ -189,7 +191,7 @@ describe("broker configuration", () => {
     assert.throws(() => parseBrokerConfigFile("f", "{"), { message: /^f: expected a JSON object/ });
     assert.throws(() => parseBrokerConfigFile("f", "[]"), { message: /^f: found \[\], expected an object/ });
     assert.throws(() => parseBrokerConfigFile("f", '{"a":1}'), {
-      message: "f: found a: 1, expected a text, as Kafka's configs are",
+      message: "f: found a: 1, expected a string, because Kafka's config values are strings",
     });
   });
 });
@@ -212,7 +214,7 @@ describe("features of the cluster", () => {
     assert.equal(code, 0, lines.join("\n"));
     assert.equal(
       lines[0],
-      "^ finalise metadata.version 3.9-IV0 → 4.1-IV1, group.version 0 → 1, transaction.version 0 → 2, eligible.leader.replicas.version 0 → 1; cannot be taken back",
+      "^ finalise metadata.version 3.9-IV0 → 4.1-IV1, group.version 0 → 1, transaction.version 0 → 2, eligible.leader.replicas.version 0 → 1; cannot be undone",
     );
     assert.deepEqual(Object.fromEntries(kafka.finalised), finalisedFeatureLevels("4.1-IV1"));
     kafka.calls.length = 0;
@@ -240,7 +242,10 @@ describe("features of the cluster", () => {
     const { code, report, lines } = await run(kafka, { "num.io.threads": "16" }, false, "4.3-IV0");
     assert.deepEqual([code, [...kafka.brokerConfig]], [1, [["num.io.threads", "16"]]]);
     assert.deepEqual(report["failures"], [{ topic: "features", message: "INVALID_UPDATE_VERSION: too old" }]);
-    assert.match(lines.at(-1) ?? "", /^failed: features of the cluster; everything else is as declared/);
+    assert.match(
+      lines.at(-1) ?? "",
+      /^failed: could not finalise the cluster's features; everything else is as declared/,
+    );
   });
 
   it("asks again where the controller has yet to hear what nodes read, also for a log that knows its voters", async () => {

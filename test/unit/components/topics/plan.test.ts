@@ -50,7 +50,7 @@ describe("topic plan", () => {
       { config: { ...OWN, "retention.ms": "604800000" } },
       { config: { "retention.ms": "-1", "retention.bytes": "1048576", "min.insync.replicas": "2" } },
       [
-        "! refuse user.events  retention.ms -1 → 604800000: somebody else made this topic, and older records would go at once; state that retention.ms for it, and less in a later `up`",
+        "! refuse user.events  retention.ms -1 → 604800000: this topic was created outside the stack, and its older records would be deleted immediately; declare its current retention.ms first, and lower it in a later deployment",
       ],
     ],
     [
@@ -58,7 +58,7 @@ describe("topic plan", () => {
       { config: { ...OWN, "retention.ms": "3600000" } },
       { config: {}, defaults: { "retention.ms": "604800000" } },
       [
-        "! refuse user.events  retention.ms 604800000 → 3600000: somebody else made this topic, and older records would go at once; state that retention.ms for it, and less in a later `up`",
+        "! refuse user.events  retention.ms 604800000 → 3600000: this topic was created outside the stack, and its older records would be deleted immediately; declare its current retention.ms first, and lower it in a later deployment",
       ],
     ],
     [
@@ -92,7 +92,7 @@ describe("topic plan", () => {
       { config: { "cleanup.policy": "delete" } },
       { config: {}, defaults: { "cleanup.policy": "compact" } },
       [
-        "! refuse user.events  cleanup.policy compact → delete: the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up`",
+        "! refuse user.events  cleanup.policy compact → delete: the latest record of a key could be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one deployment",
       ],
     ],
     [
@@ -100,7 +100,7 @@ describe("topic plan", () => {
       { config: { "cleanup.policy": "compact,delete", "retention.ms": "-1" } },
       { config: { "cleanup.policy": "compact" }, defaults: { "retention.bytes": "1048576" } },
       [
-        "! refuse user.events  cleanup.policy compact → compact,delete: the last record of a key would be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one `up`",
+        "! refuse user.events  cleanup.policy compact → compact,delete: the latest record of a key could be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one deployment",
       ],
     ],
     [
@@ -139,7 +139,7 @@ describe("topic plan", () => {
 
   it("R-TOP-09 refuses fewer partitions and says how to go on", () => {
     assert.deepEqual(lines(wanted({ partitions: 6 }), found()), [
-      "! refuse user.events  partitions 12 → 6: Kafka cannot take partitions away; set partitions to 12 or more, or set recreate on this topic, which deletes its data",
+      "! refuse user.events  partitions 12 → 6: Kafka cannot remove partitions; set partitions to 12 or more, or set recreate on this topic, which deletes its data",
     ]);
   });
 

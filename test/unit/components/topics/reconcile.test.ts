@@ -102,10 +102,13 @@ describe("reconcile", () => {
     };
     const shrunk = withUser(fakeKafka({ a: existing({ partitions: 12 }) }));
     const refused = await run(shrunk, [topic("a", { partitions: 6 })], { access });
-    assert.match(refused.lines.at(-1) ?? "", /^refused: 1 change; users that are to go were shut out/);
+    assert.match(refused.lines.at(-1) ?? "", /^refused: 1 change; users that are being removed were locked out/);
     const unacceptable = withUser(fakeKafka());
     const failed = await run(unacceptable, [topic("a", { config: { "no.such": "key" } })], { access });
-    assert.match(failed.lines.at(-1) ?? "", /^failed: the brokers do not accept 1 change; users that are to go/);
+    assert.match(
+      failed.lines.at(-1) ?? "",
+      /^failed: the brokers do not accept 1 change; users that are being removed/,
+    );
     assert.deepEqual([refused.code, failed.code], [3, 1]);
     for (const { calls } of [shrunk, unacceptable]) assert.equal(calls.at(-1), "AlterUserScramCredentials");
     const looked = withUser(fakeKafka({ a: existing({ partitions: 12 }) }));
@@ -119,7 +122,10 @@ describe("reconcile", () => {
     const kafka = { ...fakeKafka(), cluster };
     const { code, lines } = await run(kafka, [topic("a")], { clusterId: "another" });
     assert.equal(code, 3);
-    assert.match(lines.at(-1) ?? "", /^refused: Kafka cluster MkU3OEVBNTcwNTJENDM2Qg runs here.*the other stack's/);
+    assert.match(
+      lines.at(-1) ?? "",
+      /^refused: Kafka cluster MkU3OEVBNTcwNTJENDM2Qg is running here.*for the other stack/,
+    );
   });
 
   it("leaves a topic that was there before, compacted, as it is, until somebody lets it end that", async () => {
@@ -150,7 +156,7 @@ describe("reconcile", () => {
       const options = { deadline: begun + 90_000 };
       const { code, lines } = await run(kafka, grown, { ...options, unattended: true });
       assert.deepEqual([code, changes(kafka)], [1, []]);
-      assert.match(lines.join("\n"), /something else may be declared by now/);
+      assert.match(lines.join("\n"), /the declared topics may be out of date/);
       kafka.calls.length = 0;
       assert.equal((await run(kafka, grown, options)).code, 0);
     } finally {
@@ -324,7 +330,7 @@ describe("reconcile", () => {
     assert.equal(code, 2);
     assert.deepEqual([kafka.topics.has("gone"), kafka.topics.get("smaller")?.partitions], [true, 12]);
     assert.deepEqual(kafka.topics.get("other")?.config, { ...own, "max.message.bytes": "5", "retention.ms": "1000" });
-    assert.match(lines.at(-1) ?? "", /^drift: 3 changes left to the Job of an `up`; applied: 1 change/);
+    assert.match(lines.at(-1) ?? "", /^drift: 3 changes that only a deployment may make; applied: 1 change/);
     await run(kafka, desired);
     assert.deepEqual([kafka.topics.has("gone"), kafka.topics.get("smaller")?.partitions], [false, 6]);
   });

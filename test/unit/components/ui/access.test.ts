@@ -116,6 +116,6 @@ describe("who sees what in the web UI", () => {
 
   it("has a group at least: without any the UI would show everything to everybody", () => {
     const oidc = { issuer: "https://id.test", clientId: "ui", secret: "ui", url: "https://ui.test", groups: {} };
-    assert.throws(() => loadTestSettings({ ui: { enabled: true, oidc } }), /a group at least/);
+    assert.throws(() => loadTestSettings({ ui: { enabled: true, oidc } }), /at least one group/);
   });
 });

@@ -196,7 +196,7 @@ describe("deploy: text for people", () => {
     const stack = { op: "same", urn: "urn:pulumi:dev::p::pulumi:pulumi:Stack::p-dev", type: "pulumi:pulumi:Stack" };
     const topics = ["user.events: 12 → 24 partitions"];
     const users = ["partner: locked"];
-    const volumes = ["there already: data-kafka-0; used again, with all records"];
+    const volumes = ["existing claims: data-kafka-0; they are reused with all their records"];
     const shown = { restartPlan: plan, topicPlan: topics, userPlan: users, volumePlan: volumes };
     for (const outputs of [{}, { ...shown, other: "hunter2" }, {}]) {
       const body: object = { resOutputsEvent: { metadata: { ...stack, new: { inputs: {}, outputs } } } };
@@ -217,7 +217,7 @@ describe("deploy: text for people", () => {
       isUpToDate: false,
       seconds: 3,
     });
-    assert.match(text, /^Volumes:\n {2}there already: data-kafka-0; used again/m);
+    assert.match(text, /^Volumes:\n {2}existing claims: data-kafka-0; they are reused/m);
     assert.match(text, /^Topics:\n {2}user\.events: 12 → 24 partitions$/m);
     assert.match(text, /^Users:\n {2}partner: locked$/m);
     assert.match(text, /^Pods:\n {2}brokers: kafka-0 restart.*\n {4}kafka\.heap: "1g" → "2g"$/m);

@@ -52,7 +52,8 @@ describe("client config", () => {
       "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config=Module required password=hidden;";
     assert.throws(
       () => parse(broken),
-      (error: Error) => /sasl.jaas.config is missing or none/.test(error.message) && !error.message.includes("hidden"),
+      (error: Error) =>
+        /sasl.jaas.config is missing or invalid/.test(error.message) && !error.message.includes("hidden"),
     );
   });
 

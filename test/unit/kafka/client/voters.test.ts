@@ -84,7 +84,7 @@ describe("voters of a dynamic quorum", () => {
     await assert.rejects(addQuorumVoters(fake.cluster, wanted(100, 101, 102), retry(500)), /102 has not copied/);
     assert.deepEqual(fake.calls, []);
     fake.observers = [];
-    await assert.rejects(addQuorumVoters(fake.cluster, wanted(100, 101), retry(500)), /101 has not asked for/);
+    await assert.rejects(addQuorumVoters(fake.cluster, wanted(100, 101), retry(500)), /101 has not started fetching/);
   });
 
   it("join and leave once, though answers are lost", async () => {
@@ -102,11 +102,11 @@ describe("voters of a dynamic quorum", () => {
     fake.refusal = 31;
     await assert.rejects(
       addQuorumVoters(fake.cluster, wanted(102), retry()),
-      /^Error: controller 102 joins: CLUSTER_AUTH/,
+      /^Error: adding controller 102: CLUSTER_AUTH/,
     );
     await assert.rejects(
       removeQuorumVoters(fake.cluster, { stay: [100] }, retry()),
-      /controller 101 leaves: CLUSTER_AUTH/,
+      /removing controller 101: CLUSTER_AUTH/,
     );
     assert.equal(fake.calls.length, 2);
   });
@@ -122,7 +122,7 @@ describe("voters of a dynamic quorum", () => {
     for (const one of fake.voters) one.lag = one.id === 100 || one.id === 101 ? 60_000 : 0;
     await assert.rejects(
       removeQuorumVoters(fake.cluster, { stay: [100, 101, 102] }, retry(500)),
-      /would be left that keep up/,
+      /voters would be caught up/,
     );
     assert.deepEqual(fake.calls, []);
   });

@@ -55,7 +55,7 @@ async function scram(
   const { r: combinedNonce = "", s: salt = "", i: rounds = "" } = parseScramFields(challenge);
   const iterations = Number(rounds);
   if (!combinedNonce.startsWith(nonce) || !(iterations >= MIN_ITERATIONS)) {
-    throw new Error("SaslAuthenticate: found a challenge of another login, or one with too few iterations");
+    throw new Error("SaslAuthenticate: the challenge belongs to another login, or has too few iterations");
   }
   const normal = password.normalize("NFKC");
   const salted = await promisify(pbkdf2)(normal, Buffer.from(salt, "base64"), iterations, HASH_BYTES, HASH);
@@ -68,7 +68,7 @@ async function scram(
   const expected = hmac(hmac(salted, "Server Key"), transcript);
   const found = Buffer.from(verifier, "base64");
   if (found.length !== expected.length || !timingSafeEqual(found, expected)) {
-    throw new Error("SaslAuthenticate: the server does not know the password itself");
+    throw new Error("SaslAuthenticate: the server could not prove that it knows the password");
   }
 }
 

@@ -126,7 +126,7 @@ describe("renewed certificates", () => {
     Object.assign(state, { mounted: ofAnotherHost, fails: false });
     await assert.rejects(
       ensureCertificateLoaded(listener, undefined, reload),
-      /for DNS:b2\.corp\.test, expected the advertised b3\./,
+      /for DNS:b2\.corp\.test, expected the advertised host b3\./,
     );
   });
 

@@ -36,7 +36,7 @@ describe("sidecar gate", function () {
     );
   });
 
-  it("lets every node of a healthy cluster through, one after the other, long before time is up", async () => {
+  it("lets every node of a healthy cluster through, one after the other, long before timed out", async () => {
     await fc.assert(
       fc.asyncProperty(gateClusterShapes({ healthy: true }), fc.scheduler(), async (shape, scheduler) => {
         const { verdicts, broken } = await play(shape, scheduler);
@@ -50,12 +50,12 @@ describe("sidecar gate", function () {
     );
   });
 
-  it("holds nobody up when all nodes are to stop, however ill the cluster", async () => {
+  it("holds nobody up when all nodes are stopping, however ill the cluster", async () => {
     await fc.assert(
       fc.asyncProperty(gateClusterShapes({ healthy: false, spared: 0 }), fc.scheduler(), async (shape, scheduler) => {
         const { verdicts } = await play({ ...shape, silent: [] }, scheduler);
         assert.equal(verdicts.size, shape.nodes);
-        for (const verdict of verdicts.values()) assert.doesNotMatch(verdict, /time is up/);
+        for (const verdict of verdicts.values()) assert.doesNotMatch(verdict, /timed out/);
       }),
       { numRuns: 100 },
     );
@@ -96,11 +96,11 @@ describe("sidecar gate", function () {
       return { gate, why: await gate.enter(), lines, seconds: clock / 1000 };
     };
 
-    it("opens when time is up, and has said once what it waited for", async () => {
+    it("opens when timed out, and has said once what it waited for", async () => {
       const { why, lines, seconds } = await enter({});
-      const reason = "the stop takes orders-0 below min.insync.replicas";
-      assert.equal(why, `time is up after 15 s: ${reason}`);
-      assert.deepEqual(lines, [`stop waits: ${reason}`, `stop let through: ${why}`]);
+      const reason = "stopping would take orders-0 below min.insync.replicas";
+      assert.equal(why, `timed out after 15 s: ${reason}`);
+      assert.deepEqual(lines, [`stop waits: ${reason}`, `stop allowed: ${why}`]);
       assert.equal(seconds, 15);
     });
 
@@ -108,8 +108,8 @@ describe("sidecar gate", function () {
       const { why, lines } = await enter({
         peers: () => Promise.resolve(peerStates(runningPeer(2, { stopping: true }))),
       });
-      const reason = "the stop takes orders-0 below min.insync.replicas; no answer from the sidecars of nodes 1";
-      assert.equal(why, `time is up after 15 s: ${reason}`);
+      const reason = "stopping would take orders-0 below min.insync.replicas; no answer from the sidecars of nodes 1";
+      assert.equal(why, `timed out after 15 s: ${reason}`);
       assert.equal(lines[0], `stop waits: ${reason}`);
     });
 
@@ -121,11 +121,11 @@ describe("sidecar gate", function () {
       };
       const asked = () => Promise.resolve(peerStates(runningPeer(1, { stopping: told, passed: told }), runningPeer(2)));
       const { lines } = await enter({ metadata, peers: asked });
-      assert.equal(lines[0], "stop waits: nodes 1 have just been let through");
-      assert.match(lines[1] ?? "", /^stop (waits|let through: time is up after 15 s): the stop takes orders-0 below/);
+      assert.equal(lines[0], "stop waits: nodes 1 have just been allowed to stop");
+      assert.match(lines[1] ?? "", /^stop (waits|allowed: timed out after 15 s): stopping would take orders-0 below/);
     });
 
-    it("R-BRK-28 tells peers that the node leaves as soon as time is up, though its server has still to answer", async () => {
+    it("R-BRK-28 tells peers that the node leaves as soon as timed out, though its server has still to answer", async () => {
       let clock = 0;
       const metadata = () => new Promise<never>(() => undefined);
       const gate = createSafeShutdownGate(
@@ -143,32 +143,32 @@ describe("sidecar gate", function () {
     it("opens at once when all are to stop and the first have gone already, seen by those that are left", async () => {
       const left = runningPeer(2, { stopping: true, seen: [0, 1] });
       const { why, seconds } = await enter({ peers: () => Promise.resolve(peerStates(left)) });
-      assert.deepEqual([why, seconds], ["all nodes are to stop", 0]);
+      assert.deepEqual([why, seconds], ["all nodes are stopping", 0]);
     });
 
     it("opens at once for a server that is down", async () => {
       const { why, seconds } = await enter({ serving: () => Promise.resolve(false) });
-      assert.deepEqual([why, seconds], ["its server is down already", 0]);
+      assert.deepEqual([why, seconds], ["the Kafka server is already down", 0]);
     });
 
     it("opens for a server that has answered nothing for half a minute, whatever it was asked", async () => {
       for (const change of [{ serving: silent }, { metadata: silent }]) {
         const { why, seconds } = await enter(change, 60_000);
-        assert.deepEqual([why, seconds], ["its server does not answer: no answer within 5000 ms", 30]);
+        assert.deepEqual([why, seconds], ["the Kafka server does not respond: no answer within 5000 ms", 30]);
       }
     });
 
     it("R-BRK-28 stays shut where an answer does not come once, or is a refusal", async () => {
       let asked = 0;
       const busy = () => (++asked % 4 === 0 ? Promise.resolve(true) : silent());
-      assert.match((await enter({ serving: busy }, 60_000)).why, /^time is up after 60 s: /);
+      assert.match((await enter({ serving: busy }, 60_000)).why, /^timed out after 60 s: /);
       const metadata = () => Promise.reject(new Error("SaslAuthenticate: error 58"));
-      assert.equal((await enter({ metadata }, 60_000)).why, "time is up after 60 s: SaslAuthenticate: error 58");
+      assert.equal((await enter({ metadata }, 60_000)).why, "timed out after 60 s: SaslAuthenticate: error 58");
     });
 
     it("R-BRK-28 stays shut for a broker that lives, and whose ZooKeeper does not tell it configs", async () => {
       const { why } = await enter({ minIsr: silent }, 60_000);
-      assert.equal(why, "time is up after 60 s: min.insync.replicas is not known: no answer within 5000 ms");
+      assert.equal(why, "timed out after 60 s: min.insync.replicas is not known: no answer within 5000 ms");
     });
 
     it("R-BRK-28 stays shut for one of two voters while a third one is about to vote again", async () => {
@@ -187,7 +187,7 @@ describe("sidecar gate", function () {
         peers: () => Promise.resolve(peerStates(runningPeer(101), runningPeer(102))),
         members: () => Promise.resolve({ hosts: new Map(), active: new Set([101]), all: new Set([101]) }),
       });
-      assert.match(why, /^time is up after 15 s: 1 of 2 voters .* controllers 102 do not vote yet$/);
+      assert.match(why, /^timed out after 15 s: only 1 of 2 voters .* controllers 102 are not voters yet$/);
     });
 
     it("gives all that ask the same answer, and starts anew for a server that came back in the same pod", async () => {

@@ -138,7 +138,7 @@ describe("a broker that nobody hears", () => {
           ],
         }),
       ),
-      ["broker 1 is not registered, or fenced, by brokers 0, 2"],
+      ["broker 1 is not registered or is fenced, according to brokers 0, 2"],
     );
   });
 
@@ -150,7 +150,7 @@ describe("a broker that nobody hears", () => {
 
   it("is not made a controller by having served: without a leader, one that starts waits", async () => {
     assert.deepEqual(await findUnreadyReasons(viewOf(0, { brokers: 3, combined: true })), [
-      "the metadata quorum has no leader that answers",
+      "the metadata quorum has no reachable leader",
     ]);
   });
 });

@@ -118,7 +118,7 @@ describeOnLinux("sidecar names", () => {
     names = {};
     const started = Date.now();
     const gate = createSafeShutdownGate(clusterView, { budget: 60_000, log: () => undefined, pause: () => sleep(10) });
-    assert.equal(await gate.enter(), "no controller goes on, and no broker is left");
+    assert.equal(await gate.enter(), "all controllers are stopping, and no broker is left");
     assert.ok(Date.now() - started < 5_000);
   });
 

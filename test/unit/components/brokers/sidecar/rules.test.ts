@@ -55,7 +55,7 @@ describe("sidecar rules", () => {
 
     it("not before it is registered, or while it is fenced", () => {
       assert.deepEqual(brokerUnreadyReasons(0, metadata([], [1, 2]), none, false), [
-        "broker 0 is not registered, or fenced",
+        "broker 0 is not registered or is fenced",
       ]);
     });
 
@@ -91,7 +91,7 @@ describe("sidecar rules", () => {
       ]);
       assert.match(controllerUnreadyReasons(101, quorum({ 100: 0, 101: Infinity })).join(), /by all of its log/);
       assert.deepEqual(controllerUnreadyReasons(102, quorum({ 100: 0 })), ["controller 102 is not a voter"]);
-      assert.deepEqual(controllerUnreadyReasons(101, undefined), ["the metadata quorum has no leader that answers"]);
+      assert.deepEqual(controllerUnreadyReasons(101, undefined), ["the metadata quorum has no reachable leader"]);
     });
   });
 
@@ -101,7 +101,7 @@ describe("sidecar rules", () => {
     it("when every partition that it is in sync with keeps its minISR", () => {
       assert.deepEqual(brokerStopBlockers(0, up, [replica([0, 1, 2])], two), []);
       assert.deepEqual(brokerStopBlockers(0, up, [replica([0, 1])], two), [
-        "the stop takes orders-0 below min.insync.replicas",
+        "stopping would take orders-0 below min.insync.replicas",
       ]);
       assert.deepEqual(brokerStopBlockers(0, up, [replica([1, 2])], two), [], "it is not in sync itself");
     });
@@ -123,7 +123,9 @@ describe("sidecar rules", () => {
 
     it("R-BRK-28 not as the last one in sync, though writes need more than there can be without it", () => {
       const pair = replica([0], { replicas: [0, 1] });
-      assert.deepEqual(brokerStopBlockers(0, up, [pair], two), ["the stop takes the last in-sync replica of orders-0"]);
+      assert.deepEqual(brokerStopBlockers(0, up, [pair], two), [
+        "stopping would remove the last in-sync replica of orders-0",
+      ]);
       const leaving = replica([0, 1], { replicas: [0, 1] });
       assert.equal(brokerStopBlockers(0, new Set(), [leaving], two).length, 1, "the other one is on its way down");
     });
@@ -140,7 +142,7 @@ describe("sidecar rules", () => {
       const all = new Set([101, 102]);
       assert.deepEqual(controllerStopBlockers(100, all, quorum({ 100: 0, 101: 0, 102: 0 })), []);
       assert.deepEqual(controllerStopBlockers(100, all, quorum({ 100: 0, 101: 0, 102: 60_000 })), [
-        "1 of 3 voters would be left that have caught up, 2 are needed",
+        "only 1 of 3 voters would be up and caught up, but 2 are needed",
       ]);
       assert.equal(controllerStopBlockers(100, new Set([101]), quorum({ 100: 0, 101: 0, 102: 0 })).length, 1);
       assert.equal(controllerStopBlockers(100, all, undefined).length, 1);
@@ -161,7 +163,7 @@ describe("sidecar rules", () => {
     const pods = new Set([100, 101, 102, 103]);
     it("R-BRK-28 waits for a third one that is about to: it has lost its volume, and has left for a moment", () => {
       assert.deepEqual(controllerStopBlockers(100, new Set([101, 102]), two([102, 100]), pods), [
-        "1 of 2 voters would be left that have caught up, 2 are needed, and controllers 102 do not vote yet",
+        "only 1 of 2 voters would be up and caught up, but 2 are needed, and controllers 102 are not voters yet",
       ]);
     });
 

@@ -86,7 +86,7 @@ describe("sidecar", () => {
     it("say before the node is prepared that the sidecar lives, that no server is ready and that none keeps from a stop", async () => {
       assert.deepEqual(await get("/livez"), [200, "alive\n"]);
       assert.deepEqual(await get("/readyz"), [503, "the node is not prepared yet\n"]);
-      assert.deepEqual(await getInside("/gate"), [200, "no server runs yet\n"]);
+      assert.deepEqual(await getInside("/gate"), [200, "the Kafka server has not started yet\n"]);
       assert.deepEqual([...(await createSidecarClusterReader(node, port).peers(new Map([[0, "127.0.0.1"]])))], []);
       prepared = true;
       assert.deepEqual(await get("/livez"), [200, "alive\n"]);
@@ -94,8 +94,8 @@ describe("sidecar", () => {
 
     it("R-BRK-22 say whether the node is ready, and why not", async () => {
       assert.deepEqual(await get("/readyz"), [200, "ready\n"]);
-      readiness.reasons = ["broker 0 is not registered, or fenced", "another"];
-      assert.deepEqual(await get("/readyz"), [503, "broker 0 is not registered, or fenced\nanother\n"]);
+      readiness.reasons = ["broker 0 is not registered or is fenced", "another"];
+      assert.deepEqual(await get("/readyz"), [503, "broker 0 is not registered or is fenced\nanother\n"]);
     });
 
     it("tell peers where the node is, who leave out what is silent or somebody else", async () => {
@@ -128,7 +128,7 @@ describe("sidecar", () => {
     });
 
     it("hold a stop up until the gate opens", async () => {
-      assert.deepEqual(await getInside("/gate"), [200, "its server is down already\n"]);
+      assert.deepEqual(await getInside("/gate"), [200, "the Kafka server is already down\n"]);
       assert.equal(gate.state().passed, true);
     });
 

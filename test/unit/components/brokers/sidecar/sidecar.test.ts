@@ -62,7 +62,7 @@ describe("sidecar", () => {
         "node.id=0\nlisteners=A://:1\ninter.broker.listener.name=A\nlistener.security.protocol.map=A:SASL_SSL\n";
       assert.throws(
         () => parseLocalKafkaNode("f", secured),
-        /f: expected sasl.mechanism.inter.broker.protocol, and in .* a username and a password/,
+        /f: expected sasl.mechanism.inter.broker.protocol, and a username and password in .*/,
       );
     });
   });
@@ -248,7 +248,7 @@ describe("sidecar", () => {
       const clusterView = { ...whole, metadata };
       const gate = createSafeShutdownGate(clusterView, { budget: 1_000, log: () => undefined });
       const readiness = watchReadiness(clusterView, gate, (line) => lines.push(line));
-      assert.deepEqual(readiness.reasons, ["not looked at yet"]);
+      assert.deepEqual(readiness.reasons, ["not checked yet"]);
       const start = Date.now();
       while (readiness.reasons.length > 0 && Date.now() < start + 8_000) await sleep(50);
       assert.deepEqual(lines, ["not ready: ECONNREFUSED", "ready"]);

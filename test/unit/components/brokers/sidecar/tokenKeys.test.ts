@@ -62,9 +62,9 @@ describe("keys of tokens beside a broker", () => {
       [{ status: 403, body: { message: "forbidden" } }, /answered 403/],
       [{ status: 406, body: "" }, /answered 406/],
       [{ status: 200, body: "<html>" }, /expected a key set/],
-      [{ status: 200, body: { keys: [] } }, /without keys/],
-      [{ status: 200, body: "null" }, /without keys/],
-      [{ status: 200, body: jwtKeySet(NEW), breaksOff: true }, /stays as it is/],
+      [{ status: 200, body: { keys: [] } }, /empty key set/],
+      [{ status: 200, body: "null" }, /empty key set/],
+      [{ status: 200, body: jwtKeySet(NEW), breaksOff: true }, /was not updated/],
     ];
     for (const [given, why] of answers) {
       answer = given;

@@ -11,7 +11,7 @@ const OWN: ClusterIdentity = { clusterId: fakeBrokers(1, {}).clusterId, voters: 
 const CASES: readonly (readonly [what: string, change: Partial<ClusterIdentity>, refused: RegExp | null])[] = [
   ["the cluster and its voters, in any order", {}, null],
   ["another cluster", { clusterId: "b3RoZXItY2x1c3Rlci1pZA" }, /kubernetes\.context.*namespace\.name/],
-  ["fewer voters", { voters: [100] }, /has voters \[100, 101, 102\], .* gives it \[100\]/],
+  ["fewer voters", { voters: [100] }, /has voters \[100, 101, 102\], .* would give it \[100\]/],
   ["as many voters, others", { voters: [0, 1, 2] }, /controllers\.mode/],
   ["nothing to compare with", { clusterId: null, voters: [] }, null],
 ];

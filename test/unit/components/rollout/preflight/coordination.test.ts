@@ -6,7 +6,7 @@ import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
 
 const CASES: readonly (readonly [phase: MigrationPhase, places: string, refused: RegExp | null])[] = [
   ["zookeeper", "zookeeper zookeeper zookeeper", null],
-  ["zookeeper", "migrating migrating migrating", /go on with coordination\.phase=dual-write/],
+  ["zookeeper", "migrating migrating migrating", /continue with coordination\.phase=dual-write/],
   ["controllers", "zookeeper migrating migrating", null],
   ["controllers", "migrating migrating migrating", /0 \(migrating\), 1 \(migrating\).*no controller/],
   ["controllers", "kraft zookeeper zookeeper", /0 \(kraft\)/],

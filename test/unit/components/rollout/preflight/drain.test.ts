@@ -60,7 +60,10 @@ describe("preflight", function () {
     fake.volume = 3 * 2 ** 30;
     const { code, lines } = await flight(fake, { replicas: 2 });
     assert.equal(code, 3);
-    assert.match(lines.join("\n"), /too little room on brokers that stay: broker 0 would hold 4 GiB of 3 GiB/);
+    assert.match(
+      lines.join("\n"),
+      /not enough disk space on the remaining brokers: broker 0 would hold 4 GiB of 3 GiB/,
+    );
     assert.deepEqual([replicaLayout(fake), countLeftoverConfigs(fake)], [layout, 0]);
     fake.volume = 5 * 2 ** 30;
     assert.equal((await flight(fake, { replicas: 2 })).code, 0);

@@ -48,7 +48,10 @@ describe("a ZooKeeper ensemble before a roll", () => {
       if (!refused) assert.deepEqual(problems, []);
       else {
         const silent = members.filter((_, index) => answers[index] === null || answers[index] === ALONE);
-        assert.match(problems.join(), /^ZooKeeper has \d of \d members, and no majority without one of them: /);
+        assert.match(
+          problems.join(),
+          /^ZooKeeper has \d of \d members serving, and would lose its majority if one more stopped: /,
+        );
         assert.ok(problems.join().endsWith(`: ${silent.join(", ")}`), problems.join());
       }
     });
@@ -59,12 +62,12 @@ describe("a ZooKeeper ensemble before a roll", () => {
     const blocker = async (...answers: (string | null)[]) =>
       findEnsembleGrowthBlocker(await Promise.all(answers.map(member)));
     assert.equal(await blocker(leading(3), serving(3), serving(3), null, null), undefined);
-    assert.match((await blocker(serving(3), leading(3), serving(3), null, null)) ?? "", /delete that pod/);
+    assert.match((await blocker(serving(3), leading(3), serving(3), null, null)) ?? "", /delete the leader's pod/);
     assert.equal(await blocker(serving(5), leading(5), serving(5), serving(5), serving(5)), undefined);
     assert.equal(await blocker(serving(3), serving(3), serving(3), null, null), undefined, "an election");
     assert.equal(await findEnsembleGrowthBlocker([]), undefined);
-    assert.match((await blocker(leading(3), serving(3), null, null, null)) ?? "", / is away: /);
-    assert.match((await blocker(serving(3), null, serving(3), null, null)) ?? "", / is away: /, "an election");
+    assert.match((await blocker(leading(3), serving(3), null, null, null)) ?? "", / is down, /);
+    assert.match((await blocker(serving(3), null, serving(3), null, null)) ?? "", / is down, /, "an election");
     assert.equal(await blocker(leading(5), serving(5), serving(5), serving(5), null, null, null), undefined);
     assert.equal(await blocker(leading(1), null, null), undefined);
   });

@@ -28,7 +28,7 @@ describe("preflight", function () {
     const waiting = { discovery: "kafka-headless.invalid", former: 5 };
     const { code, lines } = await flight(fake, waiting);
     assert.equal(code, 3);
-    assert.match(lines.join("\n"), /^refused: kafka-headless\.invalid has no address, .* those from 3 to 4 hold/m);
+    assert.match(lines.join("\n"), /^refused: kafka-headless\.invalid has no address, .* brokers 3 to 4 still hold/m);
     assert.equal((await flight(fake, { ...waiting, checks: false })).report["outcome"], "no cluster");
   });
 
@@ -42,17 +42,17 @@ describe("preflight", function () {
     assert.deepEqual([none.code, none.report["outcome"]], [0, "not running"]);
     const back = await flight(fake, { discovery: "localhost", brokers, phase: "rollback" });
     assert.equal(back.code, 3);
-    assert.match(back.lines.join("\n"), /no broker answers that could say whether it is on ZooKeeper/);
+    assert.match(back.lines.join("\n"), /cannot check whether the brokers are on ZooKeeper/);
     const goes = await flight(fake, { discovery: "localhost", brokers, leaving: "localhost" });
     assert.equal(goes.code, 3);
-    assert.match(goes.lines.join("\n"), /refused: localhost is about to go, and no broker answers/);
+    assert.match(goes.lines.join("\n"), /refused: localhost would be removed, but no broker responds/);
   });
 
   it("R-CRD-12 asks brokers nothing while no ZooKeeper serves, and refuses unless it is told to let that pass", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     const refused = await flight(fake, { members: ["127.0.0.1:1"] });
     assert.deepEqual([refused.code, refused.report["outcome"]], [3, "refused"]);
-    assert.match(refused.lines.join("\n"), /no member of the ZooKeeper ensemble serves; mend this first/);
+    assert.match(refused.lines.join("\n"), /no member of the ZooKeeper ensemble serves; fix this first/);
     assert.equal((await flight(fake, { members: ["127.0.0.1:1"], checks: false })).code, 0);
     assert.deepEqual(fake.calls, []);
   });
@@ -77,7 +77,10 @@ describe("preflight", function () {
     for (const checks of [true, false]) {
       const { code, lines } = await flight(fake, { reads: "3.9-IV0", checks });
       assert.equal(code, 3);
-      assert.match(lines.join("\n"), /^refused: the cluster has finalised metadata version 4\.3-IV0.*above 3\.9-IV0/m);
+      assert.match(
+        lines.join("\n"),
+        /^refused: the cluster has finalised metadata version 4\.3-IV0.*at most 3\.9-IV0/m,
+      );
     }
     assert.equal((await flight(fake, { reads: "4.3-IV0" })).code, 0);
     fake.metadataLevel = 99;
@@ -112,7 +115,7 @@ describe("preflight", function () {
         fake.minIsr = 2;
         Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0] });
       },
-      /^1 partition below min.insync.replicas: a-0 \(in sync \[0\], asked for 2\)$/,
+      /^1 partition below min.insync.replicas: a-0 \(in sync \[0\], required 2\)$/,
     ],
     [
       "a replica is behind",
@@ -170,7 +173,7 @@ describe("preflight", function () {
       return flight(fake);
     };
     const three = [100, 101, 102];
-    assert.match((await without(three, 100)).lines.join("\n"), /controllers \[100\] of \[100, 101, 102\] lag behind/);
+    assert.match((await without(three, 100)).lines.join("\n"), /controllers \[100\] of \[100, 101, 102\] are lagging/);
     assert.equal((await without(three, 102)).code, 0);
     assert.equal((await without([...three, 103, 104], 101)).code, 0);
     assert.equal((await without([...three, 103, 104], 101, 104)).code, 3);
@@ -197,10 +200,10 @@ describe("preflight", function () {
       if (call === "ListPartitionReassignments") throw new TransientError("this is not the controller");
     };
     const cases: readonly (readonly [Partial<PreflightOptions>, number, RegExp])[] = [
-      [{}, 3, /no controller leads the brokers: this is not the controller; mend this first/],
-      [{ checks: false }, 0, /let pass: no controller/],
-      [{ phase: "rollback" }, 0, /let pass: no controller/],
-      [{ phase: "rollback", leaving: "localhost" }, 3, /localhost can't go before that is mended/],
+      [{}, 3, /the brokers have no active controller: this is not the controller; fix this first/],
+      [{ checks: false }, 0, /continuing despite this problem: the brokers have no active controller/],
+      [{ phase: "rollback" }, 0, /continuing despite this problem: the brokers have no active controller/],
+      [{ phase: "rollback", leaving: "localhost" }, 3, /localhost cannot be removed until that is fixed/],
     ];
     for (const [change, expected, says] of cases) {
       const { code, lines } = await flight(fake, change);

@@ -162,13 +162,13 @@ describe("the preflight while nodes are down", function () {
       "repairs a broker, while no controller leads for another reason",
       withoutController,
       { controllers: GOOD, brokers: ["good ready", "good ready", "bad crashing"] },
-      /no controller leads the brokers/,
+      /the brokers have no active controller/,
     ],
     [
       "would stop the last combined node after two hosts were lost",
       withoutController,
       { brokers: ["bad pending", "bad pending", "bad ready"] },
-      /no controller leads the brokers/,
+      /the brokers have no active controller/,
     ],
     [
       "leaves the crashing controller as it is after `kubectl rollout restart`",

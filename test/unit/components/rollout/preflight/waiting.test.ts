@@ -95,10 +95,13 @@ describe("preflight", function () {
       const nameless = await refused("kafka-0.invalid:9092", 120_000);
       assert.match(
         nameless.problems.at(-1) ?? "",
-        /^broker 0 at kafka-0\.invalid:9092 has no address: no node has taken/,
+        /^broker 0 at kafka-0\.invalid:9092 has no address: its pod is not scheduled/,
       );
       const silent = await withUnresponsivePort((port) => refused(`127.0.0.1:${port}`, 120_000));
-      assert.match(silent.problems.at(-1) ?? "", /does not answer, nor refuse to: its host may be down$/);
+      assert.match(
+        silent.problems.at(-1) ?? "",
+        /neither accepts nor refuses connections: its Kubernetes node may be down$/,
+      );
       const starting = await refused("127.0.0.1:1", 12_000);
       well.close();
       assert.match(starting.problems.at(-1) ?? "", /under-replicated/);

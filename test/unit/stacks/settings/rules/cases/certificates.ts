@@ -16,7 +16,7 @@ export const CERTIFICATES: CasesByRule = {
       bad: certificates({ duration: "30m", renewBefore: "10m" }),
       good: certificates({ duration: "1h", renewBefore: "10m" }),
       at: "certificates.duration",
-      says: "1h or more",
+      says: "at least 1h",
     },
     {
       what: "a renewal that is due as soon as the certificate is there",
@@ -81,7 +81,7 @@ export const CERTIFICATES: CasesByRule = {
       bad: certificates({ issuer: company, authority: { generation: 2 } }),
       good: certificates({ issuer: company }),
       at: "certificates.authority",
-      says: "leave certificates.authority out",
+      says: "remove certificates.authority",
     },
     {
       what: "a first authority that takes over from none",

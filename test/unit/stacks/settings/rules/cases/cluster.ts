@@ -133,14 +133,14 @@ export const CLUSTER: CasesByRule = {
       bad: lost(["kafka-controller-0", "kafka-controller-1", "kafka-controller-2"]),
       good: lost(["kafka-controller-0"]),
       at: "coordination.emptyVoters",
-      says: "allow this rule with that as its reason",
+      says: "allow this rule and give that as the reason",
     },
     {
       what: "most voters of one, which would not begin anew either",
       bad: lost(["kafka-controller-0", "kafka-controller-1"]),
       good: lost(["kafka-controller-0"]),
       at: "coordination.emptyVoters",
-      says: "name all voters",
+      says: "list all voters",
     },
   ],
   "empty-voters-allowed": [
@@ -149,7 +149,7 @@ export const CLUSTER: CasesByRule = {
       bad: { coordination: { emptyVoters: ["kafka-controller-0"] } },
       good: { coordination: { emptyVoters: [] } },
       at: "coordination.emptyVoters",
-      says: "with the next up",
+      says: "in the next deployment",
     },
   ],
   "dynamic-quorum-release": [
@@ -169,7 +169,7 @@ export const CLUSTER: CasesByRule = {
       bad: { coordination: { mode: "kraft", phase: "dual-write" } },
       good: { coordination: { mode: "kraft", phase: "kraft" } },
       at: "coordination.phase",
-      says: "take coordination.phase out",
+      says: "remove coordination.phase",
     },
   ],
   "migration-needs-dedicated": [
@@ -319,7 +319,7 @@ export const CLUSTER: CasesByRule = {
       bad: production({ controllers: { mode: "combined" } }),
       good: production({ controllers: { mode: "dedicated" } }),
       at: "controllers.mode",
-      says: "deploy -- next <stack> controllers",
+      says: "kafka-platform migrate <stack> controllers",
     },
   ],
   "too-many-brokers": [

@@ -69,7 +69,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       bad: routed({ bootstrapHost: "Kafka-0.corp.test" }),
       good: routed({}),
       at: "externalAccess.bootstrapHost",
-      says: "a name of its own",
+      says: "a unique name",
     },
   ],
   "gateway-with-node-ports": [
@@ -86,7 +86,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
     bad: routed({ type, sourceRanges: ["203.0.113.0/24"] }),
     good: routed({ type }),
     at: "externalAccess.sourceRanges",
-    says: "limit clients at the Gateway",
+    says: "restrict clients at the Gateway",
   })),
   "gateway-kept-out": [
     {
@@ -139,7 +139,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       bad: external({ bootstrapHost: "tcp://kafka.corp.test" }),
       good: external({ bootstrapHost: "kafka.corp.test" }),
       at: "externalAccess.bootstrapHost",
-      says: "leave out the scheme",
+      says: "remove the scheme",
     },
   ],
   "external-host-example": [
@@ -148,7 +148,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       bad: external({ hostTemplate: "kafka-{id}.example.com" }),
       good: external({}),
       at: "externalAccess.hostTemplate",
-      says: "a host in a domain of yours",
+      says: "a host in your own domain",
     },
   ],
   "external-node-port": [
@@ -157,7 +157,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       bad: nodePort({}),
       good: nodePort({ nodePorts: { first: 30_092 } }),
       at: "externalAccess.nodePorts.first",
-      says: "one a broker",
+      says: "one port per broker",
     },
     {
       what: "ports that end beyond the range",
@@ -171,7 +171,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       bad: nodePort({ nodePorts: { first: 30_092, bootstrap: 30_094 } }),
       good: nodePort({ nodePorts: { first: 30_092, bootstrap: 30_095 } }),
       at: "externalAccess.nodePorts.bootstrap",
-      says: "that no broker has",
+      says: "that no broker uses",
     },
   ],
   "external-addresses": [
@@ -188,7 +188,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       bad: external({ addresses: { brokers: ["203.0.113.1", "203.0.113.2", "203.0.113.2"] } }),
       good: external({}),
       at: "externalAccess.addresses.brokers",
-      says: "no two alike",
+      says: "one unique address",
     },
   ],
   "external-source-range": [
@@ -219,7 +219,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       bad: { ...ranged({}), security: { networkPolicies: true } },
       good: { ...external({ trafficPolicy: "Local" }), security: { networkPolicies: true } },
       at: "externalAccess.sourceRanges",
-      says: "keeps nobody out",
+      says: "nothing enforces it",
     },
   ],
   "external-addresses-on-aws": [
@@ -256,7 +256,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       bad: external({ type: "nodePort", nodePorts: { first: 30_092 }, trafficPolicy: "Local", sourceRanges: [] }),
       good: external({ type: "nodePort", nodePorts: { first: 30_092 }, sourceRanges: [] }),
       at: "externalAccess.trafficPolicy",
-      says: "asks each port",
+      says: "checks each port",
     },
   ],
   "external-access-open": [

@@ -21,7 +21,7 @@ const REMOVED_FLAGS = [
   ["-XX:GCLogFileSize=10M", "-XX:GCTimeRatio=12", "gc.log"],
   ["-XX:+PrintGCDateStamps", "-XX:+PrintGCDetails", "-Xlog:gc*"],
   ["-XX:MaxPermSize=256m", "-XX:MaxMetaspaceSize=256m", "-XX:MaxMetaspaceSize"],
-  ["-XX:+AggressiveOpts", "-XX:+AlwaysPreTouch", "by itself"],
+  ["-XX:+AggressiveOpts", "-XX:+AlwaysPreTouch", "does this automatically"],
 ] as const;
 
 /** Values that brokers refuse, and the nearest that they take; a word of what is expected. */
@@ -49,7 +49,7 @@ const CONFLICTS: readonly (readonly [bad: Values, good: Values, says: string])[]
   ...["consumer", "share", "streams"].map((group): readonly [Values, Values, string] => [
     { [`group.${group}.session.timeout.ms`]: 5000, [`group.${group}.min.session.timeout.ms`]: 5000 },
     { [`group.${group}.session.timeout.ms`]: 5001, [`group.${group}.min.session.timeout.ms`]: 5000 },
-    `group.${group}.heartbeat.interval.ms (5000) below`,
+    `group.${group}.heartbeat.interval.ms (5000) to be below`,
   ]),
   [{ "cordoned.log.dirs": "/data" }, { "cordoned.log.dirs": "*" }, "/var/lib/kafka/data/kafka-log0"],
   [{ "connections.max.idle.ms": 100 }, { "connections.max.idle.ms": -1 }, "delay.ms (100)"],
@@ -61,7 +61,7 @@ const CONFLICTS: readonly (readonly [bad: Values, good: Values, says: string])[]
   [
     { "max.connections.per.ip": 0 },
     { "max.connections.per.ip": 0, "max.connections.per.ip.overrides": "10.0.0.1:5" },
-    "overrides beside it",
+    "overrides is set",
   ],
 ];
 
@@ -355,7 +355,7 @@ export const KAFKA_KEYS: CasesByRule = {
       bad: { listeners: { replication: { port: 9092 } } },
       good: { listeners: { replication: { port: 9094 } } },
       at: "listeners.replication.port",
-      says: "also of listeners.client.port",
+      says: "also used by listeners.client.port",
     },
     {
       what: "a listener on the port of the sidecar's gate",
@@ -363,7 +363,7 @@ export const KAFKA_KEYS: CasesByRule = {
       bad: { listeners: { client: { port: 9081 } } },
       good: { listeners: { client: { port: 9082 } } },
       at: "listeners.client.port",
-      says: "also of the sidecar's gate",
+      says: "also used by the sidecar's stop gate",
     },
     {
       what: "a listener on the port of the metrics",
@@ -378,7 +378,7 @@ export const KAFKA_KEYS: CasesByRule = {
       bad: { security: { alongside: { mode: "scram", listeners: PORTS_OVERLAP } } },
       good: { security: { alongside: { mode: "scram", listeners: OTHER_PORTS } } },
       at: "security.alongside.listeners.client.port",
-      says: "also of listeners.client.port",
+      says: "also used by listeners.client.port",
     },
   ],
   "alongside-same-mode": [
@@ -387,7 +387,7 @@ export const KAFKA_KEYS: CasesByRule = {
       bad: { security: { mode: "scram", alongside: { mode: "scram", listeners: OTHER_PORTS } } },
       good: { security: { mode: "scram", alongside: { mode: "plaintext", listeners: OTHER_PORTS } } },
       at: "security.alongside.mode",
-      says: "another mode",
+      says: "a mode that differs",
     },
   ],
   "alongside-external-access": [
@@ -396,7 +396,7 @@ export const KAFKA_KEYS: CasesByRule = {
       bad: { ...OUTSIDE, ...READER, security: { alongside: { mode: "scram", listeners: OTHER_PORTS } } },
       good: OUTSIDE,
       at: "security.alongside",
-      says: "those who run these clients",
+      says: "the owners of these clients",
     },
   ],
 };

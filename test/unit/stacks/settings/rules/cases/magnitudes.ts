@@ -33,7 +33,7 @@ export const MAGNITUDES: CasesByRule = {
       bad: { topics: { items: { orders: { retentionBytes: 10 } } } },
       good: { topics: { items: { orders: { retentionBytes: "1Gi" } } } },
       at: "topics.items.orders.retentionBytes",
-      says: "10, which is of bytes",
+      says: "10, which means bytes",
     },
     {
       what: "a reassignment of 50 bytes a second",
@@ -61,7 +61,7 @@ export const MAGNITUDES: CasesByRule = {
       bad: { topics: { items: { orders: { config: { "max.message.bytes": 10 } } } } },
       good: { topics: { items: { orders: { config: { "max.message.bytes": 10_000 } } } } },
       at: 'topics.items.orders.config["max.message.bytes"]',
-      says: "no record fits",
+      says: "too small for any record",
     },
   ],
   "retention-under-check": [
@@ -77,7 +77,7 @@ export const MAGNITUDES: CasesByRule = {
       bad: { kafka: { retention: "3m" } },
       good: { kafka: { retention: "3m", config: { "log.retention.check.interval.ms": 60_000 } } },
       at: "kafka.retention",
-      says: "5m at least",
+      says: "at least 5m",
     },
   ],
 };

@@ -221,7 +221,7 @@ export const READING: CasesByRule = {
       bad: { controllers: { heap: "8k" } },
       good: { controllers: { heap: "64m" } },
       at: "controllers.heap",
-      says: "64m at least",
+      says: "at least 64m",
     },
     {
       what: "cores that do not parse",
@@ -274,7 +274,7 @@ export const READING: CasesByRule = {
       bad: kafka({ terminationGrace: "0s" }),
       good: kafka({ terminationGrace: "30s" }),
       at: "kafka.terminationGrace",
-      says: "30s at least",
+      says: "at least 30s",
     },
     {
       what: "a grace period without a unit",

@@ -44,7 +44,7 @@ export const REPLICATION: CasesByRule = {
       bad: production(topics({ a: { replicationFactor: 1 } })),
       good: production(topics({ a: { replicationFactor: 2 } })),
       at: "topics.items.a.replicationFactor",
-      says: "2 at the least",
+      says: "at least 2",
     },
   ],
   "production-single-acknowledgement": [
@@ -93,7 +93,7 @@ export const REPLICATION: CasesByRule = {
       bad: kafka({ replicas: 1, minInSyncReplicas: 2 }),
       good: kafka({ replicas: 1, minInSyncReplicas: 1 }),
       at: "kafka.minInSyncReplicas",
-      says: "as the replication factor is 1",
+      says: "because the replication factor is 1",
     },
   ],
   "critical-topic-weak": [
@@ -102,7 +102,7 @@ export const REPLICATION: CasesByRule = {
       bad: production(topics({ a: { critical: true, replicationFactor: 2 } })),
       good: production(topics({ a: { critical: true } })),
       at: "topics.items.a.critical",
-      says: "at least 3 and 2",
+      says: "at least 3 and a minInSyncReplicas of at least 2",
     },
   ],
 };

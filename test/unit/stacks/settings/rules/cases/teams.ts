@@ -69,7 +69,7 @@ export const TEAMS: CasesByRule = {
       bad: accounts("shop"),
       good: accounts("office"),
       at: "users.items.audit.serviceAccounts",
-      says: "have team shop ask",
+      says: "have team shop request",
     },
   ],
   "team-namespace-twice": [

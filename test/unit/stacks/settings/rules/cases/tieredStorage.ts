@@ -38,7 +38,7 @@ export const TIERED_STORAGE: CasesByRule = {
       bad: kafka({ config: { "remote.log.storage.system.enable": true } }),
       good: TIERS,
       at: 'kafka.config["remote.log.storage.system.enable"]',
-      says: "remote.log.storage.manager.class.name beside it",
+      says: "remote.log.storage.manager.class.name to be set as well",
     },
   ],
   "tiered-metadata-unreachable": [
@@ -96,7 +96,7 @@ export const LOCAL_RETENTION: CasesByRule[string] = [
     bad: brokers({ "log.local.retention.ms": 7_200_000 }, { retention: "1h" }),
     good: brokers({ "log.local.retention.ms": 3_600_000 }, { retention: "1h" }),
     at: 'kafka.config["log.local.retention.ms"]',
-    says: "at most 3600000, as kafka.retention says",
+    says: "at most 3600000 (kafka.retention)",
   },
   {
     what: "unlimited local retention where the whole of it has a limit",
@@ -110,7 +110,7 @@ export const LOCAL_RETENTION: CasesByRule[string] = [
     bad: topic({ ...TIERED, "local.retention.ms": 7_200_000 }, { retention: "1h" }),
     good: topic({ ...TIERED, "local.retention.ms": 3_600_000 }, { retention: "1h" }),
     at: 'topics.items.a.config["local.retention.ms"]',
-    says: "as topics.items.a.retention says",
+    says: "(topics.items.a.retention)",
   },
   {
     what: "a topic that keeps less at all than brokers keep locally",

@@ -42,7 +42,7 @@ export const TOKENS: CasesByRule = {
       bad: { ...stack(ORDERS), kafka: { version: "4.0.2" } },
       good: { ...stack({ orders: {} }, { tokens: {} }), kafka: { version: "4.0.2" } },
       at: "security.tokens",
-      says: "upgrade first",
+      says: "upgrade Kafka first",
     },
   ],
   "tokens-without-authentication": [
@@ -51,7 +51,7 @@ export const TOKENS: CasesByRule = {
       bad: { security: { tokens: KUBERNETES } },
       good: { security: {} },
       at: "security.tokens",
-      says: "next <stack> security",
+      says: "migrate <stack> security",
     },
   ],
   "tokens-unencrypted": [
@@ -77,7 +77,7 @@ export const TOKENS: CasesByRule = {
     bad: stack(ORDERS, { tokens: { client: { issuer: "kubernetes", audience } } }),
     good: stack(ORDERS, { tokens: { client: { issuer: "kubernetes", audience: "kafka.shop" } } }),
     at: "security.tokens.client.audience",
-    says: "leave it out",
+    says: "remove it",
   })),
   "accounts-without-tokens": [
     {
@@ -101,7 +101,7 @@ export const TOKENS: CasesByRule = {
       bad: stack({ ...ORDERS, billing: { serviceAccounts: ["shop/orders"] } }),
       good: stack({ ...ORDERS, billing: { serviceAccounts: ["shop/billing"] } }),
       at: "users.items.billing.serviceAccounts",
-      says: "also of orders",
+      says: "also used by orders",
     },
   ],
   "service-account-default": [

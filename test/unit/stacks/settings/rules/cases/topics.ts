@@ -38,7 +38,7 @@ export const TOPICS: CasesByRule = {
       bad: topics({ __consumer_offsets: {} }),
       good: topics({ _schemas: {}, "__debezium-heartbeat.shop": {}, __CruiseControlMetrics: {} }),
       at: "topics.items.__consumer_offsets",
-      says: "Kafka makes this topic by itself",
+      says: "Kafka creates this topic itself",
     },
     {
       what: "a dead-letter topic that Kafka refuses",
@@ -83,7 +83,7 @@ export const TOPICS: CasesByRule = {
       bad: kafka({ heap: "128m", config: { "log.cleaner.enable": false } }),
       good: kafka({ heap: "128m", config: { "log.cleaner.dedupe.buffer.size": 16_777_216 } }),
       at: 'kafka.config["log.cleaner.enable"]',
-      says: "take it out",
+      says: "remove it",
     },
   ],
   "compact-with-retention": [
@@ -101,14 +101,14 @@ export const TOPICS: CasesByRule = {
       bad: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "unlimited" } }) },
       good: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "unlimited", retentionBytes: "1Gi" } }) },
       at: "topics.items.a.retention",
-      says: "or unlimited where",
+      says: "or to unlimited if",
     },
     {
       what: "a long time under the brokers' size limit",
       bad: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "365d" } }) },
       good: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "365d", retentionBytes: "9Gi" }, b: {} }) },
       at: "topics.items.a.retention",
-      says: "with 1Gi a partition",
+      says: "with 1Gi per partition",
     },
   ],
   "unbounded-topic": [
@@ -117,7 +117,7 @@ export const TOPICS: CasesByRule = {
       bad: topics({ a: { retention: "unlimited" } }),
       good: topics({ a: { retention: "unlimited", retentionBytes: "1Gi" } }),
       at: "topics.items.a.retention",
-      says: "a limit by time or size",
+      says: "a time or size limit",
     },
   ],
   "segment-over-retention": [
@@ -126,7 +126,7 @@ export const TOPICS: CasesByRule = {
       bad: topics({ a: { retention: "1h", config: { "segment.ms": 86_400_000 } } }),
       good: topics({ a: { retention: "1d", config: { "segment.ms": 86_400_000 } } }),
       at: 'topics.items.a.config["segment.ms"]',
-      says: "for 1d, with a retention of 1h",
+      says: "after 1d, with a retention of 1h",
     },
     {
       what: "brokers whose segments outlive the retention of a topic",
@@ -149,7 +149,7 @@ export const TOPICS: CasesByRule = {
       bad: { clients: { consumer: { "message.max.bytes": 1_000_000 } } },
       good: { kafka: { config: { "message.max.bytes": 1_000_000 } } },
       at: 'clients.consumer["message.max.bytes"]',
-      says: "it is a broker's",
+      says: "it is a broker property",
     },
     {
       what: "a slip in a producer's property, not one of another client",
@@ -165,7 +165,7 @@ export const TOPICS: CasesByRule = {
       bad: { clients: { producer: { acks: "1" } } },
       good: { clients: { producer: { acks: "1", "enable.idempotence": "false" } } },
       at: "clients.producer.acks",
-      says: "records may come twice",
+      says: "can cause duplicate records",
     },
   ],
 };

@@ -70,7 +70,7 @@ export const USERS: CasesByRule = {
       bad: declared({ "writer.2": writer }),
       good: declared({ "writer.3": writer }),
       at: 'users.items["writer.2"]',
-      says: "without .2",
+      says: "does not end with .2",
     },
   ],
   "login-in-every-namespace": [
@@ -183,14 +183,14 @@ export const USERS: CasesByRule = {
       bad: declared({ reader: { roles: [{ role: "consumer", topics: ["orders"], transactionalIds: ["tx"] }] } }),
       good: declared({ reader: { roles: [{ role: "consumer", topics: ["orders"], groups: ["readers"] }] } }),
       at: "users.items.reader.roles[0].transactionalIds",
-      says: "role producer",
+      says: "a producer role",
     },
     {
       what: "a writer with an application id",
       bad: declared({ writer: { roles: [{ role: "producer", topics: ["orders"], applicationId: "app" }] } }),
       good: declared({ writer }),
       at: "users.items.writer.roles[0].applicationId",
-      says: "role streamProcessor",
+      says: "a streamProcessor role",
     },
   ],
   "application-id-over-topics": [
@@ -216,7 +216,7 @@ export const USERS: CasesByRule = {
       bad: acl({ operations: ["Read"], resource: "topic", name: "*" }),
       good: READ,
       at: "users.items.writer.acls",
-      says: "narrow it",
+      says: "narrow the ACL",
     },
     {
       what: "a right on the whole cluster",
@@ -224,7 +224,7 @@ export const USERS: CasesByRule = {
       bad: acl({ operations: ["Alter"], resource: "cluster" }),
       good: acl({ operations: ["Describe"], resource: "cluster" }),
       at: "users.items.writer.acls",
-      says: "beyond Describe",
+      says: "other than Describe",
     },
   ],
   "acl-impossible": [
@@ -260,14 +260,14 @@ export const USERS: CasesByRule = {
       bad: acl({ operations: ["Read"], resource: "topic", name: "order*", pattern: "prefixed" }),
       good: acl({ operations: ["Read"], resource: "topic", name: "order", pattern: "prefixed" }),
       at: "users.items.writer.acls",
-      says: "no wildcard",
+      says: "without a wildcard",
     },
     {
       what: "a resource without a name",
       bad: acl({ operations: ["Read"], resource: "topic" }),
       good: READ,
       at: "users.items.writer.acls",
-      says: "state the name",
+      says: "add the name",
     },
   ],
   "user-without-namespace": [

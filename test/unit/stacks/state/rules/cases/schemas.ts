@@ -40,7 +40,7 @@ export const SCHEMAS: ChangeCases = {
       bad: order([ID, within(amount("int"))]),
       good: order([ID]),
       at: AT,
-      says: "field price.amount does not fit",
+      says: "field price.amount is incompatible",
     },
     {
       what: "to take a field away from consumers that are not to be changed first",
@@ -48,7 +48,7 @@ export const SCHEMAS: ChangeCases = {
       bad: order([ID], { compatibility: "FORWARD" }),
       good: order([ID], { compatibility: "BACKWARD" }),
       at: AT,
-      says: "field amount is gone and had no default",
+      says: "field amount was removed and had no default",
     },
     {
       what: "to take a symbol away that records have, by its name",
@@ -56,7 +56,7 @@ export const SCHEMAS: ChangeCases = {
       bad: order([state("OPEN")]),
       good: order([{ name: "state", type: { type: "enum", name: "State", symbols: ["OPEN"], default: "OPEN" } }]),
       at: AT,
-      says: 'keep PAID, or give the enum a default for it: "default": "OPEN"',
+      says: 'keep PAID, or give the enum a default: "default": "OPEN"',
     },
     {
       what: "a new symbol that consumers of the version before cannot read",
@@ -72,7 +72,7 @@ export const SCHEMAS: ChangeCases = {
       bad: order([{ name: "price", type: { ...record("Price", [ID]), namespace: "acme" } }]),
       good: order([{ name: "price", type: { ...record("Price", [ID]), namespace: "acme", aliases: [".Price"] } }]),
       at: AT,
-      says: 'add "aliases": [".Price"] beside its name',
+      says: 'add "aliases": [".Price"] next to its name',
     },
   ],
   "schema-registry-exchanged": [
