@@ -9,13 +9,10 @@ import { getAtPath, isJsonObject, type JsonObject } from "../../components/share
 import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { buildSettingsLayers } from "../../stacks/settings/layers.ts";
 import { mergeSettingsLayers } from "../../stacks/settings/merge.ts";
+import { LOCAL_CLUSTER_OVERRIDE } from "../../stacks/settings/rules/allowUnsafe.ts";
 
 const HOST = "localhost";
 const EXTERNAL_ACCESS_KEY = "kafka-platform:externalAccess";
-const OPEN_ACCESS_OVERRIDE = {
-  rule: "external-access-open",
-  reason: "node ports of this cluster are open to this machine alone",
-};
 /** Kubernetes never assigns the first 86 node ports automatically. */
 const FIRST_PORT = 30_000;
 /** This is more than the number of brokers that a stack runs on one machine. */
@@ -54,8 +51,8 @@ export function addLocalhostListener(
   if (allowed === undefined) {
     // A list in the stack file replaces the preset's list, so the preset's entries are copied.
     const presetOverrides = getAtPath(settings, ["allowUnsafe"]) as readonly unknown[];
-    copy.setIn(["config", "kafka-platform:allowUnsafe"], copy.createNode([...presetOverrides, OPEN_ACCESS_OVERRIDE]));
-  } else copy.addIn(["config", allowed], copy.createNode(OPEN_ACCESS_OVERRIDE));
+    copy.setIn(["config", "kafka-platform:allowUnsafe"], copy.createNode([...presetOverrides, LOCAL_CLUSTER_OVERRIDE]));
+  } else copy.addIn(["config", allowed], copy.createNode(LOCAL_CLUSTER_OVERRIDE));
   return copy.toString();
 }
 

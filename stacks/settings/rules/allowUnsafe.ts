@@ -13,6 +13,12 @@ const DAY_MS = 24 * 60 * 60 * 1000;
 
 type Override = ParsedSettings["allowUnsafe"][number];
 
+/** The entry that `--local` adds to its copy of the stack file. */
+export const LOCAL_CLUSTER_OVERRIDE = {
+  rule: "external-access-open",
+  reason: "node ports of this cluster are open to this machine alone",
+};
+
 /** The fields of a rule that are needed to validate an override. */
 export interface OverridableRule extends Pick<SettingsRule, "id" | "overridable"> {
   /**
@@ -64,11 +70,13 @@ export function suggestRuleOverrides(
 ): SettingsProblem[] {
   // Tomorrow rather than today, because dates are in UTC, where today may be almost over.
   const tomorrow = new Date(Date.parse(today) + DAY_MS).toISOString().slice(0, 10);
+  // If the local cluster's entry were pasted into the stack file, it would also apply to a real cluster.
+  const kept = overrides.filter(({ reason }) => reason !== LOCAL_CLUSTER_OVERRIDE.reason);
   return problems.map((problem) => {
     const rule = rules.find(({ id }) => id === problem.rule);
     if (problem.severity !== "error" || !rule?.overridable) return problem;
     const entry = { rule: rule.id, reason: "accepted risk", ...(rule.expires === true ? { until: tomorrow } : {}) };
-    const entries = [...overrides.filter((override) => override.rule !== rule.id), entry];
+    const entries = [...kept.filter((override) => override.rule !== rule.id), entry];
     return { ...problem, override: { key: "allowUnsafe", entries } };
   });
 }

@@ -10,6 +10,7 @@ import { redactEngineOutput } from "../../../../deploy/engine/redact.ts";
 import { loadStackSettings } from "../../../../deploy/stackSettings.ts";
 import { completeCommands } from "../../../../kafka/values/commandLine.ts";
 import { errorInStackFile, inStackFile } from "../../../../stacks/settings/files/problemFile.ts";
+import { LOCAL_CLUSTER_OVERRIDE } from "../../../../stacks/settings/rules/allowUnsafe.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { enforceChangeRules } from "../../../../stacks/state/rules/check.ts";
 
@@ -94,6 +95,12 @@ If you accept the risk, set allowUnsafe under \`config:\` in the stack file as f
     const { message } = refusal(() => load(`${stack}  streams:allowUnsafe: ${JSON.stringify(entries)}\n`));
     const { allowUnsafe } = load(stack + printedYaml(message));
     assert.equal(allowUnsafe.find(({ rule }) => rule === "prod-auto-create")?.reason, reason);
+  });
+
+  it("leave the entry that --local adds out of the YAML", () => {
+    const next = `${THREE_BROKERS}  streams:allowUnsafe: [${JSON.stringify(LOCAL_CLUSTER_OVERRIDE)}]\n`;
+    const yaml = printedYaml(refusal(() => change(ONE_BROKER, next)).message);
+    assert.deepEqual(yaml.match(/(?<=rule: )[\w-]+/g), ["replication-factor-changed"]);
   });
 
   it("offer no override for a rule that has none", () => {
