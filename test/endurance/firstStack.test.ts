@@ -96,7 +96,7 @@ describe("the stack that init writes", function () {
       await run(`deploy up ${STACK} --local --yes`);
       const { code, stdout, stderr } = await begin(`backup now --stack ${STACK} --local`).ended;
       assert.equal(code, 0, stdout + stderr);
-      assert.match(stderr, new RegExp(`^Context \\S+, namespace ${namespace}\\.$`, "m"));
+      assert.match(stderr, new RegExp(`^Stack \\S+, context \\S+, namespace ${namespace}\\.$`, "m"));
       assert.match(await run(`backup show --stack ${STACK} --local --only topics`), /"orders"/);
     } finally {
       await s3.stop();

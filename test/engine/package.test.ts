@@ -79,7 +79,7 @@ describe("the package", function () {
   /** What every way of installing has to bring: init, check, render, and a start that reads its records back. */
   async function worksIn(name: string, command: Awaited<ReturnType<typeof install>>): Promise<void> {
     assert.match(await command("init"), /wrote Pulumi\.yaml/);
-    assert.match(await command("config", "check", "dev"), /settings are fine/);
+    assert.match(await command("config", "check", "dev"), /settings are valid/);
     await command("render", "--stack", "dev", "--out", "rendered");
     assert.ok(readdirSync(join(home, name, "rendered")).length > 20);
     const namespace = `  kafka-platform:namespace: { name: test-package-${name} }\n`;

@@ -10,6 +10,7 @@ import { DASHBOARD_LAYOUTS, type DashboardLayout } from "../../components/monito
 import { defaultKafkaVersion, KAFKA_VERSION_LINES, requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { writeEnduranceResults } from "../endurance/run.ts";
 import { renderAlertTimesTable } from "./alertTimes.ts";
+import { renderCommandsTable, renderExitCodesTable, renderReleasedFormsTable } from "./commands.ts";
 import { renderComponentPoliciesTable, renderNetworkFlowsTable } from "./policies.ts";
 import { renderRulesPage } from "./rules.ts";
 import { renderSettingsPage } from "./settings.ts";
@@ -71,6 +72,11 @@ const withGeneratedTables =
   };
 
 const TABLES: Readonly<Record<string, Readonly<Record<string, Renderer>>>> = {
+  "commands.md": {
+    commands: renderCommandsTable,
+    "exit-codes": renderExitCodesTable,
+    "released-forms": renderReleasedFormsTable,
+  },
   "monitoring.md": { dashboards: dashboardsTable, "alert-times": renderAlertTimesTable },
   "runbooks/alerts.md": { alerts: alertsTable },
   "security/network-policies.md": { flows: renderNetworkFlowsTable, "own-policies": renderComponentPoliciesTable },

@@ -243,7 +243,7 @@ spec:
     it("writes a stack with the real agent, and a placeholder where the cluster id belongs", async () => {
       const path = join(folder(), "out");
       const { stdout } = await run(process.execPath, ["deploy/command.mjs", "render", "--stack", "dev", "--out", path]);
-      assert.match(stdout, /^\d+ files in /);
+      assert.match(stdout, /^Wrote \d+ files to /);
       assert.match(stdout, /^The quorum is static.*coordination\.quorum=dynamic/m);
       assert.match(stdout, /^Once all nodes are Ready: kubectl apply .*\/configmap-kafka-kafka-voters\.yaml$/m);
       const agent = readdirSync(path).find((file) => file.startsWith("configmap-kafka-kafka-agent-"));
@@ -278,7 +278,7 @@ spec:
           .stdout;
       assert.match(
         await render("rackAwareness.enabled=true"),
-        /For a new one set podDefaults=2, rackAwareness\.strict=true, namespace\.podUser=assigned on OpenShift/,
+        /For a new cluster, set podDefaults=2, rackAwareness\.strict=true, namespace\.podUser=assigned on OpenShift/,
       );
       assert.doesNotMatch(await render("podDefaults=2", "namespace.podUser=1000"), /The pods are rendered/);
     });
@@ -292,15 +292,8 @@ spec:
       };
       // The placeholder is an id for a cluster that has begun under it.
       const id = ["--cluster-id", "REPLACE-WITH-CLUSTER-ID"];
-      await fails(
-        /^1 problem in the settings\n\nerror: .*\n +\[[\w-]+\] /m,
-        "--stack",
-        "dev",
-        "--set",
-        "kafka.replicas=0",
-        ...id,
-      );
-      await fails(/name a stack with --stack/);
+      await fails(/^error: .*\n +\[[\w-]+\] /m, "--stack", "dev", "--set", "kafka.replicas=0", ...id);
+      await fails(/name a stack, or use --preset/);
       assert.throws(() => readdirSync(path), /ENOENT/);
     });
   });

@@ -42,7 +42,7 @@ describe("commands in the documentation", () => {
     }
   });
 
-  it.skip("use the current forms", () => {
+  it("use the current forms", () => {
     const outdated = commands.filter(({ node, where }) => !isVisible(node) && !where.startsWith("docs/commands.md"));
     assert.deepEqual(
       outdated.map(({ where }) => where),

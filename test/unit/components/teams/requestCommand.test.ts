@@ -11,6 +11,9 @@ import { around, request, team } from "./support.ts";
 
 const COMMAND = projectPath("deploy/command.mjs");
 
+const VALID_TEXT = "kafka.yaml is valid. Its names and limits were not checked, because that needs --rules.";
+const rulesIn = (lines: readonly string[]) => lines.flatMap((line) => /^ {2}\[([a-z-]+)\]/.exec(line)?.[1] ?? []);
+
 describe("request check", () => {
   let dir: string;
   beforeEach(() => {
@@ -29,10 +32,10 @@ describe("request check", () => {
 
   it("reads what editors on Windows write, and names a file that isn't there", async () => {
     const text = Buffer.from("\ufefftopics: { shop.a: {} }\r\n", "utf16le");
-    assert.deepEqual(await check(text), { status: 0, lines: ["the text is fine"] });
+    assert.deepEqual(await check(text), { status: 0, lines: [VALID_TEXT] });
     assert.match(
       (await check(Buffer.from([0x23, 0xff]))).lines.join(),
-      /kafka\.yaml:1: found bytes that are not UTF-8/,
+      /kafka\.yaml:1,  Found: +bytes that are not UTF-8/,
     );
     const { status, stderr } = spawnSync(process.execPath, [COMMAND, "request", "check", "none.yaml"], {
       cwd: dir,
@@ -43,12 +46,12 @@ describe("request check", () => {
   });
 
   it("says what the text has wrong, with its line, and ends with 1", async () => {
-    assert.deepEqual(await check("topics: { shop.a: {} }\n"), { status: 0, lines: ["the text is fine"] });
+    assert.deepEqual(await check("topics: { shop.a: {} }\n"), { status: 0, lines: [VALID_TEXT] });
     const { status, lines } = await check("topics:\n  shop.a: { partitons: 3 }\n");
     assert.equal(status, 1);
     assert.match(
-      lines[0] ?? "",
-      /^error {2}\[unknown-key\] kafka\.yaml:2 topics\["shop\.a"\]\.partitons: .*did you mean partitions\?$/,
+      lines.join("\n"),
+      /^error: .*\n {2}\[unknown-key\] kafka\.yaml:2 topics\["shop\.a"\]\.partitons\n[^]*partitions/,
     );
   });
 
@@ -56,16 +59,19 @@ describe("request check", () => {
     const object = (name: string, data: string) =>
       `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n  kafka.yaml: ${data}\n`;
     const block = "|\n    topics:\n      shop.orders: { partitions: 12, retention: 1m }";
-    assert.deepEqual(await check(object("a", block.replace("1m", "7d"))), { status: 0, lines: ["the text is fine"] });
+    assert.deepEqual(await check(object("a", block.replace("1m", "7d"))), { status: 0, lines: [VALID_TEXT] });
     const { status, lines } = await check(
       `${object("a", block)}---\n${object("b", '"topics: { shop.b: { partitions: no } }"')}`,
     );
     assert.equal(status, 1);
     assert.match(
-      lines[0] ?? "",
-      /^warning {2}\[retention-under-check\] kafka\.yaml:7 topics\["shop\.orders"\]\.retention: /,
+      lines.join("\n"),
+      /^warning: .*\n {2}\[retention-under-check\] kafka\.yaml:7 topics\["shop\.orders"\]\.retention$/m,
     );
-    assert.match(lines[1] ?? "", /^error {2}\[invalid-value\] kafka\.yaml:13 topics\["shop\.b"\]\.partitions: /);
+    assert.match(
+      lines.join("\n"),
+      /^error: .*\n {2}\[invalid-value\] kafka\.yaml:13 topics\["shop\.b"\]\.partitions$/m,
+    );
   });
 
   it("judges by the rules of the team, which tell nothing of what others keep to themselves", async () => {
@@ -79,7 +85,7 @@ describe("request check", () => {
     const users = "users: { app: { reads: [billing.invoices] } }\n";
     assert.deepEqual(await check(`topics: { shop.a: {} }\n${users}`, "--rules", "rules.yaml"), {
       status: 0,
-      lines: ["the request is fine"],
+      lines: ["kafka.yaml is valid."],
     });
     const { status, lines } = await check(
       `topics: { orders: {}, shop.a: {}, shop.b: {} }\n${users}`,
@@ -87,10 +93,7 @@ describe("request check", () => {
       "rules.yaml",
     );
     assert.equal(status, 1);
-    assert.deepEqual(
-      lines.map((line) => /\[([a-z-]+)\]/.exec(line)?.[1]),
-      ["team-name-outside", "team-over-limit"],
-    );
+    assert.deepEqual(rulesIn(lines), ["team-name-outside", "team-over-limit"]);
   });
 
   it("has its rules from the stack", async () => {
@@ -105,8 +108,8 @@ describe("request check", () => {
     const run = (team: string) => runCommandInProcess("request", ["rules", team, "--stack", "prod"], dir);
     writeFileSync(join(dir, "rules.yaml"), (await run("shop")).stdout);
     const text = "topics: { shop.a: { partitions: 5 } }\nusers: { app: { reads: [billing.a, billing.b] } }\n";
-    const rules = (await check(text, "--rules", "rules.yaml")).lines.map((line) => /\[([a-z-]+)\]/.exec(line)?.[1]);
-    assert.deepEqual(rules, ["user-topic-unknown", "team-over-limit"]);
+    const rules = rulesIn((await check(text, "--rules", "rules.yaml")).lines);
+    assert.deepEqual(rules, ["team-over-limit", "user-topic-unknown"]);
     // What billing keeps to itself may be there: it is no error.
     assert.equal((await check(text.replace("5", "3"), "--rules", "rules.yaml")).status, 0);
     assert.match((await run("shpo")).stderr, /found no team shpo, expected one of shop, billing/);

@@ -44,7 +44,7 @@ describe("deploy: tool", function () {
     program("kafka-topics.sh", 'shift 4; printf "%s|" "$@"; cat; echo warning >&2; exit 7');
     const child = command("kafka-topics.sh", "--topic", "a b", "--pod", "kafka-1", "-1", "$HOME", "--help");
     child.stdin.end("héllo");
-    const place = `Context fake, namespace ${settings.namespace.name}, pod kafka-1.`;
+    const place = `Stack dev, context fake, namespace ${settings.namespace.name}.\nRunning kafka-topics.sh in pod kafka-1.`;
     const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
     assert.deepEqual([stdout, stderr, child.exitCode], ["--topic|a b|-1|$HOME|--help|héllo", `${place}\nwarning\n`, 7]);
     assert.deepEqual(api.execs, [`/api/v1/namespaces/${settings.namespace.name}/pods/kafka-1/exec`]);

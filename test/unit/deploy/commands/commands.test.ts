@@ -145,7 +145,7 @@ describe("commands", function () {
       );
       assert.match(
         (await runCommandInProcess("backup", ["list", "--stack", file, "--namespace", "kafka"])).stderr,
-        /cannot be used with option '--stack/,
+        /cannot be used with option '-s, --stack/,
       );
       api.disturb = () => 403;
       assert.match(

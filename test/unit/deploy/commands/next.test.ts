@@ -56,7 +56,7 @@ describe("the next step of a long change", () => {
     );
     assert.throws(
       () => selectNextStep(all, { name: "security", back: true }),
-      /Apply it first: .* next <stack> security$/,
+      /Apply it first: .* migrate <stack> security$/,
     );
     const before = readFileSync(file, "utf8");
     await applyProcedureStep("test", step(), () => Promise.resolve(), file);
@@ -91,7 +91,7 @@ describe("the next step of a long change", () => {
     const all = readProcedureStatuses("test", applied, "plaintext", file);
     assert.throws(
       () => selectNextStep(all, { name: "securty" }),
-      /found "securty", expected one of security, quorum, upgrade/,
+      /"securty", expected one that applies to this stack: security, quorum, upgrade/,
     );
     assert.throws(() => selectNextStep(all, { name: "security" }), /there is no step to take/);
     assert.throws(() => readProcedureStatuses("test", undefined, undefined, file), /was never brought up/);

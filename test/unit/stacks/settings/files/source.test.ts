@@ -256,8 +256,11 @@ describe("settings from command lines", function () {
   it("check exits 0 with warnings, 1 with errors, and prints them for people or as JSON", async () => {
     const fine = await cli("check", "prod");
     assert.equal(fine.status, 0, fine.stderr);
-    assert.match(fine.stdout, /^warning {2}rackAwareness\.enabled {2}\[prod-without-zones\]\n {2}found {5}false\n/m);
-    assert.match(fine.stdout, /settings are fine, 3 warnings\n/);
+    assert.match(
+      fine.stdout,
+      /^warning: .*\n {2}\[prod-without-zones\] rackAwareness\.enabled .*\n {2}Found: +false\n/m,
+    );
+    assert.match(fine.stdout, /The settings are valid, with 3 warnings\.\n/);
     const bad = await cli(
       "check",
       "dev",
@@ -289,13 +292,13 @@ describe("settings from command lines", function () {
     );
     const bad = await cli("explain", "dev", "--set", "kafka.replicas=0");
     assert.equal(bad.status, 1);
-    assert.match(bad.stdout, /[1-9] errors?,/);
+    assert.match(bad.stdout, /[1-9] errors? and /);
   });
 
   it("says how to call it", async () => {
     assert.match((await cli("--help")).stdout, /check.*explain/s);
     const nothing = await cli("check");
     assert.notEqual(nothing.status, 0);
-    assert.match(nothing.stderr, /name a stack, or --preset/);
+    assert.match(nothing.stderr, /name a stack, or use --preset/);
   });
 });
