@@ -86,13 +86,23 @@ export function formatObjectsByKind(steps: readonly Step[]): string[] {
   );
 }
 
+/** Identifies a ConfigMap whose name ends in the digest of its content, such as the agent's, across its versions. */
+function versionedConfigMapKey(step: Step): string | undefined {
+  const [, stem] = /^(ConfigMap .+)-[0-9a-f]{8}$/.exec(formatObjectLabel(step)) ?? [];
+  return stem === undefined ? undefined : stem + formatLocation(step);
+}
+
 /**
  * Lists everything that a plan deletes. A deleted namespace stands for its objects. Generated passwords are left out,
- * because they exist only in the state and in Secrets.
+ * because they exist only in the state and in Secrets. So is a ConfigMap that only makes way for its next version.
  */
 export function formatDeletedObjects(steps: readonly Step[]): string[] {
   const namespaces = deletedNamespaces(steps);
-  const deleted = changedResources(steps).filter(({ op, type }) => op === "delete" && !type.startsWith("random:"));
+  const renewed = new Set(steps.flatMap((step) => (step.op === "create" ? (versionedConfigMapKey(step) ?? []) : [])));
+  const deleted = changedResources(steps).filter(
+    (step) =>
+      step.op === "delete" && !step.type.startsWith("random:") && !renewed.has(versionedConfigMapKey(step) ?? ""),
+  );
   return [
     ...deleted
       .filter(({ type }) => type === NAMESPACE_RESOURCE_TYPE)

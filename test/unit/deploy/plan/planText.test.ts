@@ -188,6 +188,17 @@ Warnings:
       assert.equal(new Set(text.match(/a-secret-with-a-long-name-\d+/g)).size, names.length);
   });
 
+  it("does not list a ConfigMap as deleted that its next version replaces", () => {
+    const steps = [
+      object("create", "ConfigMap kafka-agent-1111bbbb"),
+      object("delete", "ConfigMap kafka-agent-0000aaaa"),
+      object("delete", "ConfigMap plugin-0000aaaa"),
+    ];
+    assert.deepEqual(linesOf(planOf(steps), "Objects that are deleted"), [
+      "ConfigMap plugin-0000aaaa in namespace kafka",
+    ]);
+  });
+
   it("lists a few objects if nothing else explains the plan", () => {
     assert.match(formatDeployPlan(planOf([object("create", "Service kafka-1")])), /^ {2}\+ Service kafka-1$/m);
   });

@@ -8,7 +8,7 @@ import type { Activity, Message, Step, UpResult } from "../../../../deploy/engin
 import { openStepDurationCache } from "../../../../deploy/engine/stepTimes.ts";
 import { formatDeployClosing, formatDestroyClosing } from "../../../../deploy/progress/closing.ts";
 import { type ProgressOptions, startProgressDisplay } from "../../../../deploy/progress/liveProgress.ts";
-import { reportSetupTo } from "../../../../deploy/start/setupProgress.ts";
+import { isAboutMissingNode, reportSetupTo } from "../../../../deploy/start/setupProgress.ts";
 import { clusterStartupSteps } from "../../../../local/cluster/up.ts";
 import { renderTerminal } from "../../../support/processes/terminalScreen.ts";
 
@@ -226,6 +226,13 @@ describe("the progress display", () => {
       `  certificates-issuer: ${KEY_PAIR}`,
       "  created Issuer certificates-issuer (1.0 s)",
     ]);
+  });
+
+  it("tells the warnings about a node that is still starting from those about the stack", () => {
+    const isHidden = (text: string): boolean =>
+      isAboutMissingNode({ kind: "message", message: { severity: "warning", text } });
+    assert.equal(isHidden("No node for pod shop/kafka-0: no nodes available to schedule pods."), true);
+    assert.equal(isHidden("The stack has one broker."), false);
   });
 
   it("leaves no line for the routine start of the local cluster, but keeps builds and fallbacks", () => {
