@@ -5,7 +5,7 @@
 
 import { UnsupportedApiError } from "@platformatic/kafka";
 import { chunkBySize } from "../../../kafka/client/chunks.ts";
-import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import type { KafkaClusterClient, KafkaResponse } from "../../../kafka/client/connection.ts";
 import {
   fetchAvailableOffsetsAtTime,
   LATEST_TIMESTAMP,
@@ -51,14 +51,15 @@ export interface ClusterMetricsSnapshot {
   readonly ends: ReadonlyMap<string, number>;
 }
 
-type Metadata = Awaited<ReturnType<typeof fetchMetadata>>;
+type Metadata = KafkaResponse<"Metadata">;
 type Broker = Metadata["brokers"][number];
 
 const GROUPS_PER_REQUEST = 200;
 /** The members of a share group share the records of a partition and commit no offsets. */
 const SHARE_GROUP_TYPE = "share";
 
-const fetchMetadata = (cluster: KafkaClusterClient) => cluster.call("any", "Metadata", null, false, false);
+const fetchMetadata = (cluster: KafkaClusterClient): Promise<Metadata> =>
+  cluster.call("any", "Metadata", null, false, false);
 
 /**
  * Polls the cluster once.
