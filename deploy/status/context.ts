@@ -51,7 +51,7 @@ export function createStatusContext(target: StatusTarget): StatusContext {
     skip: (what) => (error) => {
       unseen.push({ what, reason: describeFailure(error) });
     },
-    kubectl: (words) => ["kubectl", ...kubectlFlags(access), "-n", namespace, words].join(" "),
+    kubectl: (words) => ["kubectl", ...kubectlFlags(access, flags), "-n", namespace, words].join(" "),
     command: (name, words) => commandLine([name, stack, words, flags].filter(Boolean).join(" ")),
     podOf: (id) =>
       id < firstController
@@ -68,7 +68,9 @@ export function describeFailure(error: unknown): string {
 }
 
 /** Omits a kubeconfig that kubectl finds by itself, and a kubeconfig that is not a single plain path. */
-function kubectlFlags({ kubeconfig, context }: KubeconfigSource): string[] {
+function kubectlFlags({ kubeconfig, context }: KubeconfigSource, flags = ""): string[] {
+  // kubectl has the same flags. The access itself may refer to a temporary kubeconfig that stands for them.
+  if (/^--(?:kubeconfig|context) /.test(flags)) return [flags];
   const isNeeded = kubeconfig !== defaultKubeconfigPath() && /^[\w./~@-]+$/.test(kubeconfig);
   return [...(isNeeded ? ["--kubeconfig", kubeconfig] : []), ...(context ? ["--context", context] : [])];
 }

@@ -1,4 +1,5 @@
 /** Collects the status of a stack from Kubernetes, Kafka and the Pulumi state at the same time. It changes nothing. */
+import type { V1Pod } from "@kubernetes/client-node";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import { BrokerUnreachableError, isAccessError } from "../cluster/direct/errors.ts";
@@ -87,7 +88,17 @@ export async function collectStatus(
       ? [await explainAbsence(context, deployment !== undefined)]
       : [...findProblems(facts, context), ...explainKafkaFailures(kafka, nodes, context)];
   const health = problems.length > 0 ? "unhealthy" : kafka.metadata ? "healthy" : "unknown";
-  return { health, ...facts, problems, warnings: findWarnings(facts, context), unseen: [...context.unseen] };
+  const warnings = [...findOtherEnvironment(workloads.pods, context), ...findWarnings(facts, context)];
+  return { health, ...facts, problems, warnings, unseen: [...context.unseen] };
+}
+
+/** Stacks in different clusters often share a namespace's name, so the wrong context may well have healthy brokers. */
+function findOtherEnvironment(pods: readonly V1Pod[], { stack, settings }: StatusContext): StatusFinding[] {
+  const { environment } = settings;
+  const found = pods.flatMap((pod) => (nodeRoleOf(pod) && pod.metadata?.labels?.["kafka-platform/environment"]) ?? []);
+  if (found.length === 0 || found.includes(environment)) return [];
+  const message = `These brokers belong to environment ${found[0]}, but stack ${stack} is for ${environment}.`;
+  return [{ message, detail: "Select the stack's cluster with --context or --local." }];
 }
 
 async function explainAbsence(

@@ -222,6 +222,13 @@ describe("status", () => {
     assert.match(problem.command ?? "", / up shop --local$/);
   });
 
+  it("warns if the brokers belong to another environment", async () => {
+    for (const { metadata } of pods) Object.assign(metadata?.labels ?? {}, { "kafka-platform/environment": "prod" });
+    assert.deepEqual(messages((await read()).warnings), [
+      "These brokers belong to environment prod, but stack shop is for dev.",
+    ]);
+  });
+
   it("does not claim that there are no backups or changes if it may not look", async () => {
     api.forbidden.add("cronjobs").add("jobs");
     const text = formatStatus(await read());
@@ -279,6 +286,11 @@ describe("status", () => {
     );
     for (const command of ["migrate shop security --local", "rotate shop ca --local", "upgrade shop --local"])
       assert.ok(commands.includes(command), commands.join("\n"));
+  });
+
+  it("suggests kubectl commands for the cluster that the flags select", () => {
+    const { kubectl } = createStatusContext({ ...contextOf(), flags: "--context prod" });
+    assert.equal(kubectl("get pods"), "kubectl --context prod -n kafka get pods");
   });
 
   it("reports full disks, the disk guard, certificates, backups and components", async () => {
