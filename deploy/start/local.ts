@@ -190,13 +190,16 @@ export const localClusterRequirements = (
 /**
  * Returns the engine options for `--local`, and starts the local cluster if it is not running.
  * @param onCluster is called as soon as the cluster is known
+ * @param running a cluster to use as it is
  */
 export async function prepareLocalTarget(
   stack: string,
   say: (line: string) => void,
   onCluster?: (access: KubeconfigSource) => void,
+  running?: LocalCluster,
 ): Promise<EngineOptions> {
-  const cluster = await ensureLocalCluster(say, localClusterRequirements(tryLoadLocalSettings(stack), stack));
+  const cluster =
+    running ?? (await ensureLocalCluster(say, localClusterRequirements(tryLoadLocalSettings(stack), stack)));
   onCluster?.({ kubeconfig: cluster.kubeconfig });
   const engine = await ensureEngineForStack(stack, true, say);
   const missing = componentsOmittedLocally(stack, cluster);

@@ -118,7 +118,8 @@ function formatSummary(status: PlatformStatus, colors: Colors): string[] {
     status;
   const { nodes, changes, unseen } = status;
   if (nodes.length === 0) return [];
-  const hasSeen = (part: string): boolean => !unseen.some(({ what }) => what === part);
+  const hasSeen = (parts: RegExp): boolean => !unseen.some(({ what }) => parts.test(what));
+  const hasSeenChanges = partitions !== undefined && hasSeen(/restarts|Jobs|reassignments|changes/);
   const rows: readonly (readonly [label: string, text: string | undefined])[] = [
     ["Kafka", version && `${version}, ${security}`],
     ...quorums.map(
@@ -126,15 +127,15 @@ function formatSummary(status: PlatformStatus, colors: Colors): string[] {
     ),
     ["Partitions", partitions && formatPartitions(partitions, colors)],
     ["Throttling", throttling && formatThrottling(throttling, colors)],
-    ["Largest lag", lag && formatLag(lag)],
+    ["Largest lag", lag && `${formatLag(lag)}${hasSeen(/\blag\b|consumer groups/) ? "" : "; incomplete"}`],
     ["Certificates", formatCertificates(certificates, checkedAt)],
     ...backups.map(
       (backup) =>
         [backup.kind === "metadata" ? "Last backup" : "Last archive", formatBackup(backup, checkedAt)] as const,
     ),
-    ["Last backup", backups.length === 0 && hasSeen("backups") ? "none, backups are not enabled" : undefined],
+    ["Last backup", backups.length === 0 && hasSeen(/backups/) ? "none, backups are not enabled" : undefined],
     ["Components", components.map(({ name, ready, replicas }) => `${name} ${ready}/${replicas}`).join(", ")],
-    ["Under way", changes.length === 0 && unseen.length === 0 ? "no changes" : undefined],
+    ["Under way", changes.length === 0 && hasSeenChanges ? "no changes" : undefined],
   ];
   return alignTableRows(rows.flatMap(([label, text]) => (text ? [[label, text]] : [])));
 }

@@ -1,5 +1,5 @@
 /** Lists the brokers, controllers and ZooKeeper members as Kubernetes sees them, including pods that are missing. */
-import type { V1Node, V1Pod } from "@kubernetes/client-node";
+import { ApiException, type V1Node, type V1Pod } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { ZONE_LABEL } from "../../components/shared/pod.ts";
 import { listStatefulNodeSets } from "../../components/statefulNodes.ts";
@@ -14,13 +14,19 @@ import type { ContainerExit, NodeRole, NodeStatus } from "./report.ts";
 import { diagnoseUnreadyPod } from "./unreadyPods.ts";
 import { nodeRoleOf, type Workloads } from "./workloads.ts";
 
+export const ZONES = "zones";
 const ROLE_BY_SECTION = { kafka: "broker", controllers: "controller", zookeeper: "zookeeper" } as const;
 
 export async function readNodes(context: StatusContext, pods: readonly V1Pod[]): Promise<NodeStatus[]> {
   const hosts = new Map<string, Promise<V1Node | undefined>>();
   // An account that is limited to the namespace may not read Kubernetes nodes.
+  const skipZones = (error: unknown): undefined => {
+    const isForbidden = error instanceof ApiException && error.code === 403;
+    if (isForbidden && !context.unseen.some(({ what }) => what === ZONES))
+      context.skip(ZONES)(new Error("Your Kubernetes account needs the permission to get nodes."));
+  };
   const readHost = (name: string): Promise<V1Node | undefined> => {
-    const host = hosts.get(name) ?? context.kubernetes.core.readNode({ name }).catch(() => undefined);
+    const host = hosts.get(name) ?? context.kubernetes.core.readNode({ name }).catch(skipZones);
     hosts.set(name, host);
     return host;
   };

@@ -10,7 +10,7 @@ import { createStatusContext, describeFailure, type StatusContext } from "./cont
 import { type Deployment, readDeployment } from "./deployed.ts";
 import { findProblems, findWarnings, type StatusFacts } from "./findings.ts";
 import { type KafkaView, readKafka } from "./kafka.ts";
-import { listMissingNodes, readNodes } from "./nodes.ts";
+import { listMissingNodes, readNodes, ZONES } from "./nodes.ts";
 import { countReplicas, summarizePartitions } from "./partitions.ts";
 import { readZooKeeperQuorum } from "./quorum.ts";
 import type { ChangeStatus, NodeStatus, PlatformStatus, StatusFinding, ThrottlingStatus } from "./report.ts";
@@ -89,7 +89,10 @@ export async function collectStatus(
       : [...findProblems(facts, context), ...explainKafkaFailures(kafka, nodes, context)];
   const health = problems.length > 0 ? "unhealthy" : kafka.metadata ? "healthy" : "unknown";
   const warnings = [...findOtherEnvironment(workloads.pods, context), ...findWarnings(facts, context)];
-  return { health, ...facts, problems, warnings, unseen: [...context.unseen] };
+  // The brokers' racks stand in for the zones of the Kubernetes nodes.
+  const hasZones = nodes.some(({ zone }) => zone !== undefined);
+  const unseen = context.unseen.filter(({ what }) => what !== ZONES || !hasZones);
+  return { health, ...facts, problems, warnings, unseen };
 }
 
 /** Stacks in different clusters often share a namespace's name, so the wrong context may well have healthy brokers. */

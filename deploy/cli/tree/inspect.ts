@@ -1,8 +1,26 @@
 /** The commands that report on a running platform. */
 import { Argument } from "commander";
 import type { CommandDefinition, CommandSection } from "../definition.ts";
-import { CLUSTER_OPTIONS, JSON_OPTION } from "../options.ts";
+import { CLUSTER_OPTIONS, countOption, JSON_OPTION } from "../options.ts";
 import { CONSUMER_GROUPS } from "./consumerGroups.ts";
+
+const status: CommandDefinition = {
+  name: "status",
+  summary: "Show the platform's health, and what is wrong",
+  details:
+    "status shows the brokers and controllers, the quorum, partitions, disks, throttling, consumer lag, certificates, backups " +
+    "and changes that are under way. It only reads, and also works while brokers are down. " +
+    "It exits with 10 if the platform is unhealthy, and with 1 if the pods are ready but Kafka could not be asked.",
+  stack: {},
+  options: [
+    countOption("--timeout <seconds>", "the time that a broker or the API server gets to respond (default: 4)"),
+    JSON_OPTION,
+    ...CLUSTER_OPTIONS,
+  ],
+  examples: ["status shop", "status dev --local", "status shop --json"],
+  page: "status.md",
+  load: async () => (await import("../../commands/status.ts")).runStatus,
+};
 
 export const verify: CommandDefinition = {
   name: "verify",
@@ -39,6 +57,7 @@ export const topicDescribe: CommandDefinition = {
 export const INSPECT: CommandSection = {
   title: "Inspect",
   commands: [
+    status,
     verify,
     connections,
     {

@@ -1,7 +1,7 @@
 /** Resolves and prints the cluster and the namespace, for commands that do not need the Pulumi engine. */
 import type { Settings } from "../../../components/settings.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
-import { ensureLocalCluster, findLocalCluster, isApiServerListening } from "../../../local/index.ts";
+import { ensureLocalCluster, findLocalCluster, isApiServerListening, type LocalCluster } from "../../../local/index.ts";
 import { createKubernetesClient } from "../../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
 import { listPodsByApp } from "../../cluster/cluster.ts";
@@ -38,13 +38,16 @@ const DEFAULT_NAMESPACE = "kafka";
 const NO_REQUIREMENTS = { images: [], certManager: false };
 
 /** A running cluster is used as it is, so that a command that only reads does not wait for a `start` beside it. */
-async function resolveLocalAccess(): Promise<KubeconfigSource> {
-  const { kubeconfig } = findLocalCluster() ?? {};
-  if (kubeconfig === undefined)
+export async function resolveLocalCluster(): Promise<LocalCluster> {
+  const cluster = findLocalCluster();
+  if (cluster === undefined)
     throw new Error(`There is no local cluster. Create one with \`${commandLine("start <stack>")}\`.`);
-  if (await isApiServerListening(kubeconfig)) return { kubeconfig };
-  return { kubeconfig: (await ensureLocalCluster(printStderr, NO_REQUIREMENTS)).kubeconfig };
+  return (await isApiServerListening(cluster.kubeconfig)) ? cluster : ensureLocalCluster(printStderr, NO_REQUIREMENTS);
 }
+
+const resolveLocalAccess = async (): Promise<KubeconfigSource> => ({
+  kubeconfig: (await resolveLocalCluster()).kubeconfig,
+});
 
 /** Returns a stack's settings and the access to its cluster, and prints what they are. */
 export async function resolveStackCluster(stack: string, flags: ClusterFlags): Promise<StackTarget> {

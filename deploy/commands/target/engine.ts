@@ -12,6 +12,7 @@ import { loadStackSettings } from "../../stackSettings.ts";
 import { prepareKubeconfigTarget, prepareLocalTarget, resolveStateFolder } from "../../start/local.ts";
 import { workingCopyName } from "../../start/workingCopy.ts";
 import { printStderr } from "../output.ts";
+import { resolveLocalCluster } from "./cluster.ts";
 import { overrideContext } from "./contextOverride.ts";
 import { type ClusterFlags, formatClusterFlags, selectCluster } from "./flags.ts";
 import { describeStateBackend, findStateBackend, folderHoldsStack } from "./stateBackend.ts";
@@ -72,10 +73,15 @@ function selectClusterByFlags(
   return { env: { KUBECONFIG }, target: formatClusterFlags(flags) };
 }
 
+interface EngineTargetFlags extends ClusterFlags {
+  /** Set by a command that starts no pods, so that it neither prepares the local cluster nor waits for a `start`. */
+  readonly readsOnly?: boolean;
+}
+
 /** @param isAnnounced whether the command has already printed its target */
 export async function resolveEngineTarget(
   stack: string,
-  flags: ClusterFlags,
+  flags: EngineTargetFlags,
   isAnnounced = false,
 ): Promise<EngineTarget> {
   const settings = tryLoadSettings(stack);
@@ -88,9 +94,11 @@ export async function resolveEngineTarget(
     // A typo must not start a cluster.
     requireStackFile(stack);
     let context = "";
-    const engine = await prepareLocalTarget(stack, printStderr, (access) => {
+    const onCluster = (access: KubeconfigSource): void => {
       context = announce(access, "of the local cluster");
-    });
+    };
+    const running = flags.readsOnly ? await resolveLocalCluster() : undefined;
+    const engine = await prepareLocalTarget(stack, printStderr, onCluster, running);
     return { engine, context };
   }
   if (flags.kubeconfig !== undefined) {

@@ -141,7 +141,10 @@ describe("status", () => {
     });
     const status = await read();
     assert.deepEqual(messages(status.problems), ["kafka-1 is not ready: Kafka does not respond."]);
-    assert.match(formatStatus(status), /^Largest lag {2}1,200 records, group billing on orders \(no members\)$/m);
+    assert.match(
+      formatStatus(status),
+      /^Largest lag {2}1,200 records, group billing on orders \(no members\); incomplete$/m,
+    );
     assert.deepEqual(
       status.unseen.map(({ what }) => what),
       ["the lag in 1 partition", "the disk and consumer groups of kafka-1"],
@@ -230,10 +233,12 @@ describe("status", () => {
   });
 
   it("does not claim that there are no backups or changes if it may not look", async () => {
-    api.forbidden.add("cronjobs").add("jobs");
+    api.forbidden.add("cronjobs").add("jobs").add("nodes");
+    for (const { spec } of pods) Object.assign(spec ?? {}, { nodeName: "worker" });
     const text = formatStatus(await read());
     assert.doesNotMatch(text, /Last backup|Under way/);
     assert.match(text, /^ {2}Backups\n {4}Your Kubernetes account needs the permission to list cronjobs/m);
+    assert.match(text, /^ {2}Zones\n {4}Your Kubernetes account needs the permission to get nodes\.$/m);
   });
 
   it("is unhealthy if ready pods do not respond, but unknown if the account may not ask them", async () => {
