@@ -128,8 +128,8 @@ describe("teams that declare their own topics", function () {
       const deletion = affected?.changes.find(({ kind, subject }) => kind === "topic-deleted" && subject === ORDERS);
       const group = deletion?.clients.find(({ name }) => name === "shop.reports");
       assert.deepEqual([group?.team, group?.members], ["shop", 1], JSON.stringify(affected));
-      const user = affected?.changes.find(({ kind }) => kind === "access")?.clients[0];
-      assert.deepEqual([user?.name, user?.team], ["shop.checkout", "shop"]);
+      const access = affected?.changes.find(({ kind, subject }) => kind === "access" && subject === "shop.checkout");
+      assert.equal(access?.clients[0]?.team, "shop");
     } finally {
       await reader.stop();
     }
