@@ -7,6 +7,16 @@ export function parsePositiveIntOption(text: string): number {
   return Number(text);
 }
 
+const MAX_SECONDS = 3_600;
+
+export const parseSecondsOption =
+  (least: number) =>
+  (text: string): number => {
+    if (!/^\d+$/.test(text) || Number(text) < least || Number(text) > MAX_SECONDS)
+      throw new InvalidArgumentError(`Expected a whole number from ${least} to ${MAX_SECONDS}.`);
+    return Number(text);
+  };
+
 /** Collects the values of an option that may be repeated. */
 export const collectValues = (text: string, previous: readonly string[] = []): string[] => [...previous, text];
 
@@ -57,6 +67,11 @@ export const SETTINGS_OPTIONS = [
 
 export const PARALLEL_OPTION = countOption("--parallel <n>", "change at most this many resources at a time");
 
+export const LOOKUP_SECONDS_OPTION = new Option(
+  "--lookup-seconds <n>",
+  "how long to ask the brokers who is affected; 0 skips that (default: 10)",
+).argParser(parseSecondsOption(0));
+
 /** `--allow-data-loss` includes this released option. */
 const CONFIRM_REPLACE_OPTION = new Option("--confirm-replace").hideHelp();
 
@@ -65,6 +80,7 @@ export const DEPLOYMENT_OPTIONS = [
   ...CONFIRMATION_OPTIONS,
   DATA_LOSS_OPTION,
   CONFIRM_REPLACE_OPTION,
+  LOOKUP_SECONDS_OPTION,
   PARALLEL_OPTION,
   VERBOSE_OPTION,
   JSON_OPTION,

@@ -41,10 +41,6 @@ export const PART_TITLES = {
   standingWarnings: "Warnings about unchanged settings",
 } as const;
 
-/** Whether the plan closes a listener. */
-export const planClosesListener = ({ warnings }: OperationResult): boolean =>
-  warnings.some(({ text }) => text.includes("[clients-cut-off]"));
-
 /** A new stack is pointed out, because using the wrong backend looks the same. */
 function newStackLines({ steps, newStackPlan = [] }: OperationResult): string[] {
   const isEmpty = steps.some(({ op, type }) => op === "create" && type === "pulumi:pulumi:Stack");

@@ -1,7 +1,7 @@
 /** The commands that report on a running platform. */
-import { Argument } from "commander";
+import { Argument, Option } from "commander";
 import type { CommandDefinition, CommandSection } from "../definition.ts";
-import { CLUSTER_OPTIONS, countOption, JSON_OPTION } from "../options.ts";
+import { CLUSTER_OPTIONS, countOption, JSON_OPTION, parseSecondsOption } from "../options.ts";
 import { CONSUMER_GROUPS } from "./consumerGroups.ts";
 
 const status: CommandDefinition = {
@@ -36,10 +36,18 @@ export const verify: CommandDefinition = {
 export const connections: CommandDefinition = {
   name: "connections",
   summary: "List the connected clients of each listener",
+  details:
+    "Each client is shown with its team and contact. " +
+    "--old-clients switches the brokers' request log on while it watches, which needs no restart.",
   stack: {},
-  options: [JSON_OPTION, ...CLUSTER_OPTIONS],
-  examples: ["connections shop"],
-  page: "runbooks/kafka-operations.md",
+  options: [
+    new Option("--old-clients", "watch for the clients that Kafka 4 would disconnect"),
+    new Option("--seconds <n>", "how long --old-clients watches (default: 30)").argParser(parseSecondsOption(1)),
+    JSON_OPTION,
+    ...CLUSTER_OPTIONS,
+  ],
+  examples: ["connections shop", "connections shop --old-clients --seconds 60"],
+  page: "affected-clients.md",
   load: async () => (await import("../../commands/connections.ts")).runConnections,
 };
 

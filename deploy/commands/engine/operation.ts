@@ -15,6 +15,7 @@ export interface OperationInput extends StackInput, ConfirmationFlags, OutputFla
   readonly expectNoChanges?: boolean;
   readonly refresh?: boolean;
   readonly parallel?: number;
+  readonly lookupSeconds?: number;
 }
 
 export interface PreparedOperation {
@@ -25,13 +26,14 @@ export interface PreparedOperation {
 
 /** Prints the target, and returns the options for one of the engine's operations. */
 export async function prepareOperation(input: OperationInput, isAnnounced = false): Promise<PreparedOperation> {
-  const { stack, expectNoChanges, refresh, parallel } = input;
+  const { stack, expectNoChanges, refresh, parallel, lookupSeconds } = input;
   const { engine, context } = await resolveEngineTarget(stack, input, isAnnounced);
   const options = {
     ...engine,
     ...(expectNoChanges ? { expectNoChanges } : {}),
     ...(refresh ? { refresh } : {}),
     ...(parallel === undefined ? {} : { parallel }),
+    lookupSeconds,
     signal: createStopSignal(),
   };
   return { options, context };

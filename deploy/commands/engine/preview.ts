@@ -2,12 +2,10 @@
 import { resolve } from "node:path";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { EXIT_CODES } from "../../cli/exitCodes.ts";
-import { connections, formatClientTcpConnections } from "../../cluster/connections.ts";
-import { type EngineOptions, requireStackFile } from "../../engine/engine.ts";
+import { requireStackFile } from "../../engine/engine.ts";
 import * as operations from "../../engine/operations.ts";
-import { CancelledError, type OperationResult, review, reviewMarkdown } from "../../index.ts";
+import { CancelledError, review, reviewMarkdown } from "../../index.ts";
 import { losses } from "../../plan/notices.ts";
-import { planClosesListener } from "../../plan/planParts.ts";
 import { formatReleasePreview, previewRelease, releasePreviewToJson } from "../../release/preview.ts";
 import { withOverriddenSettings } from "../../settingsOverrides.ts";
 import { printResult, printStderr } from "../output.ts";
@@ -20,19 +18,6 @@ interface PreviewInput extends OperationInput {
   readonly set?: readonly string[];
   readonly release?: string;
   readonly markdown?: boolean;
-}
-
-/** Lists the clients that this plan disconnects. The list is only informational, so a failed query is not an error. */
-export async function describeCutOffClients(
-  stack: string,
-  plan: OperationResult,
-  engine: EngineOptions,
-): Promise<string> {
-  if (!planClosesListener(plan)) return "";
-  const found = await connections(stack, engine).catch(() => undefined);
-  const closing = found?.filter(({ closes }) => closes);
-  if (closing === undefined) return "\nThe clients of the listener that closes could not be read.";
-  return `\nConnected to the listener that closes:\n${formatClientTcpConnections(closing)}`;
 }
 
 /** Converts parsed flags back to arguments. */
@@ -63,7 +48,7 @@ async function runReleasePreview(release: string, input: PreviewInput): Promise<
   const { stack, set, refresh, expectNoChanges, parallel, markdown, json } = input;
   // Checks that the stack file exists before starting an install that takes a minute.
   requireStackFile(stack);
-  // Earlier releases have no --verbose, so it is not passed on.
+  // Earlier releases have neither --verbose nor --lookup-seconds, so those are not passed on.
   const flags = toCliArgs({ set, refresh, expectNoChanges, parallel, markdown, json });
   const args = [stack, ...flags, ...(await selectClusterForRelease(input))];
   const project = { cwd: PROJECT_ROOT, signal: createStopSignal() };
@@ -87,8 +72,7 @@ async function printPreview(input: PreviewInput, options: operations.DeployOptio
     return;
   }
   const plan = await operations.preview(stack, options);
-  const clients = input.json ? "" : await describeCutOffClients(stack, plan, options);
-  printResult({ ...losses(plan), ...plan }, formatPlanFor(process.stdout, plan, input) + clients, input);
+  printResult({ ...losses(plan), ...plan }, formatPlanFor(process.stdout, plan, input), input);
 }
 
 export async function runPreview(input: PreviewInput): Promise<void> {

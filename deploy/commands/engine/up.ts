@@ -21,7 +21,6 @@ import {
   prepareOperation,
   withLiveProgress,
 } from "./operation.ts";
-import { describeCutOffClients } from "./preview.ts";
 
 export interface UpInput extends OperationInput {
   readonly confirmReplace?: boolean;
@@ -36,7 +35,7 @@ async function previewAndConfirm(input: UpInput, { options, context }: PreparedO
   const { stack, dryRun } = input;
   const plan = await operations.preview(stack, options);
   const stream = dryRun ? process.stdout : process.stderr;
-  const text = formatPlanFor(stream, plan, input) + (await describeCutOffClients(stack, plan, options));
+  const text = formatPlanFor(stream, plan, input);
   if (dryRun) {
     printResult({ ...losses(plan), ...plan }, text, input);
     throw new DryRunEnd();
