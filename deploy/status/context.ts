@@ -9,6 +9,9 @@ import { defaultKubeconfigPath, type KubeconfigSource } from "../../stacks/apiSe
 import { withBrokerClient } from "../cluster/direct/brokerClient.ts";
 import type { UnseenPart } from "./report.ts";
 
+/** Without the API server there is no status at all, and its first request includes the time of a credential plugin. */
+const MIN_API_TIMEOUT_MS = 20_000;
+
 export interface StatusTarget {
   readonly stack: string;
   readonly access: KubeconfigSource;
@@ -16,7 +19,7 @@ export interface StatusTarget {
   readonly settings: Settings;
   /** The flags that select the same cluster, such as `--local`. */
   readonly flags?: string | undefined;
-  /** The time that one request may take. */
+  /** The time that a broker or a sidecar gets to respond. */
   readonly timeoutMs: number;
 }
 
@@ -42,11 +45,12 @@ export function createStatusContext(target: StatusTarget): StatusContext {
   const unseen: UnseenPart[] = [];
   const firstController = firstNodeId("controllers");
   const timeouts = { timeoutMs: 3 * timeoutMs, connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
+  const kubernetes = createKubernetesClient(access, { timeoutMs: Math.max(timeoutMs, MIN_API_TIMEOUT_MS), retryMs: 1_000 });
   return {
     ...target,
     namespace,
-    kubernetes: createKubernetesClient(access, { timeoutMs, retryMs: 1_000 }),
-    withBrokers: (work) => withBrokerClient(target, work, timeouts),
+    kubernetes,
+    withBrokers: (work) => withBrokerClient(target, work, { ...timeouts, kubernetes }),
     unseen,
     skip: (what) => (error) => {
       unseen.push({ what, reason: describeFailure(error) });

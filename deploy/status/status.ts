@@ -14,13 +14,13 @@ import { listMissingNodes, readNodes, ZONES } from "./nodes.ts";
 import { countReplicas, summarizePartitions } from "./partitions.ts";
 import { readZooKeeperQuorum } from "./quorum.ts";
 import type { ChangeStatus, NodeStatus, PlatformStatus, StatusFinding, ThrottlingStatus } from "./report.ts";
-import { nodeRoleOf, readWorkloads } from "./workloads.ts";
+import { listPlatformPods, nodeRoleOf, readWorkloads } from "./workloads.ts";
 
 const DEFAULT_TIMEOUT_MS = 4_000;
 const ROLE_ORDER: readonly NodeStatus["role"][] = ["broker", "controller", "zookeeper"];
 
 export interface StatusOptions extends EngineOptions {
-  /** The time that a broker or the API server gets to respond. Defaults to 4 seconds. */
+  /** The time that a broker gets to respond. Defaults to 4 seconds. */
   readonly timeoutMs?: number | undefined;
 }
 
@@ -41,15 +41,18 @@ export async function collectStatus(
   readingDeployment: Promise<Deployment | undefined>,
 ): Promise<PlatformStatus> {
   const { stack, namespace, skip } = context;
-  const readKubernetes = async () => {
-    const workloads = await readWorkloads(context);
-    const existing = await readNodes(context, workloads.pods);
-    return { workloads, existing, ensemble: await readZooKeeperQuorum(context, sortNodes(existing)) };
+  const readingState = Promise.allSettled([readingDeployment]);
+  // This request goes first, because requests that start together would each run the kubeconfig's credential plugin.
+  const pods = await listPlatformPods(context);
+  const readServers = async () => {
+    const existing = await readNodes(context, pods);
+    return { existing, ensemble: await readZooKeeperQuorum(context, sortNodes(existing)) };
   };
-  const [{ workloads, existing, ensemble }, kafka, [state]] = await Promise.all([
-    readKubernetes(),
+  const [workloads, { existing, ensemble }, kafka, [state]] = await Promise.all([
+    readWorkloads(context, pods),
+    readServers(),
     readKafka(context),
-    Promise.allSettled([readingDeployment]),
+    readingState,
   ]);
   const deployment = state.status === "fulfilled" ? state.value : undefined;
   // A table of missing pods would hide that this may be the wrong cluster.
@@ -88,7 +91,7 @@ export async function collectStatus(
       ? [await explainAbsence(context, deployment !== undefined)]
       : [...findProblems(facts, context), ...explainKafkaFailures(kafka, nodes, context)];
   const health = problems.length > 0 ? "unhealthy" : kafka.metadata ? "healthy" : "unknown";
-  const warnings = [...findOtherEnvironment(workloads.pods, context), ...findWarnings(facts, context)];
+  const warnings = [...findOtherEnvironment(pods, context), ...findWarnings(facts, context)];
   // The brokers' racks stand in for the zones of the Kubernetes nodes.
   const hasZones = nodes.some(({ zone }) => zone !== undefined);
   const unseen = context.unseen.filter(({ what }) => what !== ZONES || !hasZones);
@@ -135,19 +138,22 @@ const isBrokerDown = (error: unknown): boolean => error instanceof BrokerUnreach
 function withBrokerView(node: NodeStatus, kafka: KafkaView, context: StatusContext): NodeStatus {
   const { pod, ready, zone } = node;
   const { metadata, brokers } = kafka;
-  const unready = (state: string, message: string) => ({
+  const unready = (state: string, reason: StatusFinding) => ({
     ready: false,
     state,
-    reason: { message, command: context.kubectl(`logs ${pod} -c kafka`) },
+    reason: { ...reason, command: context.kubectl(`logs ${pod} -c kafka`) },
   });
-  const hanging = unready("not responding", "Kafka does not respond");
+  const hanging = unready("not responding", {
+    message: "Kafka does not respond",
+    detail: "Kubernetes still reports the pod as ready. If your connection is slow, raise --timeout.",
+  });
   if (!metadata) return ready && isBrokerDown(kafka.error) ? { ...node, ...hanging } : node;
   const id = Number(/\d+$/.exec(pod)?.[0]);
   const registered = metadata.brokers.find(({ nodeId }) => nodeId === id);
   const { error, disk } = brokers.get(id) ?? {};
   const detailed = { ...node, zone: zone ?? registered?.rack ?? undefined, disk, ...countReplicas(metadata, id) };
   if (ready && !registered)
-    return { ...detailed, ...unready("fenced", "the controllers do not list the broker as alive") };
+    return { ...detailed, ...unready("fenced", { message: "the controllers do not list the broker as alive" }) };
   if (error === undefined) return detailed;
   context.skip(`the disk and consumer groups of ${pod}`)(error);
   return ready && !isAccessError(error) ? { ...detailed, ...hanging } : detailed;

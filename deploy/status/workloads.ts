@@ -38,12 +38,21 @@ interface CertificateList {
   }[];
 }
 
-/** @throws Error if the pods cannot be listed. All other objects are optional. */
-export async function readWorkloads(context: StatusContext): Promise<Workloads> {
+const PLATFORM_SELECTOR = Object.entries(platformPodSelector({}))
+  .map((label) => label.join("="))
+  .join();
+
+/** @throws Error if the pods cannot be listed */
+export async function listPlatformPods({ kubernetes, namespace }: StatusContext): Promise<V1Pod[]> {
+  const request = kubernetes.core.listNamespacedPod({ namespace, labelSelector: PLATFORM_SELECTOR });
+  return (await request.catch(explainForbidden("list pods", namespace))).items;
+}
+
+/** Objects that cannot be listed are recorded as not seen. */
+export async function readWorkloads(context: StatusContext, pods: readonly V1Pod[]): Promise<Workloads> {
   const { namespace, settings, kubernetes, skip } = context;
-  const { core, apps, batch, custom } = kubernetes;
-  const labels = Object.entries(platformPodSelector({})).map((label) => label.join("="));
-  const query = { namespace, labelSelector: labels.join() };
+  const { apps, batch, custom } = kubernetes;
+  const query = { namespace, labelSelector: PLATFORM_SELECTOR };
   const list = async <T>(
     resource: string,
     what: string,
@@ -53,8 +62,7 @@ export async function readWorkloads(context: StatusContext): Promise<Workloads> 
     return (await explained.catch(skip(what)))?.items ?? [];
   };
   const certificateQuery = { ...query, group: "cert-manager.io", version: "v1", plural: "certificates" };
-  const [{ items: pods }, statefulSets, deployments, jobs, cronJobs, certificates] = await Promise.all([
-    core.listNamespacedPod(query).catch(explainForbidden("list pods", namespace)),
+  const [statefulSets, deployments, jobs, cronJobs, certificates] = await Promise.all([
     list("statefulsets", "rolling restarts", apps.listNamespacedStatefulSet(query)),
     list("deployments", "components", apps.listNamespacedDeployment(query)),
     list("jobs", "running Jobs", batch.listNamespacedJob(query)),

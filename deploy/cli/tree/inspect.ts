@@ -13,7 +13,7 @@ const status: CommandDefinition = {
     "It exits with 10 if the platform is unhealthy, and with 1 if the pods are ready but Kafka could not be asked.",
   stack: {},
   options: [
-    countOption("--timeout <seconds>", "the time that a broker or the API server gets to respond (default: 4)"),
+    countOption("--timeout <seconds>", "the time that a broker gets to respond (default: 4)"),
     JSON_OPTION,
     ...CLUSTER_OPTIONS,
   ],

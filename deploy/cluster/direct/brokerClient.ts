@@ -7,7 +7,7 @@ import type { V1Pod } from "@kubernetes/client-node";
 import { Base, type Callback, type Connection, kGetBootstrapConnection, kGetConnection } from "@platformatic/kafka";
 import { type KafkaClusterClient, wrapLibraryClient } from "../../../kafka/client/connection.ts";
 import { formatDuration } from "../../../kafka/values/units.ts";
-import { createKubernetesClient } from "../../../stacks/apiServer/client.ts";
+import { createKubernetesClient, type KubernetesClient } from "../../../stacks/apiServer/client.ts";
 import type { DeployedStack } from "../adminPod.ts";
 import { listPodsByApp } from "../cluster.ts";
 import { BrokerConnections, CLIENT_ID } from "./brokerConnections.ts";
@@ -25,6 +25,8 @@ export interface BrokerClientOptions {
   readonly connectTimeoutMs?: number;
   /** The time that a broker gets to respond to one request. Defaults to 10 seconds. */
   readonly requestTimeoutMs?: number;
+  /** A client that has already logged in, so that a credential plugin does not run again. */
+  readonly kubernetes?: KubernetesClient;
   /** Stops the work early. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -75,11 +77,12 @@ export async function withBrokerClient<T>(
 
 function createConnections(
   { access, settings }: DeployedStack,
-  { timeoutMs, connectTimeoutMs = 5_000, requestTimeoutMs = 10_000 }: BrokerClientOptions & { timeoutMs: number },
+  options: BrokerClientOptions & { timeoutMs: number },
   signal: AbortSignal,
 ): BrokerConnections {
   const namespace = settings.namespace.name;
-  const { core, kubeconfig } = createKubernetesClient(access, { timeoutMs, retryMs: Math.min(timeoutMs, 1_000) });
+  const { timeoutMs, connectTimeoutMs = 5_000, requestTimeoutMs = 10_000 } = options;
+  const { core, kubeconfig } = options.kubernetes ?? createKubernetesClient(access, { timeoutMs, retryMs: Math.min(timeoutMs, 1_000) });
   let listed: { readonly at: number; readonly pods: Promise<V1Pod[]> } | undefined;
   const listPods = (): Promise<V1Pod[]> => {
     if (!listed || Date.now() - listed.at > POD_LIST_MAX_AGE_MS) {

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import type { V1Pod } from "@kubernetes/client-node";
 import { UnsupportedApiError } from "@platformatic/kafka";
@@ -248,6 +250,18 @@ describe("status", () => {
     const status = await readThroughPortForwards();
     assert.equal(status.health, "unknown");
     assert.match(formatStatus(status), /needs the permission to get and create pods\/portforward in namespace kafka/);
+  });
+
+  it("runs a slow credential plugin once, and does not count its time against the brokers", async () => {
+    const runs = join(temporaryFolder(), "runs");
+    const credential = JSON.stringify({ status: { token: "token", expirationTimestamp: inMs(HOUR_MS) } });
+    const exec = { command: "sh", args: ["-c", `echo run >> ${runs}; sleep 1; echo '${credential}'`] };
+    const kubeconfig = api.access.kubeconfig.replace('"user":{}', () => `"user":${JSON.stringify({ exec })}`);
+    api.forbidden.add("portforward");
+    const context = createStatusContext({ stack: "shop", access: { kubeconfig }, settings, timeoutMs: 800 });
+    const { unseen } = await collectStatus(context, Promise.resolve(undefined));
+    assert.match(unseen[0]?.reason ?? "", /pods\/portforward/);
+    assert.equal(readFileSync(runs, "utf8"), "run\n");
   });
 
   it("keeps the brokers' answers if the controllers do not respond", async () => {
