@@ -24,6 +24,6 @@ export async function runStatus(input: StatusInput): Promise<void> {
   const { stack, timeout } = input;
   const { engine } = await resolveEngineTarget(stack, { ...input, readsOnly: true });
   const result = await status(stack, { ...engine, timeoutMs: timeout && timeout * SECOND_MS });
-  printResult(result, formatStatus(result, colorsFor(process.stdout)), input);
+  printResult(result, formatStatus(result, colorsFor(process.stdout), process.stdout.columns), input);
   process.exitCode = EXIT_CODE_BY_HEALTH[result.health];
 }

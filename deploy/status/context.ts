@@ -45,7 +45,10 @@ export function createStatusContext(target: StatusTarget): StatusContext {
   const unseen: UnseenPart[] = [];
   const firstController = firstNodeId("controllers");
   const timeouts = { timeoutMs: 3 * timeoutMs, connectTimeoutMs: timeoutMs, requestTimeoutMs: timeoutMs };
-  const kubernetes = createKubernetesClient(access, { timeoutMs: Math.max(timeoutMs, MIN_API_TIMEOUT_MS), retryMs: 1_000 });
+  const kubernetes = createKubernetesClient(access, {
+    timeoutMs: Math.max(timeoutMs, MIN_API_TIMEOUT_MS),
+    retryMs: 1_000,
+  });
   return {
     ...target,
     namespace,

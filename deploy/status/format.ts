@@ -1,4 +1,5 @@
 /** Formats the status for the terminal. The verdict comes last, so that it stays visible below a long table. */
+import { wrap } from "../../components/shared/settings/problem.ts";
 import { groupBy, sum } from "../../kafka/values/lists.ts";
 import { alignTableRows, pluralize, summarizeList } from "../../kafka/values/messageText.ts";
 import { DAY_MS, formatBytes, HOUR_MS, MINUTE_MS, SECOND_MS } from "../../kafka/values/units.ts";
@@ -21,10 +22,11 @@ type Style = Colors["danger"];
 /** With more nodes than this, the output would no longer fit on one screen. */
 const MAX_SINGLE_NODES = 12;
 
-export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS): string {
+/** @param width the terminal's width, at which messages are wrapped */
+export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS, width?: number): string {
   const { changes, unseen, warnings } = status;
   const section = (title: string, findings: readonly StatusFinding[], style: Style = colors.heading): string[] =>
-    findings.length === 0 ? [] : [style(title), ...formatFindings(findings, colors)];
+    findings.length === 0 ? [] : [style(title), ...formatFindings(findings, colors, width)];
   const notSeen = [...groupBy(unseen, ({ reason }) => reason)].map(([reason, parts]) => ({
     message: capitalize(parts.map(({ what }) => what).join("; ")),
     detail: reason,
@@ -35,17 +37,18 @@ export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS)
     section("Under way", changes),
     section("Not seen", notSeen, colors.warning),
     section("Warnings", warnings, colors.warning),
-    [formatVerdict(status, colors), ...formatFindings(status.problems, colors)],
+    [formatVerdict(status, colors), ...formatFindings(status.problems, colors, width)],
   ]
     .filter((lines) => lines.length > 0)
     .map((lines) => lines.join("\n"))
     .join("\n\n");
 }
 
-const formatFindings = (findings: readonly StatusFinding[], { faint }: Colors): string[] =>
+/** A command is never wrapped, so that it can be pasted. */
+const formatFindings = (findings: readonly StatusFinding[], { faint }: Colors, width: number | undefined): string[] =>
   findings.flatMap(({ message, detail, command }) => [
-    `  ${message}`,
-    ...(detail ? [`    ${detail}`] : []),
+    wrap("  ", message, 4, width),
+    ...(detail ? [wrap("    ", detail, 6, width)] : []),
     ...(command ? [`    ${faint(command)}`] : []),
   ]);
 
@@ -55,11 +58,9 @@ function formatVerdict({ stack, health }: PlatformStatus, { success, danger, war
   return warning(`The pods of stack ${stack} are ready, but Kafka could not be asked.`);
 }
 
-function formatNodes({ nodes, quorums, checkedAt }: PlatformStatus, colors: Colors): string[] {
+function formatNodes({ nodes, checkedAt }: PlatformStatus, colors: Colors): string[] {
   if (nodes.length === 0) return [];
-  const voters = quorums.flatMap(({ members }) => members);
-  const roleOf = ({ pod, role }: NodeStatus): string =>
-    role === "broker" && voters.includes(pod) ? "broker, controller" : role;
+  const roleOf = ({ role, combined }: NodeStatus): string => (combined ? "broker, controller" : role);
   const isFine = ({ ready, disk }: NodeStatus): boolean => ready && (disk?.level ?? "ok") === "ok";
   const groups = [
     ...groupBy(nodes, (node) =>

@@ -1,5 +1,6 @@
 /** Lists the brokers, controllers and ZooKeeper members as Kubernetes sees them, including pods that are missing. */
 import { ApiException, type V1Node, type V1Pod } from "@kubernetes/client-node";
+import { listenerPortName } from "../../components/brokers/nodePod.ts";
 import type { Settings } from "../../components/settings.ts";
 import { ZONE_LABEL } from "../../components/shared/pod.ts";
 import { listStatefulNodeSets } from "../../components/statefulNodes.ts";
@@ -37,6 +38,7 @@ export async function readNodes(context: StatusContext, pods: readonly V1Pod[]):
     return {
       pod: metadata?.name ?? "",
       role,
+      combined: role === "broker" ? hasControllerPort(pod) : undefined,
       ready,
       ...(ready ? { state: "ready" } : await diagnoseUnreadyPod(context, pod, host)),
       zone: host?.metadata?.labels?.[ZONE_LABEL] ?? metadata?.labels?.[ZONE_LABEL],
@@ -52,6 +54,11 @@ export async function readNodes(context: StatusContext, pods: readonly V1Pod[]):
     }),
   );
 }
+
+const hasControllerPort = ({ spec }: V1Pod): boolean =>
+  (spec?.containers ?? [])
+    .flatMap(({ ports = [] }) => ports)
+    .some(({ name }) => name === listenerPortName({ purpose: "CONTROLLER", used: true }));
 
 function findLastExit({ status }: V1Pod): ContainerExit | undefined {
   const exits = (status?.containerStatuses ?? []).flatMap((container) => {

@@ -29,6 +29,8 @@ export interface ContainerExit {
 export interface NodeStatus {
   readonly pod: string;
   readonly role: NodeRole;
+  /** Whether a broker also has the role of a controller. */
+  readonly combined?: boolean | undefined;
   readonly ready: boolean;
   /** A word or two, such as `ready`, `pending` or `not responding`. */
   readonly state: string;

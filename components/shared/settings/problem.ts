@@ -62,7 +62,7 @@ export const problemSentence = ({ message, summary, path }: PrintableProblem): s
   onOneLine(message ?? summary ?? `There is a problem with ${path}.`);
 
 /** Breaks text at spaces. Commands in backticks are kept on one line, so that they can be copied. */
-function wrap(prefix: string, text: string, indent: number, width: number | undefined): string {
+export function wrap(prefix: string, text: string, indent: number, width: number | undefined): string {
   if (!width) return prefix + onOneLine(text);
   const lines: string[] = [];
   let line = prefix;

@@ -82,7 +82,8 @@ function createConnections(
 ): BrokerConnections {
   const namespace = settings.namespace.name;
   const { timeoutMs, connectTimeoutMs = 5_000, requestTimeoutMs = 10_000 } = options;
-  const { core, kubeconfig } = options.kubernetes ?? createKubernetesClient(access, { timeoutMs, retryMs: Math.min(timeoutMs, 1_000) });
+  const { core, kubeconfig } =
+    options.kubernetes ?? createKubernetesClient(access, { timeoutMs, retryMs: Math.min(timeoutMs, 1_000) });
   let listed: { readonly at: number; readonly pods: Promise<V1Pod[]> } | undefined;
   const listPods = (): Promise<V1Pod[]> => {
     if (!listed || Date.now() - listed.at > POD_LIST_MAX_AGE_MS) {

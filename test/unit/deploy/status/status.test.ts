@@ -1,11 +1,13 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer, type Server } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import type { V1Pod } from "@kubernetes/client-node";
 import { UnsupportedApiError } from "@platformatic/kafka";
 import type { SettingsInput } from "../../../../components/schema.ts";
+import { NO_COLORS } from "../../../../deploy/cli/colors.ts";
 import { BrokerUnreachableError } from "../../../../deploy/cluster/direct/errors.ts";
 import { StackNotFoundError } from "../../../../deploy/engine/errors.ts";
 import { listMultiStepProcedures } from "../../../../deploy/next/steps.ts";
@@ -44,6 +46,7 @@ describe("status", () => {
   let kafka: FakeBrokers;
   let pods: V1Pod[];
   let servers: Server[];
+  let folder: string;
   /** Replaces the responses of the fake brokers. */
   let responses: Record<string, (broker: number | undefined) => unknown>;
 
@@ -69,6 +72,7 @@ describe("status", () => {
   beforeEach(async () => {
     api = await startFakePortForwards();
     servers = [];
+    folder = mkdtempSync(join(tmpdir(), "status-"));
     pods = ["kafka", "kafka-controller"].flatMap((set) => [0, 1, 2].map((id) => kafkaPod(`${set}-${id}`)));
     api.objects["pods"] = pods;
     kafka = fakeBrokers(3, { "orders-0": [0, 1, 2], "orders-1": [1, 2, 0], "logs-0": [2] });
@@ -80,6 +84,7 @@ describe("status", () => {
   });
   afterEach(() => {
     api.close();
+    rmSync(folder, { recursive: true });
     for (const server of servers) server.close();
   });
 
@@ -253,7 +258,7 @@ describe("status", () => {
   });
 
   it("runs a slow credential plugin once, and does not count its time against the brokers", async () => {
-    const runs = join(temporaryFolder(), "runs");
+    const runs = join(folder, "runs");
     const credential = JSON.stringify({ status: { token: "token", expirationTimestamp: inMs(HOUR_MS) } });
     const exec = { command: "sh", args: ["-c", `echo run >> ${runs}; sleep 1; echo '${credential}'`] };
     const kubeconfig = api.access.kubeconfig.replace('"user":{}', () => `"user":${JSON.stringify({ exec })}`);
@@ -266,9 +271,14 @@ describe("status", () => {
 
   it("keeps the brokers' answers if the controllers do not respond", async () => {
     responses["DescribeQuorum"] = () => Promise.reject(new Error("Request timed out"));
-    const { problems, partitions } = await read();
+    Object.assign(pods[0]?.spec?.containers[0]?.ports?.[1] ?? {}, { name: "tcp-controller" });
+    const status = await read();
+    const { problems, partitions } = status;
     assert.deepEqual(messages(problems), ["The controllers do not respond, so the quorum may have no leader."]);
     assert.equal(partitions?.total, 3);
+    const text = formatStatus(status, NO_COLORS, 50);
+    assert.match(text, /^kafka-0 +broker, controller /m);
+    assert.ok(text.endsWith("  The controllers do not respond, so the quorum\n    may have no leader."), text);
   });
 
   it("misses a broker that somebody scaled away, but not a broker that is not deployed yet", async () => {
