@@ -10,7 +10,7 @@ import { describeQuorum, findLaggingVoterIds } from "../../../kafka/client/quoru
 import { describeErrorCode, type RetryOptions, TransientError } from "../../../kafka/client/retry.ts";
 import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
-import { getErrorMessage, pluralize } from "../../../kafka/values/messageText.ts";
+import { getErrorMessage, pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { ConnectRestClient } from "../../connect/job/rest.ts";
 import { SchemaRegistryClient } from "../../schemaRegistry/job/api.ts";
 import { SHARED_SERVICES } from "../../shared/services.ts";
@@ -95,7 +95,7 @@ async function checkQuorumLag({ cluster }: VerifyContext): Promise<string> {
   const { currentVoters } = await readQuorum(cluster);
   const late = findLaggingVoterIds(currentVoters, MAX_VOTER_LAG_MS);
   if (late.length > 0) throw new TransientError(`voters ${formatIds(late)} lag behind`);
-  return `${pluralize(currentVoters.length, "voter")} keep up with the leader`;
+  return `${currentVoters.length}/${currentVoters.length}`;
 }
 
 async function checkBrokersRegistered({ cluster, spec }: VerifyContext): Promise<string> {
@@ -110,7 +110,8 @@ async function checkBrokersRegistered({ cluster, spec }: VerifyContext): Promise
 async function checkAdvertisedAddresses({ cluster }: VerifyContext): Promise<string> {
   const { brokers } = await cluster.call("any", "Metadata", [], false, false);
   for (const broker of brokers) await cluster.call(broker, "Metadata", [], false, false);
-  return brokers.map(({ nodeId, host, port }) => `${nodeId} at ${host}:${port}`).join(", ");
+  const addresses = brokers.toSorted((a, b) => a.nodeId - b.nodeId).map(({ host, port }) => `${host}:${port}`);
+  return summarizeList(addresses, 1);
 }
 
 async function checkDeclaredTopics({ cluster, topics = [] }: VerifyContext): Promise<string> {
