@@ -1,5 +1,6 @@
 /** Runs one of the agent's backup commands in a pod, with the credentials and environment of the matching CronJob. */
 
+import type { V1PodSpec } from "@kubernetes/client-node";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { replaceAgentCommand } from "../cluster/agentCommand.ts";
 import {
@@ -45,17 +46,20 @@ export interface BackupCommandRequest {
   /** Whether the command changes the cluster. */
   readonly changes: boolean;
   readonly say: (text: string) => void;
+  /** Is called repeatedly with the pod's log so far. */
+  readonly heard?: ((log: string) => void) | undefined;
 }
 
 /** Returns the topic that a command writes records to, or undefined for a dry run. */
 const findTargetTopic = (command: readonly string[]): string | undefined =>
   command.includes("--yes") ? command[command.indexOf("--to") + 1] : undefined;
 
-export async function runBackupCommandInPod(
+/** Returns the Job's name and pod, and the Job that is already restoring the same records, if there is one. */
+async function prepareJob(
   access: KubeconfigSource,
   request: BackupCommandRequest,
-): Promise<PodRunResult> {
-  const { namespace, role, changes, say } = request;
+): Promise<{ readonly name: string; readonly pod: V1PodSpec; readonly running: string | undefined }> {
+  const { namespace, role, changes } = request;
   const templateName = CRON_JOB_BY_COMMAND[role] ?? "backup";
   const pod = await requireCronJobPodSpec(access, namespace, templateName);
   const [container] = pod.containers;
@@ -69,15 +73,33 @@ export async function runBackupCommandInPod(
   const topic = role === "restore-records" ? findTargetTopic(fullCommand) : undefined;
   const conflict = (other: readonly string[]) =>
     findTargetTopic(other) === topic ? `restores other records into ${topic}` : undefined;
-  const job =
+  const running =
     topic === undefined
       ? undefined
       : await findIdenticalRunningJob(access, { namespace, name, command: fullCommand }, conflict);
+  return { name, pod, running };
+}
+
+/** @throws Error if a Job is restoring other records into the same topic */
+export async function isBackupCommandRunning(
+  access: KubeconfigSource,
+  request: BackupCommandRequest,
+): Promise<boolean> {
+  return (await prepareJob(access, request)).running !== undefined;
+}
+
+export async function runBackupCommandInPod(
+  access: KubeconfigSource,
+  request: BackupCommandRequest,
+): Promise<PodRunResult> {
+  const { namespace, role, say, heard } = request;
+  const { name, pod, running: job } = await prepareJob(access, request);
   const run = {
     namespace,
     seconds: DEADLINE_SECONDS_BY_COMMAND[role] ?? DEFAULT_DEADLINE_SECONDS,
     tailLines: FULL_LOG_LINES,
     say,
+    heard,
   };
   if (job === undefined) return await runOneOffJob(access, { ...run, name, pod });
   say(`Job ${job} is already restoring these records. Waiting for it to finish.`);

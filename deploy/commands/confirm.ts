@@ -47,13 +47,19 @@ export async function requireConfirmation(question: string, { yes, dryRun }: Con
  * this into an ordinary question. The released forms accept `--yes` alone.
  * @param stack the stack's name, or `organization/project/name`
  * @param warning describes what will be deleted, and where
+ * @param noun what `stack` is the name of, because some commands accept a namespace instead
  */
-export async function confirmDataLoss(stack: string, warning: string, flags: ConfirmationFlags): Promise<void> {
+export async function confirmDataLoss(
+  stack: string,
+  warning: string,
+  flags: ConfirmationFlags,
+  noun = "stack",
+): Promise<void> {
   const { allowDataLoss, dryRun, isReleasedForm, yes } = flags;
   if (dryRun || allowDataLoss || (isReleasedForm && yes)) return requireConfirmation(`${warning}\nContinue?`, flags);
   if (!process.stdin.isTTY && !isReleasedForm) throw new DataLossNotAllowedError();
   const name = basename(stack);
-  await ask(`${warning}\nType the name of the stack, ${name}, to continue: `, (answer) =>
+  await ask(`${warning}\nType the name of the ${noun}, ${name}, to continue: `, (answer) =>
     [name, stack].includes(answer),
   );
 }

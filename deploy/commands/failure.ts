@@ -30,7 +30,7 @@ export const exitCodeForError = (error: unknown): number =>
  * The Kubernetes client says only "fetch failed" or dumps the whole response. The import is lazy so that other failures
  * do not load the client.
  */
-async function describeFailure(error: unknown): Promise<string> {
+export async function describeFailure(error: unknown): Promise<string> {
   if (!(error instanceof Error)) return String(error);
   if (!/^(?:fetch failed$|HTTP-Code: )/.test(error.message)) return error.message;
   const { describeApiError } = await import("../../stacks/apiServer/retry.ts");

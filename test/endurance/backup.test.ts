@@ -8,7 +8,7 @@ import type { OperationResult } from "../../deploy/index.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
 import { EMBEDDED_NETWORK } from "../../local/layout.ts";
 import { withAdmin } from "../support/clients/kafkaAdmin.ts";
-import { tryBackupCli } from "../support/cluster/backupCommand.ts";
+import { assertBackupOutcome, tryBackupCli } from "../support/cluster/backupCommand.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 
@@ -103,6 +103,8 @@ describe("backups of a platform on pods", function () {
     const { lines } = await backup("list");
     assert.equal(lines.length, 2, lines.join("\n"));
     assert.match(lines[0] ?? "", /before a change/);
+    const { backups, archives } = await assertBackupOutcome(platform, ["list"], [0, "listed"]);
+    assert.deepEqual([(backups as unknown[]).length, archives], [2, []]);
   });
 
   it("R-BKP-05 R-VAL-22 all but the records comes back after the loss of the platform with its volumes", async () => {
@@ -121,8 +123,12 @@ describe("backups of a platform on pods", function () {
     // With its records back in their places, the group goes on where it was.
     assert.deepEqual((await backup("diff")).lines.slice(0, -1), [`- group ${GROUP} in ${TOPIC}  is gone`]);
     await write(10);
-    assert.equal((await backup("restore", "--yes")).code, 0);
+    await assertBackupOutcome(platform, ["restore"], [2, "planned"]);
+    await assertBackupOutcome(platform, ["diff"], [4, "differs"]);
+    await assertBackupOutcome(platform, ["restore", "--yes"], [0, "restored"]);
     const diff = await backup("diff");
     assert.equal(diff.code, 0, diff.said);
+    await assertBackupOutcome(platform, ["restore"], [0, "nothing"]);
+    await assertBackupOutcome(platform, ["create"], [0, "written"]);
   });
 });

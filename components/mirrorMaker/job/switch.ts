@@ -295,16 +295,16 @@ export async function runFailover(failover: FailoverContext, { yes }: Switchover
     return refuseMove(failover, [`${flow.from} answers, so no record has to be lost. Run \`dr switchover\` instead`]);
   }
   const topics = await listMirroredTopics(to, flow, retry());
+  const plan = `plan: failover: replication from ${flow.from} stops, and clients continue at ${flow.to} with the replicated records`;
   if (!yes) {
     for (const { topic, newest } of await describeNewestRecords(failover, topics))
       out.line(`  ${topic}  copied up to ${newest}`);
-    out.line(
-      `plan: failover: replication from ${flow.from} stops, and clients continue at ${flow.to} with the replicated records`,
-    );
+    out.line(plan);
     out.line(`the missing offsets are known only after replication has stopped; ${DRY_RUN_NOTICE}`);
     reportMove(failover, "planned", { topics });
     return AGENT_EXIT_CODES.ok;
   }
+  out.line(plan);
   if (failover.sharedHost) await raiseProducerIds(to, to, retry);
   await stopFlowPermanently(flow, workers, true);
   const copied = await fetchMirroredOffsets(flow, workers);

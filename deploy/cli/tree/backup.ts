@@ -22,6 +22,11 @@ const FOR_ONE_BACKUP = {
   },
   arguments: [new Argument("[backup]", "a backup id from `backup list` (default: the newest backup)")],
 };
+/** These commands take no topic, so a misspelt stack is reported as such instead of selecting the default namespace. */
+const STACK_OR_BACKUP_ID: StackArgument = {
+  ...STACK_OR_NAMESPACE,
+  isFirstOperand: ([word = ""]) => word !== "latest" && !isBackupId(word),
+};
 const ONLY_OPTION = new Option("--only <kinds>", "only these kinds: topics,acls,quotas,users,groups,schemas");
 
 const create: CommandDefinition = {
@@ -56,6 +61,7 @@ const show: CommandDefinition = {
 const diff: CommandDefinition = {
   ...FOR_ONE_BACKUP,
   name: "diff",
+  stack: STACK_OR_BACKUP_ID,
   summary: "Compare the cluster with a backup",
   details: "diff exits with 4 if they differ.",
   options: [ONLY_OPTION, ...PLATFORM_OPTIONS],
@@ -66,7 +72,11 @@ const diff: CommandDefinition = {
 const restore: CommandDefinition = {
   ...FOR_ONE_BACKUP,
   name: "restore",
+  stack: STACK_OR_BACKUP_ID,
   summary: "Restore a backup, or the records of an archived topic",
+  details:
+    "restore shows its plan and asks before it changes anything. It never deletes a topic or a record, " +
+    "but it resets configs, quotas and the offsets of idle consumer groups to the backup's values.",
   options: [
     ONLY_OPTION,
     new Option("--topic <name>", "restore the records of this archived topic"),

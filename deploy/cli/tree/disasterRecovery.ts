@@ -72,9 +72,15 @@ const failover: CommandDefinition = {
   ...COMMON,
   name: "failover",
   summary: "Move clients to this stack after the source cluster is lost",
-  details: "Clients continue with the records that were replicated. failover lists the records that are missing.",
-  options: [...CONFIRMATION_OPTIONS, ...SOURCE_OPTIONS],
-  examples: ["dr failover standby"],
+  details:
+    "Clients continue with the records that were replicated, and failover lists the records that are missing. " +
+    "Because those records are given up, you must type the stack's name or add --allow-data-loss.",
+  options: [
+    ...CONFIRMATION_OPTIONS,
+    new Option("--allow-data-loss", "give up the records that were not replicated, without typing the stack's name"),
+    ...SOURCE_OPTIONS,
+  ],
+  examples: ["dr failover standby", "dr failover standby --yes --allow-data-loss"],
   load: async () => (await actions()).runDrFailover,
 };
 
@@ -82,6 +88,7 @@ const failback: CommandDefinition = {
   ...COMMON,
   name: "failback",
   summary: "Return clients and new records to the source cluster",
+  details: "If you must first close a listener for external clients, failback lists the steps and exits with 4.",
   options: [
     new Option("--topics <patterns>", "also replicate these topics, which the source cluster never had"),
     WITHIN_OPTION,

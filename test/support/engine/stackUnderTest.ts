@@ -99,6 +99,10 @@ export class StackUnderTest {
     return new StackUnderTest(name, kubeconfig, engine.env);
   }
 
+  get configFile(): string {
+    return this.#options.configFile;
+  }
+
   /** Writes the stack file: {@link SMALL_STACK_SETTINGS} in this stack's namespace, with `change` laid over it. */
   configure(change: SettingsInput = {}): void {
     const settings = deepMergeSettings(

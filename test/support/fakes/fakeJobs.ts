@@ -23,7 +23,9 @@ export interface FakeJobs {
   /** Pods that CronJobs have. */
   readonly scheduled: object[];
   /** What a pod has become; undefined where there is none any more. */
-  pod: (job: string) => { readonly phase: string; readonly reason?: string } | undefined;
+  pod: (
+    job: string,
+  ) => { readonly phase: string; readonly reason?: string; readonly containerStatuses?: readonly object[] } | undefined;
   /** Pods that no Job has made. */
   readonly others: object[];
   /** Nodes by name. */

@@ -1,0 +1,77 @@
+/**
+ * Runs an agent command that changes the cluster. Without `--yes` the agent only prints its plan, so a command that asks
+ * for confirmation starts one Job for the plan and another for the change.
+ */
+import { EXIT_CODES } from "../../cli/exitCodes.ts";
+import { AGENT_JSON_FLAG, type JobResultDocument, type JobResultShape } from "../../cluster/jobResults/document.ts";
+import { asPlan } from "../../cluster/jobResults/shapes.ts";
+import { type ConfirmationFlags } from "../confirm.ts";
+import { reportCommandFailure } from "../failure.ts";
+import { printStderr } from "../output.ts";
+import { type JobOutcome, type JobOutputOptions, type JobRunner, type LineEditor, runAndPrintJob } from "./output.ts";
+
+export const AGENT_YES_FLAG = "--yes";
+
+export type JobChangeOptions = JobOutputOptions & ConfirmationFlags;
+
+export interface JobChange {
+  readonly run: JobRunner;
+  readonly shape: JobResultShape;
+  /** Throws in a dry run, and unless the user confirms the plan. */
+  readonly confirm: () => Promise<void>;
+  /** Whether the change gives up records, so that `--yes` alone does not confirm it. */
+  readonly losesRecords?: boolean;
+  /** Returns whether a Job with these arguments is already running. `run` then waits for that Job. */
+  readonly isRunning?: (args: readonly string[]) => Promise<boolean>;
+  /** Returns the arguments that keep the change from using other input than its plan did. */
+  readonly pin?: (plan: JobResultDocument) => readonly string[];
+}
+
+/** Each release of the agent ends its plan with this advice, in slightly different words. */
+const ADD_YES_ADVICE = /(?:^|; )nothing was changed\. .*--yes.*$/;
+
+/** In the new forms a question follows the plan, so the agent's references to `--yes` would mislead. */
+const withoutYesAdvice: LineEditor = (line) =>
+  line.replace(ADD_YES_ADVICE, "").replace(/^before --yes: /, "before you continue: ") || undefined;
+
+/** Shows the plan, asks for confirmation and makes the change. A released form never asks, and needs `--yes`. */
+export async function runJobChange(change: JobChange, options: JobChangeOptions): Promise<JobOutcome> {
+  const { run, shape } = change;
+  const { yes, dryRun, allowDataLoss, isReleasedForm } = options;
+  const apply = (pinned: readonly string[] = [], edit?: LineEditor): Promise<JobOutcome> =>
+    withInterruptionNotice(() =>
+      runAndPrintJob((args, heard) => run([...pinned, AGENT_YES_FLAG, ...args], heard), shape, options, edit),
+    );
+  if (isReleasedForm) return yes && !dryRun ? apply() : runAndPrintJob(run, asPlan(shape), options);
+  // The agent prints its plan before it acts, so a change that needs no question needs only one Job.
+  const isConfirmed = yes && (!change.losesRecords || allowDataLoss);
+  if (!dryRun && (isConfirmed || (await change.isRunning?.([AGENT_YES_FLAG])))) return apply();
+
+  // The report tells a plan with changes from a plan without any.
+  const runWithReport: JobRunner = (_args, heard) => run([AGENT_JSON_FLAG], heard);
+  const plan = await runAndPrintJob(runWithReport, asPlan(shape), options, withoutYesAdvice);
+  if (plan.document.outcome !== "planned") return plan;
+  try {
+    await change.confirm();
+  } catch (error) {
+    // After a dry run or a "no", the plan is the command's result.
+    return { ...plan, exitCode: await reportCommandFailure(error, false) };
+  }
+  // The second Job prints the plan again. Only the lines that have changed since the question are news.
+  const shown = new Set(plan.document.lines);
+  return apply(change.pin?.(plan.document), (line) => (shown.has(line) ? undefined : line));
+}
+
+/** Ctrl-C ends only this process, which is easy to mistake for the end of the change. */
+async function withInterruptionNotice(work: () => Promise<JobOutcome>): Promise<JobOutcome> {
+  const onInterrupt = (): void => {
+    printStderr("\nThe Job continues in the cluster. To see its result, run the same command again.");
+    process.exit(EXIT_CODES.interrupted);
+  };
+  process.once("SIGINT", onInterrupt);
+  try {
+    return await work();
+  } finally {
+    process.off("SIGINT", onInterrupt);
+  }
+}
