@@ -5,7 +5,7 @@
 import { EXIT_CODES } from "../../cli/exitCodes.ts";
 import { AGENT_JSON_FLAG, type JobResultDocument, type JobResultShape } from "../../cluster/jobResults/document.ts";
 import { asPlan } from "../../cluster/jobResults/shapes.ts";
-import { type ConfirmationFlags } from "../confirm.ts";
+import type { ConfirmationFlags } from "../confirm.ts";
 import { reportCommandFailure } from "../failure.ts";
 import { printStderr } from "../output.ts";
 import { type JobOutcome, type JobOutputOptions, type JobRunner, type LineEditor, runAndPrintJob } from "./output.ts";

@@ -210,7 +210,7 @@ describe("clients that change over to the stack", () => {
     old.write("_schemas", "{}");
     old.write("device.heartbeats", "x");
     assert.equal(await runSwitchover(scene, { ...ALL, topics: "orders" }), AGENT_EXIT_CODES.refused);
-    assert.match(said.join("\n"), /^ {2}_schemas {2}stays at old: a schema registry's$/m);
+    assert.match(said.join("\n"), /^ {2}_schemas {2}stays at old: a schema registry's topic$/m);
     assert.match(said.join("\n"), /^refused: old has records in device\.heartbeats, .*topics\.exclude/m);
     assert.ok(old.isOpen("orders"));
     assert.equal(await reportMirrorStatus(scene, { here: "eu", note: false }), AGENT_EXIT_CODES.drift);

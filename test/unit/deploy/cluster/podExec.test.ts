@@ -115,7 +115,7 @@ describe("a pod that a command runs", () => {
           [0, "done\n"],
         ],
       );
-      assert.match(ends[1].stderr, new RegExp(`Job ${job} restores these records already`));
+      assert.match(ends[1].stderr, new RegExp(`Job ${job} is already restoring these records`));
       assert.equal(api.jobs.length, 1);
     });
 
