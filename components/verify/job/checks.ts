@@ -104,7 +104,7 @@ async function checkBrokersRegistered({ cluster, spec }: VerifyContext): Promise
   if (brokers.length >= spec.brokers) return text;
   const registered = new Set(brokers.map(({ nodeId }) => nodeId));
   const missing = Array.from({ length: spec.brokers }, (_, id) => id).filter((id) => !registered.has(id));
-  throw new TransientError(`${text} brokers, without ${missing.join(", ")}`);
+  throw new TransientError(`${text}, missing ${missing.map((id) => `broker ${id}`).join(", ")}`);
 }
 
 async function checkAdvertisedAddresses({ cluster }: VerifyContext): Promise<string> {
@@ -162,7 +162,9 @@ async function checkReplicasInSync({ cluster }: VerifyContext): Promise<string> 
   const [first] = behind;
   if (first) {
     const example = `${first.name ?? ""}-${first.partitionIndex} with in-sync replicas ${formatIds(first.isrNodes)} of ${formatIds(first.replicaNodes)}`;
-    throw new TransientError(`${behind.length} of ${pluralize(partitions.length, "partition")}, such as ${example}`);
+    throw new TransientError(
+      `found ${behind.length} among ${pluralize(partitions.length, "partition")}, such as ${example}`,
+    );
   }
   return `0 of ${pluralize(partitions.length, "partition")}`;
 }

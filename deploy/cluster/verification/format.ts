@@ -2,7 +2,6 @@
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { type Colors, NO_COLORS } from "../../cli/colors.ts";
-import { formatComponentProblems } from "../blockedComponents.ts";
 import type { Verification } from "../verify.ts";
 import type { VerificationCheck } from "./agentLog.ts";
 
@@ -18,7 +17,8 @@ export function formatVerificationCheck(
 
 /**
  * Lists the checks with the failures last, where the reader looks first. Failures with the same cause share one line.
- * @param printed the checks that were printed while the verification ran. They are only counted.
+ * @param printed the checks that were printed while the verification ran. The summary repeats their titles, because
+ * they usually explain the other failures.
  */
 export function formatVerification(
   { checks, warnings, healthy }: Verification,
@@ -35,18 +35,23 @@ export function formatVerification(
     const title = same.length === 1 ? titles.join() : `${same.length} checks (${summarizeList(titles, 2)})`;
     return { state: "FAIL", title, detail };
   });
-  const lines = [...remaining.filter(({ state }) => state !== "FAIL"), ...failures];
-  const summary = (healthy ? colors.success : colors.danger)(summarize(checks));
-  const text = [...lines.map((check) => formatVerificationCheck(check, colors)), summary].join("\n");
-  return text + formatComponentProblems(warnings);
+  const format = (check: VerificationCheck): string => formatVerificationCheck(check, colors);
+  const causes = printed.length > 0 ? ` (${summarizeList(printed.map(({ title }) => title))})` : "";
+  return [
+    ...remaining.filter(({ state }) => state !== "FAIL").map(format),
+    ...warnings.map((warning) => `${colors.warning("warn")}  ${warning}`),
+    ...failures.map(format),
+    (healthy ? colors.success : colors.danger)(`${summarize(checks, warnings.length)}${causes}`),
+  ].join("\n");
 }
 
-function summarize(checks: readonly VerificationCheck[]): string {
+function summarize(checks: readonly VerificationCheck[], otherWarnings: number): string {
   const count = (wanted: VerificationCheck["state"]): number => checks.filter(({ state }) => state === wanted).length;
+  const warnings = count("warn") + otherWarnings;
   return [
     `verify: ${count("ok")} ok`,
     `${count("FAIL")} failed`,
     ...(count("skip") > 0 ? [`${count("skip")} skipped`] : []),
-    ...(count("warn") > 0 ? [pluralize(count("warn"), "warning")] : []),
+    ...(warnings > 0 ? [pluralize(warnings, "warning")] : []),
   ].join(", ");
 }

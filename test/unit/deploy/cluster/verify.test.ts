@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { listWorkloads } from "../../../../components/shared/objects.ts";
+import { NO_COLORS } from "../../../../deploy/cli/colors.ts";
 import { formatVerification } from "../../../../deploy/cluster/verification/format.ts";
 import { type VerifyOptions, verify } from "../../../../deploy/cluster/verify.ts";
 import { componentSpecsForSettings } from "../../../../stacks/contents.ts";
@@ -56,6 +57,7 @@ describe("deploy: verify", () => {
     const result = await verify("dev", { ...options, configFile, env: { KUBECONFIG: api.kubeconfig } });
     const { healthy, lines, warnings } = result;
     return {
+      result,
       healthy,
       shown: formatVerification(result).split("\n"),
       text: lines.join("\n"),
@@ -221,9 +223,18 @@ describe("deploy: verify", () => {
         brokers([status, READY, READY]);
         api.log = "verify: 0 ok, 0 failed, 0 skipped";
         const kubectl = `kubectl --kubeconfig ${api.kubeconfig} -n kafka`;
-        assert.equal((await run()).shown.at(2), `FAIL  kafka-0 is not ready: ${reason}. See: ${kubectl} ${see}`);
+        assert.equal((await run()).shown.at(-2), `FAIL  kafka-0 is not ready: ${reason}. See: ${kubectl} ${see}`);
       });
     }
+
+    it("ends with the pod that it reported first, after any warnings", async () => {
+      brokers([CRASHED, READY, READY]);
+      api.log += "\nNetwork policies are not enforced: the verification reached kafka-1:9080";
+      const { result } = await run();
+      const lines = formatVerification(result, NO_COLORS, result.checks.slice(0, 1)).split("\n");
+      assert.match(lines.at(-2) ?? "", /^warn {2}Network policies are not enforced/);
+      assert.equal(lines.at(-1), "verify: 3 ok, 1 failed, 1 warning (kafka-0 is not ready)");
+    });
 
     it("misses a broker that was deployed, but not a pod that is being removed", async () => {
       brokers([READY, READY, undefined, CRASHED], 2);
