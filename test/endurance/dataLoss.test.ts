@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { stringify } from "yaml";
 import type { SettingsInput } from "../../components/schema.ts";
 import type { Losses, OperationResult } from "../../deploy/index.ts";
@@ -108,7 +109,10 @@ describe("a change that deletes records", function () {
     configure(orders("30d"));
     const declined = await upInTerminal("y");
     assert.equal(declined.code, 2, declined.stdout);
-    assert.match(declined.stdout, new RegExp(`^Data that is lost:\\s+${DELETED}`));
+    assert.match(
+      stripVTControlCharacters(declined.stdout),
+      new RegExp(`^Stack .*\\s+Data that is lost:\\s+${DELETED}`, "m"),
+    );
     const confirmed = await upInTerminal(STACK);
     assert.equal(confirmed.code, 0, confirmed.stdout);
     const { stdout } = await deploy("tool", "kafka-topics.sh", "--list");
