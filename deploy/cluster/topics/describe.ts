@@ -13,7 +13,7 @@ import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 import type { KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
 import { withBrokerClient } from "../direct/brokerClient.ts";
-import { BrokerDeadlineError } from "../direct/errors.ts";
+import { BrokerDeadlineError, BrokerUnreachableError } from "../direct/errors.ts";
 import { listReadingGroups } from "./readingGroups.ts";
 import { summarizeTopicUsage, type TopicAcl, type TopicUsage } from "./usage.ts";
 
@@ -65,9 +65,12 @@ export async function describeTopic(
   } catch (error) {
     if (!(error instanceof BrokerDeadlineError) && !isTransientError(error)) throw error;
     const seconds = Math.max(1, Math.round((Date.now() - start) / 1000));
+    // A missing pod or a failed port-forward is known at once, and says more than a time does.
+    const noAnswer =
+      error instanceof BrokerUnreachableError ? error.message : `No broker answered within ${seconds} s.`;
     const problem = progress.isConnected
       ? `Not all brokers answered within ${seconds} s (${describeError(error).replace(/\.$/, "")}).`
-      : `No broker answered within ${seconds} s.`;
+      : noAnswer;
     throw new Error(`${problem} To see why, run: ${statusCommand}`, { cause: error });
   }
 }

@@ -2,7 +2,11 @@
 import assert from "node:assert/strict";
 import { AclOperations, AclPermissionTypes, Writer } from "@platformatic/kafka";
 import type { withBrokerClient } from "../../../../deploy/cluster/direct/brokerClient.ts";
-import { BrokerUnreachableError, MissingPermissionError } from "../../../../deploy/cluster/direct/errors.ts";
+import {
+  BrokerDeadlineError,
+  BrokerUnreachableError,
+  MissingPermissionError,
+} from "../../../../deploy/cluster/direct/errors.ts";
 import { describeTopic } from "../../../../deploy/cluster/topics/describe.ts";
 import { formatTopicUsage } from "../../../../deploy/cluster/topics/format.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
@@ -162,10 +166,14 @@ describe("topic describe", () => {
 
   it("points to status if no broker answers, but passes a missing permission on", async () => {
     await assert.rejects(
-      describeWith(() => Promise.reject(new BrokerUnreachableError("No broker responds."))),
+      describeWith(() => Promise.reject(new BrokerDeadlineError("Too late."))),
       {
         message: "No broker answered within 1 s. To see why, run: status shop",
       },
+    );
+    await assert.rejects(
+      describeWith(() => Promise.reject(new BrokerUnreachableError("Namespace kafka has no broker pods."))),
+      { message: "Namespace kafka has no broker pods. To see why, run: status shop" },
     );
     await assert.rejects(
       describeWith(() => Promise.reject(new MissingPermissionError("list pods", "kafka"))),
