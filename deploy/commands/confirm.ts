@@ -1,4 +1,5 @@
 /** The questions that commands ask after they have shown a plan, and before they change anything. */
+import { once } from "node:events";
 import { basename } from "node:path";
 import { createInterface } from "node:readline/promises";
 import type { CommandInput } from "../cli/definition.ts";
@@ -30,8 +31,10 @@ async function ask(question: string, isAccepted: (answer: string) => boolean): P
   if (!process.stdin.isTTY)
     throw new NotConfirmedError("Nothing was changed, because there is no terminal to ask on. To confirm, add --yes.");
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
-  // Ctrl-C and Ctrl-D reject the question, and both mean no.
-  const answer = await terminal.question(question).catch(() => "");
+  // Ctrl-C, Ctrl-D and the end of the input all mean no.
+  const answer = await Promise.race([terminal.question(question), once(terminal, "close").then(() => "")]).catch(
+    () => "",
+  );
   terminal.close();
   if (!isAccepted(answer.trim())) throw new NotConfirmedError("Nothing was changed.");
 }

@@ -83,7 +83,7 @@ export function renderSettingsPage(): string {
   }
   return `# Settings\n\n${GENERATED_PAGE_NOTICE}\n
 Every key of a stack file, below \`kafka-platform:\`; \`[]\` stands for an entry of a list. Defaults are those without a preset:
-\`npm run config -- explain <stack>\` shows what a stack really gets. Sizes are written as in Kubernetes (\`500Gi\`), heaps as for the
+\`npx kafka-platform explain <stack>\` shows what a stack really gets. Sizes are written as in Kubernetes (\`500Gi\`), heaps as for the
 JVM (\`8g\`), durations as a whole number with \`ms\`, \`s\`, \`m\`, \`h\`, \`d\` or \`w\`. *Resources* have the keys \`requests.cpu\`,
 \`requests.memory\`, \`limits.cpu\` and \`limits.memory\`.\n
 ${[...sections].map(([title, rows]) => `## ${title}\n\n${renderMarkdownTable(["key", "meaning", "value", "default"], rows)}\n`).join("\n")}`;

@@ -15,7 +15,7 @@ const pages = [
 ];
 
 const COMMAND =
-  /(?:npm (?:run (?:-s )?)?(?=(?:start|deploy|backup|dr|benchmark|config|local|render|import|init|request)\b)|npx kafka-platform )([^`\n#|&)"]*)/g;
+  /(?:npm (?=start\b)|npm run (?:-s )?(?=(?:deploy|backup|dr|benchmark|config|local|render|import|init|request)\b)|npx kafka-platform )([^`\n#|&)"]*)/g;
 
 /** Returns the commands in a page's code blocks and sentences. */
 function commandsOn(page: string) {
