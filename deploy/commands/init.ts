@@ -8,6 +8,7 @@ import { parseDocument } from "yaml";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { CommandInput } from "../cli/definition.ts";
 import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../engine/programProcess.ts";
+import { MODULE_TYPE_WARNING, setModuleType } from "../init/moduleType.ts";
 import { describeWorkflowsWithoutStack, describeWrittenWorkflows, writeWorkflows } from "../init/writeWorkflows.ts";
 import { type OutputFlags, printResult } from "./output.ts";
 
@@ -81,17 +82,10 @@ function writeIfMissing(file: string, text: string): FileResult {
 function writeProject(): FileResult[] {
   const project = parseDocument(readFileSync(join(PACKAGE_ROOT, "Pulumi.yaml"), "utf8"));
   project.set("main", PROGRAM_ENTRY_FILE);
-  const files = [
+  return [
     writeIfMissing("Pulumi.yaml", project.toString({ lineWidth: 0 })),
     writeIfMissing(PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE),
   ];
-  // Without "type": "module", the engine loads index.mjs as CommonJS and finds no default export.
-  const manifest = existsSync("package.json")
-    ? (JSON.parse(readFileSync("package.json", "utf8")) as { type?: string })
-    : { private: true };
-  if ("type" in manifest) return files;
-  writeFileSync("package.json", `${JSON.stringify({ ...manifest, type: "module" }, null, 2)}\n`);
-  return [...files, { file: "package.json", action: "updated" }];
 }
 
 /** Prints one line for all of GitHub's files, which would otherwise hide the stack file. */
@@ -128,16 +122,19 @@ export function runInit(input: InitInput): void {
   // Only a new project gets workflows by default, so that workflows which the user has deleted do not come back.
   const wantsWorkflows = input.workflows ?? (!input.isReleasedForm && !existsSync("Pulumi.yaml"));
   const project = isCheckout ? [] : writeProject();
+  const moduleType = isCheckout ? "unchanged" : setModuleType(process.cwd());
   const stackFile = writeIfMissing(`Pulumi.${stack}.yaml`, formatStackFile(input));
   const workflows = wantsWorkflows ? writeWorkflows(process.cwd()) : undefined;
   const files: FileResult[] = [
     ...project,
+    ...(moduleType === "updated" ? [{ file: "package.json", action: moduleType }] : []),
     stackFile,
     ...(workflows?.written ?? []).map((file) => ({ file, action: "wrote" as const })),
     ...(workflows?.different ?? []).map((file) => ({ file, action: "kept" as const })),
   ];
   const checksWorkflows = input.workflows === undefined && !isCheckout && stackFile.action === "wrote";
   const notes = [
+    ...(moduleType === "conflict" ? MODULE_TYPE_WARNING : []),
     ...(workflows ? describeWrittenWorkflows(workflows, stack) : []),
     ...(checksWorkflows ? describeWorkflowsWithoutStack(process.cwd(), stack) : []),
   ];
