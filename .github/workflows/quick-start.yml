@@ -47,15 +47,15 @@ jobs:
         uses: pulumi/actions@8e5e406f4007fca908480587cb9893c07090f58d # v7.0.0
         with:
           pulumi-version: ${{ matrix.pulumi }}
-      - name: Remove the runner's Pulumi, so that npm start has to download it
+      - name: Remove the runner's Pulumi, so that start has to download it
         if: matrix.pulumi == 'none'
         run: |
           sudo rm -f /usr/local/bin/pulumi*
           if command -v pulumi; then exit 1; fi
       - name: Quick start
         run: |
-          npm run init -- --stack shop
-          npm start -- --stack shop
+          npx kafka-platform init shop
+          npx kafka-platform start shop
       - name: Check that it used kind and the released plugins, and left nothing to change
         run: |
           kind get clusters | grep -x kafka-platform
@@ -76,11 +76,11 @@ jobs:
       - name: Resume a stopped cluster, as after a reboot
         run: |
           docker stop kafka-platform-control-plane
-          npm start -- --stack shop
+          npx kafka-platform start shop
       - name: Destroy the stack and deploy it again on the same cluster
         run: |
           npx kafka-platform destroy shop --local --yes --allow-data-loss
-          npm start -- --stack shop
+          npx kafka-platform start shop
           npx kafka-platform destroy shop --local --yes --allow-data-loss
       - name: On your cluster, into a namespace that already exists
         if: matrix.pulumi != 'none'
@@ -120,7 +120,7 @@ jobs:
         with:
           node-version: ${{ env.NODE_VERSION }}
           package-manager-cache: false
-      - run: npm run init -- --stack shop
+      - run: npx kafka-platform init shop
       - run: npx kafka-platform check shop
       - run: npx kafka-platform render shop --out "$RUNNER_TEMP/rendered"
       - if: runner.os == 'macOS'
