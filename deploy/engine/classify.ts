@@ -1,8 +1,11 @@
 /** Converts an engine failure to a typed error that callers can handle. */
 
+import { basename, dirname } from "node:path";
 import { ConcurrentUpdateError, StackNotFoundError as NoStack } from "@pulumi/pulumi/automation/index.js";
+import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { commandLine, completeCommands } from "../../kafka/values/commandLine.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import { readYamlFile } from "../../stacks/settings/files/yamlFile.ts";
 import type { EngineEventSummary } from "./collect.ts";
 import {
   CancelledError,
@@ -31,6 +34,8 @@ export interface EngineFailureContext {
   readonly target: string | undefined;
   /** The stacks that have a stack file in the project. */
   readonly stackFiles?: readonly string[];
+  /** The stack file's path, to explain why the engine could not parse it. */
+  readonly stackFile?: string;
   /** One line for each pod that was still stuck when the operation ended. */
   readonly stuckPods?: readonly string[];
   /** The workloads whose pods admission kept refusing, if the operation was stopped for that reason. */
@@ -58,7 +63,8 @@ const MISSING_ENGINE_HELP =
 /** Extracts the engine's standard error from the Automation API's report of a failed command. */
 function extractStderr(report: string): string {
   const [, stream] = / stderr: ([\s\S]*?)\n err\?: /.exec(report) ?? [];
-  return (stream ?? report).trim();
+  // The engine's command line tells the user nothing.
+  return (stream ?? report).replace(/^Command failed with exit code \d+: .*\n(?=.)/, "").trim();
 }
 
 /** Returns an exception's text without its stack trace. */
@@ -87,6 +93,16 @@ const joinErrorMessages = (messages: readonly Message[]): string =>
     .filter(({ severity, text }) => severity === "error" && !CLOSING_REMARK.test(text))
     .map(({ text }) => stripStackTrace(text))
     .join("\n");
+
+/** Returns the syntax errors in a stack file, with more precise lines and remedies than the engine gives. */
+function findSyntaxProblems(file: string): readonly SettingsProblem[] {
+  try {
+    readYamlFile(dirname(file), basename(file));
+    return [];
+  } catch (error) {
+    return error instanceof SettingsError ? error.problems : [];
+  }
+}
 
 export function classifyEngineFailure(cause: unknown, context: EngineFailureContext): DeployError {
   const { stack, collected, clean } = context;
@@ -118,6 +134,9 @@ export function classifyEngineFailure(cause: unknown, context: EngineFailureCont
     remedy: complete(problem.remedy),
   }));
   if (problems.length > 0) return new RefusedByRuleError(stack, problems);
+  const syntaxProblems =
+    context.stackFile && /invalid YAML file/.test(stderr) ? findSyntaxProblems(context.stackFile) : [];
+  if (syntaxProblems.length > 0) return new RefusedByRuleError(stack, syntaxProblems);
   const failed = failedResources(collected);
   if (failed.length > 0) return new ResourceFailedError(stack, failed, context.stuckPods?.map(clean), context.target);
   if (context.expectNoChanges && /no changes were expected/i.test(stderr)) {

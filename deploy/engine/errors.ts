@@ -6,6 +6,7 @@ import { commandLine, completeCommands } from "../../kafka/values/commandLine.ts
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { listStackFileNames, stackNameOfFile, suggestStackName } from "../../stacks/settings/files/stackNames.ts";
 import { describeFingerprintDiff, type FingerprintPart } from "../plan/fingerprint.ts";
+import { formatObjectLabel, isKubernetesObject } from "../plan/objectChanges.ts";
 import { findRemediesForError } from "./remedies.ts";
 import type { OperationResult, Step } from "./results.ts";
 
@@ -125,7 +126,11 @@ export class UnexpectedChangesError extends DeployError {
 
   /** @param manualChanges the fields that were changed by hand, with their values, one line each */
   constructor(stackName: string, steps: readonly Step[], manualChanges: readonly string[] = []) {
-    const lines = steps.map(({ op, type, name, diff }) => `  ${op} ${type} ${name} ${diff.join(", ")}`.trimEnd());
+    const objects = steps.filter(isKubernetesObject);
+    // Pulumi's own resources change together with the objects, so they are listed only if nothing else changes.
+    const lines = (objects.length > 0 ? objects : steps).map((step) =>
+      `  ${step.op} ${formatObjectLabel(step)} ${step.diff.join(", ")}`.trimEnd(),
+    );
     const byHand = manualChanges.length > 0 ? ["Changed by hand:", ...manualChanges.map((line) => `  ${line}`)] : [];
     super(
       stackName,

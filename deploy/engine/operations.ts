@@ -212,6 +212,7 @@ async function runOperation<T>(
       cancelled: options.signal?.aborted === true || (isEngineStopping() && !admission?.signal.aborted),
       backend: env["PULUMI_BACKEND_URL"] && clean(env["PULUMI_BACKEND_URL"]),
       target: options.target,
+      stackFile: stackFilePath(name, options),
       stackFiles: listStackFileNames(dirname(stackFilePath(name, options))),
       stuckPods: pods?.stuckPods() ?? [],
       refusedWorkloads: admission?.refused() ?? [],

@@ -56,7 +56,7 @@ describe("changes made with kubectl", function () {
         /kubectl set spec\.replicas of Deployment kafka-disk-guard to 2, but the stack file specifies 1\.$/m,
       );
       assert.match(error.message, /spec\.maxUnavailable of PodDisruptionBudget kafka to 0, .* specifies 1\.$/m);
-      assert.match(error.message, /create kubernetes:core\/v1:Service /);
+      assert.match(error.message, /create Service /);
       assert.equal(exitCodeForError(error), 4);
       return true;
     });

@@ -1,10 +1,12 @@
 /** Resolves and prints the cluster, the Pulumi engine and the state, for commands that run the engine. */
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import type { Settings } from "../../../components/settings.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { type KubeconfigSource, loadKubeconfig } from "../../../stacks/apiServer/kubeconfig.ts";
+import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
+import { readYamlFile } from "../../../stacks/settings/files/yamlFile.ts";
 import { UsageError } from "../../cli/definition.ts";
 import { type EngineOptions, requireStackFile, stackFilePath } from "../../engine/engine.ts";
 import { importEscVariables } from "../../engine/esc.ts";
@@ -91,8 +93,8 @@ export async function resolveEngineTarget(
     return context;
   };
   if (flags.local) {
-    // A typo must not start a cluster.
-    requireStackFile(stack);
+    // A misspelt name or invalid YAML must not start a cluster.
+    readYamlFile(PROJECT_ROOT, basename(requireStackFile(stack)));
     let context = "";
     const onCluster = (access: KubeconfigSource): void => {
       context = announce(access, "of the local cluster");

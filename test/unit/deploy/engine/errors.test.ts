@@ -1,4 +1,7 @@
 import { strict as assert } from "node:assert";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { exitCodeForError } from "../../../../deploy/commands/failure.ts";
 import {
   classifyEngineFailure,
@@ -187,6 +190,19 @@ describe("deploy: from a failure to a typed error", () => {
     const said = new Error("error: no changes were expected for preview but changes were proposed");
     assert.ok(classifyEngineFailure(said, context({ expectNoChanges: true })) instanceof UnexpectedChangesError);
     assert.ok(classifyEngineFailure(said, context()) instanceof EngineError);
+  });
+
+  it("reports a stack file with invalid YAML as a refusal that names the line", () => {
+    const folder = mkdtempSync(join(tmpdir(), "errors-"));
+    try {
+      const stackFile = join(folder, "Pulumi.dev.yaml");
+      writeFileSync(stackFile, "config:\n  a: [\n   b: }\n");
+      const error = classifyEngineFailure(new Error("error: invalid YAML file: yaml: line 2"), context({ stackFile }));
+      assert.ok(error instanceof RefusedByRuleError);
+      assert.equal(error.problems[0]?.path, "Pulumi.dev.yaml:3");
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
   });
 
   it("names a missing engine and the remedy", () => {
