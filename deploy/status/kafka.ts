@@ -70,12 +70,11 @@ async function askBrokers(client: KafkaClusterClient, context: StatusContext, vi
   const askEachBroker = metadata.brokers.map(async ({ nodeId: id, host, port }) => {
     view.brokers.set(id, await askBroker(client, { id, host, port }, context).catch((error: unknown) => ({ error })));
   });
-  const askAnyBroker = async (): Promise<void> => {
-    view.minIsr = await readMinIsr(client, metadata).catch(skip("min.insync.replicas"));
-    const quotas = await readClientQuotas(client).catch(skip("throttling"));
-    view.producerRate = quotas && (currentDiskGuardProducerRate(quotas) ?? null);
-  };
-  await Promise.all([...askEachBroker, askAnyBroker()]);
+  await Promise.all(askEachBroker);
+  // These come second, because a broker that has lost ZooKeeper leaves them unanswered, along with all later requests.
+  view.minIsr = await readMinIsr(client, metadata).catch(skip("min.insync.replicas"));
+  const quotas = await readClientQuotas(client).catch(skip("throttling"));
+  view.producerRate = quotas && (currentDiskGuardProducerRate(quotas) ?? null);
   const responding = metadata.brokers.filter(({ nodeId }) => view.brokers.get(nodeId)?.error === undefined);
   view.lag = await readLag(client, { ...metadata, brokers: responding }, context).catch(skip("consumer lag"));
 }

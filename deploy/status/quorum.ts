@@ -79,3 +79,17 @@ export async function readZooKeeperQuorum(
     behind: pods.filter((_pod, index) => modes[index] === undefined),
   };
 }
+
+/** Adds the ZooKeeper members whose pods do not exist. If none exists, the ensemble has no leader. */
+export function withMissingMembers(
+  ensemble: QuorumStatus | undefined,
+  nodes: readonly NodeStatus[],
+): QuorumStatus | undefined {
+  const expected = nodes.filter(({ role }) => role === "zookeeper");
+  const missing = expected.filter(({ state }) => state === "missing").map(({ pod }) => pod);
+  if (missing.length > 0 && missing.length === expected.length)
+    return { kind: "zookeeper", leader: null, members: missing, behind: missing };
+  return (
+    ensemble && { ...ensemble, members: [...ensemble.members, ...missing], behind: [...ensemble.behind, ...missing] }
+  );
+}

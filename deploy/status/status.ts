@@ -12,7 +12,7 @@ import { findProblems, findWarnings, type StatusFacts } from "./findings.ts";
 import { type KafkaView, readKafka } from "./kafka.ts";
 import { listMissingNodes, readNodes, ZONES } from "./nodes.ts";
 import { countReplicas, summarizePartitions } from "./partitions.ts";
-import { readZooKeeperQuorum } from "./quorum.ts";
+import { readZooKeeperQuorum, withMissingMembers } from "./quorum.ts";
 import type { ChangeStatus, NodeStatus, PlatformStatus, StatusFinding, ThrottlingStatus } from "./report.ts";
 import { listPlatformPods, nodeRoleOf, readWorkloads } from "./workloads.ts";
 
@@ -64,9 +64,6 @@ export async function collectStatus(
     skip("multi-step changes")(isUnknown ? new Error(`The Pulumi backend has no stack "${stack}".`) : state.reason);
   }
   const nodes = known.map((node) => (node.role === "broker" ? withBrokerView(node, kafka, context) : node));
-  const absent = nodes
-    .filter(({ role, state: word }) => role === "zookeeper" && word === "missing")
-    .map(({ pod }) => pod);
   const facts: StatusFacts = {
     stack,
     namespace,
@@ -74,10 +71,7 @@ export async function collectStatus(
     version: deployment?.applied.kafka.version,
     security: deployment?.applied.security.mode,
     nodes,
-    quorums: [
-      kafka.quorum,
-      ensemble && { ...ensemble, members: [...ensemble.members, ...absent], behind: [...ensemble.behind, ...absent] },
-    ].filter((quorum) => quorum !== undefined),
+    quorums: [kafka.quorum, withMissingMembers(ensemble, nodes)].filter((quorum) => quorum !== undefined),
     partitions: kafka.metadata && summarizePartitions(kafka.metadata, kafka.minIsr, kafka.reassignments),
     throttling: summarizeThrottling(kafka, context),
     lag: kafka.lag,

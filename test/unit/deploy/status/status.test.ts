@@ -373,6 +373,26 @@ describe("status", () => {
     assert.deepEqual((await read(Promise.resolve(undefined))).quorums, status.quorums);
   });
 
+  it("shows the disks and an ensemble without a leader if ZooKeeper is gone", async () => {
+    pods.length = 3;
+    api.objects["statefulsets"] = [named("zookeeper", { spec: { replicas: 1 } })];
+    responses["DescribeQuorum"] = () => Promise.reject(new UnsupportedApiError("Unsupported API DescribeQuorum."));
+    // The broker reads quotas from ZooKeeper, so the request times out and takes the connection with it.
+    responses["DescribeClientQuotas"] = () => {
+      responses["DescribeLogDirs"] = () => Promise.reject(new Error("Connection closed"));
+      throw new Error("Request timed out");
+    };
+    const { problems, unseen } = await read(Promise.resolve(undefined));
+    assert.deepEqual(
+      unseen.map(({ what }) => what),
+      ["throttling"],
+    );
+    assert.deepEqual(messages(problems), [
+      "zookeeper-0 is not ready: the pod does not exist.",
+      "The ZooKeeper quorum has no leader.",
+    ]);
+  });
+
   it("works without the Pulumi state, and fails only if the cluster does not have the stack either", async () => {
     const noStack = (): Promise<never> => {
       const rejected = Promise.reject(new StackNotFoundError("shop", undefined));
