@@ -68,7 +68,11 @@ export async function connections(stack: string, options: EngineOptions = {}): P
   if (errors.length > 0) throw errors[0];
   const open = new Set(Object.values(listeningPorts("kafka", settings)).flat());
   const ownerOf = createOwnerLookup(settings);
-  return peers.map((peer) => ({ ...peer, closes: !open.has(peer.port), ...ownerOf({ pod: peer.from }) }));
+  const isSidecar = ({ port, from }: Peer): boolean =>
+    port === settings.listeners.replication.port && ["127.0.0.1", "::1"].includes(from);
+  return peers
+    .filter((peer) => !isSidecar(peer))
+    .map((peer) => ({ ...peer, closes: !open.has(peer.port), ...ownerOf({ pod: peer.from }) }));
 }
 
 type Peer = Pick<Connection, "port" | "from" | "count">;
