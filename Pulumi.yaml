@@ -7,9 +7,9 @@ runtime:
     typescript: false
 # Read from 3.219 on; older ones are told by stacks/state/engineCalls.ts.
 requiredPulumiVersion: ">=3.217.0"
-# Every key of a stack file, as `kafka-platform:<key>`, written by `npm run schema`. An empty default says nothing: the value comes from the
+# Every key of a stack file, as `kafka-platform:<key>`, written by `npm run schema`. If a default is empty, the value comes from the
 # preset, its environment and the components' defaults, and a stack's mapping is merged over them key by key.
-# `npm run config -- explain <stack>` prints every value that comes out, and where it is from.
+# `npx kafka-platform explain <stack>` prints each resulting value and its source.
 config:
   preset:
     type: string

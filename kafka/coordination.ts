@@ -137,7 +137,7 @@ export function formatStageSetting(stage: MigrationStage): string {
 export function describeMigrationStage(stage: MigrationStage): string {
   const { forward, back, forGood } = MIGRATION_TRANSITIONS[stage];
   const next = forward === undefined ? "" : `; next ${formatStageSetting(forward)}`;
-  const warning = forGood ? ", the point of no return: from there on nothing leads back to ZooKeeper" : "";
+  const warning = forGood ? ", the point of no return: after it you cannot go back to ZooKeeper" : "";
   const rollback = back === undefined ? "" : `; back ${formatStageSetting(back)}`;
   return `${stage}${next}${warning}${rollback}`;
 }

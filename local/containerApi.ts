@@ -27,7 +27,7 @@ const readKubeconfig = (file: string): Kubeconfig =>
   parse(readFileSync(file, "utf8"), { prettyErrors: false }) as Kubeconfig;
 
 /**
- * After `npm run local -- env`, commands such as `aws eks update-kubeconfig` add a cluster to the local kubeconfig and
+ * After `local env`, commands such as `aws eks update-kubeconfig` add a cluster to the local kubeconfig and
  * make it the current one. A command for the local cluster must never deploy there.
  * @throws LocalSetupError if the kubeconfig contains more than one cluster
  */

@@ -82,7 +82,7 @@ export function findInstalledEngine(env: NodeJS.ProcessEnv): InstalledEngine {
 }
 
 /**
- * Returns whether `npm run local -- env` added this folder to PATH. Built binaries and stand-ins do not count as
+ * Returns whether `local env` added this folder to PATH. Built binaries and stand-ins do not count as
  * installed by the user.
  */
 function isManagedFolder(folder: string, env: NodeJS.ProcessEnv): boolean {

@@ -1,4 +1,4 @@
-/** Computes the variables that `npm run local -- env` prints, and writes the `pulumi` wrapper that they put on PATH. */
+/** Computes the variables that `local env` prints, and writes the `pulumi` wrapper that they put on PATH. */
 import { createHash } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { delimiter, dirname, join } from "node:path";

@@ -1,5 +1,5 @@
 /**
- * The component for `deploy balance` and the disk guard, which keep the brokers evenly loaded and their disks from
+ * The component for `rebalance` and the disk guard, which keep the brokers evenly loaded and their disks from
  * filling up. Its settings are in the `kafka` section.
  */
 

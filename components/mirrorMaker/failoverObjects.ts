@@ -1,5 +1,5 @@
 /**
- * Builds the CronJobs that move clients between this stack and a mirrored cluster. `npm run dr` uses them as templates
+ * Builds the CronJobs that move clients between this stack and a mirrored cluster. The `dr` commands use them as templates
  * for its Jobs.
  */
 import { platformSecretNames } from "../../kafka/access/secrets.ts";

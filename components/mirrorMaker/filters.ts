@@ -37,10 +37,10 @@ const TOPIC_EXCLUSIONS: readonly TopicExclusion[] = [
   clusterLocalTopic("_kafka-platform.*", "the platform's own"),
   toolTopic(
     "(kafka-connect|kafka-mirror-maker|connect|connect-cluster|mirrormaker2-cluster)-(configs|offsets|status)",
-    "where Connect's workers keep their state",
+    "a state topic of Connect's workers",
   ),
-  toolTopic("kafka-connect-(iceberg|schema-history)\\..*", "where a connector keeps its state"),
-  toolTopic("_confluent-ksql-.*", "where ksqlDB keeps its statements and its state"),
+  toolTopic("kafka-connect-(iceberg|schema-history)\\..*", "a connector's state topic"),
+  toolTopic("_confluent-ksql-.*", "a topic with ksqlDB's statements or state"),
 ];
 /** MirrorMaker skips these names regardless of its settings. */
 const DOT_PREFIX_EXCLUSION = applicationTopic("\\..*", "excluded by Kafka because it begins with a dot");

@@ -108,7 +108,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
           : [
               {
                 path: mirrorSettingPath(alias, "secret"),
-                found: `nothing with ${protocol}`,
+                found: `no Secret, with protocol ${protocol}`,
                 expected: "the name of a Secret with sasl.jaas.config",
                 remedy: `set ${mirrorSettingPath(alias, "secret")}=<secret>, or ${mirrorSettingPath(alias, "protocol")}=PLAINTEXT`,
               },

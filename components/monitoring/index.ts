@@ -24,7 +24,7 @@ export const monitoring = {
         {
           port: EXPORTER_ENDPOINT.port,
           from: ["prometheus"],
-          why: "Prometheus reads how far consumer groups are behind.",
+          why: "Prometheus scrapes the consumer lag.",
         },
       ],
     },

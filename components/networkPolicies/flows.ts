@@ -62,14 +62,14 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     to: "kafka",
     ports: ["client"],
     policy: "kafka-client-access",
-    why: "Applications write and read.",
+    why: "Applications produce and consume.",
   },
   {
     from: ["outside"],
     to: "kafka",
     ports: ["external"],
     policy: "kafka-external-access",
-    why: "Clients outside the cluster write and read, by load balancers or ports of the nodes.",
+    why: "External clients produce and consume through load balancers or node ports.",
   },
   {
     from: ["kafka-exporter"],
@@ -77,7 +77,7 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     ports: ["external"],
     policy: PLATFORM_ACCESS_POLICY,
     withOutsideCertificate: true,
-    why: "The exporter reads the expiry of the certificate that `externalAccess.certificate` brings.",
+    why: "The exporter reads the expiry of the certificate of `externalAccess.certificate`.",
   },
   {
     from: ["kafka"],
@@ -92,7 +92,7 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     ports: ["client"],
     policy: PLATFORM_ACCESS_POLICY,
     // A tool bootstraps from localhost and then connects to the address that each broker advertises.
-    why: "Kafka's own tools, run in one broker's pod, are sent on to the others.",
+    why: "Kafka's tools run in one broker's pod and connect to the other brokers.",
   },
   {
     from: ["kafka-controller"],
@@ -100,7 +100,7 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     ports: ["replication"],
     policy: PLATFORM_ACCESS_POLICY,
     withZooKeeper: true,
-    why: "Controllers send requests to brokers that are still on ZooKeeper, on the way to KRaft.",
+    why: "Controllers send requests to brokers that are still on ZooKeeper, during the migration to KRaft.",
   },
   {
     from: ["kafka-agent"],
@@ -145,28 +145,28 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     ports: ["client"],
     policy: "zookeeper-access",
     withZooKeeper: "plain",
-    why: "Brokers keep metadata there; on the way to KRaft controllers and the Jobs between two phases read and write it.",
+    why: "Brokers store metadata in ZooKeeper. During the migration to KRaft, controllers and the migration Jobs also use it.",
   },
   {
     from: ["kafka", "kafka-controller", "kafka-agent"],
     to: "zookeeper",
     ports: ["secure"],
     policy: "zookeeper-access",
-    why: "Brokers keep metadata there, over mutual TLS.",
+    why: "Brokers store metadata in ZooKeeper, over mutual TLS.",
   },
   {
     from: ["zookeeper"],
     to: "zookeeper",
     ports: ["client", "peer", "election"],
     policy: "zookeeper-access",
-    why: "Members replicate and elect a leader; new ones ask who leads, and one that is to stop who else serves.",
+    why: "Members replicate, elect a leader, and check each other's state before they join or stop.",
   },
   {
     from: ["kafka-agent"],
     to: "zookeeper",
     ports: ["client"],
     policy: "zookeeper-access",
-    why: "The Job before a rolling restart asks each member whether it serves, which is answered without a session.",
+    why: "The preflight Job asks each member whether it is serving, which needs no session.",
   },
   {
     from: ["prometheus"],

@@ -61,7 +61,7 @@ export interface NodeCheckObjects {
   readonly after: readonly PlatformObject[];
 }
 
-/** Seconds in which a Kubernetes node must pull the agent's image. `deploy up` reports a wrong name at the first failed pull. */
+/** Seconds in which a Kubernetes node must pull the agent's image. `up` reports a wrong name at the first failed pull. */
 const AGENT_PULL_SECONDS = 600;
 /** The name prefix of the repair Job, and the name of its ServiceAccount and Role. */
 const REPAIR_JOB_NAME = "kafka-repair";

@@ -26,7 +26,7 @@ export const schemaRegistry = {
         {
           port,
           from: ["clients", "kafka-agent", ...CLIENT_APPS, ...(areSchemasBackedUp(stack) ? [BACKUP_APP] : [])],
-          why: "Whoever writes or reads records by a schema asks for it.",
+          why: "Producers and consumers look up schemas.",
         },
         ...(stack.schemaRegistry.distribution === "apicurio" && stack.monitoring.enabled
           ? [{ port: SCHEMA_REGISTRY_PORTS.management, from: ["prometheus"], why: "Prometheus reads metrics." }]
@@ -36,7 +36,7 @@ export const schemaRegistry = {
               {
                 port: SCHEMA_REGISTRY_PORTS.own,
                 from: [app],
-                why: "Replicas send what changes something on to their leader.",
+                why: "Replicas forward writes to their leader.",
               },
             ]
           : []),

@@ -1,5 +1,5 @@
 /**
- * The checks that `deploy verify` runs in addition to the checks of a deployment. A deployment never runs them, because
+ * The checks that `verify` runs in addition to the checks of a deployment. A deployment never runs them, because
  * a full disk or a throttled producer must not fail the deployment that adds space, lowers retention or disables the
  * disk guard.
  */
@@ -21,5 +21,5 @@ export interface HealthCheckExpectations {
   readonly dataSize: string;
 }
 
-/** The flag with which `deploy verify` asks the agent for these checks. */
+/** The flag with which `verify` asks the agent for these checks. */
 export const VERIFY_HEALTH_FLAG = "--health";

@@ -20,7 +20,7 @@ export interface KafkaVerifyArgs {
   /** The name prefix of the Job, and the name of the ConfigMap. */
   readonly name: string;
   readonly spec: VerifySpec;
-  /** The additional checks of `deploy verify`, which the Job itself ignores. By default there are none. */
+  /** The additional checks of `verify`, which the Job itself ignores. By default there are none. */
   readonly health?: HealthCheckExpectations;
   /** An endpoint that network policies close to the Job. By default the Job does not probe the policies. */
   readonly closed?: PolicyProbeTarget | undefined;

@@ -1,5 +1,5 @@
 /**
- * What the agent tells `deploy verify` about racks and replicas. Only the CLI can read Kubernetes nodes, and only the
+ * What the agent tells `verify` about racks and replicas. Only the CLI can read Kubernetes nodes, and only the
  * agent can reach the brokers. So the CLI passes the brokers' zones in, and reads the report from the agent's log.
  */
 

@@ -80,7 +80,7 @@ export function selectToolPod(
   const kind = controller ? "controller" : "broker";
   if (pods.length === 0)
     throw new Error(
-      `Namespace ${namespace} has no ${kind}: is the stack up on this cluster? After \`npm start\` add --local.`,
+      `Namespace ${namespace} has no ${kind}. Check that the stack is deployed to this cluster. If it runs on the local cluster, add --local.`,
     );
   const found = pods.map(nameOf).join(", ");
   if (pod !== undefined) throw new Error(`--pod: found ${pod}, expected one of the ${kind}s ${found}.`);

@@ -45,11 +45,11 @@ export const verifyJobLocation = ({ namespace, names }: Settings): VerifyJobLoca
  */
 export function parsePlatformOutputs(outputs: Outputs): DeployedPlatform {
   const text = (key: string, value: unknown): string => {
-    if (typeof value !== "string") throw new Error(`The stack has no output "${key}": bring it up first (npm start).`);
+    if (typeof value !== "string") throw new Error(`The stack has no output "${key}". Deploy the stack first.`);
     return value;
   };
   const applied = parseAppliedOutput(outputs["appliedShape"]);
-  if (applied === undefined) throw new Error(`The stack has no output "appliedShape": bring it up first (npm start).`);
+  if (applied === undefined) throw new Error(`The stack has no output "appliedShape". Deploy the stack first.`);
   const settings = toAppliedSettings(applied);
   const { names } = settings;
   return {

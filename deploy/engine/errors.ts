@@ -167,7 +167,7 @@ export class NotApprovedError extends DeployError {
   constructor(stackName: string, differs: readonly FingerprintPart[], plan: OperationResult) {
     super(
       stackName,
-      `This is not what was approved for stack "${stackName}": ${describeFingerprintDiff(differs)}. Nothing was changed. ` +
+      `The plan for stack "${stackName}" differs from the approved plan: ${describeFingerprintDiff(differs)}. Nothing was changed. ` +
         "Review the new plan, and have it approved.",
     );
     this.differs = differs;

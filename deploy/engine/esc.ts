@@ -79,7 +79,7 @@ async function openEnvironment(
     return JSON.parse(stdout);
   } catch (error) {
     // A JSON parse error is not shown, because its message could quote the environment's secrets.
-    const why = error instanceof SyntaxError ? "its answer is no JSON" : redactEngineOutput(String(error), env);
+    const why = error instanceof SyntaxError ? "its output is not JSON" : redactEngineOutput(String(error), env);
     throw new Error(`The ESC environment ${name} could not be opened: ${why}\nTry it with: pulumi env open ${name}`);
   }
 }

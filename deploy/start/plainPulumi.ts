@@ -2,9 +2,11 @@
  * Makes plain `pulumi` commands work on the stacks of the local cluster. A command for such a stack gets the same
  * backend, passphrase and working copy as `npm run deploy -- … --local`. Every other command runs unchanged.
  */
+
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { assertOnlyLocalCluster } from "../../local/containerApi.ts";
 import { findLocalCluster } from "../../local/index.ts";
@@ -125,7 +127,7 @@ function assertTargetsLocalCluster(stack: string, project: string, kubeconfig: s
   if (specifiesCluster(decodeYamlBytes(readFileSync(file)).text))
     throw new Error(
       `Pulumi.${stack}.yaml specifies a cluster in kafka-platform:kubernetes, but KUBECONFIG points to the local cluster. ` +
-        `For the file's cluster, run \`unset KUBECONFIG\` first. For the local cluster, use \`npm run deploy -- preview ${stack} --local\`.`,
+        `For the file's cluster, run \`unset KUBECONFIG\` first. For the local cluster, use \`${commandLine(`preview ${stack} --local`)}\`.`,
     );
   assertOnlyLocalCluster(kubeconfig);
 }

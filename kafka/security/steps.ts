@@ -60,7 +60,7 @@ export function describeSecurityTransition(
 ): string {
   const switched = nextSecurityStep(state, state.alongside.mode);
   const closed = nextSecurityStep(state, state.used.mode);
-  return `${state.used.mode} in use, ${state.alongside.mode} alongside; to go over to it: ${formatListenerModeState(switched)}; to close it: ${formatListenerModeState(closed)}`;
+  return `${state.used.mode} in use, ${state.alongside.mode} alongside; to switch to it: ${formatListenerModeState(switched)}; to close it: ${formatListenerModeState(closed)}`;
 }
 
 /** Formats the state as the settings that produce it. */

@@ -73,7 +73,7 @@ export const GO_BUILD_RECIPES = {
     corrections: CERT_MANAGER_PATCHES,
     shares: true,
   },
-  /** A first `npm start` does not build the webhook. `npm run local -- up` and the tests do. */
+  /** A first `npm start` does not build the webhook. `local up` and the tests do. */
   "cert-manager-webhook": {
     module: "github.com/cert-manager/cert-manager",
     version: EMBEDDED_VERSIONS.certManager,

@@ -24,7 +24,7 @@ export function stackFileJsonSchema(): JsonObject {
   return {
     $schema: "http://json-schema.org/draft-07/schema#",
     title: "Stack file of kafka-platform",
-    description: "Differences of a stack from its preset; everything may be left out.",
+    description: "Settings in which a stack differs from its preset. All keys are optional.",
     type: "object",
     properties: {
       config: {

@@ -153,7 +153,7 @@ const explainMissingCall = <T>(response: Promise<T>, call: string): Promise<T> =
   response.catch((error: unknown) => {
     if (!(error instanceof Error && NO_SUCH_CALL.test(error.message))) throw error;
     throw new pulumi.RunError(
-      `The Pulumi engine has no ${call}: expected a release that has it, as ${MIN_PULUMI_VERSION} to ${TESTED_PULUMI_VERSION} do. Install one of them, or upgrade kafka-platform.`,
+      `The Pulumi engine has no ${call}: expected a release that has it, such as ${MIN_PULUMI_VERSION} to ${TESTED_PULUMI_VERSION}. Install one of these releases, or upgrade kafka-platform.`,
     );
   });
 

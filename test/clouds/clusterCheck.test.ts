@@ -183,7 +183,7 @@ describe("the check of the cluster", function () {
       await bind("check-scc", "check-nonroot", { kind: "ServiceAccount", name: "kafka", namespace: "check-scc" });
       assert.match(
         await check("tenant", stack),
-        /^warning \[admission-refused\] \S+ found that the cluster refuses StatefulSet kafka:/m,
+        /^warning \[admission-refused\] \S+ found a rejection of StatefulSet kafka:/m,
       );
     });
 

@@ -191,10 +191,7 @@ describe("agent against real brokers", function () {
     const recreated = await reconcile(declare({ name: "a", partitions: 2, recreate: true }));
     assert.equal(recreated.code, 0, recreated.stdout);
     const deleted = await reconcile(declare({ name: "a", partitions: 2 }, { name: "b", state: "absent" }));
-    assert.deepEqual(
-      [deleted.code, ownLines(deleted)],
-      [0, [`- delete ${PREFIX}.b  3 partitions and the data in them`]],
-    );
+    assert.deepEqual([deleted.code, ownLines(deleted)], [0, [`- delete ${PREFIX}.b  3 partitions and their records`]]);
   });
 
   it("keeps the cluster-wide configuration of running brokers, thread counts in steps, and gives it back", async function () {

@@ -135,7 +135,7 @@ describe("backup and restore on a real broker and S3 server", function () {
     assert.equal(code, 0, lines.join("\n"));
     assert.match(
       report.plan.left.join("\n"),
-      /^group billing in orders: not set past the end .* 0 at 7, which ends at 0$/m,
+      /^group billing in orders: offsets beyond the end .* 7 in partition 0, which ends at 0$/m,
     );
     assert.ok(!(await positions("billing"))?.includes(7));
   });

@@ -119,7 +119,10 @@ describe("backups of a platform on pods", function () {
     );
     const restored = await backup("restore", "--yes");
     assert.equal(restored.code, 0, restored.said);
-    assert.match(restored.said, /group billing in by\.hand: not set past the end .*0 at 7, which ends at 0/);
+    assert.match(
+      restored.said,
+      /group billing in by\.hand: offsets beyond the end .* 7 in partition 0, which ends at 0/,
+    );
     // With its records back in their places, the group goes on where it was.
     assert.deepEqual((await backup("diff")).lines.slice(0, -1), [`- group ${GROUP} in ${TOPIC}  is gone`]);
     await write(10);

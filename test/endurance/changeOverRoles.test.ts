@@ -191,6 +191,6 @@ describe("clients that change over between two clusters", function () {
     );
     const back = await dr(0, "dr-switch", ["--back"]);
     const last = Number(second) + 11;
-    assert.ok(back.includes(`! orders/1: old alone has offsets ${second} to ${last}`), back);
+    assert.ok(back.includes(`! orders/1: old has offsets ${second} to ${last}`), back);
   });
 });

@@ -241,7 +241,7 @@ describe("the deploy service, in a browser", function () {
       change();
       const [state, { metadata }] = [readFileSync(stateFile, "utf8"), await platform.pods.get("kafka-0")];
       await browser.submit("Apply");
-      await shows(/This is not what was approved.*Nothing was changed/s);
+      await shows(/differs from the approved plan.*Nothing was changed/s);
       const entry = await browser.evaluate('document.querySelector("#history li:last-child p").textContent');
       const [stateAfter, pod] = [readFileSync(stateFile, "utf8"), await platform.pods.get("kafka-0")];
       setCredentials();

@@ -107,7 +107,7 @@ describe("a running stack goes from plaintext to TLS", function () {
 
   it("R-LSN-02 is refused at once, with the next step named, and touches nothing", async () => {
     const before = await uids();
-    await assert.rejects(platform.up(ALONE), /security-in-one-step[^]*next set security.mode=plaintext/);
+    await assert.rejects(platform.up(ALONE), /security-in-one-step[^]*next step, set security.mode=plaintext/);
     assert.deepEqual(await uids(), before);
   });
 

@@ -18,14 +18,14 @@ const HALF_AN_HOUR_MS = 1_800_000;
 
 export const archiveCommand = defineCliCommand<BackupConnectionFlags & { topic: string[]; size: number }>({
   name: "archive",
-  description: "Write what was committed to topics since the last run to a bucket",
+  description: "Archive the records that were committed since the last run",
   timeout: BACKUP_COMMAND_TIMEOUT_MS,
   flags: (command, env) =>
     addBucketFlags(command, env)
       .requiredOption("--topic <name>", "topic to archive; repeatable", collectRepeatedFlag)
       .option(
         "--size <bytes>",
-        "from which an object is full; each of two partitions at a time takes three times this in memory",
+        "target size of an object; each of the two partitions that are archived at once needs three times this much memory",
         parseSizeFlag,
         DEFAULT_OBJECT_BYTES,
       ),
@@ -41,19 +41,24 @@ export const restoreDrillCommand = defineCliCommand<
   BackupConnectionFlags & { topic: string[]; sample: number; within: number; configMap?: string }
 >({
   name: "drill",
-  description: "Restore a sample of archived topics into a topic that is deleted again, and compare what came back",
+  description: "Restore a sample of each archived topic into a temporary topic, and compare the records",
   timeout: BACKUP_COMMAND_TIMEOUT_MS,
   flags: (command, env) =>
     addBucketFlags(command, env)
       .requiredOption("--topic <name>", "archived topic; repeatable", collectRepeatedFlag)
       .option(
         "--sample <bytes>",
-        "about how much of each topic's archive; the next drill goes on there",
+        "approximate amount to restore from each topic's archive; the next drill continues from there",
         parseSizeFlag,
         DEFAULT_SAMPLE_BYTES,
       )
-      .option("--within <duration>", "after which no further object is begun", parseDurationFlag, HALF_AN_HOUR_MS)
-      .option("--config-map <name>", "where to write down when a restore of each topic was last proven"),
+      .option(
+        "--within <duration>",
+        "time after which the drill starts no more objects",
+        parseDurationFlag,
+        HALF_AN_HOUR_MS,
+      )
+      .option("--config-map <name>", "ConfigMap that records each topic's last successful drill"),
   async run(flags, { env, retry, connected, out }) {
     const { runRestoreDrill } = await import("./drill/drill.ts");
     const { recordSuccessfulDrill: recordProvenRestore } = await import("./drill/provenRestores.ts");
@@ -72,17 +77,20 @@ export const restoreRecordsCommand = defineCliCommand<
   BackupConnectionFlags & Omit<RestoreRecordsOptions, "retry" | "registry">
 >({
   name: "restore-records",
-  description: "Show what is archived of a topic, or of a day of it, and write it into a topic with --yes",
+  description: "Show a topic's archived records, and restore them with --yes",
   timeout: BACKUP_COMMAND_TIMEOUT_MS,
   flags: (command, env) =>
     addBucketAndRegistryFlags(command, env)
       .requiredOption("--topic <name>", "topic that was archived")
-      .requiredOption("--to <name>", "topic that they go into: it is made, or empty")
-      .option("--date <date>", "day of the records' own times, such as 2024-01-31; default all")
+      .requiredOption("--to <name>", "topic that receives the records, which must be new or empty")
+      .option("--date <date>", "only records with a timestamp on this day, such as 2024-01-31; default all")
       .option("--zone <name>", "time zone of the day, such as Europe/Berlin", "UTC")
-      .option("--id <id>", "which topic, where several of that name are archived; default the last one")
-      .option("--backup <id>", "with several of that name: the last one that this backup or an older one knows")
-      .option("--yes", "do it", false),
+      .option("--id <id>", "topic id, if several archived topics have that name; default the newest")
+      .option(
+        "--backup <id>",
+        "if several archived topics have that name, choose the newest that this backup or an older backup lists",
+      )
+      .option("--yes", "carry out the plan", false),
   async run(flags, { env, retry, connected, out }) {
     const { restoreRecords } = await import("./archive/restore.ts");
     const store = await openBackupStore(flags, retry, env);

@@ -34,8 +34,8 @@ interface BackupSelection extends BackupConnectionFlags {
 
 const addSelectionFlags = (command: Command) =>
   command
-    .argument("[id]", "of a backup; default the newest one", "latest")
-    .option("--only <kinds>", `some of ${KIND_LIST}`, parseKinds, new Set(METADATA_KINDS));
+    .argument("[id]", "backup id; default the newest backup", "latest")
+    .option("--only <kinds>", `one or more of ${KIND_LIST}`, parseKinds, new Set(METADATA_KINDS));
 
 /** Opens a store whose requests all share one deadline. */
 const openWithDeadline = (source: BackupConnectionFlags, retry: RetryOptions, env: NodeJS.ProcessEnv) =>
@@ -49,16 +49,16 @@ export const metadataBackupCommand = defineCliCommand<
   timeout: BACKUP_COMMAND_TIMEOUT_MS,
   flags: (command, env) =>
     addBucketAndRegistryFlags(command, env)
-      .addOption(new Option("--reason <reason>", "what the backup is made for").choices(BACKUP_REASONS).default("hand"))
+      .addOption(new Option("--reason <reason>", "reason for the backup").choices(BACKUP_REASONS).default("hand"))
       .option(
         "--keep <duration>",
-        "how old backups become; the newest seven stay; default $BACKUP_KEEP",
+        "how long backups are kept; the newest seven are always kept; default $BACKUP_KEEP",
         parseDurationFlag,
         parseDurationFlag(env["BACKUP_KEEP"] ?? "30d"),
       )
       .option(
         "--ahead-of-change <name>",
-        "succeed whatever happens, and where this name of the brokers has no address",
+        "never fail, and skip the backup if this DNS name of the brokers has no address",
       ),
   async run(flags, { env, connected, out, ...context }) {
     const { backUpMetadata } = await import("./metadata/backUp.ts");
@@ -88,7 +88,7 @@ export const metadataBackupCommand = defineCliCommand<
 
 export const listBackupsCommand = defineCliCommand<BackupConnectionFlags & { withArchives?: true }>({
   name: "backup-list",
-  description: "List the backups of a bucket, the newest first, and the topics whose records it has",
+  description: "List the backups in a bucket, newest first, and the archived topics",
   timeout: BACKUP_COMMAND_TIMEOUT_MS,
   flags: (command, env) =>
     addBucketFlags(command, env).option(
@@ -111,7 +111,7 @@ export const listBackupsCommand = defineCliCommand<BackupConnectionFlags & { wit
 
 export const showBackupCommand = defineCliCommand<BackupSelection>({
   name: "backup-show",
-  description: "Print what a backup holds, or, for the name of a topic, which of its records are archived",
+  description: "Show the contents of a backup, or the archived records of a topic",
   timeout: BACKUP_COMMAND_TIMEOUT_MS,
   flags: (command, env) => addSelectionFlags(addBucketFlags(command, env)),
   async run({ id, only, ...source }, { env, retry, out }) {
@@ -124,7 +124,7 @@ export const showBackupCommand = defineCliCommand<BackupSelection>({
 
 export const diffBackupCommand = defineCliCommand<BackupSelection>({
   name: "backup-diff",
-  description: "Say how the cluster differs from a backup; exit code 2 when it does",
+  description: "Compare the cluster with a backup; exit code 2 if they differ",
   timeout: BACKUP_COMMAND_TIMEOUT_MS,
   flags: (command, env) => addSelectionFlags(addBucketAndRegistryFlags(command, env)),
   async run({ id, only, ...source }, { env, connected, out, ...context }) {
@@ -140,13 +140,13 @@ export const restoreMetadataCommand = defineCliCommand<
   BackupSelection & { topics?: string; users?: string; yes: boolean }
 >({
   name: "restore",
-  description: "Show what a backup would bring back, and bring it back with --yes; it deletes nothing",
+  description: "Show the plan for restoring a backup, and restore it with --yes; nothing is deleted",
   timeout: BACKUP_COMMAND_TIMEOUT_MS,
   flags: (command, env) =>
     addSelectionFlags(addBucketAndRegistryFlags(command, env))
       .option("--topics <folder>", "declared topics, one file each: these are restored as declared")
       .option("--users <folder>", "declared users, one file each")
-      .option("--yes", "do it", false),
+      .option("--yes", "carry out the plan", false),
   async run(flags, { env, connected, out, ...context }) {
     const { restoreMetadata } = await import("./metadata/restore.ts");
     const { readBackupOrLatest: read } = await import("./metadata/inspect.ts");
@@ -168,6 +168,6 @@ function parseKinds(text: string): ReadonlySet<MetadataKind> {
   const found = text
     .split(",")
     .map((name) => METADATA_KIND_BY_CLI_NAME[name] ?? METADATA_KINDS.find((kind) => kind === name));
-  if (found.includes(undefined)) throw new InvalidArgumentError(`expected some of ${KIND_LIST}`);
+  if (found.includes(undefined)) throw new InvalidArgumentError(`expected one or more of ${KIND_LIST}`);
   return new Set(found.filter((kind) => kind !== undefined));
 }

@@ -46,14 +46,14 @@ function optionWithEnvDefault(env: NodeJS.ProcessEnv, name: string, text: string
 export const addBucketFlags = (command: Command, env: NodeJS.ProcessEnv): Command =>
   command
     .addOption(optionWithEnvDefault(env, "--bucket <name>", "S3 bucket", "BACKUP_BUCKET").makeOptionMandatory())
-    .addOption(optionWithEnvDefault(env, "--region <name>", "its region, where it has one", "BACKUP_REGION"))
-    .addOption(optionWithEnvDefault(env, "--endpoint <url>", "S3 API of another provider than AWS", "BACKUP_ENDPOINT"))
-    .addOption(optionWithEnvDefault(env, "--prefix <path>", "what its keys begin with", "BACKUP_PREFIX"))
+    .addOption(optionWithEnvDefault(env, "--region <name>", "region of the bucket, if any", "BACKUP_REGION"))
+    .addOption(optionWithEnvDefault(env, "--endpoint <url>", "endpoint of an S3-compatible server", "BACKUP_ENDPOINT"))
+    .addOption(optionWithEnvDefault(env, "--prefix <path>", "prefix of the object keys", "BACKUP_PREFIX"))
     .addOption(
       optionWithEnvDefault(
         env,
         "--keys <folder>",
-        "a mounted Secret with keys; without it AWS lends some",
+        "mounted Secret with access keys; without it, the pod's IAM role is used",
         "BACKUP_KEYS",
       ),
     );
@@ -61,14 +61,19 @@ export const addBucketFlags = (command: Command, env: NodeJS.ProcessEnv): Comman
 /** Adds the flags of the bucket and of the schema registry to a command. */
 export const addBucketAndRegistryFlags = (command: Command, env: NodeJS.ProcessEnv): Command =>
   addBucketFlags(command, env)
-    .addOption(optionWithEnvDefault(env, "--registry <url>", "the schema registry, where there is one", "REGISTRY_URL"))
+    .addOption(optionWithEnvDefault(env, "--registry <url>", "URL of the schema registry, if any", "REGISTRY_URL"))
     .addOption(
-      optionWithEnvDefault(env, "--registry-kind <name>", "which one it is", "REGISTRY_KIND").choices(
+      optionWithEnvDefault(env, "--registry-kind <name>", "distribution of the registry", "REGISTRY_KIND").choices(
         SCHEMA_REGISTRY_KINDS,
       ),
     )
     .addOption(
-      optionWithEnvDefault(env, "--registry-key <file>", "what it asks of whoever changes something", "REGISTRY_KEY"),
+      optionWithEnvDefault(
+        env,
+        "--registry-key <file>",
+        "file with the key that the registry requires for changes",
+        "REGISTRY_KEY",
+      ),
     );
 
 /**
@@ -87,7 +92,7 @@ export async function openBackupStore(
   ]);
   const { prefix = "", region = DEFAULT_REGION } = connection;
   const keys = () => loadS3Credentials(connection.keys, region, env);
-  const initialKeys = await retryUntilDeadline("keys to the bucket", retry(), keys);
+  const initialKeys = await retryUntilDeadline("credentials for the bucket", retry(), keys);
   return { prefix, bucket: openS3Bucket({ ...connection, region }, initialKeys, retry, keys) };
 }
 

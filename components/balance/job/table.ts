@@ -46,7 +46,7 @@ function summaryLines(
     copies.length > 0 && `${pluralize(copies.length, "partition")} to move: ${formatBytes(bytes)}${time}.${least}`,
     leaders > 0 && `${pluralize(leaders, "partition")} to get a new leader, which copies no data.`,
     unbalanced.length > 0 &&
-      `No move can balance broker ${unbalanced.join(", ")}, because of racks, the replication factor or large partitions. Add partitions or brokers.`,
+      `No reassignment can balance broker ${unbalanced.join(", ")}, because of racks, the replication factor or large partitions. Add partitions or brokers.`,
   ].filter((line) => line !== false);
   return lines.length > 0 ? lines : [`Nothing to move: no busy broker is more than ${within} % over the average.`];
 }

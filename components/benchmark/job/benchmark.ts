@@ -190,7 +190,9 @@ function startThread(task: BenchmarkThreadTask, stopped: AbortSignal): Thread {
     // Any result that the thread posted has already been received, so this error only matters if there was none.
     events.emit(
       "error",
-      new Error(stopped.aborted ? "stopped before it finished" : `a thread that ${task.does}s ended early`),
+      new Error(
+        stopped.aborted ? "the benchmark was stopped before it finished" : `a thread that ${task.does}s ended early`,
+      ),
     );
   });
   const ready = once(events, THREAD_READY_MESSAGE).then(() => undefined);

@@ -24,23 +24,31 @@ const ACKS = { all: -1, "1": 1, "0": 0 } as const;
 export const benchmarkCommand = defineCliCommand<BenchmarkFlags>({
   name: "benchmark",
   description:
-    "Write records on a fixed schedule and read them back, on a topic and by a user of its own, both gone afterwards; exit code 0 where the target is met, 2 where it is missed, 3 where this run cannot tell",
+    "Write records at a fixed rate and read them back, using a temporary topic and user; exit code 0 if the target is met, 2 if it is missed, 3 if the result is inconclusive",
   timeout: 600_000,
   flags: (command) =>
     command
-      .requiredOption("--like <topic>", "topic whose partitions, replicas and settings the benchmark's gets")
-      .option("--rate <n>", "records a second", parsePositiveNumber, 100)
-      .option("--records <n>", "how many; default as many as --duration takes", parsePositiveIntegerFlag)
+      .requiredOption("--like <topic>", "topic whose partitions, replication factor and configs are copied")
+      .option("--rate <n>", "records per second", parsePositiveNumber, 100)
+      .option("--records <n>", "number of records; default enough for --duration", parsePositiveIntegerFlag)
       .option("--duration <duration>", "how long to write", parseDurationFlag, 60_000)
-      .option("--size <bytes>", "of each record's value", parsePositiveIntegerFlag, 1024)
-      .option("--threads <n>", "threads that write; as many read", parsePositiveIntegerFlag, 1)
-      .addOption(new Option("--acks <acks>", "what a record waits for").choices(Object.keys(ACKS)).default("all"))
-      .option("--compression <names>", `some of ${COMPRESSION_CODECS.join(",")}, a run each`, parseCompressions, [
+      .option("--size <bytes>", "size of each record's value", parsePositiveIntegerFlag, 1024)
+      .option("--threads <n>", "number of producer threads, and of consumer threads", parsePositiveIntegerFlag, 1)
+      .addOption(new Option("--acks <acks>", "the producers' acks setting").choices(Object.keys(ACKS)).default("all"))
+      .option("--compression <names>", `one run for each of ${COMPRESSION_CODECS.join(",")}`, parseCompressions, [
         "none",
       ])
-      .option("--target-rate <n>", "records a second that the brokers are to take; default --rate", parsePositiveNumber)
-      .option("--target-p99 <duration>", "time within which 99 of 100 records are to be written", parseDurationFlag)
-      .option("--volume-throughput <size>", "what each broker's volume takes a second, such as 125Mi", parseSizeFlag),
+      .option(
+        "--target-rate <n>",
+        "records per second that the brokers must accept; default --rate",
+        parsePositiveNumber,
+      )
+      .option("--target-p99 <duration>", "limit for the 99th percentile of the write latency", parseDurationFlag)
+      .option(
+        "--volume-throughput <size>",
+        "throughput per second of each broker's volume, such as 125Mi",
+        parseSizeFlag,
+      ),
   async run(flags, { deadline, stopped, connected, out }) {
     const { benchmarkCluster } = await import("./benchmark.ts");
     const signal = stopped();
@@ -58,7 +66,7 @@ export const benchmarkCommand = defineCliCommand<BenchmarkFlags>({
 
 export const benchmarkThreadCommand = defineCliCommand({
   name: BENCHMARK_THREAD_COMMAND,
-  description: "One thread of a benchmark, which starts it itself",
+  description: "Run one thread of a benchmark; only the benchmark itself starts this command",
   async run() {
     const { runBenchmarkThread } = await import("./thread.ts");
     await runBenchmarkThread();
@@ -75,7 +83,7 @@ function parsePositiveNumber(text: string): number {
 function parseCompressions(text: string): CompressionCodec[] {
   return text.split(",").map((name) => {
     const known = COMPRESSION_CODECS.find((codec) => codec === name);
-    if (known === undefined) throw new InvalidArgumentError(`expected some of ${COMPRESSION_CODECS.join(",")}`);
+    if (known === undefined) throw new InvalidArgumentError(`expected one or more of ${COMPRESSION_CODECS.join(",")}`);
     return known;
   });
 }

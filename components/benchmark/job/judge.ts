@@ -56,14 +56,14 @@ export function evaluateBenchmark(
   const isBelowRate = rate < asked * MIN_RATE_RATIO;
   const summary = [
     `${formatNumber(rate)} records/s`,
-    `99 of 100 written within ${formatNumber(writing.p99)} ms`,
+    `p99 write latency ${formatNumber(writing.p99)} ms`,
     ...(failed > 0 ? [`${formatNumber(failed)} not written`] : []),
     ...(unread > 0 ? [`${formatNumber(unread)} not read back`] : []),
     ...((failed > 0 || unread > 0) && problem !== undefined ? [`first error: ${problem}`] : []),
   ].join(", ");
   const goal = [
     `${formatNumber(wanted)} records/s`,
-    ...(p99 === undefined ? [] : [`within ${formatNumber(p99)} ms`]),
+    ...(p99 === undefined ? [] : [`with a p99 of ${formatNumber(p99)} ms`]),
   ].join(" ");
   if (!isTooSlow && !isBelowRate && failed === 0 && unread === 0) {
     if (asked >= wanted * MIN_RATE_RATIO) return { answer: "met", why: `${summary}; the target is ${goal}` };
@@ -71,11 +71,11 @@ export function evaluateBenchmark(
   }
   const load = { ...volumes, rate: asked };
   if (volumes.throughput !== undefined && requiredVolumeThroughput(load) > volumes.throughput) {
-    const sum = `${describeVolumeLoad(load)}, which take ${formatBytes(volumes.throughput)}/s`;
+    const sum = `${describeVolumeLoad(load)}, but each provides ${formatBytes(volumes.throughput)}/s`;
     return { answer: "inconclusive", why: `${summary}; the volumes were the limit: ${sum}` };
   }
   if (busy > MAX_CLIENT_UTILIZATION || ownDelay > (p99 ?? 1_000) / 2) {
-    const why = `its busiest thread had work for ${Math.round(busy * 100)} % of the time, and records waited up to ${formatNumber(ownDelay)} ms for it`;
+    const why = `its busiest thread was working for ${Math.round(busy * 100)} % of the time, and records waited up to ${formatNumber(ownDelay)} ms for it`;
     return {
       answer: "inconclusive",
       why: `${summary}; the client was the limit: ${why}. Raise --threads, or the CPU in benchmark.resources`,

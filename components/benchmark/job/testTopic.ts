@@ -60,7 +60,7 @@ export async function createBenchmarkTopic(
   retry: RetryOptions,
 ): Promise<BenchmarkTopic> {
   const name = `${PREFIX}${Date.now().toString(36)}`;
-  const { brokers, topics } = await retryUntilDeadline("an answer of the brokers", retry, () =>
+  const { brokers, topics } = await retryUntilDeadline("a response from the brokers", retry, () =>
     cluster.call("any", "Metadata", null, false, false),
   );
   const model = topics.find((topic) => topic.name === templateTopic);
@@ -130,7 +130,7 @@ async function createUser(
     options.brokers.map((broker) =>
       retryUntilDeadline(`${broker} to know ${name}`, retry, async () => {
         if (!(await canAuthenticate({ ...options, brokers: [broker] }, name, password)))
-          throw new TransientError(`${broker} does not let ${name} in yet`);
+          throw new TransientError(`${broker} does not accept user ${name} yet`);
       }),
     ),
   );

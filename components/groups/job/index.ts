@@ -1,4 +1,4 @@
-/** The agent command behind `npm run deploy -- groups`. */
+/** The agent command behind `group list|reset`. */
 
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";

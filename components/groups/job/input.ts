@@ -1,4 +1,4 @@
-/** The input that `npm run deploy -- groups` sends to the agent, and the report that it gets back. */
+/** The input that `group list|reset` sends to the agent, and the report that it gets back. */
 
 /** The position from which a group should continue reading. `time` is in milliseconds since the epoch. */
 export type OffsetResetTarget = "earliest" | "latest" | { readonly time: number } | { readonly offset: number };

@@ -2,8 +2,10 @@
  * Controls the connectors of a replication flow. They are stopped while clients use the target cluster, and resumed at
  * the right offsets afterwards.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../kafka/client/retry.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import {
   type ConnectorSpec,
   MOVED_GROUPS_CONNECTOR_KEY,
@@ -39,7 +41,8 @@ export function findFlowProblem(flow: ReplicationFlow, found: ReadonlyMap<string
   const states = [source.state, ...source.tasks.map(({ state }) => state)];
   const badState = states.find((state) => state !== "RUNNING");
   if (badState === undefined) return undefined;
-  const remedy = badState === "STOPPED" ? ". To start it again, run `dr switchover --undo`" : "";
+  const remedy =
+    badState === "STOPPED" ? `. To start it again, run \`${commandLine("dr switchover <stack> --undo")}\`` : "";
   return `connector ${flow.source.name} is ${badState}, expected RUNNING${remedy}`;
 }
 
@@ -59,7 +62,7 @@ export async function stopFlowPermanently(
   for (const { name } of existing) {
     await waitUntilStopped(name, workers, isSourceLost);
     const config = { ...found.get(name)?.config, [SWITCHED_OVER_CONNECTOR_KEY]: "true" };
-    await callWorkers(workers, `mark of ${name}`, (api) => api.put(name, config));
+    await callWorkers(workers, `the update of connector ${name}`, (api) => api.put(name, config));
   }
 }
 
@@ -75,13 +78,15 @@ export async function resumeMirrorFlow(
   const found = await fetchMirrorConnectors(workers);
   if (offsets.length > 0) {
     await waitUntilStopped(flow.source.name, workers);
-    await callWorkers(workers, "offsets of the copy", (api) => api.setOffsets(flow.source.name, offsets));
+    await callWorkers(workers, "the offsets of the MirrorMaker connector", (api) =>
+      api.setOffsets(flow.source.name, offsets),
+    );
   }
   for (const { name } of flow.connectors) {
     const marked = found.get(name)?.config;
     if (marked === undefined) continue;
     const config = Object.fromEntries(Object.entries(marked).filter(([key]) => key !== SWITCHED_OVER_CONNECTOR_KEY));
-    await callWorkers(workers, `mark of ${name}`, (api) => api.put(name, config));
+    await callWorkers(workers, `the update of connector ${name}`, (api) => api.put(name, config));
     await callWorkers(workers, `start of ${name}`, (api) => api.change(name, "resume"));
   }
 }
@@ -185,7 +190,9 @@ export async function fetchMirroredOffsets(
 ): Promise<Map<string, number>> {
   const { name } = flow.source;
   if (!(await fetchMirrorConnectors(workers)).has(name)) return new Map();
-  const found = await retryUntilDeadline("offsets of the copy", workers.retry(), () => workers.api.offsets(name));
+  const found = await retryUntilDeadline("the offsets of the MirrorMaker connector", workers.retry(), () =>
+    workers.api.offsets(name),
+  );
   return new Map(
     found.flatMap(({ partition, offset }) =>
       offset === null

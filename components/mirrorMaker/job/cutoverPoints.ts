@@ -27,10 +27,10 @@ async function commitCutoverGroup(
   entry: ConsumerGroupOffsets,
   retry: RetryOptions,
 ): Promise<void> {
-  const errors = await retryUntilDeadline("a note of where copies ended", retry, () =>
+  const errors = await retryUntilDeadline("the switchover offsets to be saved", retry, () =>
     commitConsumerGroupOffsets(cluster, entry),
   );
-  if (errors.length > 0) throw new Error(`no note of where copies ended: ${errors.join("; ")}`);
+  if (errors.length > 0) throw new Error(`could not save the switchover offsets: ${errors.join("; ")}`);
 }
 
 /**

@@ -163,7 +163,7 @@ export async function createAclBindings(
 ): Promise<void> {
   for (const batch of chunkBySize(acls, ACLS_PER_REQUEST)) {
     const entries = batch.map(({ principal, acl }) => ({ ...encodeAcl(acl), principal }));
-    const { results } = await retryUntilDeadline("ACLs to be made", retry, () =>
+    const { results } = await retryUntilDeadline("ACLs to be created", retry, () =>
       cluster.call("controller", "CreateAcls", entries),
     );
     for (const { errorCode, errorMessage } of results) assertNoAclError(errorCode, errorMessage);

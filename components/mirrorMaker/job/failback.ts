@@ -6,6 +6,7 @@
 
 import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import type { ConnectorSpec } from "../../connect/config/connector.ts";
 import { joinPatternList } from "../../connect/config/patternLists.ts";
@@ -80,7 +81,7 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
   const found = await fetchMirrorConnectors(workers);
   if (!hasFlowSwitchedOver(flow, found)) {
     const code = refuseMove(failover, [
-      `the switchover from ${flow.from} is not complete. Run \`dr switchover\` to move the other topics, or \`dr switchover --undo\` to return the topics that nobody has written to at ${flow.to}`,
+      `the switchover from ${flow.from} is not complete. Run \`${commandLine("dr switchover <stack>")}\` to move the other topics, or \`${commandLine("dr switchover <stack> --undo")}\` to return the topics that nobody has written to at ${flow.to}`,
     ]);
     if (sharedHost) out.line(`if a failback has just ended, ${formatDnsInstruction(sharedHost, flow.from)}`);
     return code;
@@ -235,7 +236,7 @@ function printFailbackPlan(
     const [first, next] = alone;
     if (next > first)
       out.line(
-        `! ${topic}/${index}: ${flow.from} alone has offsets ${first} to ${next - 1}. They stay there, before the records from ${flow.to}`,
+        `! ${topic}/${index}: ${flow.from} has offsets ${first} to ${next - 1}, which were never replicated. They stay there, before the records from ${flow.to}`,
       );
   }
 }
@@ -246,7 +247,7 @@ async function canWriteTopics(
   topics: readonly string[],
   retry: RetryOptions,
 ): Promise<boolean> {
-  const metadata = await retryUntilDeadline("rights to topics", retry, () =>
+  const metadata = await retryUntilDeadline("access to the topics", retry, () =>
     cluster.call("any", "Metadata", [...topics], false, true),
   );
   return metadata.topics.every(

@@ -56,7 +56,7 @@ export function selectReplicationFlows(
   if (found.length > 0) return found;
   const known = flows.map(({ from, to }) => `${from} to ${to}`).join(", ");
   throw new Error(
-    `found no copy${remoteAlias === undefined ? "" : ` with ${remoteAlias}`}; there is: ${known || "none"}`,
+    `found no replication flow${remoteAlias === undefined ? "" : ` with ${remoteAlias}`}; existing flows: ${known || "none"}`,
   );
 }
 
@@ -81,8 +81,8 @@ export function selectFailoverFlow(
   if (flow) return flow;
   const copies = found.map(({ from, to, prefix }) => `${from} to ${to}${prefix === "" ? "" : `, renamed ${prefix}…`}`);
   const expected =
-    "a cluster in mirrorMaker.clusters with direction: from and names: same, at the stack that takes over";
-  throw new Error(`found copies from ${copies.join("; from ")}; expected ${expected}`);
+    "a cluster in mirrorMaker.clusters with direction: from and names: same, in the stack that takes over";
+  throw new Error(`found replication from ${copies.join("; from ")}; expected ${expected}`);
 }
 
 /** Returns a predicate for a list of patterns. As in Kafka, a pattern must match the whole name. */
@@ -137,12 +137,14 @@ export function unmirroredReasonLookup({
   return (topic) => {
     const exclusion = findTopicExclusion(topic, { mirrorsInternalNames: !skipsInternal });
     if (exclusion?.missed === "by nobody") return "none";
-    if (isExcludedByStack(topic)) return { why: "in topics.exclude of the copy", isUnmeant: false };
+    if (isExcludedByStack(topic)) return { why: "it matches MirrorMaker's topics.exclude", isUnmeant: false };
     if (exclusion) return { why: exclusion.whose, isUnmeant: exclusion.missed === "by applications" };
-    if (!included(topic)) return { why: "not in topics of the copy", isUnmeant: false };
+    if (!included(topic)) return { why: "it does not match MirrorMaker's topics", isUnmeant: false };
     const name = mirroredTopicName(topic, { from, to, keepsNames: prefix === "" });
     if (name === undefined) return "none";
-    return name === `${prefix}${topic}` ? undefined : { why: `MirrorMaker calls it ${name} at ${to}`, isUnmeant: true };
+    return name === `${prefix}${topic}`
+      ? undefined
+      : { why: `MirrorMaker renames it to ${name} at ${to}`, isUnmeant: true };
   };
 }
 
@@ -165,7 +167,7 @@ export function selectTopicsByPatterns(names: readonly string[], patternList: st
   const unmatched = patterns.filter((pattern) => !names.some(patternListMatcher(pattern)));
   if (unmatched.length === 0 && patterns.length > 0) return names.filter(patternListMatcher(patternList));
   throw new Error(
-    `--topics: ${unmatched.join(", ") || "it"} matches no replicated topic; expected some of ${names.join(", ") || "none"}`,
+    `--topics: ${unmatched.join(", ") || "it"} matches no replicated topic; expected one or more of ${names.join(", ") || "none"}`,
   );
 }
 

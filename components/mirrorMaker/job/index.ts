@@ -21,12 +21,12 @@ const addFlowFlags = (command: Command) =>
   command
     .requiredOption("--connectors <folder>", "declared connectors of MirrorMaker, one JSON file each")
     .requiredOption("--url <url>", "REST API of the workers, such as http://kafka-mirror-maker:8083")
-    .requiredOption("--here <alias>", "what the stack's own cluster is called in copies")
+    .requiredOption("--here <alias>", "alias of the stack's own cluster")
     .option("--cluster <alias>", "the other cluster; default the only one")
-    .option("--topics <patterns>", "some of the copied topics, separated by commas; default all")
-    .option("--shared-host <host>", "DNS name by which clients outside move between the clusters; default none")
-    .option("--no-shared-host", "clients don't move by that name")
-    .option("--own-host <host>", "what that name leads to while clients are at the stack's own cluster");
+    .option("--topics <patterns>", "only these replicated topics, separated by commas; default all")
+    .option("--shared-host <host>", "DNS name that external clients follow from one cluster to the other; default none")
+    .option("--no-shared-host", "skip the steps for the shared host")
+    .option("--own-host <host>", "target of the shared host while clients use the stack's own cluster");
 
 /** Runs `body` for each selected replication flow in turn. */
 async function runForEachFlow(
@@ -50,11 +50,11 @@ async function runForEachFlow(
 
 export const drStatusCommand = defineCliCommand<FlowFlags & { readonly note: boolean }>({
   name: "dr-status",
-  description: "Say how far each copied topic is behind; exit code 2 unless all are in sync",
+  description: "Show the replication lag of each topic; exit code 2 unless all are in sync",
   flags: (command) =>
     addFlowFlags(command).option(
       "--note",
-      "for a schedule: note where the source ends, and succeed whatever is behind",
+      "for scheduled runs: save the source's end offsets, and succeed regardless of the lag",
       false,
     ),
   async run(flags, context) {
@@ -65,11 +65,11 @@ export const drStatusCommand = defineCliCommand<FlowFlags & { readonly note: boo
 
 export const drRehearseCommand = defineCliCommand<FlowFlags & { readonly records: number }>({
   name: "dr-rehearse",
-  description: "Compare the last records of each partition with their copies; exit code 2 where they differ",
+  description: "Compare the last records of each partition with their copies; exit code 2 if they differ",
   flags: (command) =>
     addFlowFlags(command).option(
       "--records <n>",
-      "how many records of each partition",
+      "number of records to compare in each partition",
       parsePositiveIntegerFlag,
       10_000,
     ),
@@ -90,20 +90,20 @@ interface SwitchFlags extends FlowFlags {
 
 export const drSwitchCommand = defineCliCommand<SwitchFlags>({
   name: "dr-switch",
-  description: "Have clients change over to the stack's own cluster, or return: show how, and do it with --yes",
+  description: "Show the steps that move clients to the stack's own cluster or back, and take them with --yes",
   flags: (command) =>
     addFlowFlags(command)
-      .requiredOption("--connectors-back <folder>", "connectors by which they return, one JSON file each")
+      .requiredOption("--connectors-back <folder>", "connectors for the failback, one JSON file each")
       .option(
         "--within <duration>",
-        "how long writers wait at most, before they go on as before",
+        "maximum time for which writes are blocked, after which clients stay where they are",
         parseDurationFlag,
         120_000,
       )
-      .option("--undo", "let them go on at the other cluster, as long as nobody has written here", false)
-      .option("--source-lost", "the other cluster is gone: go on with what is here", false)
-      .option("--back", "return to the other cluster, with what was written here since", false)
-      .option("--yes", "do it", false),
+      .option("--undo", "return clients to the source cluster, if nobody has written to this cluster yet", false)
+      .option("--source-lost", "fail over, and continue with the records that were replicated", false)
+      .option("--back", "return clients and new records to the source cluster", false)
+      .option("--yes", "take the steps", false),
   async run(flags, { connected, out }) {
     const { selectFailoverFlow, parseReplicationFlows, sourceConnectorName } = await import("./flow.ts");
     const { withFailoverContext } = await import("./failoverContext.ts");

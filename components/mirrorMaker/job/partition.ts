@@ -129,7 +129,7 @@ async function* fetchRecords(
       const { bytes, stable = to } = found;
       if (bytes.length === 0 && stable < to)
         throw new TransientError(
-          `${partitionLabel(place)} ended at ${to}, and its leader knows ${stable} offsets as committed`,
+          `${partitionLabel(place)} ended at offset ${to}, but its last stable offset is still ${stable}`,
         );
       return found;
     });

@@ -125,6 +125,8 @@ export function formatPartitionComparison({
   problem,
 }: PartitionComparison): string {
   const text = `${what}  ${pluralize(records, "record")}, ${pluralize(keys, "key")}, checksum ${checksum || "none"}`;
-  const extra = twice > 0 ? `; ${twice} of them twice in the copy` : "";
-  return problem === undefined ? `  ${text} on both sides${extra}` : `x ${text} up to there: ${problem}`;
+  const extra = twice > 0 ? `; ${twice} of them duplicated in the copy` : "";
+  return problem === undefined
+    ? `  ${text} on both sides${extra}`
+    : `x ${text} before the first difference: ${problem}`;
 }

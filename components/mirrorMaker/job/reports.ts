@@ -1,6 +1,7 @@
 /** Implements `dr-status` and `dr-rehearse`, the commands that do not move any clients. */
 
 import { describeError } from "../../../kafka/client/retry.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { fetchMirrorConnectors, findFlowProblem, hasFlowSwitchedOver } from "./connectorControl.ts";
@@ -33,7 +34,7 @@ export async function reportMirrorStatus(
   if (isStandby) await renewCutoverPoints(to, flow.from, retry());
   if (hasFlowSwitchedOver(flow, found)) {
     out.line(
-      `clients have moved from ${flow.from} to ${flow.to}, so nothing is replicated. To return, run \`dr failback\``,
+      `clients have moved from ${flow.from} to ${flow.to}, so nothing is replicated. To return, run \`${commandLine("dr failback <stack>")}\``,
     );
     // A lost cluster comes back with its listener open, and clients that still know its brokers would write to it.
     const shouldCheckListeners =
@@ -47,7 +48,9 @@ export async function reportMirrorStatus(
     return steps.length > 0 ? AGENT_EXIT_CODES.drift : AGENT_EXIT_CODES.ok;
   }
   if (!(await isClusterReachable(from))) {
-    out.error(`${flow.from} does not answer. If it is lost, \`dr failover\` continues with the replicated records`);
+    out.error(
+      `${flow.from} does not answer. If it is lost, \`${commandLine("dr failover <stack>")}\` continues with the replicated records`,
+    );
     out.document({ from: flow.from, to: flow.to, state: "unreachable" });
     return AGENT_EXIT_CODES.failed;
   }

@@ -37,7 +37,7 @@ export async function findRetentionMismatches(
     readRetentionConfigs(to, topics.map(copyOf), retry),
   ]).catch((error: unknown) => describeError(error));
   // A user that is only meant for replication may lack the permission to describe configs.
-  if (typeof found === "string") return [`! retention was not compared: ${found}`];
+  if (typeof found === "string") return [`! could not compare retention: ${found}`];
   const [sources, copies] = found;
   return topics.flatMap((topic) => {
     const [source, copy] = [sources.get(topic), copies.get(copyOf(topic))];

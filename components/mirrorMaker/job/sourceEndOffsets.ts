@@ -47,7 +47,9 @@ export async function saveEndOffsetsSnapshot(
   retry: RetryOptions,
 ): Promise<void> {
   if (Object.keys(group.offsets).length === 0) return;
-  await retryUntilDeadline("a note of where the source ends", retry, () => commitConsumerGroupOffsets(cluster, group));
+  await retryUntilDeadline("the source's end offsets to be saved", retry, () =>
+    commitConsumerGroupOffsets(cluster, group),
+  );
 }
 
 export function parseEndOffsetsSnapshot(groups: readonly ConsumerGroupOffsets[], from: string): EndOffsetsSnapshot {

@@ -70,7 +70,8 @@ export function formatMirrorStatus(status: MirroredTopicStatus): string {
   const { topic, partitions, behind, behindMs, foreign, isMissing } = status;
   const size = `${topic}  ${pluralize(partitions, "partition")}`;
   if (isMissing) return `x ${size}  is missing at the target`;
-  const written = foreign > 0 ? `; ${pluralize(foreign, "partition")} of the copy written to by others` : "";
+  const written =
+    foreign > 0 ? `; ${pluralize(foreign, "partition")} at the target also written to by other producers` : "";
   if (isMirrorInSync(status)) return `  ${size}  in sync${written}`;
   return `x ${size}  ${pluralize(behind, "offset")} and ${Math.ceil(behindMs / 1000)} s behind${written}`;
 }

@@ -134,7 +134,7 @@ export const CLUSTER_HEALTH_ALERTS = {
       `sum(increase(${of("kafka_controller_controllerstats_uncleanleaderelectionspersec_total")}[${range}s])) > ${threshold}`,
   },
   KafkaLeaderElectionRateHigh: {
-    summary: "{{ $value | humanize }} leader elections a second",
+    summary: "{{ $value | humanize }} leader elections per second",
     runbook: "alerts.md#leaders-that-move",
     threshold: 0.1,
     unit: "elections a second",

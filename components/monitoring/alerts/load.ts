@@ -123,7 +123,7 @@ export const KAFKA_LOAD_ALERTS = {
       "{{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in {{ $labels.topic }}",
     runbook: "kafka-operations.md#lag-that-grows",
     threshold: 0,
-    unit: "records more than the topic has partitions",
+    unit: "records of lag above the topic's number of partitions",
     for: "15m",
     severity: "warning",
     expr: (query, threshold) => {

@@ -115,19 +115,19 @@ export const DASHBOARD_PANELS = {
   },
   messages: {
     title: "Records written, by topic",
-    about: "Records a second that producers write, by topic.",
+    about: "Records per second that producers write, by topic.",
     unit: "recps",
     queries: { [aggregateBy("topic", series("kafka_messages_per_sec"))]: "{{topic}}" },
   },
   bytes: {
     title: "Bytes written and read",
-    about: "Bytes a second that clients write and read, without replication between brokers.",
+    about: "Bytes per second that clients write and read, without replication between brokers.",
     unit: "Bps",
     queries: { [aggregateBy("direction", series("kafka_bytes_per_sec"))]: "{{direction}}" },
   },
   topicBytes: {
     title: "Bytes written, by topic",
-    about: "Bytes a second that producers write, by topic.",
+    about: "Bytes per second that producers write, by topic.",
     unit: "Bps",
     queries: { [aggregateBy("topic", series("kafka_bytes_per_sec", 'direction="in"'))]: "{{topic}}" },
   },
@@ -151,7 +151,7 @@ export const DASHBOARD_PANELS = {
   },
   groupThroughput: {
     title: "Records read, by group",
-    about: "Records a second that a group has read and committed.",
+    about: "Records per second that a group has read and committed.",
     unit: "recps",
     queries: {
       [`clamp_min(${aggregateBy("consumergroup", `deriv(${series("kafka_consumergroup_current_offset")}[$__rate_interval])`)}, 0)`]:
@@ -261,7 +261,7 @@ export const DASHBOARD_PANELS = {
   },
   isrShrinks: {
     title: "ISR shrinks",
-    about: "Replicas a second that leave the ISR.",
+    about: "Replicas per second that leave the ISR.",
     unit: "cps",
     queries: { [aggregateBy("pod", rate("kafka_server_replicamanager_isrshrinkspersec_total"))]: "{{pod}}" },
   },
@@ -395,7 +395,7 @@ export const DASHBOARD_PANELS = {
   },
   copyRate: {
     title: "Records replicated",
-    about: "Records a second that arrive at the other cluster.",
+    about: "Records per second that arrive at the other cluster.",
     unit: "recps",
     queries: {
       [aggregateBy("target, topic", series("kafka_connect_mirror_mirrorsourceconnector_record_rate"))]:

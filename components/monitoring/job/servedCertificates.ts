@@ -57,7 +57,7 @@ export class ServedCertificateMetrics {
     return [
       {
         name: "kafka_certificate_not_before_timestamp_seconds",
-        help: "Start of the certificate that a broker's listener serves.",
+        help: "Start of validity of the certificate that a broker's listener serves.",
         samples: times("validFrom"),
       },
       {

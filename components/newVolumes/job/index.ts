@@ -1,4 +1,4 @@
-/** The agent command behind `npm run deploy -- next <stack> volumes`. */
+/** The agent command behind `migrate <stack> volumes`. */
 
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";

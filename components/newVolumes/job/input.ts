@@ -1,4 +1,4 @@
-/** The input that `npm run deploy -- next <stack> volumes` sends to the agent, and the report that it gets back. */
+/** The input that `migrate <stack> volumes` sends to the agent, and the report that it gets back. */
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
 import type { ApiJson } from "../../shared/runtime/apiObjects.ts";

@@ -84,7 +84,7 @@ export const defineJsonCommand = <Input, Flags = never>(
 });
 
 /**
- * Defines a command that people start through a script such as `npm run backup`. Its input is flags rather than one
+ * Defines a command that people start from the command line, such as `backup list`. Its input is flags rather than one
  * JSON argument, because the agents of earlier releases accept those flags too.
  */
 export const defineCliCommand = <Flags>(command: AgentCommand<Flags>): AgentCommand<Flags> => command;

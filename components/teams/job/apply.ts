@@ -221,6 +221,6 @@ async function reconcileQuietly(
     deadline: Date.now() + TIMEOUT_MS,
   };
   await reconcileCluster(cluster, desired, options, out);
-  if (report === undefined) throw new Error("the run ended without a report");
+  if (report === undefined) throw new Error("the reconcile run ended without a report");
   return { ...report, reason: errors.at(-1) ?? report.outcome };
 }

@@ -39,9 +39,9 @@ export function formatReconcileAction(action: ReconcileAction): string {
     case "replicationFactor":
       return `~ replication factor of ${action.topic}  ${action.from === action.to ? `${action.to}, under way` : `${action.from} → ${action.to}`}`;
     case "delete":
-      return `- delete ${action.topic}  ${pluralize(action.partitions, "partition")} and the data in them`;
+      return `- delete ${action.topic}  ${pluralize(action.partitions, "partition")} and their records`;
     case "recreate":
-      return `± recreate ${action.topic}  ${action.from} partitions and the data in them → ${formatTopicSpec(action.spec)}`;
+      return `± recreate ${action.topic}  ${action.from} partitions and their records → ${formatTopicSpec(action.spec)}`;
     case "rights":
     case "quotas":
     case "credential":

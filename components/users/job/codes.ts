@@ -82,5 +82,5 @@ export function decodeAcl(encoded: EncodedAcl): Acl {
 
 function nameForCode<T extends string>(codes: Readonly<Record<T, number>>, code: number, what: string): T {
   for (const name in codes) if (codes[name] === code) return name;
-  throw new Error(`found ${what} ${code} in an access control entry, expected one that Kafka 4.3 knows`);
+  throw new Error(`found ${what} ${code} in an access control entry, expected a code that Kafka 4.3 defines`);
 }

@@ -1,4 +1,4 @@
-/** The broker checks that only `deploy verify` runs. They cover disk space, throttled producers and internal topics. */
+/** The broker checks that only `verify` runs. They cover disk space, throttled producers and internal topics. */
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { assertNoKafkaError } from "../../../kafka/client/retry.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";

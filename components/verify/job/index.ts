@@ -21,7 +21,7 @@ export interface VerifyInput {
   /** An endpoint that network policies close to this pod. The command warns if it gets through. */
   readonly closed?: PolicyProbeTarget;
   /**
-   * The known zones of the brokers' Kubernetes nodes, with which `deploy verify` asks for a zone report. This is not a
+   * The known zones of the brokers' Kubernetes nodes, with which `verify` asks for a zone report. This is not a
    * flag, because the agent of an earlier release rejects unknown flags but ignores unknown input.
    */
   readonly brokerZones?: BrokerZones;
@@ -31,12 +31,12 @@ export interface VerifyInput {
 
 export const verifyCommand = defineJsonCommand<VerifyInput, { roundTrip?: string; records: number; health?: boolean }>({
   name: "verify",
-  description: "Check the running cluster against what is declared, one line a check",
+  description: "Check the running cluster against the stack file, and print one line per check",
   // deploy/cluster/roundTrip.ts adds these flags to the pod of a running stack, whose agent may be from an earlier
   // release.
   flags: (command) =>
     command
-      .option("--round-trip <topic>", "write records to this topic, not to that of the input, and read them back")
+      .option("--round-trip <topic>", "write the test records to this topic instead of the input's topic")
       .option("--records <n>", "how many records", parsePositiveIntegerFlag, 10)
       .option(VERIFY_HEALTH_FLAG, "also check disk space, the disk guard and internal topics"),
   async run({ topics: folder, ...input }, { connected, retry, out }, flags) {

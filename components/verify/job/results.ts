@@ -1,5 +1,5 @@
 /**
- * The result of a verification check, and its formatting. The agent and `deploy verify` share this file, so it must not
+ * The result of a verification check, and its formatting. The agent and `verify` share this file, so it must not
  * load the Kafka client.
  */
 import { pluralize } from "../../../kafka/values/messageText.ts";

@@ -1,4 +1,4 @@
-/** Describes the hosts for `npm run local -- status`. */
+/** Describes the hosts for `local status`. */
 import { type EmbeddedClusterPaths, type HostName, hostNode } from "../../layout.ts";
 import type { MinimalKubeObject } from "../api.ts";
 import { findRunningPid } from "../processes.ts";

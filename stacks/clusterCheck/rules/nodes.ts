@@ -83,7 +83,7 @@ function zoneProblems({
         rule: "zones-not-strict",
         severity: "warning",
         path,
-        found: "nothing, so the stack gets false and keeps it",
+        found: "no value, so the stack gets false and keeps it",
         expected: "true and three zones, without which the stack will not survive the loss of a zone",
         remedy: `add zones and set ${path}=true before the first deployment, or set ${path}=false to accept the risk`,
       },
@@ -95,7 +95,7 @@ function zoneProblems({
     return eligible.length === 0 ? [] : [{ ...placement, visible: zonesOfNodes(eligible), withRoom }];
   });
   const isStrict = settings.rackAwareness.strict === true;
-  const consequence = isStrict ? "some pods wait" : "the stack will not survive the loss of a zone";
+  const consequence = isStrict ? "some pods stay Pending" : "the stack will not survive the loss of a zone";
   const [lacking] = sets.filter(({ zones, visible }) => visible.length < zones).toSorted((a, b) => b.zones - a.zones);
   if (lacking !== undefined) {
     const isUndecided = newChoice === true;

@@ -46,7 +46,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     id: "addition-without-pods",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "An addition must refer to the label `app` of some of the stack's pods. Otherwise it has no effect.",
+    summary: "An addition must refer to the `app` label of pods in the stack. Otherwise it has no effect.",
     check: (settings) =>
       Object.keys(settings.additions).flatMap((app) => {
         const apps = [...workloadsByApp(settings).keys()].sort();
@@ -57,7 +57,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
           {
             path: formatSettingPath(["additions", app]),
             found: JSON.stringify(app),
-            expected: `the label app of some of the stack's pods: ${apps.join(", ")}`,
+            expected: `the app label of pods in the stack: ${apps.join(", ")}`,
             remedy: closest === undefined ? "remove it, or enable its component" : `did you mean ${closest}?`,
           },
         ];

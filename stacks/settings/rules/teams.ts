@@ -66,7 +66,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
         .map(({ name }) => ({
           path: teamPath(name),
           found: JSON.stringify(name),
-          expected: "1 to 41 of a-z 0-9 - with a letter or digit at both ends, other than all",
+          expected: "1 to 41 characters from a-z 0-9 - with a letter or digit at both ends, other than all",
           remedy: "rename the team, and list its old names under prefixes and namespaces",
         })),
   },

@@ -150,7 +150,7 @@ describe("teams that ask in their own namespaces", function () {
     assert.match(await answered("blue", "invoices", /done/), /^text \w+: 2 done\n$/);
     // What blue shares is red's once brokers have taken blue's topic.
     const said = await answered("red", "orders", /^text (?![^]*readers: \[red\])[^]*^waits .*writers: \[red\]/m);
-    assert.match(said, /^refused .*blue\.taken.*team-name-outside.*which is blue's/m);
+    assert.match(said, /^refused .*blue\.taken.*team-name-outside.*which belongs to team blue/m);
     assert.match(said, /^refused .*user\.events.*team-name-outside/m);
     assert.match(said, /^refused .*red\.greedy.*team-config-refused/m);
     assert.match(said, /^refused .*spy.*acls.*list the topics in reads and writes/m);

@@ -68,7 +68,7 @@ describe("the way from ZooKeeper to KRaft", () => {
     );
     assert.equal(
       describeMigrationStage("brokers-kraft"),
-      "brokers-kraft; next coordination.phase=kraft, the point of no return: from there on nothing leads back to ZooKeeper; back coordination.phase=dual-write",
+      "brokers-kraft; next coordination.phase=kraft, the point of no return: after it you cannot go back to ZooKeeper; back coordination.phase=dual-write",
     );
     assert.equal(describeMigrationStage("kraft"), "kraft; next coordination.mode=kraft");
   });

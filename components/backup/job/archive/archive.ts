@@ -87,7 +87,7 @@ async function archiveTopic(
     const found = await retryUntilDeadline(`partitions of ${topic}`, options.retry(), () =>
       readTopicOffsetBounds(cluster, topic),
     );
-    if (!found) problems.push("there is no such topic");
+    if (!found) problems.push("the topic does not exist");
     await forEachConcurrently(found?.partitions ?? [], PARTITION_CONCURRENCY, async (partition) => {
       const location = { topic, topicId: found?.id ?? "", partition: partition.index };
       try {

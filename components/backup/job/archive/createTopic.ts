@@ -53,7 +53,7 @@ export async function createRestoreTopic(
   });
   return await retryUntilDeadline(`leaders of ${name}`, retry, async () => {
     const created = await readTopicOffsetBounds(cluster, name);
-    if (created?.partitions.length !== numPartitions) throw new TransientError(`${name} is not there yet`);
+    if (created?.partitions.length !== numPartitions) throw new TransientError(`${name} does not exist yet`);
     return created;
   });
 }

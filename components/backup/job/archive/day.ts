@@ -18,12 +18,12 @@ export const ALL_TIME: TimeSpan = { from: -Infinity, to: Infinity };
 export function calendarDaySpan(date: string, zone: string): TimeSpan {
   const day = Date.parse(`${date}T00:00:00Z`);
   if (!/^\d{4}-\d\d-\d\d$/.test(date) || Number.isNaN(day) || new Date(day).toISOString().slice(0, 10) !== date)
-    throw new Error(`found the date ${JSON.stringify(date)}, expected one such as 2024-01-31`);
+    throw new Error(`found the date ${JSON.stringify(date)}, expected a date such as 2024-01-31`);
   let format: Intl.DateTimeFormat;
   try {
     format = new Intl.DateTimeFormat("en-CA", { timeZone: zone, year: "numeric", month: "2-digit", day: "2-digit" });
   } catch (error) {
-    throw new Error(`found the time zone ${JSON.stringify(zone)}, expected one such as UTC or Europe/Berlin`, {
+    throw new Error(`found the time zone ${JSON.stringify(zone)}, expected a zone such as UTC or Europe/Berlin`, {
       cause: error,
     });
   }

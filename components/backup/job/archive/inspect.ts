@@ -1,5 +1,6 @@
 /** Reports which records are archived in a bucket, for the `list` and `show` commands. */
 
+import { commandLine } from "../../../../kafka/values/commandLine.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
@@ -74,7 +75,7 @@ export async function printTopicArchive(store: BackupStore, topic: string, out: 
   const partitions = await readArchivedPartitions(store, topic);
   if (partitions.length === 0) {
     throw new Error(
-      `found neither a backup ${topic} nor records of such a topic in ${store.bucket.name}/${archiveKeyPrefix(store)}, expected an id or a topic from \`backup list\``,
+      `found neither a backup ${topic} nor an archived topic with that name in ${store.bucket.name}/${archiveKeyPrefix(store)}, expected an id or a topic from \`${commandLine("backup list <stack>")}\``,
     );
   }
   for (const entry of partitions.toSorted((a, b) => a.partition - b.partition))

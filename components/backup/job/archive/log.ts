@@ -76,7 +76,7 @@ export function createPartitionLogClient(
         const answer = await cluster.call(broker, "AppendBatch", { topic, partition, batch });
         if (answer.errorCode !== OUT_OF_ORDER_SEQUENCE_NUMBER) return answer;
         throw new Error(
-          `another restore writes to ${what}. Wait until it has finished, then run the same command again`,
+          `another restore is writing to ${what}. Wait until it has finished, then run the same command again`,
         );
       });
     },

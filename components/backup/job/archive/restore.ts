@@ -9,6 +9,7 @@ import { commitConsumerGroupOffsets, readConsumerGroups } from "../../../../kafk
 import { forEachConcurrently } from "../../../../kafka/client/parallel.ts";
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
+import { commandLine } from "../../../../kafka/values/commandLine.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
@@ -57,7 +58,7 @@ export interface RestoreRecordsReport {
 }
 
 const REPLACED_TOPIC_HINT =
-  "they are newer, and no backup has that topic: if it replaced this one before the loss, restore it instead";
+  "those records are newer, but no backup lists their topic. If the topic was recreated before the cluster was lost, restore that id instead";
 
 /** How many objects are counted at once. */
 const COUNT_CONCURRENCY = 2;
@@ -93,20 +94,23 @@ export async function restoreRecords(
     return succeeded ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES[outcome];
   };
   out.line(
-    date === undefined ? `${topic}, all that is archived` : `${topic} on ${date} in ${zone}, ${formatTimeSpan(span)}`,
+    date === undefined ? `${topic}, all archived records` : `${topic} on ${date} in ${zone}, ${formatTimeSpan(span)}`,
   );
   const unknown = backup && generation ? await topicIncarnationsAfterBackup(store, generation, earlier) : [];
   for (const other of found.filter((candidate) => candidate !== generation)) {
-    const line = `without ${pluralize(other.records, "record")} of another topic of that name: --id ${other.topicId} has those`;
+    const line = `without ${pluralize(other.records, "record")} of another topic with the same name, which --id ${other.topicId} restores`;
     out.line(unknown.includes(other) ? `! ${line}; ${REPLACED_TOPIC_HINT}` : `  ${line}`);
   }
   if (!generation || records === 0)
-    return finish("nothing", `no such record is in ${store.bucket.name}. \`backup list\` shows the archived topics`);
+    return finish(
+      "nothing",
+      `found no matching records in ${store.bucket.name}. \`${commandLine("backup list <stack>")}\` shows the archived topics`,
+    );
 
   if (generation.missing > 0) {
     const missing = pluralize(generation.missing, "offset");
     out.line(
-      `! ${missing} in between are not archived. If Kafka still has these records, \`backup create\` archives them`,
+      `! ${missing} in between are not archived. If Kafka still has these records, \`${commandLine("backup create <stack>")}\` archives them`,
     );
   }
   const size = `${pluralize(records, "record")}, ${formatBytes(bytes)}`;
@@ -118,18 +122,20 @@ export async function restoreRecords(
       (await findSchemaIdConflict(registry, { store, topic, generation, span }, retry()).catch((error: unknown) => {
         // Restoring the records matters more than this check, so continue if the registry is unavailable.
         if (!(error instanceof TransientError)) throw error;
-        out.line(`! not checked whether consumers find the schemas of these records: ${error.message}`);
+        out.line(`! could not check whether the registry has the schemas of these records: ${error.message}`);
         return undefined;
       })));
   if (reason !== undefined) return finish("refused", `refused: ${size}; ${reason}`);
   const existingRecords = existing ? totalRecords(existing) : 0;
   out.line(
     existing
-      ? `~ fill ${to}  which has ${existingRecords} of them, and keeps records as it is set to`
+      ? `~ fill ${to}  already has ${existingRecords} of these records; its retention stays unchanged`
       : `+ create ${to}  ${pluralize(partitions, "partition")}, retention unlimited`,
   );
   if (existing && (await usesLogAppendTime(cluster, to, retry())))
-    out.line(`! ${to} has message.timestamp.type=LogAppendTime: its records get the time of the restore`);
+    out.line(
+      `! ${to} has message.timestamp.type=LogAppendTime: the restored records get the time of the restore as their timestamp`,
+    );
   for (const { name, offsets } of groups)
     out.line(
       `~ group ${name}  continues at its next record in ${pluralize(Object.keys(offsets[topic] ?? {}).length, "partition")}`,
@@ -155,9 +161,9 @@ async function findRestoreBlocker(
 ): Promise<string | undefined> {
   const { cluster, topic, generation } = context;
   if (existing && existing.partitions.length < generation.width)
-    return `the topic ${topic} has ${existing.partitions.length} partitions, expected ${generation.width} at least. Choose another topic with --to`;
+    return `the topic ${topic} has ${existing.partitions.length} partitions, expected at least ${generation.width}. Choose another topic with --to`;
   if (existing && !(await canResumeRestore(context, existing)))
-    return `the topic ${topic} has other records, or had some. Delete it, or choose another topic with --to`;
+    return `the topic ${topic} contains or once contained other records. Delete it, or choose another topic with --to`;
   if (groups.length === 0) return undefined;
   const { busy } = await readConsumerGroups(cluster);
   const consuming = groups.flatMap(({ name }) => (busy.has(name) ? [name] : []));

@@ -50,7 +50,7 @@ export async function compareArchiveWithLog(
   let found = (await logRecords.next()) as IteratorResult<LogRecord, undefined>;
   const notInArchive = ({ offset }: LogRecord): RecordComparison => ({
     same,
-    difference: `it lacks the record at ${offset}`,
+    difference: `the archive lacks the record at ${offset}`,
   });
   for (const { offset, time, content } of archived) {
     if (found.value && found.value.offset < offset) return notInArchive(found.value);
@@ -58,9 +58,9 @@ export async function compareArchiveWithLog(
       if (isWhole) return { same, difference: `the record at ${offset} is missing` };
       continue;
     }
-    if (found.value.time !== time) return { same, difference: `the record at ${offset} has another time` };
+    if (found.value.time !== time) return { same, difference: `the record at ${offset} has a different timestamp` };
     if (!found.value.content.equals(content))
-      return { same, difference: `the record at ${offset} has another key, value or header` };
+      return { same, difference: `the record at ${offset} has a different key, value or header` };
     same += 1;
     found = (await logRecords.next()) as IteratorResult<LogRecord, undefined>;
   }

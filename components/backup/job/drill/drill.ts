@@ -62,7 +62,7 @@ export async function runRestoreDrill(
     const problems = [...result.problems];
     if (problems.length === 0 && result.objects > 0) {
       const size = `${pluralize(result.records, "record")} of ${pluralize(result.objects, "object")}, ${formatBytes(result.bytes)}`;
-      out.line(`${topic}  restored as archived: ${size}; ${result.compared} of them are the same in the topic`);
+      out.line(`${topic}  restored as archived: ${size}; ${result.compared} of them also match the live topic`);
       await tell(topic, new Date()).catch((error: unknown) => problems.push(describeError(error)));
     } else if (problems.length === 0) out.line(`${topic}  nothing is archived yet`);
     for (const problem of problems) out.error(`${topic}  ${problem}`);

@@ -57,7 +57,7 @@ export function createObjectRestorer(
       readCommittedRecords(log, scratch.id, { first: begin, next: end }),
       true,
     );
-    if (restored.difference !== undefined) return failed(`${name} was not restored as it is: ${restored.difference}`);
+    if (restored.difference !== undefined) return failed(`${name} was not restored unchanged: ${restored.difference}`);
 
     const first = Math.max(object.first, retained?.first ?? Infinity);
     if (first >= object.next) return { records: restored.same, compared: 0 };
@@ -79,7 +79,7 @@ function findDamage(name: string, records: Iterable<ArchivedRecord>, { next }: O
   try {
     for (const { record } of records) {
       if (record.offset <= last || record.offset >= next)
-        return `${name} is damaged: found offset ${record.offset} after ${last}, expected one below ${next}`;
+        return `${name} is damaged: found offset ${record.offset} after ${last}, expected an offset below ${next}`;
       last = record.offset;
     }
     return undefined;

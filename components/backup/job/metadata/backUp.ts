@@ -36,7 +36,7 @@ export async function backUpMetadata(
 ): Promise<AgentExitCode> {
   const time = new Date();
   const { schemas, problem } = await schemasToBackUp(registry, store, retry);
-  const { snapshot, clusterId } = await retryUntilDeadline("what the cluster holds", retry, async () => ({
+  const { snapshot, clusterId } = await retryUntilDeadline("the cluster's metadata", retry, async () => ({
     clusterId: (await cluster.call("any", "Metadata", [], false, false)).clusterId ?? null,
     snapshot: { ...(await readClusterMetadata(cluster)), schemas },
   }));

@@ -100,7 +100,7 @@ export function openS3Bucket(
     const content = await readResponseBody(response);
     // An HTML response comes from something other than S3, such as a login page.
     if (response.ok && response.headers.get("content-type")?.startsWith("text/html"))
-      throw new TransientError(`${what}: found the page ${responseExcerpt(String(content))}, expected an answer of S3`);
+      throw new TransientError(`${what}: found the page ${responseExcerpt(String(content))}, expected an S3 response`);
     if (response.ok) return { content, tag: response.headers.get("etag") ?? "" };
     const text = String(content);
     const code = parseXmlErrorCode(text);
@@ -127,7 +127,7 @@ export function openS3Bucket(
       const text = await withRetry(`listing ${name}/${prefix}`, async (what) => {
         const found = String((await send("GET", path, what))?.content ?? "");
         if (/<ListBucketResult[\s>]/.test(found)) return found;
-        throw new TransientError(`${what}: found ${responseExcerpt(found)}, expected a listing of S3`);
+        throw new TransientError(`${what}: found ${responseExcerpt(found)}, expected an S3 listing`);
       });
       for (const [, object = ""] of text.matchAll(/<Contents>(.*?)<\/Contents>/gs)) {
         const [key = "", size = "0"] = ["Key", "Size"].map((tag) => new RegExp(`<${tag}>([^<]*)<`).exec(object)?.[1]);
@@ -152,7 +152,7 @@ export function openS3Bucket(
         // it.
         if (tag.includes(digest("md5", body, "hex"))) return;
         if (!(await send("GET", path, what))?.content.equals(body))
-          throw new TransientError(`${what}: the answer was that it is done, but the object is not there`);
+          throw new TransientError(`${what}: the server reported success, but the object does not exist`);
       }),
     get: async (key) => (await read(key))?.toString(),
     read,

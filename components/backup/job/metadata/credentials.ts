@@ -63,7 +63,9 @@ function readMountedCredentials(folder: string): S3Credentials {
   ].map(read);
   const missing = [...(accessKeyId ? [] : [SECRET_FILES.id]), ...(secretAccessKey ? [] : [SECRET_FILES.secret])];
   if (!accessKeyId || !secretAccessKey)
-    throw new Error(`the Secret of backup.secret has no ${missing.join(" and no ")}; expected a key of that name`);
+    throw new Error(
+      `the Secret of backup.secret has no ${missing.join(" and no ")}; add the missing keys to the Secret`,
+    );
   if (ca) setDefaultCACertificates([...getCACertificates("default"), ca]);
   return { accessKeyId, secretAccessKey, ...(sessionToken ? { sessionToken } : {}) };
 }
@@ -82,8 +84,8 @@ async function assumeRole(region: string, env: NodeJS.ProcessEnv): Promise<S3Cre
       );
     }
     throw new RoleNotAssumedError(
-      "AWS lends this pod no keys: EKS has set neither AWS_WEB_IDENTITY_TOKEN_FILE nor AWS_CONTAINER_CREDENTIALS_FULL_URI; check backup.oidcProvider " +
-        "or the Pod Identity association, or name a Secret in backup.secret",
+      "this pod has no AWS credentials, because EKS has set neither AWS_WEB_IDENTITY_TOKEN_FILE nor AWS_CONTAINER_CREDENTIALS_FULL_URI; check backup.oidcProvider " +
+        "or the Pod Identity association, or set backup.secret",
     );
   }
   const body = new URLSearchParams({
@@ -98,7 +100,7 @@ async function assumeRole(region: string, env: NodeJS.ProcessEnv): Promise<S3Cre
     body,
   });
   const text = String(await readResponseBody(response));
-  const what = `AWS does not lend ${role}`;
+  const what = `could not assume the IAM role ${role}`;
   if (!response.ok) {
     const error = toAwsServiceError(what, response.status, text);
     throw parseXmlErrorCode(text) === "AccessDenied" ? new RoleNotAssumedError(error.message) : error;
@@ -106,7 +108,7 @@ async function assumeRole(region: string, env: NodeJS.ProcessEnv): Promise<S3Cre
   const value = (name: string): string => {
     const found = new RegExp(`<${name}>([^<]+)<`).exec(text)?.[1];
     if (found === undefined)
-      throw new TransientError(`${what}: found no ${name} in the answer ${responseExcerpt(text)}`);
+      throw new TransientError(`${what}: found no ${name} in the response ${responseExcerpt(text)}`);
     return found;
   };
   return {

@@ -130,7 +130,7 @@ export const parseBackupIdTime = (id: string): number =>
   Date.parse(id.slice(0, 20).replace(/T(\d\d)-(\d\d)-/, "T$1:$2:"));
 
 /** The suffix of a backup's line in a listing if the newer backups come from a cluster that was created after it. */
-export const PREVIOUS_CLUSTER_SUFFIX = "; the newest of a former cluster";
+export const PREVIOUS_CLUSTER_SUFFIX = "; the newest backup of a previous cluster";
 
 export const metadataFileName = (kind: MetadataKind): string => `${kind}.jsonl`;
 

@@ -16,7 +16,7 @@ export async function fetchWithTimeout(
     return await send(url, { ...options, signal: AbortSignal.timeout(TIMEOUT_MS) });
   } catch (error) {
     const address = new URL(typeof url === "string" ? url : url.url).host;
-    throw new TransientError(`${address} gives no answer: ${describeError(error)}`, { cause: error });
+    throw new TransientError(`${address} did not respond: ${describeError(error)}`, { cause: error });
   }
 }
 
@@ -28,7 +28,7 @@ export async function readResponseBody(response: Response): Promise<Buffer> {
   try {
     return Buffer.from(await response.arrayBuffer());
   } catch (error) {
-    throw new TransientError(`${new URL(response.url).host} does not end its answer: ${describeError(error)}`, {
+    throw new TransientError(`${new URL(response.url).host} did not finish its response: ${describeError(error)}`, {
       cause: error,
     });
   }
@@ -56,7 +56,8 @@ export const parseXmlErrorCode = (text: string): string | undefined => /<Code>([
 export function toAwsServiceError(what: string, status: number, text: string): Error {
   const code = parseXmlErrorCode(text);
   const message = /<Message>([^<]+)</.exec(text)?.[1] ?? "";
-  const detail = code === undefined ? `not from the service itself: ${responseExcerpt(text)}` : `${code} ${message}`;
+  const detail =
+    code === undefined ? `unexpected response, possibly from a proxy: ${responseExcerpt(text)}` : `${code} ${message}`;
   const line = `${what}: ${status} ${detail.trimEnd()}`;
   const isTransient =
     status >= 500 || status === 429 || (code === undefined ? status === 404 : TRANSIENT_ERROR_CODES.has(code));

@@ -103,7 +103,7 @@ export async function printBackupDiff(
 ): Promise<AgentExitCode> {
   const schemas =
     registry && snapshot.schemas && only.has("schemas") ? await readAllSchemas(registry, retry) : undefined;
-  const now = await retryUntilDeadline("what the cluster holds", retry, () => readClusterMetadata(cluster));
+  const now = await retryUntilDeadline("the cluster's metadata", retry, () => readClusterMetadata(cluster));
   // A backup without schemas says nothing about the schemas that exist now, so do not compare them.
   const compared = METADATA_KINDS.filter((kind) => only.has(kind) && (kind !== "schemas" || schemas !== undefined));
   const comparedKindsOnly = (whole: MetadataSnapshot) =>

@@ -102,7 +102,7 @@ function planSchemas(
 ): Pick<MetadataRestorePlan, "schemas" | "refused"> {
   if (backup.length === 0) return { schemas: [], refused: [] };
   if (now === undefined) {
-    skipped.push("schemas: the stack has no schema registry; switch it on, by schemaRegistry.enabled=true");
+    skipped.push("schemas: the stack has no schema registry; set schemaRegistry.enabled=true and deploy first");
     return { schemas: [], refused: [] };
   }
   if (now.length === 0) return { schemas: backup, refused: [] };
@@ -142,7 +142,7 @@ function planTopicRestore(
     const lossyChanges = action.changes.filter(mayDeleteRecords);
     for (const { key, from, to } of lossyChanges)
       skipped.push(
-        `topic ${action.topic}: ${key} stays ${from ?? "default"}, as ${to ?? "default"} could delete records`,
+        `topic ${action.topic}: ${key} stays ${from ?? "default"}, because ${to ?? "default"} could delete records`,
       );
     const changes = action.changes.filter((change) => !lossyChanges.includes(change));
     return changes.length === 0 ? [] : [{ ...action, changes }];
@@ -169,13 +169,13 @@ function planGroupOffsets(
       if (now[topic]?.[partition]?.offset === committed.offset) continue;
       const end = Number(partition) < (createdTopics.get(topic) ?? 0) ? 0 : ends.get(topic)?.get(partition);
       if (end !== undefined && committed.offset <= end) (toCommit[topic] ??= {})[partition] = committed;
-      else beyond.push(`${partition} at ${committed.offset}, which ends at ${end ?? "no known offset"}`);
+      else beyond.push(`${committed.offset} in partition ${partition}, which ends at ${end ?? "an unknown offset"}`);
     }
     const where = `group ${name} in ${topic}`;
     if (beyond.length > 0) {
       const [first = ""] = beyond;
       const others = beyond.length > 1 ? `, and ${beyond.length - 1} more` : "";
-      skipped.push(`${where}: not set past the end of a partition: ${first}${others}`);
+      skipped.push(`${where}: offsets beyond the end of a partition are not restored: ${first}${others}`);
     }
     const [before, after] = [backupTopics.find((entry) => entry.name === topic)?.id, topics.get(topic)?.topicId];
     if (toCommit[topic] && before && after && before !== after)

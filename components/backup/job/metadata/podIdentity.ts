@@ -63,7 +63,7 @@ function parseCredentials(text: string): TemporaryCredentials {
   const field = (name: string): string => {
     const value = answer?.[name];
     if (typeof value === "string" && value !== "") return value;
-    throw new TransientError(`EKS Pod Identity provides no credentials: found no ${name} in its answer`);
+    throw new TransientError(`EKS Pod Identity provides no credentials: found no ${name} in its response`);
   };
   return {
     accessKeyId: field("AccessKeyId"),

@@ -62,7 +62,7 @@ export async function restoreMetadata(
   out: Reporter,
 ): Promise<AgentExitCode> {
   const target = buildRestoreTarget(backup, declared);
-  const { plan, brokers } = await retryUntilDeadline("what the cluster holds", retry, async () => {
+  const { plan, brokers } = await retryUntilDeadline("the cluster's metadata", retry, async () => {
     // Only contact the registry if the backup has schemas, because the registry may be the very thing that is down.
     const needsRegistry = only.has("schemas") && (backup.schemas ?? []).length > 0;
     const schemas = registry && needsRegistry ? await readSchemasIgnoringPartialImport(registry) : undefined;
@@ -86,7 +86,8 @@ export async function restoreMetadata(
     for (const { topic, message } of failures) out.error(`x ${topic}  ${message}`);
     (outcome === "failed" ? out.error : out.line)(line);
     for (const line of plan.refused) out.error(`refused: schemas: ${line}`);
-    if (plan.refused.length > 0) out.error(`records could not be read by these ids; ${REGISTRY_RESET_HINT}`);
+    if (plan.refused.length > 0)
+      out.error(`consumers could not read the records that refer to these ids; ${REGISTRY_RESET_HINT}`);
     out.document({ outcome, plan, failures } satisfies MetadataRestoreReport);
     if (outcome === "failed") return AGENT_EXIT_CODES.failed;
     return plan.refused.length > 0 ? AGENT_EXIT_CODES.refused : AGENT_EXIT_CODES.ok;
@@ -97,7 +98,7 @@ export async function restoreMetadata(
 
   const rehearsed = await dryRunTopicPlan(cluster, plan.topics, retry);
   if (rehearsed.failures.length > 0)
-    return finish("failed", "failed: the brokers do not accept this; nothing was changed", rehearsed.failures);
+    return finish("failed", "failed: the brokers reject these changes; nothing was changed", rehearsed.failures);
   const { failures } = await applyTopicPlan(cluster, plan.topics, retry);
   if (failures.length > 0)
     return finish("failed", "failed: some topics were not restored. Run the same command again", failures);
@@ -146,7 +147,7 @@ async function restoreQuotas(
       remove: false as const,
     })),
   }));
-  const response = await retryUntilDeadline("limits to be set", retry, () =>
+  const response = await retryUntilDeadline("quotas to be set", retry, () =>
     cluster.call("controller", "AlterClientQuotas", entries, false),
   );
   return response.entries.flatMap(({ errorCode, errorMessage }) =>

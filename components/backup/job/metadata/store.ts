@@ -2,6 +2,7 @@
  * Stores backups in a bucket. The manifest is written last and deleted first, so every listed backup is complete even
  * if a run is interrupted.
  */
+import { commandLine } from "../../../../kafka/values/commandLine.ts";
 import type { S3BucketClient } from "./bucket.ts";
 import {
   BACKUP_MANIFEST_FILE,
@@ -68,7 +69,9 @@ export async function writeBackup(
 export async function readBackupManifest({ bucket, prefix }: BackupStore, id: string): Promise<BackupManifest> {
   const text = await bucket.get(`${prefix}${id}/${BACKUP_MANIFEST_FILE}`);
   if (text === undefined)
-    throw new Error(`found no backup ${id} in ${bucket.name}/${prefix}, expected an id from \`backup list\``);
+    throw new Error(
+      `found no backup ${id} in ${bucket.name}/${prefix}, expected an id from \`${commandLine("backup list <stack>")}\``,
+    );
   return parseBackupManifest(id, text);
 }
 

@@ -52,7 +52,7 @@ const artifactKey = ({ groupId, artifactId }: ArtifactCoordinates): string =>
 export const createApicurioTransfer = (request: RegistryRequester): SchemaTransfer => ({
   read: async () => {
     const archive = await request(`${ADMIN_PATH}/export`, { headers: { accept: "application/zip" } });
-    if (archive === undefined) throw new Error("the schema registry exports nothing");
+    if (archive === undefined) throw new Error("the schema registry did not export its schemas");
     return parseApicurioExport(extractZipBuffer(archive));
   },
   bringIn: async (entries) => {

@@ -33,11 +33,13 @@ export function createConfluentTransfer(request: RegistryRequester): SchemaTrans
       const page = await getJson<Partial<ListedSchema>[]>(
         `/schemas?deleted=${deleted}&offset=${all.length}&limit=${PAGE_SIZE}`,
       );
-      if (page === undefined) throw new Error("the schema registry does not list its schemas");
+      if (page === undefined) throw new Error("the schema registry did not list its schemas");
       // Apicurio also serves this path, but without ids. That happens before the deployment that replaces it.
       const known = page.filter(hasId);
       if (known.length < page.length)
-        throw new Error("found schemas without ids, expected Confluent's registry; another one answers");
+        throw new Error(
+          "found schemas without ids, so this is not Confluent's registry; check schemaRegistry.distribution",
+        );
       all.push(...known);
       if (page.length === 0) return all;
     }

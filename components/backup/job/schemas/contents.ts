@@ -33,7 +33,7 @@ function importModeControls(request: RegistryRequester): Omit<SchemaRegistryCont
   return {
     isBegun: async () => {
       const response = await request("/mode");
-      if (response === undefined) throw new Error("the schema registry does not report its mode");
+      if (response === undefined) throw new Error("the schema registry did not report its mode");
       return (JSON.parse(response.toString()) as { mode?: string }).mode === "IMPORT";
     },
     begin: () => setMode("IMPORT"),

@@ -31,7 +31,9 @@ export async function findSchemaIdConflict(
   const changed = findChangedSchemaIds(originalSchemas, await readAllSchemas(registry, retry));
   // Usually no id has changed, and no record has to be read.
   const found = changed.length === 0 ? undefined : await findFirstUsedId(selection, changed);
-  return found && `its records could not be read: schema ${formatChangedSchemaId(found)}; ${REGISTRY_RESET_HINT}`;
+  return (
+    found && `consumers could not read its records: schema ${formatChangedSchemaId(found)}; ${REGISTRY_RESET_HINT}`
+  );
 }
 
 /** Returns the schemas in the newest backup of the cluster that wrote the records. */

@@ -10,7 +10,7 @@ import type { SchemaRegistryContents } from "./contents.ts";
 
 /** The advice for a registry that has different schemas under the backup's ids. */
 export const REGISTRY_RESET_HINT =
-  'docs/backup.md says under "Schema ids changed after a restore" how the registry begins anew with those of the backup';
+  'to reset the registry to the backup, see "Schema ids changed after a restore" in docs/backup.md';
 
 /**
  * Reads every schema in the registry.
@@ -21,7 +21,7 @@ export async function readAllSchemas(
   retry: RetryOptions,
 ): Promise<SubjectBackupEntry[]> {
   return retryUntilDeadline("the schema registry", retry, async () => {
-    if (await registry.isBegun()) throw new TransientError("schemas are being brought in");
+    if (await registry.isBegun()) throw new TransientError("an import of schemas is in progress");
     return registry.read();
   });
 }
@@ -49,12 +49,12 @@ export async function importSchemasWithIds(
     if (!(error instanceof TransientError)) throw error;
     retry.say(error.message);
   });
-  await retryUntilDeadline("the schemas to be there", retry, async () => {
+  await retryUntilDeadline("the imported schemas", retry, async () => {
     const [first, ...others] = findChangedSchemaIds(entries, await registry.read());
     if (first === undefined) return;
     const rest = others.length === 0 ? "" : `, and ${others.length} more`;
     throw new TransientError(
-      `not all schemas of the backup came: ${formatChangedSchemaId(first)}${rest}; ${REGISTRY_RESET_HINT}`,
+      `some schemas of the backup were not imported: ${formatChangedSchemaId(first)}${rest}; ${REGISTRY_RESET_HINT}`,
     );
   });
   await retryUntilDeadline("the schema registry", retry, () => registry.end());

@@ -32,7 +32,7 @@ export async function schemasToBackUp(
     if (conflict === undefined) return { schemas };
     return {
       problem: new Error(
-        `${formatChangedSchemaId(conflict)}, so that older records could not be read; ${REGISTRY_RESET_HINT}`,
+        `${formatChangedSchemaId(conflict)}, so consumers cannot read older records; ${REGISTRY_RESET_HINT}`,
       ),
     };
   } catch (problem) {

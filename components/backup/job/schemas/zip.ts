@@ -32,7 +32,9 @@ function unzip(archive: Buffer): Record<string, Uint8Array> {
     return unzipSync(archive, { filenameDecoder: (name) => toBuffer(name).toString() });
   } catch (error) {
     const isInvalid = (error as { code?: unknown }).code === FlateErrorCode.InvalidZipData;
-    const found = isInvalid ? "no ZIP, or one that was cut short" : `a damaged ZIP (${getErrorMessage(error)})`;
+    const found = isInvalid
+      ? "the file is not a ZIP archive, or is truncated"
+      : `a damaged ZIP (${getErrorMessage(error)})`;
     throw new Error(`found ${found}`, { cause: error });
   }
 }

@@ -175,7 +175,7 @@ export async function runPreflight(
   };
   // Brokers on ZooKeeper read their configs from it, so config requests would hang while the ensemble is down.
   if (options.members.length > 0 && !(await waitForEnsemble(options, retry))) {
-    return finishWithoutLeader("no member of the ZooKeeper ensemble serves", !options.checks);
+    return finishWithoutLeader("no member of the ZooKeeper ensemble is serving", !options.checks);
   }
   // A rollback to ZooKeeper includes a period without a controller, and a previous deployment may have stopped during
   // that period.

@@ -107,7 +107,7 @@ export async function runReassignmentLoop(
           )
         : [];
       if (foreignThrottles.length === 0) return removeThrottlesWithRetry(cluster, retry);
-      retry.say(`throttles stay, because somebody else has set ${describeThrottleRates(foreignThrottles)}`);
+      retry.say(`throttles are kept, because somebody else has set ${describeThrottleRates(foreignThrottles)}`);
       return;
     }
     maxPending = Math.max(maxPending, pending.length);

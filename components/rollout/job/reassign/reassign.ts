@@ -166,7 +166,7 @@ export async function spreadOntoNewBrokers(
     if (size !== undefined) growth.deadline = Math.min(retry.deadline, start + GUARD_EXPANSION_WAIT_MS);
     const remedy =
       size === undefined
-        ? "grow kafka.storage.data"
+        ? "raise kafka.storage.data"
         : `the new volumes have not been expanded to the ${formatBytes(size)} of the others yet. If that does not happen, ` +
           "read the log of kafka-disk-guard and the events of the claims, raise kafka.storage.data to that size";
     throw new TransientError(
@@ -217,7 +217,7 @@ async function announceAndStart(
   run: ThrottleContext,
 ): Promise<void> {
   if (moves.length === 0) return;
-  const limit = throttle === null ? "" : `, at most ${formatBytes(throttle)}/s a broker`;
+  const limit = throttle === null ? "" : `, at most ${formatBytes(throttle)}/s per broker`;
   retry.say(
     `moving ${pluralize(moves.length, "partition")}, ${formatBytes(sum(moves.map(({ bytes }) => bytes)))}${limit}`,
   );

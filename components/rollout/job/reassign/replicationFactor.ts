@@ -58,7 +58,7 @@ async function planFactorChange(
     misplaced: findMisplacementRisk(moves, down),
     tooTight:
       full.length > 0
-        ? `too little disk space for more replicas: ${summarizeList(full)}; ${DISK_SPACE_REMEDY}`
+        ? `not enough disk space for more replicas: ${summarizeList(full)}; ${DISK_SPACE_REMEDY}`
         : new ReplicationThrottleBudget(partitions).problem(moves, limits.throttle),
   };
 }

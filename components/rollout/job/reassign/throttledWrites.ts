@@ -85,7 +85,7 @@ export class ReplicationThrottleBudget {
     );
     return (
       `kafka.rebalance.throttle is ${formatBytes(rate)}/s, and the copies would never catch up, because new records alone use it up ` +
-      `(${summarizeList(found)}, by the last hour's writes); set kafka.rebalance.throttle=${Math.ceil((2 * highest.bytes) / 2 ** 20)}Mi, or unlimited`
+      `(${summarizeList(found)}, based on the last hour's writes); set kafka.rebalance.throttle=${Math.ceil((2 * highest.bytes) / 2 ** 20)}Mi, or unlimited`
     );
   }
 }

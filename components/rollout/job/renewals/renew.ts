@@ -78,7 +78,7 @@ export async function restartForNewCertificates(
     const reason = step.kind === "wait" ? step.why : await restart(step.node);
     if (reason !== undefined && reason !== lastReason) out.progress(`waiting: ${reason}`);
     lastReason = reason ?? "";
-    if (Date.now() + period > deadline) return finish(`timed out: ${reason ?? "a restart has only begun"}`);
+    if (Date.now() + period > deadline) return finish(`timed out: ${reason ?? "a restart is still in progress"}`);
     await sleep(period);
   }
 }

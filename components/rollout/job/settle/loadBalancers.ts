@@ -50,7 +50,7 @@ export async function waitForNewLoadBalancers(
     throw new Error(
       `found no load balancer address for Service ${pending.join(", ")}, so no partitions were moved to the new brokers. ` +
         `See the events with \`kubectl -n ${api.namespace} describe service ${pending.join(" ")}\`, fix the cause and ` +
-        "run `up` again. To move partitions without an address, set externalAccess.addressTimeout=null",
+        "deploy again. To move partitions without an address, set externalAccess.addressTimeout=null",
     );
   });
 }

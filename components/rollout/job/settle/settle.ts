@@ -95,7 +95,7 @@ export async function runPostRolloutTasks(
   if (joined.length > 0 && options.spread) {
     const added = joined.filter((id) => joinedFrom !== undefined && id >= joinedFrom);
     if (added.length > 0) await options.waitUntilReachable?.(added, retry);
-    out.progress(`spreading onto ${formatBrokerIds(joined)}`);
+    out.progress(`spreading partitions onto ${formatBrokerIds(joined)}`);
     moved = await spreadOntoNewBrokers(cluster, replicas, joined, moveOptions);
     await waitForInSyncReplicas(cluster, retry);
   }

@@ -118,7 +118,7 @@ describe("schemas of Confluent's registry", () => {
 
   it("are not taken from another registry, whose listing has no ids", async () => {
     const other = createConfluentTransfer(() => Promise.resolve(Buffer.from('[{"schema":"\\"int\\""}]')));
-    await assert.rejects(other.read(), /without ids, expected Confluent's/);
+    await assert.rejects(other.read(), /without ids, so this is not Confluent's/);
   });
 });
 

@@ -157,7 +157,7 @@ describe("R-DR-05 a restore drill", () => {
     const [, , third = ""] = keys();
     const { problems } = await night();
     assert.deepEqual(problems, [
-      `s3://memory/${third} differs from the topic: the record at 2 has another key, value or header`,
+      `s3://memory/${third} differs from the topic: the record at 2 has a different key, value or header`,
     ]);
   });
 

@@ -64,7 +64,10 @@ describe("EKS Pod Identity", () => {
   it("comes after IRSA", async () => {
     answers = [[403, ""]];
     const irsa = { AWS_ROLE_ARN: "role", AWS_WEB_IDENTITY_TOKEN_FILE: join(folder, "token") };
-    await assert.rejects(load({ ...irsa, AWS_ENDPOINT_URL_STS: `${origin}/sts` }), /AWS does not lend role/);
+    await assert.rejects(
+      load({ ...irsa, AWS_ENDPOINT_URL_STS: `${origin}/sts` }),
+      /could not assume the IAM role role/,
+    );
     assert.deepEqual(requests, ["POST /sts undefined"]);
   });
 
@@ -104,7 +107,7 @@ describe("EKS Pod Identity", () => {
   it("keeps tokens and keys out of its errors", async () => {
     answers = [[200, credentials(360).slice(0, -1)]];
     await assert.rejects(load(), {
-      message: "EKS Pod Identity provides no credentials: found no AccessKeyId in its answer",
+      message: "EKS Pod Identity provides no credentials: found no AccessKeyId in its response",
     });
     answers = [[400, "cannot parse jwt"]];
     await assert.rejects(load(), /400 "cannot parse \(not shown\)"/);

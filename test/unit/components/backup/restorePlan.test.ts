@@ -75,7 +75,7 @@ describe("a restore", () => {
     const now = { topics: [topic("a", { partitions: 9, config: { "retention.ms": "5" } })] };
     assert.deepEqual(planned(backup, now), {
       does: [],
-      left: ["topic a: retention.ms stays 5, as 1 could delete records"],
+      left: ["topic a: retention.ms stays 5, because 1 could delete records"],
     });
   });
 
@@ -100,14 +100,14 @@ describe("a restore", () => {
     const now = { topics: [topic("a")], groups: [group("g", 5, 1, 1)], ends: [9, 6, 6] };
     assert.deepEqual(planned(backup, now), {
       does: ["~ group g in a  1 at 6"],
-      left: ["group g in a: not set past the end of a partition: 2 at 7, which ends at 6"],
+      left: ["group g in a: offsets beyond the end of a partition are not restored: 7 in partition 2, which ends at 6"],
     });
   });
 
   it("sets the first position of a topic that it makes, and no other", () => {
     const { does, left } = planned({ topics: [topic("a")], groups: [group("g", 0, 3)] });
     assert.deepEqual(does, ["+ create a  2 partitions × 3", "~ group g in a  0 at 0"]);
-    assert.match(left[0] ?? "", /1 at 3, which ends at 0/);
+    assert.match(left[0] ?? "", /3 in partition 1, which ends at 0/);
   });
 
   it("warns of positions in a topic that was made anew", () => {

@@ -123,7 +123,7 @@ describe("the archive of records", () => {
       archive.log.room = Infinity;
       for (const [writer, [first, last]] of topic.sequences) topic.sequences.set(writer, [first, last + 10]);
       const written = archive.valuesIn("declared");
-      await assert.rejects(archive.restore("declared"), /another restore writes to declared\/0\. Wait until/);
+      await assert.rejects(archive.restore("declared"), /another restore is writing to declared\/0\. Wait until/);
       assert.deepEqual(archive.valuesIn("declared"), written);
     });
   });

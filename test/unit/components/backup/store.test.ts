@@ -303,7 +303,7 @@ describe("keys to a bucket", () => {
       assert.match(asked.join(""), /Action=AssumeRoleWithWebIdentity&.*WebIdentityToken=jwt/);
       await assert.rejects(
         loadS3Credentials(undefined, "x", {}),
-        /AWS lends this pod no keys.*check backup\.oidcProvider/,
+        /this pod has no AWS credentials.*check backup\.oidcProvider/,
       );
     });
 

@@ -37,7 +37,7 @@ print(json.dumps([[name, archive.read(name).decode()] for name in archive.nameli
 
   it("are rejected if they are cut short anywhere", () => {
     for (let length = 0; length < RELEASED_ARCHIVE.length; length++)
-      assert.throws(() => extractZipBuffer(RELEASED_ARCHIVE.subarray(0, length)), /no ZIP, or one that was cut short/);
+      assert.throws(() => extractZipBuffer(RELEASED_ARCHIVE.subarray(0, length)), /not a ZIP archive, or is truncated/);
   });
 
   it("never lose files beyond the 65,535 that the plain format can count", function () {

@@ -110,7 +110,7 @@ describe("the planner of balance", () => {
   it("says so where one partition is too large, and moves nothing", () => {
     const plan = planBalance(brokersOf(2), placed([80, 0], [10, 1]), GOALS);
     assert.deepEqual(plan.moves, []);
-    assert.match(formatBalancePlan(plan, 10, null).join("\n"), /No move can balance broker 0, 1/);
+    assert.match(formatBalancePlan(plan, 10, null).join("\n"), /No reassignment can balance broker 0, 1/);
   });
 
   it("without a question, leaves alone disks that have plenty of room, and brokers that are just over the limit", () => {

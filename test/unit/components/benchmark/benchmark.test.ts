@@ -83,7 +83,7 @@ describe("benchmark verdict", () => {
     assert.equal(found, "inconclusive");
     assert.match(
       why,
-      /1,000,000 records\/s × 1,024 B × 3 replicas over 3 volumes = 977 MiB\/s per volume, which take 125 MiB\/s/,
+      /1,000,000 records\/s × 1,024 B × 3 replicas over 3 volumes = 977 MiB\/s per volume, but each provides 125 MiB\/s/,
     );
   });
 

@@ -178,7 +178,10 @@ describe("copies that clients change along", () => {
       () => selectFailoverFlow(flows({ old }), "eu", undefined),
       /renamed old\.….*direction: from and names: same/,
     );
-    assert.throws(() => selectFailoverFlow(flows({ old }), "eu", "new"), /no copy with new; there is: old to eu/);
+    assert.throws(
+      () => selectFailoverFlow(flows({ old }), "eu", "new"),
+      /no replication flow with new; existing flows: old to eu/,
+    );
   });
 
   it("take the topics and groups that the connectors take", () => {

@@ -116,7 +116,7 @@ describe("clients that change over to the stack", () => {
     workers.copy();
     here.forget("settings", "tombstone");
     assert.equal(await reportMirrorStatus(scene, { here: "eu", note: false }), AGENT_EXIT_CODES.ok, said.join("\n"));
-    assert.doesNotMatch(said.join("\n"), /behind|by others/);
+    assert.doesNotMatch(said.join("\n"), /behind|by other producers/);
     assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
     assert.equal(here.groups.get("shop")?.get("events"), 2_500);
   });
@@ -201,7 +201,7 @@ describe("clients that change over to the stack", () => {
       said.join("\n"),
     );
     assert.match(said.join("\n"), /with 40 offsets that it lacks/);
-    assert.match(said.join("\n"), /settings\/0: old alone has offsets 90 to 99/);
+    assert.match(said.join("\n"), /settings\/0: old has offsets 90 to 99/);
   });
 
   it("R-DR-02 leave no records behind in topics that MirrorMaker doesn't take", async () => {

@@ -79,7 +79,7 @@ describe("topic plan", () => {
       "a delete where absent is declared",
       { state: "absent" },
       {},
-      ["- delete user.events  12 partitions and the data in them"],
+      ["- delete user.events  12 partitions and their records"],
     ],
     [
       "the end of compaction where records are deleted by age already",
@@ -107,7 +107,7 @@ describe("topic plan", () => {
       "a recreate where partitions shrink with the opt-in",
       { partitions: 6, recreate: true },
       {},
-      ["± recreate user.events  12 partitions and the data in them → 6 partitions × 3  retention.ms=604800000"],
+      ["± recreate user.events  12 partitions and their records → 6 partitions × 3  retention.ms=604800000"],
     ],
     [
       "a grow, not a recreate, with the opt-in",

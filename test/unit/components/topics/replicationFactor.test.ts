@@ -167,7 +167,7 @@ describe("reconcile with another replication factor", () => {
     one.brokers.partitions.set("large-0", { replicas: [1, 2], isr: [1, 2], leader: 1 });
     const { code, lines } = await run(one, 3, 2);
     assert.equal(code, 3);
-    assert.match(lines.join("\n"), /too little disk space for more replicas: broker 1 would hold 4 GiB/);
+    assert.match(lines.join("\n"), /not enough disk space for more replicas: broker 1 would hold 4 GiB/);
     assert.deepEqual([begun(one), minima(one)[0]], [0, "1"]);
     assert.equal((await run(one, 3, 2, { replication: { internal: 3, throttle: null, room: false } })).code, 0);
   });

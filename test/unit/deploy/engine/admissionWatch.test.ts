@@ -116,7 +116,7 @@ describe("a refusal of pods", () => {
       [QUOTA, /Raise namespace\.quota/],
       [WEBHOOK, /^A policy of the cluster/],
       [forbidden('violates PodSecurity "restricted:latest"'), /^A policy of the cluster/],
-      ['secrets is forbidden: User "tenant" cannot list resource "secrets"', /^The credentials/],
+      ['secrets is forbidden: User "tenant" cannot list resource "secrets"', /^The kubeconfig's account/],
     ] as const) {
       const [first = "", ...others] = findRemediesForError(refusal);
       assert.match(first, remedy);

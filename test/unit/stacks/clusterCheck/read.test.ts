@@ -113,8 +113,8 @@ describe("the requests of the cluster check", function () {
 
   it("tell a refused workload from a refused pod", async () => {
     const problems = await checkAgainst(({ url }) => (/\/(?:pods|jobs)\?dryRun/.test(url) ? DENIAL : undefined));
-    assert.match(problems, /^warning .*refuses StatefulSet /m);
-    assert.match(problems, /^error .*refuses Job /m);
+    assert.match(problems, /^warning .*a rejection of StatefulSet /m);
+    assert.match(problems, /^error .*a rejection of Job /m);
   });
 
   it("do not blame a change if the deployed workload gets no verdict", async () => {

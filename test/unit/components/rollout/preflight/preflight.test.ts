@@ -52,7 +52,7 @@ describe("preflight", function () {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     const refused = await flight(fake, { members: ["127.0.0.1:1"] });
     assert.deepEqual([refused.code, refused.report["outcome"]], [3, "refused"]);
-    assert.match(refused.lines.join("\n"), /no member of the ZooKeeper ensemble serves; fix this first/);
+    assert.match(refused.lines.join("\n"), /no member of the ZooKeeper ensemble is serving; fix this first/);
     assert.equal((await flight(fake, { members: ["127.0.0.1:1"], checks: false })).code, 0);
     assert.deepEqual(fake.calls, []);
   });

@@ -230,7 +230,7 @@ describe("an administrator's throttle", function () {
     setRates(fake, 5_000_000);
     const { code, log } = await runBalanceCommand(fake, { action: "finish" });
     assert.deepEqual([code, movingCount(fake), rateOf(fake)], [0, 0, "5000000"]);
-    assert.match(log, /throttles stay, because somebody else has set/);
+    assert.match(log, /throttles are kept, because somebody else has set/);
   });
 
   it("makes a balance refuse to copy, even if nothing moves yet", async () => {
