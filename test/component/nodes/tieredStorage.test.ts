@@ -156,7 +156,7 @@ describe("a tiered topic", () => {
     );
     assert.deepEqual(refusals({ tieredStorage: STORE, topics: topics("compact") }), [
       "topics.items.orders.tiered",
-      "take it out",
+      "remove it",
     ]);
   });
 

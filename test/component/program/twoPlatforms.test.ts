@@ -99,7 +99,7 @@ describe("platforms in a program of one's own", function () {
       [tls, "certificates.certManager"],
     ] as const) {
       const program = platforms({ a: inNamespace("a", more), b: inNamespace("b", more) });
-      await assert.rejects(runWithMocks(program), new RegExp(`\\[platforms-collide\\] ${path}: `));
+      await assert.rejects(runWithMocks(program), new RegExp(`\\[platforms-collide\\] ${path}\n`));
     }
   });
 
@@ -111,11 +111,11 @@ describe("platforms in a program of one's own", function () {
       });
     const [bare, named] = [await run(() => ({})), await run(() => ({ name: "a" }))];
     for (const [last, options, says] of [
-      [bare, () => ({ name: "a" }), "name: .* the platform without a name"],
-      [bare, () => ({ parent: region() }), "name: .* the platform without a name"],
-      [named, () => ({}), 'name: .* platform "a"'],
-      [named, () => ({ name: "b" }), 'name: .* platform "a"'],
-      [named, () => ({ name: "a", parent: region() }), 'parent: .* platform "a"'],
+      [bare, () => ({ name: "a" }), "name\n +Found: .* the platform without a name"],
+      [bare, () => ({ parent: region() }), "name\n +Found: .* the platform without a name"],
+      [named, () => ({}), 'name\n +Found: .* platform "a"'],
+      [named, () => ({ name: "b" }), 'name\n +Found: .* platform "a"'],
+      [named, () => ({ name: "a", parent: region() }), 'parent\n +Found: .* platform "a"'],
     ] as const)
       await assert.rejects(run(options, last), new RegExp(`\\[platform-moved\\] ${says}`));
     await run(() => ({ name: "b", provider: offline("other") }), named);
@@ -222,7 +222,7 @@ describe("platforms in a program of one's own", function () {
     ] as const) {
       const program = () =>
         kafkaPlatform(inNamespace("a", more), { name: "a", provider: offline("own"), ...options() });
-      await assert.rejects(runWithMocks(program), new RegExp(`\\[options-disagree\\] ${path}: `));
+      await assert.rejects(runWithMocks(program), new RegExp(`\\[options-disagree\\] ${path}\n`));
     }
   });
 
