@@ -4,6 +4,7 @@
  */
 
 import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { toLiteralPattern } from "../filters.ts";
@@ -79,14 +80,16 @@ export async function runSwitchover(
   const { flow, from, workers, sharedHost, retry, out } = failover;
   const found = await fetchMirrorConnectors(workers);
   if (hasFlowSwitchedOver(flow, found)) {
-    out.line(`the switchover from ${flow.from} to ${flow.to} is already done. To return, run \`dr failback\``);
+    out.line(
+      `the switchover from ${flow.from} to ${flow.to} is already done. To return, run \`${commandLine("dr failback <stack>")}\``,
+    );
     printDnsInstruction(failover);
     reportMove(failover, "nothing");
     return AGENT_EXIT_CODES.ok;
   }
   if (!(await isClusterReachable(from))) {
     return refuseMove(failover, [
-      `${flow.from} does not answer. If it is lost, \`dr failover\` continues with the replicated records`,
+      `${flow.from} does not answer. If it is lost, \`${commandLine("dr failover <stack>")}\` continues with the replicated records`,
     ]);
   }
   const topics = await listMirroredTopics(from, flow, retry(), chosen);
@@ -189,7 +192,7 @@ async function stopFlowIfAllSwitched(failover: FailoverContext, switched: readon
     return;
   }
   await stopFlowPermanently(flow, workers);
-  out.line(`replication from ${flow.from} has stopped. To return, run \`dr failback\``);
+  out.line(`replication from ${flow.from} has stopped. To return, run \`${commandLine("dr failback <stack>")}\``);
 }
 
 /** Returns the topics that have moved in a partial switchover, or all selected topics otherwise. */
@@ -233,7 +236,7 @@ export async function undoSwitchover(
     }
   if (written.length > 0) {
     return refuseMove(failover, [
-      `${flow.to} has records that ${flow.from} lacks, in ${summarizeList(written)}. To keep them, switch all topics over and then run \`dr failback\``,
+      `${flow.to} has records that ${flow.from} lacks, in ${summarizeList(written)}. To keep them, switch all topics over and then run \`${commandLine("dr failback <stack>")}\``,
     ]);
   }
   out.line(`plan: producers and consumer groups of ${pluralize(topics.length, "topic")} continue at ${flow.from}`);
@@ -292,7 +295,9 @@ export async function runFailover(failover: FailoverContext, { yes }: Switchover
     return false;
   });
   if (isRunning) {
-    return refuseMove(failover, [`${flow.from} answers, so no record has to be lost. Run \`dr switchover\` instead`]);
+    return refuseMove(failover, [
+      `${flow.from} answers, so no record has to be lost. Run \`${commandLine("dr switchover <stack>")}\` instead`,
+    ]);
   }
   const topics = await listMirroredTopics(to, flow, retry());
   const plan = `plan: failover: replication from ${flow.from} stops, and clients continue at ${flow.to} with the replicated records`;
@@ -324,7 +329,9 @@ export async function runFailover(failover: FailoverContext, { yes }: Switchover
   out.line(
     `producers and ${pluralize(groups.length, "consumer group")} can continue at ${flow.to}. Groups resume at their last replicated offsets: ${summarizeList(groups) || "none"}`,
   );
-  out.line(`when ${flow.from} is back, \`dr failback\` lists the records that were never replicated`);
+  out.line(
+    `when ${flow.from} is back, \`${commandLine("dr failback <stack>")}\` lists the records that were never replicated`,
+  );
   if (failover.sharedHost) {
     out.line(
       `keep external clients away from ${flow.from}, and deploy it with externalAccess.closed=true once it answers`,

@@ -49,7 +49,7 @@ const CONNECT_TIMEOUT_MS = 5_000;
 const NO_REGISTRY = "not part of this stack";
 
 const skipWithZooKeeper = ({ spec }: VerifyContext) =>
-  spec.mode === "zookeeper" ? "metadata lives in ZooKeeper, whose own probes tell of its health" : undefined;
+  spec.mode === "zookeeper" ? "the metadata is in ZooKeeper, which has its own probes" : undefined;
 const skippedCheck = (id: string, title: string, reason: string): VerifyCheck => ({
   id,
   title,
@@ -58,11 +58,11 @@ const skippedCheck = (id: string, title: string, reason: string): VerifyCheck =>
 });
 
 export const VERIFY_CHECKS: readonly VerifyCheck[] = [
-  skippedCheck("R-VAL-01", "namespace", "the API server knows; this Job runs in it"),
+  skippedCheck("R-VAL-01", "namespace", "this Job runs in the namespace, so it exists"),
   { id: "R-VAL-02", title: "quorum has a leader and its voters", skip: skipWithZooKeeper, run: checkQuorumVoters },
   { id: "R-VAL-03", title: "brokers registered", run: checkBrokersRegistered },
-  skippedCheck("R-VAL-04", "Schema Registry pods", "this Job runs once they are ready, where there are some"),
-  skippedCheck("R-VAL-05", "Connect pods", "this Job runs once they are ready, where there are some"),
+  skippedCheck("R-VAL-04", "Schema Registry pods", "this Job starts only after these pods are ready"),
+  skippedCheck("R-VAL-05", "Connect pods", "this Job starts only after these pods are ready"),
   { id: "R-VAL-06", title: "quorum's voters keep up", skip: skipWithZooKeeper, run: checkQuorumLag },
   { id: "R-VAL-07", title: "brokers answer at their advertised addresses", run: checkAdvertisedAddresses },
   { id: "R-VAL-08", title: "topics as declared", skip: skipWithoutTopicFolder, run: checkDeclaredTopics },
@@ -71,7 +71,7 @@ export const VERIFY_CHECKS: readonly VerifyCheck[] = [
   { id: "R-VAL-11", title: "Connect reachable", skip: skipWithoutConnect, run: checkConnect },
   { id: "R-VAL-12", title: "a transaction written and read back", run: checkTransaction },
   { id: "R-VAL-13", title: "no under-replicated partition", run: checkReplicasInSync },
-  skippedCheck("R-VAL-14", "volumes bound", "the API server knows; brokers would not start without"),
+  skippedCheck("R-VAL-14", "volumes bound", "brokers cannot start without their volumes"),
   { id: "R-VAL-15", title: "services reachable", skip: skipWithoutServices, run: checkServices },
 ];
 
@@ -208,7 +208,7 @@ async function checkSchemaRegistry({ spec: { schemaRegistry } }: VerifyContext):
   const api = new SchemaRegistryClient(url);
   const known = await api.subjects();
   const missing = subjects.filter((subject) => !known.includes(subject));
-  if (missing.length > 0) throw new TransientError(`no schema of ${missing.join(", ")}`);
+  if (missing.length > 0) throw new TransientError(`no schema is registered for ${missing.join(", ")}`);
   const level = await api.compatibility();
   if (level !== compatibility) throw new Error(`found compatibility ${level ?? "none"}, expected ${compatibility}`);
   return `${url}, ${level}, ${pluralize(known.length, "subject")}`;
@@ -227,7 +227,7 @@ function skipWithoutTopicFolder({ topics }: VerifyContext): string | undefined {
 }
 
 function skipWithoutServices({ spec }: VerifyContext): string | undefined {
-  return spec.services.length === 0 ? "no service is named" : undefined;
+  return spec.services.length === 0 ? "the stack has no services to check" : undefined;
 }
 
 const ascending = (a: number, b: number) => a - b;

@@ -322,7 +322,10 @@ describe("a first up where brokers run", function () {
 
   it("is refused with the ways on, also where they have another name", async () => {
     await assert.rejects(beside("kafka"), /\[platform-runs-already\].*StatefulSet kafka runs.*The state is gone/s);
-    await assert.rejects(beside("other", { preview: true }), /StatefulSet other runs.*\n.*\n +Fix: +for a second platform, choose another namespace\.name$/m);
+    await assert.rejects(
+      beside("other", { preview: true }),
+      /StatefulSet other runs.*\n.*\n +Fix: +for a second platform, choose another namespace\.name$/m,
+    );
   });
 
   it("goes on where it is told to take them over; a later up doesn't ask", async () => {

@@ -5338,7 +5338,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       data:
-        kafka-brokers-3ccf031a.json: "[10711 characters, sha256 6af884201e451136]"
+        kafka-brokers-3ccf031a.json: "[10736 characters, sha256 06bd4b06365d8fb5]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-connect:
     parent: monitoring
     provider: kubernetes
@@ -5359,7 +5359,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       data:
-        kafka-connect-3ccf031a.json: "[10053 characters, sha256 5128358c0b09d922]"
+        kafka-connect-3ccf031a.json: "[10066 characters, sha256 8f205924b05a4f2f]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-consumers:
     parent: monitoring
     provider: kubernetes
@@ -5380,7 +5380,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       data:
-        kafka-consumers-3ccf031a.json: "[9600 characters, sha256 38000e6031b3b4c8]"
+        kafka-consumers-3ccf031a.json: "[9626 characters, sha256 4a0938523e0a553f]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-overview:
     parent: monitoring
     provider: kubernetes
@@ -5401,7 +5401,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       data:
-        kafka-overview-3ccf031a.json: "[20030 characters, sha256 d4d4441c8d776dd3]"
+        kafka-overview-3ccf031a.json: "[20054 characters, sha256 4a7fabc4d193db3e]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-runtime:
     parent: monitoring
     provider: kubernetes
@@ -5443,7 +5443,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       data:
-        kafka-teams-3ccf031a.json: "[8644 characters, sha256 4533d26add13ab7a]"
+        kafka-teams-3ccf031a.json: "[8659 characters, sha256 c4de8ab75c9b68b7]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-topics:
     parent: monitoring
     provider: kubernetes
@@ -5464,7 +5464,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       data:
-        kafka-topics-3ccf031a.json: "[10808 characters, sha256 e23e90a9ba5a95ef]"
+        kafka-topics-3ccf031a.json: "[10837 characters, sha256 cf1352d96f799b34]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:Service::monitoring-service:
     parent: monitoring
     provider: kubernetes
@@ -5809,7 +5809,7 @@ resources:
               - alert: KafkaAvailabilityLow
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#availability
-                  summary: Over the last 30 days all partitions could be read and written in {{ $value | humanize }} % of the time
+                  summary: Over the last 30 days, all partitions were available for only {{ $value | humanize }} % of the time
                 expr: 100 * (1 - (1 - avg_over_time(kafka_available{namespace="kafka"}[30d])) * (time() - min_over_time(timestamp(kafka_available{namespace="kafka"})[30d:1h])) / 2592000) < 99.9
                 for: 0s
                 labels:
@@ -5831,7 +5831,7 @@ resources:
               - alert: KafkaLeaderElectionRateHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#leaders-that-move
-                  summary: "{{ $value | humanize }} leader elections a second"
+                  summary: "{{ $value | humanize }} leader elections per second"
                 expr: sum_over_time(sum(clamp_min(kafka_server_replicamanager_leadercount{namespace="kafka"} - kafka_server_replicamanager_leadercount{namespace="kafka"} offset 1m, 0))[300s:1m]) / 300 > 0.1 unless on () kafka_nodes_rolling{namespace="kafka",statefulset="kafka"}
                 for: 10m
                 labels:
@@ -5853,7 +5853,7 @@ resources:
               - alert: KafkaUnderMinIsrPartitions
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads have fewer in-sync replicas than min.insync.replicas: they refuse writes with acks=all"
+                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads have fewer in-sync replicas than min.insync.replicas, so they reject writes with acks=all"
                 expr: sum by (pod) (kafka_server_replicamanager_underminisrpartitioncount{namespace="kafka"}) > 0
                 for: 1m
                 labels:
@@ -5985,7 +5985,7 @@ resources:
               - alert: KafkaConsumerGroupStalled
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} has members, and reads none of the {{ $value }} records that wait in {{ $labels.topic }}"
+                  summary: "{{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in {{ $labels.topic }}"
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="kafka",consumergroup!~"connect-files"}) > on (topic) group_left () (max by (topic) (kafka_topic_partitions{namespace="kafka"}) + 0) and max by (consumergroup, topic) (changes(kafka_consumergroup_current_offset{namespace="kafka"}[300s])) == 0 and on (consumergroup) max by (consumergroup) (kafka_consumergroup_members{namespace="kafka"}) > 0
                 for: 15m
                 labels:
@@ -6040,7 +6040,7 @@ resources:
               - alert: KafkaConnectorNotStarted
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: "{{ $labels.pod }} could not start {{ $value }} of its connectors and tasks, and does not try again"
+                  summary: "{{ $labels.pod }} could not start {{ $value }} of its connectors and tasks, and will not retry"
                 expr: clamp_min(max by (pod) (kafka_connect_connect_coordinator_metrics_assigned_connectors{namespace="kafka",job=~"kafka-connect|kafka-mirror-maker"}) - max by (pod) (kafka_connect_connect_worker_metrics_connector_count{namespace="kafka",job=~"kafka-connect|kafka-mirror-maker"}), 0) + clamp_min(max by (pod) (kafka_connect_connect_coordinator_metrics_assigned_tasks{namespace="kafka",job=~"kafka-connect|kafka-mirror-maker"}) - max by (pod) (kafka_connect_connect_worker_metrics_task_count{namespace="kafka",job=~"kafka-connect|kafka-mirror-maker"}), 0) > 0
                 for: 5m
                 labels:
@@ -6062,7 +6062,7 @@ resources:
               - alert: KafkaConnectWorkerDown
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: "{{ $labels.job }} lacks {{ $value }} of its workers; the others do their work"
+                  summary: "{{ $labels.job }} is missing {{ $value }} of its workers; the remaining workers have taken over their tasks"
                 expr: (label_replace(2 - (count(up{namespace="kafka",job="kafka-connect"} == 1) or vector(0)), "job", "kafka-connect", "", "") or label_replace(2 - (count(up{namespace="kafka",job="kafka-mirror-maker"} == 1) or vector(0)), "job", "kafka-mirror-maker", "", "")) > 0
                 for: 15m
                 labels:
@@ -6073,7 +6073,7 @@ resources:
               - alert: KafkaSinkLate
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: "{{ $labels.consumergroup }} has records of {{ $labels.topic }} still to store that are {{ $value | humanizeDuration }} old"
+                  summary: "{{ $labels.consumergroup }} has not yet stored records of {{ $labels.topic }} that are {{ $value | humanizeDuration }} old"
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag_seconds{namespace="kafka",consumergroup=~"connect-files"}) > 3600
                 for: 10m
                 labels:
@@ -6117,7 +6117,7 @@ resources:
               - alert: KafkaRestoreNotProven
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#restores-that-are-not-proven
-                  summary: The last proven restore of {{ $labels.topic }} is {{ $value | humanize }} hours old
+                  summary: The last successful restore drill of {{ $labels.topic }} was {{ $value | humanize }} hours ago
                 expr: (time() - max by (topic) (kafka_last_proven_restore_timestamp_seconds{namespace="kafka",topic=~"orders"})) / 3600 > 26 or on () (label_replace((time() - (max(kube_cronjob_status_last_successful_time{namespace="kafka",cronjob="kafka-drill"}) or max(kube_cronjob_created{namespace="kafka",cronjob="kafka-drill"}))) / 3600, "topic", "archived topics", "", "") > 26 unless on () count(max by (topic) (kafka_last_proven_restore_timestamp_seconds{namespace="kafka",topic=~"orders"})) == 1)
                 for: 0s
                 labels:
@@ -6139,7 +6139,7 @@ resources:
               - alert: KafkaDiskFullBeforeRetention
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: The disk of broker {{ $labels.broker }} is full in {{ $value | humanizeDuration }}, before retention frees enough
+                  summary: The disk of broker {{ $labels.broker }} will be full in {{ $value | humanizeDuration }}, before retention frees enough space
                 expr: min by (broker) (kafka_broker_disk_full_seconds{namespace="kafka"}) < 86400
                 for: 30m
                 labels:
@@ -6150,7 +6150,7 @@ resources:
               - alert: KafkaDiskGuardDown
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "The disk guard is not running or cannot check the brokers: nothing expands volumes or throttles producers"
+                  summary: The disk guard is not running or cannot check the brokers, so volumes are not expanded and producers are not throttled
                 expr: max(kube_deployment_status_replicas_available{namespace="kafka",deployment="kafka-disk-guard"}) < 1
                 for: 15m
                 labels:
@@ -6161,7 +6161,7 @@ resources:
               - alert: KafkaBrokersUneven
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "Broker {{ $labels.broker }} has {{ $value }} % more than its share: `deploy balance` shows what to move"
+                  summary: Broker {{ $labels.broker }} is {{ $value }} % above the average load. Run `npx kafka-platform rebalance <stack>` to see what to move
                 expr: max by (broker) (kafka_broker_over_average_percent{namespace="kafka"}) > 15
                 for: 1h
                 labels:
@@ -6183,7 +6183,7 @@ resources:
               - alert: KafkaDiskUsageCritical
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full: a node without space stops"
+                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full, and the node stops when it runs out of space"
                 expr: 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}) > 90
                 for: 5m
                 labels:

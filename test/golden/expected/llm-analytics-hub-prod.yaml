@@ -1856,7 +1856,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: llm-analytics-hub
       data:
-        kafka-cluster-4aac940c.json: "[27793 characters, sha256 36214f80160079ae]"
+        kafka-cluster-4aac940c.json: "[27894 characters, sha256 a23f7b449e7ddf98]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-connect:
     parent: monitoring
     provider: kubernetes
@@ -1877,7 +1877,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: llm-analytics-hub
       data:
-        kafka-connect-4aac940c.json: "[10077 characters, sha256 ddff330347227dd7]"
+        kafka-connect-4aac940c.json: "[10090 characters, sha256 bdebe0cde1b5d1d3]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-lag:
     parent: monitoring
     provider: kubernetes
@@ -1898,7 +1898,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: llm-analytics-hub
       data:
-        kafka-lag-4aac940c.json: "[8030 characters, sha256 54a1da5cdd67ac3d]"
+        kafka-lag-4aac940c.json: "[8032 characters, sha256 b70bedb83227e708]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-runtime:
     parent: monitoring
     provider: kubernetes
@@ -2163,7 +2163,7 @@ resources:
               - alert: KafkaAvailabilityLow
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#availability
-                  summary: Over the last 30 days all partitions could be read and written in {{ $value | humanize }} % of the time
+                  summary: Over the last 30 days, all partitions were available for only {{ $value | humanize }} % of the time
                 expr: 100 * (1 - (1 - avg_over_time(kafka_available{namespace="llm-analytics-hub"}[30d])) * (time() - min_over_time(timestamp(kafka_available{namespace="llm-analytics-hub"})[30d:1h])) / 2592000) < 99.9
                 for: 0s
                 labels:
@@ -2185,7 +2185,7 @@ resources:
               - alert: KafkaLeaderElectionRateHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#leaders-that-move
-                  summary: "{{ $value | humanize }} leader elections a second"
+                  summary: "{{ $value | humanize }} leader elections per second"
                 expr: sum_over_time(sum(clamp_min(kafka_server_replicamanager_leadercount{namespace="llm-analytics-hub"} - kafka_server_replicamanager_leadercount{namespace="llm-analytics-hub"} offset 1m, 0))[300s:1m]) / 300 > 0.1 unless on () kafka_nodes_rolling{namespace="llm-analytics-hub",statefulset="kafka"}
                 for: 10m
                 labels:
@@ -2207,7 +2207,7 @@ resources:
               - alert: KafkaUnderMinIsrPartitions
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads have fewer in-sync replicas than min.insync.replicas: they refuse writes with acks=all"
+                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads have fewer in-sync replicas than min.insync.replicas, so they reject writes with acks=all"
                 expr: sum by (pod) (kafka_server_replicamanager_underminisrpartitioncount{namespace="llm-analytics-hub"}) > 0
                 for: 1m
                 labels:
@@ -2339,7 +2339,7 @@ resources:
               - alert: KafkaConsumerGroupStalled
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} has members, and reads none of the {{ $value }} records that wait in {{ $labels.topic }}"
+                  summary: "{{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in {{ $labels.topic }}"
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="llm-analytics-hub"}) > on (topic) group_left () (max by (topic) (kafka_topic_partitions{namespace="llm-analytics-hub"}) + 0) and max by (consumergroup, topic) (changes(kafka_consumergroup_current_offset{namespace="llm-analytics-hub"}[300s])) == 0 and on (consumergroup) max by (consumergroup) (kafka_consumergroup_members{namespace="llm-analytics-hub"}) > 0
                 for: 15m
                 labels:
@@ -2380,6 +2380,17 @@ resources:
                   environment: prod
                   severity: critical
                   system: llm-analytics-hub
+              - alert: KafkaOldClients
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#old-clients
+                  summary: Clients sent {{ $labels.request }} requests of version {{ $labels.version }}, which Kafka 4 rejects
+                expr: sum by (request, version) ((kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"Produce",version=~"[0-2]"} unless kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"Produce",version=~"[0-2]"} offset 1d) or increase(kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"Produce",version=~"[0-2]"}[1d]) or (kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"Fetch",version=~"[0-3]"} unless kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"Fetch",version=~"[0-3]"} offset 1d) or increase(kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"Fetch",version=~"[0-3]"}[1d]) or (kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"ListOffsets|OffsetFetch|DeleteTopics|DescribeAcls|CreateAcls|DeleteAcls|DescribeConfigs|AlterReplicaLogDirs|DescribeLogDirs|CreateDelegationToken|RenewDelegationToken|ExpireDelegationToken|DescribeDelegationToken",version=~"[0-0]"} unless kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"ListOffsets|OffsetFetch|DeleteTopics|DescribeAcls|CreateAcls|DeleteAcls|DescribeConfigs|AlterReplicaLogDirs|DescribeLogDirs|CreateDelegationToken|RenewDelegationToken|ExpireDelegationToken|DescribeDelegationToken",version=~"[0-0]"} offset 1d) or increase(kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"ListOffsets|OffsetFetch|DeleteTopics|DescribeAcls|CreateAcls|DeleteAcls|DescribeConfigs|AlterReplicaLogDirs|DescribeLogDirs|CreateDelegationToken|RenewDelegationToken|ExpireDelegationToken|DescribeDelegationToken",version=~"[0-0]"}[1d]) or (kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"OffsetCommit|CreateTopics|OffsetForLeaderEpoch",version=~"[0-1]"} unless kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"OffsetCommit|CreateTopics|OffsetForLeaderEpoch",version=~"[0-1]"} offset 1d) or increase(kafka_network_requestmetrics_requestspersec_total{namespace="llm-analytics-hub",job="kafka",request=~"OffsetCommit|CreateTopics|OffsetForLeaderEpoch",version=~"[0-1]"}[1d])) > 0
+                for: 0s
+                labels:
+                  namespace: llm-analytics-hub
+                  environment: prod
+                  severity: info
+                  system: llm-analytics-hub
               - alert: KafkaConnectorFailed
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
@@ -2394,7 +2405,7 @@ resources:
               - alert: KafkaConnectorNotStarted
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: "{{ $labels.pod }} could not start {{ $value }} of its connectors and tasks, and does not try again"
+                  summary: "{{ $labels.pod }} could not start {{ $value }} of its connectors and tasks, and will not retry"
                 expr: clamp_min(max by (pod) (kafka_connect_connect_coordinator_metrics_assigned_connectors{namespace="llm-analytics-hub",job=~"kafka-connect|kafka-mirror-maker"}) - max by (pod) (kafka_connect_connect_worker_metrics_connector_count{namespace="llm-analytics-hub",job=~"kafka-connect|kafka-mirror-maker"}), 0) + clamp_min(max by (pod) (kafka_connect_connect_coordinator_metrics_assigned_tasks{namespace="llm-analytics-hub",job=~"kafka-connect|kafka-mirror-maker"}) - max by (pod) (kafka_connect_connect_worker_metrics_task_count{namespace="llm-analytics-hub",job=~"kafka-connect|kafka-mirror-maker"}), 0) > 0
                 for: 5m
                 labels:
@@ -2438,7 +2449,7 @@ resources:
               - alert: KafkaDiskFullBeforeRetention
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: The disk of broker {{ $labels.broker }} is full in {{ $value | humanizeDuration }}, before retention frees enough
+                  summary: The disk of broker {{ $labels.broker }} will be full in {{ $value | humanizeDuration }}, before retention frees enough space
                 expr: min by (broker) (kafka_broker_disk_full_seconds{namespace="llm-analytics-hub"}) < 86400
                 for: 30m
                 labels:
@@ -2449,7 +2460,7 @@ resources:
               - alert: KafkaDiskGuardDown
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "The disk guard is not running or cannot check the brokers: nothing expands volumes or throttles producers"
+                  summary: The disk guard is not running or cannot check the brokers, so volumes are not expanded and producers are not throttled
                 expr: max(kube_deployment_status_replicas_available{namespace="llm-analytics-hub",deployment="kafka-disk-guard"}) < 1
                 for: 15m
                 labels:
@@ -2460,7 +2471,7 @@ resources:
               - alert: KafkaBrokersUneven
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "Broker {{ $labels.broker }} has {{ $value }} % more than its share: `deploy balance` shows what to move"
+                  summary: Broker {{ $labels.broker }} is {{ $value }} % above the average load. Run `npx kafka-platform rebalance <stack>` to see what to move
                 expr: max by (broker) (kafka_broker_over_average_percent{namespace="llm-analytics-hub"}) > 15
                 for: 1h
                 labels:
@@ -2482,7 +2493,7 @@ resources:
               - alert: KafkaDiskUsageCritical
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full: a node without space stops"
+                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full, and the node stops when it runs out of space"
                 expr: 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="llm-analytics-hub",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="llm-analytics-hub",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}) > 90
                 for: 5m
                 labels:

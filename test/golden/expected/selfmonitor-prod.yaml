@@ -2531,7 +2531,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       data:
-        kafka-brokers-3ccf031a.json: "[10708 characters, sha256 ba6acd6baacce0d0]"
+        kafka-brokers-3ccf031a.json: "[10733 characters, sha256 45d76e1aa4498961]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-connect:
     parent: monitoring
     provider: kubernetes
@@ -2552,7 +2552,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       data:
-        kafka-connect-3ccf031a.json: "[6595 characters, sha256 0ef92c101d907266]"
+        kafka-connect-3ccf031a.json: "[6598 characters, sha256 97b007bbd4bdcdeb]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-consumers:
     parent: monitoring
     provider: kubernetes
@@ -2573,7 +2573,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       data:
-        kafka-consumers-3ccf031a.json: "[9597 characters, sha256 e047cc54e7af99a3]"
+        kafka-consumers-3ccf031a.json: "[9623 characters, sha256 18484ae1fc2e955b]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-overview:
     parent: monitoring
     provider: kubernetes
@@ -2594,7 +2594,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       data:
-        kafka-overview-3ccf031a.json: "[20030 characters, sha256 aba435e7b083a256]"
+        kafka-overview-3ccf031a.json: "[20054 characters, sha256 a8abb17b1827fdfa]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-topics:
     parent: monitoring
     provider: kubernetes
@@ -2615,7 +2615,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       data:
-        kafka-topics-3ccf031a.json: "[10808 characters, sha256 e23e90a9ba5a95ef]"
+        kafka-topics-3ccf031a.json: "[10837 characters, sha256 cf1352d96f799b34]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:Service::monitoring-service:
     parent: monitoring
     provider: kubernetes

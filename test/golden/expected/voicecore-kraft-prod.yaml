@@ -1616,7 +1616,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: voicecore
       data:
-        kafka-connect-7dba9f64.json: "[6595 characters, sha256 ee335f83e89a66af]"
+        kafka-connect-7dba9f64.json: "[6598 characters, sha256 aeb82fc0df86dda5]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-watch:
     parent: monitoring
     provider: kubernetes
@@ -1637,7 +1637,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: voicecore
       data:
-        kafka-watch-7dba9f64.json: "[17926 characters, sha256 f13a5eca76e4fc76]"
+        kafka-watch-7dba9f64.json: "[17984 characters, sha256 7796b9ea80bedf54]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:Service::monitoring-service:
     parent: monitoring
     provider: kubernetes
@@ -1876,7 +1876,7 @@ resources:
               - alert: KafkaLeaderElectionRateHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#leaders-that-move
-                  summary: "{{ $value | humanize }} leader elections a second"
+                  summary: "{{ $value | humanize }} leader elections per second"
                 expr: sum_over_time(sum(clamp_min(kafka_server_replicamanager_leadercount{namespace="kafka"} - kafka_server_replicamanager_leadercount{namespace="kafka"} offset 1m, 0))[300s:1m]) / 300 > 0.1 unless on () kafka_nodes_rolling{namespace="kafka",statefulset="kafka-kraft"}
                 for: 10m
                 labels:

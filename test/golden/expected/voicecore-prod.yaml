@@ -1592,7 +1592,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: voicecore
       data:
-        kafka-connect-3ccf031a.json: "[6595 characters, sha256 0ef92c101d907266]"
+        kafka-connect-3ccf031a.json: "[6598 characters, sha256 97b007bbd4bdcdeb]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:ConfigMap::monitoring-dashboard-watch:
     parent: monitoring
     provider: kubernetes
@@ -1613,7 +1613,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: voicecore
       data:
-        kafka-watch-3ccf031a.json: "[17926 characters, sha256 7a3b91b2a731fc9a]"
+        kafka-watch-3ccf031a.json: "[17984 characters, sha256 264a763322c0a36d]"
   kafka:index:KafkaMonitoring$kubernetes:core/v1:Service::monitoring-service:
     parent: monitoring
     provider: kubernetes
@@ -1891,7 +1891,7 @@ resources:
               - alert: KafkaLeaderElectionRateHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#leaders-that-move
-                  summary: "{{ $value | humanize }} leader elections a second"
+                  summary: "{{ $value | humanize }} leader elections per second"
                 expr: sum_over_time(sum(clamp_min(kafka_server_replicamanager_leadercount{namespace="kafka"} - kafka_server_replicamanager_leadercount{namespace="kafka"} offset 1m, 0))[300s:1m]) / 300 > 0.1 unless on () kafka_nodes_rolling{namespace="kafka",statefulset="kafka"}
                 for: 10m
                 labels:

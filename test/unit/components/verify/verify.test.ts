@@ -56,7 +56,7 @@ describe("verify", () => {
     ]);
     assert.deepEqual(lines, [
       "ok    brokers registered: 3/3 ",
-      "skip  Schema Registry pods: this Job runs once they are ready, where there are some",
+      "skip  Schema Registry pods: this Job starts only after these pods are ready",
       "ok    topics as declared: 1/1 ",
       "ok    critical topics replicated: billing ",
       "ok    no under-replicated partition: 0 of 2 partitions ",
