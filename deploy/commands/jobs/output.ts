@@ -1,6 +1,6 @@
 /** Prints the log and the result of a Job of `backup`, `dr` or `benchmark`. */
 import { AGENT_EXIT_CODES } from "../../../components/shared/runtime/exit.ts";
-import type { CommandInput } from "../../cli/definition.ts";
+import { completeCommands } from "../../../kafka/values/commandLine.ts";
 import { EXIT_CODES } from "../../cli/exitCodes.ts";
 import type { PodRunResult } from "../../cluster/cluster.ts";
 import { splitJobDocuments } from "../../cluster/jobReport.ts";
@@ -12,11 +12,13 @@ import {
 } from "../../cluster/jobResults/document.ts";
 import { describeFailure } from "../failure.ts";
 import { printStderr, printStdout } from "../output.ts";
+import type { PlatformFlags } from "../target/cluster.ts";
+import { formatClusterFlags } from "../target/flags.ts";
 
 /** Runs an agent command in a Job, with further arguments. `heard` receives the growing log. */
 export type JobRunner = (args: readonly string[], heard?: (log: string) => void) => Promise<PodRunResult>;
 
-export interface JobOutputOptions extends CommandInput {
+export interface JobOutputOptions extends PlatformFlags {
   readonly json?: boolean;
 }
 
@@ -38,12 +40,15 @@ const EXIT_CODE_BY_AGENT_CODE: ReadonlyMap<number | undefined, number> = new Map
  * Returns a function that takes the growing log and prints each new line once. With `--json` the lines go to standard
  * error. Reports are always left out, because a command without `--json` may be watching a Job that was started with it.
  */
-function createJobLogPrinter({ json }: JobOutputOptions, edit: LineEditor = (line) => line): (log: string) => void {
+function createJobLogPrinter(options: JobOutputOptions, edit: LineEditor = (line) => line): (log: string) => void {
+  const { json, stack, namespace } = options;
+  // A Job does not know how the user selected its platform, so it suggests commands with a placeholder.
+  const target = namespace === undefined ? (stack ?? "<stack>") : `--namespace ${namespace}`;
   let printedLines = 0;
   return (log) => {
     const { lines } = splitJobDocuments(log);
     for (const line of lines.slice(printedLines).flatMap((text) => edit(text) ?? []))
-      (json ? printStderr : printStdout)(line);
+      (json ? printStderr : printStdout)(completeCommands(line, target, formatClusterFlags(options)));
     printedLines = Math.max(printedLines, lines.length);
   };
 }

@@ -126,6 +126,14 @@ describe("the commands that run a Job", () => {
     });
   }
 
+  it("fills the target into the commands that a Job suggests", async () => {
+    agent = () => ({ lines: ["To return, run `npx kafka-platform dr failback <stack>`"] });
+    assert.match((await run("dr status shop")).stdout, /dr failback \S+Pulumi\.shop\.yaml`/);
+    const target = `--namespace kafka --kubeconfig ${api.kubeconfig}`;
+    const { stdout } = await run(`dr status ${target}`);
+    assert.equal(stdout, `To return, run \`npx kafka-platform dr failback ${target}\`\n`);
+  });
+
   it("follows a switchover that is already running, and starts no other move beside it", async () => {
     addJob("kafka-dr-switch-1", podOf("dr-switch", "--yes"));
     assert.deepEqual((await runJson("dr switchover shop"))["outcome"], "done");
