@@ -104,7 +104,10 @@ export function formatProcedureStatuses(stack: string, statuses: readonly Proced
   return [
     ...alignTableRows(rows),
     "",
-    `To take a step, run \`${commandLine(`deploy next ${stack} <name>`)}\`, or add --back.`,
+    "To take a step, run one of these commands. To go back, add --back.",
+    ...[`upgrade ${stack}`, `rotate ${stack} <credentials>`, `migrate ${stack} <migration>`].map(
+      (command) => `  ${commandLine(command)}`,
+    ),
   ].join("\n");
 }
 

@@ -94,6 +94,6 @@ describe("the next step of a long change", () => {
       /"securty", expected one that applies to this stack: security, quorum, upgrade/,
     );
     assert.throws(() => selectNextStep(all, { name: "security" }), /there is no step to take/);
-    assert.throws(() => readProcedureStatuses("test", undefined, undefined, file), /was never brought up/);
+    assert.throws(() => readProcedureStatuses("test", undefined, undefined, file), /has never been deployed/);
   });
 });
