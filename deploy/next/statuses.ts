@@ -70,10 +70,10 @@ const unappliedStatus = (
   { kafka }: Settings,
 ): ProcedureStatus => ({
   name,
-  now: `the stack file says "${now}", applied is "${appliedState}"`,
+  now: `the stack file has "${now}", but "${appliedState}" is deployed`,
   isUnderWay: true,
   isAhead: true,
-  forward: { does: "applies what the stack file says", changes: [] },
+  forward: { does: "deploys the current stack file", changes: [] },
   back:
     name !== "upgrade"
       ? undefined
@@ -112,7 +112,7 @@ export function formatProcedureStatuses(stack: string, statuses: readonly Proced
 }
 
 const describeStep = ({ does, forGood }: ProcedureStep): string =>
-  `${does}${forGood ? "; there is no way back from it" : ""}`;
+  `${does}${forGood ? " (this cannot be undone)" : ""}`;
 
 /**
  * Returns the step that the user selected.
@@ -133,7 +133,8 @@ export function selectNextStep(
     throw new Error(
       `${unapplied.name}: ${unapplied.now}. Apply it first: ${commandLine(formatStepCommand(stack, unapplied.name))}`,
     );
-  if (step === undefined) throw new Error(`${name}: ${found.now}; there is no step ${back ? "back" : "to take"}`);
+  if (step === undefined)
+    throw new Error(`There is no step ${back ? "back" : "to take"} for ${name}. Its state is: ${found.now}.`);
   return step;
 }
 
@@ -159,7 +160,9 @@ export async function applyProcedureStep(
   const project = readProjectName();
   const edited = editStackFile(original, project, changes);
   if (!differsOnlyByChanges(original, edited, project, changes)) {
-    throw new Error(`${file} can't be edited; write this into it, and run \`up\`:\n${formatSettingChanges(changes)}`);
+    throw new Error(
+      `${file} cannot be edited automatically. Add these settings yourself, and run \`up\`:\n${formatSettingChanges(changes)}`,
+    );
   }
   writeFileSync(file, edited);
   const progress = { hasBegun: false };

@@ -91,7 +91,7 @@ function listenerStep(before: ListenerModeState, { used, alongside }: ListenerMo
   const ports = ({ client }: ListenerModeState["used"]["listeners"]) => `port ${client.port}`;
   const does =
     used.mode !== before.used.mode
-      ? `nodes and the platform use ${used.mode}; clients may use either`
+      ? `switches the nodes and the platform to ${used.mode}; clients may use either mode`
       : alongside === null
         ? `closes the listeners for ${before.alongside?.mode ?? ""}: clients that still use them are disconnected`
         : `adds listeners for ${alongside.mode}, for clients on ${ports(alongside.listeners)}`;

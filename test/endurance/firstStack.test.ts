@@ -38,7 +38,7 @@ describe("the stack that init writes", function () {
     JSON.parse(await run(`deploy who ${STACK} orders --json --kubeconfig ${kubeconfig}`)) as TopicUsage;
 
   before(async () => {
-    const [, next = ""] = /^ {2}npm start -- (.*)$/m.exec(await run(`init --stack ${STACK}`)) ?? [];
+    const [, next = ""] = /^ {2}npx kafka-platform start (.*)$/m.exec(await run(`init --stack ${STACK}`)) ?? [];
     assert.match(await run(`start ${next}`), /Kafka is up/);
   });
   after(async () => {

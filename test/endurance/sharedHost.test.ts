@@ -69,7 +69,7 @@ const common = (site: Site): SettingsInput => ({
 function commandsOf(heading: string): { readonly words: string[]; readonly comment: string }[] {
   const page = readFileSync(join(import.meta.dirname, "../../docs/failover.md"), "utf8");
   const [, block = ""] = new RegExp(`### ${heading}\\n\\n\`\`\`sh\\n([^\`]+)`).exec(page) ?? [];
-  const commands = [...block.matchAll(/^npm run (\w+) -- ([^#]+)#(.*)/gm)];
+  const commands = [...block.matchAll(/^npx kafka-platform (\w+) ([^#]+)#(.*)/gm)];
   assert.ok(commands.length > 0, `no commands under "${heading}"`);
   return commands.map(([, script = "", args = "", comment = ""]) => ({
     words: [script, ...args.trim().split(" ")],
@@ -108,9 +108,9 @@ describe("clients outside fail over by name", function () {
   const recordsAt = async (site: Site) =>
     readTopic(await admin(site), TOPIC, "read_uncommitted", 60, site === "main" ? DELETED : 0n);
 
-  /** The state of a test's stack is in a folder of its own, so `--stack` becomes that stack's namespace. */
+  /** The state of a test's stack is in a folder of its own, so its name becomes that stack's namespace. */
   async function dr(...words: readonly string[]) {
-    const args = words.filter((word, index) => word !== "--stack" && words[index - 1] !== "--stack");
+    const args = words.filter((word) => word !== "standby");
     const place = [
       "--namespace",
       stacks.standby.stack.namespace,
@@ -146,13 +146,13 @@ describe("clients outside fail over by name", function () {
     for (const { words, comment } of commandsOf(heading)) {
       say(words.join(" "));
       const [script, ...args] = words;
-      if (script === "deploy") {
-        await stacks[args[1] as Site].up({ externalAccess: { closed: comment.includes("closed: true") } });
+      if (script === "up") {
+        await stacks[args[0] as Site].up({ externalAccess: { closed: comment.includes("closed: true") } });
         continue;
       }
       const ended = await dr(...args);
       text = ended.text;
-      assert.equal(ended.code, comment.includes("exits with 2") ? 2 : 0);
+      assert.equal(ended.code, comment.includes("exits with 4") ? 4 : 0);
       if (!comment.includes("DNS record")) continue;
       const [, name, target = ""] = /set the DNS record: (\S+) CNAME (.+)$/.exec(text) ?? [];
       assert.equal(name, SHARED);

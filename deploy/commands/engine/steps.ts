@@ -53,7 +53,9 @@ export async function runNext(input: StepInput & { readonly name?: string }): Pr
     return;
   }
   const step = selectNextStep(statuses, { name, back, stack });
-  printStderr(`This step ${step.does}:\n${formatSettingChanges(step.changes)}`);
+  printStderr(
+    `This step ${step.does}.${step.forGood ? " It cannot be undone." : ""}\n${formatSettingChanges(step.changes)}`,
+  );
   // The target is prepared again, because the engine may work on a copy of the stack file, which the step has changed.
   await applyProcedureStep(stack, step, async (onStart) =>
     deployStack(input, await prepareOperation(input, true), onStart),

@@ -55,7 +55,7 @@ export async function runRecipes(
   kinds: readonly Kind[] = ["sh", "endless"],
 ): Promise<RecipeResult[]> {
   const functions = readRecipes(page, "").filter(({ kind }) => kind === "sh");
-  // Pages assume the stack prod and the namespace kafka. `deploy -- tool` takes a stack file's path too, and needs only the namespace
+  // Pages assume the stack prod and the namespace kafka. `exec` takes a stack file's path too, and needs only the namespace
   // where it is given a context.
   const folder = mkdtempSync(join(tmpdir(), "recipes-"));
   const stackFile = join(folder, "Pulumi.recipes.yaml");
@@ -66,7 +66,10 @@ export async function runRecipes(
       const script = [...functions.map((one) => one.text), text]
         .join("\n")
         .replaceAll("-n kafka ", `-n ${namespace} `)
-        .replaceAll(/ (tool|groups) prod\b/g, ` $1 --context "$(kubectl config current-context)" ${stackFile}`);
+        .replaceAll(
+          / (exec|group list|group reset|topic describe) prod\b/g,
+          ` $1 --context "$(kubectl config current-context)" ${stackFile}`,
+        );
       const { code, output } = await runShell(script, kind === "endless" ? WATCHED_SECONDS : SECONDS);
       // Ended from here, as its user would.
       ran.push({ recipe: text, code: kind === "endless" ? (code ?? 0) : code, output });

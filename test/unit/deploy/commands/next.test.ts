@@ -52,7 +52,7 @@ describe("the next step of a long change", () => {
     const all = readProcedureStatuses("test", applied, "scram", file);
     assert.throws(
       () => selectNextStep(all, { name: "upgrade" }),
-      /the stack file says .* applied is "plaintext"\. Apply it/,
+      /the stack file has .* but "plaintext" is deployed\. Apply it/,
     );
     assert.throws(
       () => selectNextStep(all, { name: "security", back: true }),
@@ -70,7 +70,7 @@ describe("the next step of a long change", () => {
     const all = readProcedureStatuses("test", formatAppliedSettings(settings), undefined, file);
     assert.match(
       formatProcedureStatuses("test", all),
-      /^upgrade +under way: the stack file says .*4\.3-IV0", applied is .*4\.2-IV1"$/m,
+      /^upgrade +under way: the stack file has .*4\.3-IV0", but .*4\.2-IV1" is deployed$/m,
     );
     await applyProcedureStep(
       "test",
@@ -93,7 +93,7 @@ describe("the next step of a long change", () => {
       () => selectNextStep(all, { name: "securty" }),
       /"securty", expected one that applies to this stack: security, quorum, upgrade/,
     );
-    assert.throws(() => selectNextStep(all, { name: "security" }), /there is no step to take/);
+    assert.throws(() => selectNextStep(all, { name: "security" }), /There is no step to take/);
     assert.throws(() => readProcedureStatuses("test", undefined, undefined, file), /has never been deployed/);
   });
 });
