@@ -68,6 +68,9 @@ export function bindInput(
   const rest = operands.slice(stackOperand === undefined ? 0 : 1);
   const excess = declared.some(({ variadic }) => variadic) ? undefined : rest[declared.length];
   if (excess !== undefined) throw new UsageError(`too many arguments: '${excess}' was not expected.`);
+  // Commander cannot check this, because the released forms without an engine accept both, and ignore --context.
+  if (scanned.options.has("--local") && scanned.options.has("--context") && !isReleasedForm(scanned))
+    throw new UsageError("option '--local' cannot be used with option '--context <name>'");
   const entries = [
     ["stack", stack && bindStack(stack, stackOperand, options.stack, scanned)],
     ...declared.map((argument, index) => [argument.name(), bindArgument(argument, rest.slice(index))]),

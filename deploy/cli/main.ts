@@ -74,7 +74,9 @@ export async function runCommandLine(allWords: readonly string[]): Promise<void>
   // `help` is accepted in place of a subcommand too, as in `backup help list`.
   const { path, node } = scanCommandLine(allWords);
   const showsHelp = isGroup(node) && allWords[path.length] === "help";
-  const words = showsHelp ? allWords.toSpliced(path.length, 1) : allWords;
+  // Earlier releases accepted npm's separator before a subcommand, as in `backup -- list`.
+  const hasSeparator = isGroup(node) && allWords[path.length] === "--";
+  const words = showsHelp || hasSeparator ? allWords.toSpliced(path.length, 1) : allWords;
   const scanned = scanCommandLine(words);
   try {
     await dispatch(words, scanned, showsHelp);

@@ -41,7 +41,7 @@ export const DATA_LOSS_OPTION = new Option(
 const CLUSTER_HEADING = "Cluster:";
 
 export const CLUSTER_OPTIONS = [
-  new Option("--local", "use the local cluster and its state, as `start` does").conflicts(["kubeconfig", "context"]),
+  new Option("--local", "use the local cluster and its state, as `start` does").conflicts("kubeconfig"),
   new Option("--kubeconfig <path>", "the kubeconfig (default: from the stack file, or as in kubectl)"),
   new Option("--context <name>", "the kubeconfig's context (default: from the stack file, or the current context)"),
 ].map((option) => option.helpGroup(CLUSTER_HEADING));

@@ -9,12 +9,16 @@ import { optionsOf, type ScannedCommandLine } from "./scan.ts";
 
 const CRITICAL_OPTIONS = ["--context", "--kubeconfig", "--stack", "--namespace", "--dry-run"];
 
-export function assertNoSwallowedOptions({ path, node, options }: ScannedCommandLine, env: NodeJS.ProcessEnv): void {
+export function assertNoSwallowedOptions(scanned: ScannedCommandLine, env: NodeJS.ProcessEnv): void {
+  const { path, node, operands, options } = scanned;
   if (isGroup(node) || env["npm_lifecycle_event"] !== path[0]) return;
+  // A project's own script may pass the stack on itself, as in `kafka-platform deploy up $npm_config_stack`.
+  const isPassedOn = (option: string): boolean =>
+    options.has(option) || (option === "--stack" && operands[0] === env["npm_config_stack"]);
   const swallowed = CRITICAL_OPTIONS.find(
     (option) =>
       env[`npm_config_${option.slice(2).replace("-", "_")}`] &&
-      !options.has(option) &&
+      !isPassedOn(option) &&
       optionsOf(node).some(({ long }) => long === option),
   );
   if (swallowed === undefined) return;

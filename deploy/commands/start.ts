@@ -8,7 +8,7 @@ import { resolveStateFolder } from "../start/local.ts";
 import { formatStartResult, startResultToJson, startWithProgress } from "../start/startReport.ts";
 import type { StartRequest } from "../start/startStack.ts";
 import { assertDataLossAllowed } from "./engine/up.ts";
-import { type OutputFlags, printResult } from "./output.ts";
+import { type OutputFlags, printResult, printStderr } from "./output.ts";
 import { describeStateBackend } from "./target/stateBackend.ts";
 import { describeContext, printTargetLine } from "./target/targetLine.ts";
 
@@ -22,9 +22,13 @@ interface StartInput extends CommandInput, OutputFlags {
 }
 
 /** Returns the cluster that the options select, or undefined for the local cluster. */
-function selectAccess({ kubeconfig, context }: StartInput): KubeconfigSource | undefined {
+function selectAccess({ kubeconfig, context, isReleasedForm }: StartInput): KubeconfigSource | undefined {
   if (kubeconfig !== undefined) return { kubeconfig: resolve(kubeconfig), ...(context ? { context } : {}) };
   if (context === undefined) return undefined;
+  if (isReleasedForm) {
+    printStderr("warning: --context has no effect without --kubeconfig, so start uses the local cluster.");
+    return undefined;
+  }
   throw new UsageError(
     "start needs --kubeconfig together with --context. To deploy with your own Pulumi backend, use `up`.",
   );

@@ -45,9 +45,10 @@ export async function resolveLocalCluster(): Promise<LocalCluster> {
   return (await isApiServerListening(cluster.kubeconfig)) ? cluster : ensureLocalCluster(printStderr, NO_REQUIREMENTS);
 }
 
-const resolveLocalAccess = async (): Promise<KubeconfigSource> => ({
-  kubeconfig: (await resolveLocalCluster()).kubeconfig,
-});
+async function resolveLocalAccess({ context }: ClusterFlags): Promise<KubeconfigSource> {
+  if (context !== undefined) printStderr("warning: --context has no effect together with --local.");
+  return { kubeconfig: (await resolveLocalCluster()).kubeconfig };
+}
 
 /** Returns a stack's settings and the access to its cluster, and prints what they are. */
 export async function resolveStackCluster(stack: string, flags: ClusterFlags): Promise<StackTarget> {
@@ -55,7 +56,7 @@ export async function resolveStackCluster(stack: string, flags: ClusterFlags): P
   // An ESC environment may set the stack's $KUBECONFIG. Without it, the command would act on the wrong cluster.
   if (!flags.local && flags.kubeconfig === undefined)
     await (await import("../../engine/esc.ts")).importEscVariables(stack);
-  const access = flags.local ? await resolveLocalAccess() : selectCluster(flags, settings.kubernetes);
+  const access = flags.local ? await resolveLocalAccess(flags) : selectCluster(flags, settings.kubernetes);
   const target = { access, settings, context: describeContext(access), namespace: settings.namespace.name };
   printTargetLine({ stack, ...target });
   if (flags.context === undefined) await assertSameEnvironment(stack, target);
@@ -80,7 +81,7 @@ async function assertSameEnvironment(stack: string, { access, context, namespace
 /** Returns the cluster and the namespace of a platform, and prints them. */
 export async function resolvePlatform(flags: PlatformFlags): Promise<NamespaceTarget> {
   if (flags.stack !== undefined) return resolveStackCluster(flags.stack, flags);
-  const access = flags.local ? await resolveLocalAccess() : selectCluster(flags);
+  const access = flags.local ? await resolveLocalAccess(flags) : selectCluster(flags);
   const target = { access, context: describeContext(access), namespace: flags.namespace ?? DEFAULT_NAMESPACE };
   printTargetLine(target);
   return target;

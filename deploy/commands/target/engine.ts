@@ -44,7 +44,15 @@ function usesStartFolder(stack: string, access: KubeconfigSource, { isReleasedFo
   const folder = resolveStateFolder(access, false);
   if (process.env["PULUMI_BACKEND_URL"])
     return isReleasedForm === true || existsSync(join(folder, workingCopyName(stack)));
-  return folderHoldsStack(folder, stack) || (isReleasedForm === true && findStateBackend() === undefined);
+  if (folderHoldsStack(folder, stack)) return true;
+  // A released form never used the state of `pulumi login` with --kubeconfig. If it did now, a script that cleans up a
+  // test cluster would destroy the state of the real stack with the same name.
+  const backend = findStateBackend();
+  if (isReleasedForm && backend !== undefined)
+    printStderr(
+      `warning: in this command, --kubeconfig also selects a state on this machine. To use ${describeStateBackend(backend)}, set $KUBECONFIG instead.`,
+    );
+  return isReleasedForm === true;
 }
 
 /** Imports the variables of the stack's ESC environments, and returns whether they set $KUBECONFIG. */
@@ -93,6 +101,7 @@ export async function resolveEngineTarget(
     return context;
   };
   if (flags.local) {
+    if (flags.context !== undefined) throw new Error("--local and --context select different clusters. Use only one.");
     // A misspelt name or invalid YAML must not start a cluster.
     readYamlFile(PROJECT_ROOT, basename(requireStackFile(stack)));
     let context = "";
