@@ -1,0 +1,123 @@
+/** Replaces the Pulumi engine behind the Automation API, and records each operation with its cluster and its state. */
+import childProcess from "node:child_process";
+import { readFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import { mock } from "node:test";
+import {
+  ConcurrentUpdateError,
+  type EngineEvent,
+  LocalWorkspace,
+  type LocalWorkspaceOptions,
+  PulumiCommand,
+  StackNotFoundError,
+} from "@pulumi/pulumi/automation/index.js";
+import { loadKubeconfig, resolveKubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
+import { loadSettings } from "../../../stacks/settings/load.ts";
+import { formatAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
+
+export interface EngineScenario {
+  /** What the engine plans for the brokers' StatefulSet. Defaults to `update`. */
+  readonly step?: "same" | "update" | "replace";
+  readonly failure?: "missing" | "noStack" | "locked" | "resource";
+}
+
+interface OperationOptions {
+  readonly onEvent?: (event: EngineEvent) => void;
+  readonly configFile?: string;
+  readonly refresh?: boolean;
+  readonly expectNoChanges?: boolean;
+  readonly parallel?: number;
+}
+
+/** The settings that every stack was last deployed with. */
+export const SHOP_SETTINGS = {
+  preset: "none",
+  environment: "dev",
+  namespace: { name: "kafka-shop" },
+  kafka: { replicas: 1 },
+  backup: { enabled: true, endpoint: "http://s3.backups.svc:9000", bucket: "backups", secret: "keys" },
+  topics: { items: { orders: { partitions: 6 } } },
+  teams: { defaults: { limits: { partitions: 4 } }, items: { shop: {} } },
+};
+
+export const OUTPUTS = { namespace: "kafka-shop", brokers: "kafka-0:9092", bootstrap: "kafka:9092" };
+
+/** The SDK's errors are constructed from a result of the CLI, which its types do not expose. */
+const sdkError = (kind: typeof StackNotFoundError | typeof ConcurrentUpdateError): Error =>
+  new (kind as unknown as new (result: string) => Error)("error");
+
+/** `login` is the backend of `pulumi login`, and `start` is the folder that `start --kubeconfig` uses. */
+function describeState({ PULUMI_BACKEND_URL: backend = "login" }: NodeJS.ProcessEnv): string {
+  if (!backend.startsWith("file:")) return backend;
+  return backend.includes("/kind/") ? "local" : "start";
+}
+
+function describeTarget(env: NodeJS.ProcessEnv, configFile: string | undefined): string {
+  const [, context] = /context: "?(\w+)/.exec(configFile ? readFileSync(configFile, "utf8") : "") ?? [];
+  const cluster = loadKubeconfig(resolveKubeconfigSource({ context: context ?? null }, env)).getCurrentCluster()?.name;
+  return `${cluster}, ${describeState(env)} state`;
+}
+
+function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScenario, record: (effect: string) => void) {
+  const { step: op = "update", failure } = scenario;
+  const type = "kubernetes:apps/v1:StatefulSet";
+  const metadata = { op, type, urn: `urn:pulumi:${name}::kafka-platform::${type}::kafka`, provider: "" };
+  const operation =
+    (verb: string) =>
+    async (options: OperationOptions = {}) => {
+      const { onEvent, configFile, refresh, expectNoChanges, parallel } = options;
+      // This value is in no stack file, so it shows that `--set` has reached the engine.
+      const [, heap] = /heap"?: "?(300m)/.exec(configFile ? readFileSync(configFile, "utf8") : "") ?? [];
+      const flags = Object.entries({ refresh, expectNoChanges, parallel, heap }).filter(([, value]) => value);
+      record(`${describeTarget(env, configFile)}: ${[verb, name, ...flags.map((flag) => flag.join("="))].join(" ")}`);
+      if (failure === "locked") throw sdkError(ConcurrentUpdateError);
+      const emit = (event: object): void => onEvent?.(event as EngineEvent);
+      emit({ resourcePreEvent: { metadata } });
+      if (expectNoChanges && op !== "same")
+        throw new Error("error: no changes were expected but changes were proposed");
+      if (failure === "resource" && verb === "up") {
+        emit({ resOpFailedEvent: { metadata } });
+        throw new Error("error: update failed");
+      }
+      emit({ summaryEvent: { resourceChanges: { [op]: 1 } } });
+      return await Promise.resolve({});
+    };
+  return {
+    workspace: { pulumiVersion: "3.230.0", whoAmI: () => Promise.resolve({ url: "s3://state" }) },
+    ...Object.fromEntries(
+      ["preview", "up", "refresh", "previewDestroy", "destroy"].map((verb) => [verb, operation(verb)]),
+    ),
+    cancel: () => {
+      record(`${describeState(env)} state: cancel ${name}`);
+      return Promise.resolve();
+    },
+    outputs: () => {
+      const appliedShape = formatAppliedSettings(loadSettings(SHOP_SETTINGS, { today: "2027-01-01" }).settings);
+      const all = { ...OUTPUTS, state: describeState(env), appliedShape };
+      return Promise.resolve(Object.fromEntries(Object.entries(all).map(([key, value]) => [key, { value }])));
+    },
+  };
+}
+
+/** @returns a function that restores the engine */
+export function replaceEngine(scenario: EngineScenario, record: (effect: string) => void): () => void {
+  const selectStack = ({ stackName }: { stackName: string }, { envVars }: LocalWorkspaceOptions): Promise<object> => {
+    if (scenario.failure === "missing") return Promise.reject(new Error("spawn pulumi ENOENT"));
+    if (scenario.failure === "noStack") return Promise.reject(sdkError(StackNotFoundError));
+    return Promise.resolve(createStack(stackName, { ...process.env, ...envVars }, scenario, record));
+  };
+  const { spawn } = childProcess;
+  // The program's process needs seconds to load, and no engine would connect to it.
+  const spawnUnlessProgram = (command: string, args: string[], options: object) =>
+    spawn(args[0]?.endsWith("serveProgram.mjs") ? "/nonexistent" : command, args, options);
+  const stubs = [
+    mock.method(PulumiCommand, "get", () => Promise.resolve({})),
+    mock.method(LocalWorkspace, "selectStack", selectStack),
+    mock.method(childProcess, "spawn", spawnUnlessProgram),
+  ];
+  syncBuiltinESMExports();
+  return () => {
+    for (const stub of stubs) stub.mock.restore();
+    syncBuiltinESMExports();
+  };
+}
