@@ -95,12 +95,25 @@ function switchesOn({ keys, before, after }: SettingChange): boolean | undefined
 const isBelow = (path: string, parent: string): boolean =>
   path.startsWith(`${parent}.`) || path.startsWith(`${parent}[`);
 
+/** Names the rules that `allowUnsafe` gains or loses, because its shortened JSON would not show the difference. */
+function formatOverrideChange({ before, after }: SettingChange): string | undefined {
+  const rulesOf = (value: string): string[] => [...value.matchAll(/[{,]"rule":"([^"]+)"/g)].map(([, id = ""]) => id);
+  const describe = (verb: string, value: string, other: string): string[] => {
+    const rules = rulesOf(value).filter((rule) => !rulesOf(other).includes(rule));
+    return rules.length === 0 ? [] : [`${verb} ${rules.join(", ")}`];
+  };
+  const changes = [...describe("allows", after, before), ...describe("no longer allows", before, after)];
+  return changes.length === 0 ? undefined : `allowUnsafe: ${changes.join("; ")}`;
+}
+
 function formatChange(change: SettingChange, maxValueChars: number): string {
   const { path, keys, before, after } = change;
   const isOn = switchesOn(change);
   if (isOn !== undefined) return `${path.replace(/\.enabled$/, "")}: switched ${isOn ? "on" : "off"}`;
   if (keys.length === 3 && (entryName(change, "topics") ?? entryName(change, "users")) !== undefined)
     return `${path}: no longer in the stack file, but stays in Kafka`;
+  const overrides = path === "allowUnsafe" && maxValueChars !== Infinity ? formatOverrideChange(change) : undefined;
+  if (overrides !== undefined) return overrides;
   const shorten = (value: string): string =>
     value.length > maxValueChars ? `${value.slice(0, maxValueChars)}…` : value;
   return `${path}: ${shorten(before)} → ${shorten(after)}`;
@@ -108,8 +121,8 @@ function formatChange(change: SettingChange, maxValueChars: number): string {
 
 /**
  * Returns one line for each remaining change. Features that are switched on or off come first.
- * @param isShort shortens long values, and only names the components that are switched off before and after the change.
- * Their settings often change as a side effect, for example with the number of brokers.
+ * @param isShort shortens long values, and omits the components that are switched off before and after the change. Their
+ * settings often change as a side effect, for example with the number of brokers. If nothing else changes, it names them.
  */
 export function formatOtherSettings(plan: OperationResult, isShort: boolean): string[] {
   const { settingsPlan = [], restartPlan, userPlan = [], disabledComponents = [] } = plan;
@@ -136,7 +149,7 @@ export function formatOtherSettings(plan: OperationResult, isShort: boolean): st
   const isInactive = ({ keys: [section = ""] }: SettingChange): boolean =>
     isShort && disabledComponents.includes(section);
   const active = remaining.filter((change) => !isInactive(change));
-  const inactive = [...new Set(remaining.filter(isInactive).map(({ keys }) => keys[0]))];
+  const inactive = meaningful.every(isInactive) ? [...new Set(remaining.map(({ keys }) => keys[0]))] : [];
   return [
     ...[
       ...active.filter((change) => switchesOn(change) !== undefined),

@@ -53,6 +53,8 @@ const DEFAULT_SILENCE_SECONDS = 15;
 const MAX_SILENCE_MS = 240_000;
 /** The operation's error repeats the cause of a failure, so the cause is printed early only if other steps delay that error. */
 const FAILURE_CAUSE_DELAY_MS = 3_000;
+/** The next step usually begins within this time, and a log then has something to show. */
+const STEP_GAP_MS = 3_000;
 const SPINNER = ["⠋", "⠙", "⠹", "⠸", "⠼", "⠴", "⠦", "⠧", "⠇", "⠏"];
 
 export function startProgressDisplay(
@@ -122,7 +124,8 @@ export function startProgressDisplay(
       if (cause === undefined || steps.size === 0 || now - at < FAILURE_CAUSE_DELAY_MS) continue;
       printOnce([cause, ...findRemediesForError(cause)].join("\n").replace(/^/gm, "  "));
     }
-    if (!screen.isTerminal && now - silence.since >= silence.ms) {
+    const isBetweenSteps = steps.size + tasks.size === 0 && now - idleSince < STEP_GAP_MS;
+    if (!screen.isTerminal && !isBetweenSteps && now - silence.since >= silence.ms) {
       screen.print(`… ${statusLines().join("; ")}`);
       silence = { since: now, ms: Math.min(2 * silence.ms, MAX_SILENCE_MS) };
     }

@@ -53,10 +53,13 @@ export function formatStartResult(
   { stack, topic, access: requested }: StartRequest,
   colors: Colors = NO_COLORS,
 ): string {
+  // The two times differ only if large components were deployed after the first records.
+  const firstRecords =
+    seconds - secondsToFirstRecords < 10 ? "" : ` (${Math.round(secondsToFirstRecords)} s to the first records)`;
   const missing = describeOmittedComponents(stack, omitted);
   return [
     ...formatPlanDataLosses(result, colors),
-    colors.success(`Done in ${formatElapsed(seconds)} (${secondsToFirstRecords.toFixed(1)} s to the first records).`),
+    colors.success(`Done in ${formatElapsed(seconds)}${firstRecords}.`),
     formatConnectionGuide(platform, access, { stack, ...(topic === undefined ? {} : { topic }) }, !requested),
     ...(missing === undefined ? [] : [missing]),
   ].join("\n");

@@ -246,6 +246,19 @@ describe("the other settings in a plan", () => {
     assert.match(formatDeployPlan(plan, { verbose: true }), /schemaRegistry\.replicas: \d → 4/);
   });
 
+  it("omit a component that stays switched off if its settings only follow another change", () => {
+    const brokers = (replicas: number): SettingsInput => ({ kafka: { replicas }, controllers: { replicas: 1 } });
+    const plan = planOfSettings(brokers(1), brokers(3));
+    assert.match(formatDeployPlan(plan, { verbose: true }), /schemaRegistry/);
+    assert.doesNotMatch(formatDeployPlan(plan), /schemaRegistry/);
+  });
+
+  it("name the rules that allowUnsafe gains and loses", () => {
+    const allowing = (...rules: string[]): string => JSON.stringify(rules.map((rule) => ({ reason: "tried", rule })));
+    const plan = planOf([], { settingsPlan: [`allowUnsafe: ${allowing("a", "b")} → ${allowing("b", "c")}`] });
+    assert.deepEqual(linesOf(plan, "Other settings"), ["allowUnsafe: allows c; no longer allows a"]);
+  });
+
   it("include the changes to topics and users that their own sections omit", () => {
     const security = { mode: "scram" } as const;
     assert.deepEqual(

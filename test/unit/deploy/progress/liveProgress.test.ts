@@ -186,6 +186,17 @@ describe("the progress display", () => {
     assert.match(shown.output(), /kubectl -n shop logs job\/kafka-topics-init-1/);
   });
 
+  it("waits for the next step before it breaks the silence of a log", () => {
+    const shown = open(false);
+    shown.start(ISSUER);
+    wait(14);
+    shown.finish(ISSUER, 14);
+    wait(2);
+    shown.start(BROKERS);
+    wait(1);
+    assert.deepEqual(shown.lines(), ["… Updating the brokers (0 s)"]);
+  });
+
   it("prints the warnings of rules and about pods at once, unless the plan has shown them", () => {
     const [known, fresh] = ["[one-broker] …", "No node for pod shop/kafka-2"];
     const shown = open(false, { shownWarnings: [{ severity: "warning", text: known }] });
