@@ -1,5 +1,6 @@
 /** Replaces the Pulumi engine behind the Automation API, and records each operation with its cluster and its state. */
 import childProcess from "node:child_process";
+import { EventEmitter } from "node:events";
 import { readFileSync } from "node:fs";
 import { syncBuiltinESMExports } from "node:module";
 import { mock } from "node:test";
@@ -99,6 +100,13 @@ function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScena
   };
 }
 
+/** A real child that failed to start is no substitute, because killing it can signal the whole process group. */
+function createExitedChild(): EventEmitter {
+  const child = Object.assign(new EventEmitter(), { kill: () => false });
+  setImmediate(() => child.emit("exit"));
+  return child;
+}
+
 /** @returns a function that restores the engine */
 export function replaceEngine(scenario: EngineScenario, record: (effect: string) => void): () => void {
   const selectStack = ({ stackName }: { stackName: string }, { envVars }: LocalWorkspaceOptions): Promise<object> => {
@@ -109,7 +117,7 @@ export function replaceEngine(scenario: EngineScenario, record: (effect: string)
   const { spawn } = childProcess;
   // The program's process needs seconds to load, and no engine would connect to it.
   const spawnUnlessProgram = (command: string, args: string[], options: object) =>
-    spawn(args[0]?.endsWith("serveProgram.mjs") ? "/nonexistent" : command, args, options);
+    args[0]?.endsWith("serveProgram.mjs") ? createExitedChild() : spawn(command, args, options);
   const stubs = [
     mock.method(PulumiCommand, "get", () => Promise.resolve({})),
     mock.method(LocalWorkspace, "selectStack", selectStack),
