@@ -37,14 +37,29 @@ describe("the stack that init writes", function () {
   const who = async () =>
     JSON.parse(await run(`deploy who ${STACK} orders --json --kubeconfig ${kubeconfig}`)) as TopicUsage;
 
+  let startOutput: string;
+
   before(async () => {
-    const [, next = ""] = /^ {2}npx kafka-platform start (.*)$/m.exec(await run(`init --stack ${STACK}`)) ?? [];
-    assert.match(await run(`start ${next}`), /Kafka is up/);
+    const [, next] = /^ {2}\S.* (start .*)$/m.exec(await run(`init ${STACK}`)) ?? [];
+    assert.equal(next, `start ${STACK}`);
+    const { code, stdout, stderr } = await begin(next).ended;
+    startOutput = stderr + stdout;
+    assert.equal(code, 0, startOutput);
+    assert.match(stdout, /Kafka is up/);
   });
   after(async () => {
     await run(`deploy destroy ${STACK} --local --yes`).finally(() => {
       rmSync(FILE);
     });
+  });
+
+  // A terminal keeps fewer lines than a pipe, because it shows the running steps in place.
+  it("starts with at most 40 lines after the builds, none of which looks like an error", () => {
+    const lines = startOutput.trimEnd().split("\n");
+    const lastBuild = lines.findLastIndex((line) => /^ {2}(?:building|downloading|making|unpacking) /i.test(line));
+    const shown = lines.slice(lastBuild + 1);
+    assert.ok(shown.length <= 40, `${shown.length} lines:\n${shown.join("\n")}`);
+    assert.doesNotMatch(shown.join("\n"), /\berr|fail|warning|not found|not ready|refused|skipping|\.status\b|✗/i);
   });
 
   it("has its user's Secret in the application's namespace", async () => {
