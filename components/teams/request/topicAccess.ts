@@ -54,6 +54,13 @@ export function topicAccessProblem(
       remedy: `${contactPlatformOwnerHint(context)} for a user that may ${verb} it`,
     });
   }
+  if (Object.hasOwn(teamTopics, topic)) {
+    return requestProblem(UNKNOWN_TOPIC_RULE_ID, at, {
+      found: `${JSON.stringify(topic)}, which has state: absent`,
+      expected: "a topic that is not deleted",
+      remedy: `remove the topic from ${at[2]}`,
+    });
+  }
   const owner = context.elsewhere && createTeamOwnerLookup(context.teams)(topic);
   // The owner is a self-service team, so the request server decides, because only it knows that team's topics.
   if (owner && owner.name !== team.name && context.elsewhere.has(owner.name)) return undefined;

@@ -78,6 +78,7 @@ function indexByDashPrefix<T>(items: readonly T[], getName: (item: T) => string)
 function unknownTopicFindings(settings: Settings): RuleFinding[] {
   const known = listNonAbsentTopics(settings).map(({ name }) => name);
   const names = new Set(known);
+  const deleted = new Set(settings.topics.items.filter(({ state }) => state === "absent").map(({ name }) => name));
   return listNonAbsentUsers(settings)
     .flatMap((namedUser) => {
       const lent = new Set(namedUser.user.lent?.map(({ name }) => name));
@@ -85,6 +86,13 @@ function unknownTopicFindings(settings: Settings): RuleFinding[] {
     })
     .filter(({ topic }) => !names.has(topic))
     .map(({ topic, at }) => {
+      if (deleted.has(topic))
+        return {
+          path: at,
+          found: `${JSON.stringify(topic)}, which has state: absent`,
+          expected: "a topic that is not deleted",
+          remedy: "remove the topic from this role, and remove the role if it has no other topics",
+        };
       const [similar] = suggestSimilarWords(topic, known);
       return {
         path: at,

@@ -51,6 +51,11 @@ const REFUSED = [
     "topics: { shop.orders: {} }\nusers: { app: { reads: [shop.ordres] } }",
     "did you mean shop.orders?",
   ],
+  [
+    "user-topic-unknown",
+    "topics: { shop.a: { state: absent } }\nusers: { app: { reads: [shop.a] } }",
+    "remove the topic from reads",
+  ],
 ] as const;
 
 describe("rules on what teams ask for", () => {

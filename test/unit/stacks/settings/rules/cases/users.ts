@@ -139,6 +139,13 @@ export const USERS: CasesByRule = {
       says: "such as orders",
     },
     {
+      what: "a role for a topic that is being deleted",
+      bad: { ...declared({ writer }), ...topics({ orders: { state: "absent" }, order: {} }) },
+      good: declared({ writer }),
+      at: "users.items.writer.roles[0].topics",
+      says: "remove the topic from this role, and remove the role if it has no other topics",
+    },
+    {
       what: "a beginning of names among whole ones",
       bad: declared({ writer: { roles: [{ role: "producer", topics: ["order*"] }] } }),
       good: declared({ writer: { roles: [{ role: "producer", prefixes: ["order"] }] } }),
