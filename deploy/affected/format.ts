@@ -1,4 +1,5 @@
 /** Formats who is affected, for a terminal and for a pull request's comment. */
+import { printable } from "../../kafka/values/messageText.ts";
 import { type Colors, NO_COLORS } from "../cli/colors.ts";
 import type { Affected, AffectedChange, AffectedClient, ClientOwner } from "./result.ts";
 
@@ -8,9 +9,6 @@ export const AFFECTED_TITLE = "Who is affected";
 const MAX_CLIENTS_PER_CHANGE = 20;
 /** Leaves most of a comment's 65,536 characters to the plan. */
 const MAX_TABLE_CHARS = 8_000;
-
-/** Clients choose their group names and client ids, which must not be able to move the cursor or start a line. */
-export const printable = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "?");
 
 /** For example `team billing, ask #billing`. */
 export const formatOwner = ({ team, contact }: ClientOwner): string =>

@@ -1,9 +1,14 @@
 /** Asks the brokers which consumer groups read which topics. */
 import { Reader } from "@platformatic/kafka";
-import { fetchGroups, type GroupPartitionOffset } from "../../components/monitoring/job/observe.ts";
+import {
+  fetchGroups,
+  type GroupPartitionOffset,
+  type ObservedConsumerGroup,
+} from "../../components/monitoring/job/observe.ts";
 import type { KafkaClusterClient, KafkaResponse } from "../../kafka/client/connection.ts";
 import { describeError } from "../../kafka/client/retry.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
+import { summarizeList } from "../../kafka/values/messageText.ts";
 
 /** A group that has members on a topic, or committed offsets in it. */
 export interface TopicReader {
@@ -15,65 +20,93 @@ export interface TopicReader {
 
 type Broker = KafkaResponse<"Metadata">["brokers"][number];
 
-/** Returns the readers of all topics, and a problem for each broker whose groups are missing. */
+type TopicsByMember = readonly (readonly string[])[];
+
+/** Returns the readers of all topics, and a problem for each reason why some may be missing. */
 export async function fetchTopicReaders(
   client: KafkaClusterClient,
   brokers: readonly Broker[],
 ): Promise<{ readers: TopicReader[]; problems: string[] }> {
   const problems: string[] = [];
-  const readers = await Promise.all(
+  const askCoordinator = async (broker: Broker) => {
+    const groups = await fetchGroups(client, broker, () => false);
+    const active = groups.filter(({ members = 0 }) => members > 0);
+    const subscriptions = await fetchSubscriptions(client, broker, active);
+    return groups.map((group) => ({ ...group, topicsByMember: subscriptions.get(group.id) }));
+  };
+  const lists = await Promise.all(
     brokers.map((broker) =>
-      fetchCoordinatedReaders(client, broker).catch((error: unknown) => {
+      askCoordinator(broker).catch((error: unknown) => {
         problems.push(`The groups that broker ${broker.nodeId} coordinates are missing: ${describeError(error)}`);
         return [];
       }),
     ),
   );
-  return { readers: readers.flat(), problems };
+  const groups = lists.flat();
+  const unreadable = groups.filter(({ isIncomplete }) => isIncomplete);
+  if (unreadable.length > 0) problems.push(`The offsets of ${formatGroups(unreadable)} could not be read`);
+  // A large cluster always has some group that rebalances, so a group's offsets are trusted to show its topics.
+  const hidden = groups.filter(
+    ({ members = 0, committed, topicsByMember }) => members > 0 && !topicsByMember && committed.length === 0,
+  );
+  if (hidden.length > 0) problems.push(`The topics of ${formatGroups(hidden)} are unknown during a rebalance`);
+  return { readers: groups.flatMap((group) => toReaders(group, group.topicsByMember)), problems };
 }
 
-async function fetchCoordinatedReaders(client: KafkaClusterClient, broker: Broker): Promise<TopicReader[]> {
-  const groups = await fetchGroups(client, broker, () => false);
-  const active = groups.filter(({ members = 0 }) => members > 0).map(({ id }) => id);
-  const subscriptions = await fetchSubscriptions(client, broker, active);
-  return groups.flatMap(({ id, members = 0, committed }) => {
-    const offsets = groupBy(committed, ({ topic }) => topic);
-    const subscribed = subscriptions.get(id);
-    return [...new Set([...offsets.keys(), ...(subscribed?.flat() ?? [])])].map((topic) => ({
-      group: id,
-      topic,
-      members: subscribed?.filter((topics) => topics.includes(topic)).length ?? members,
-      offsets: offsets.get(topic) ?? [],
-    }));
-  });
+const formatGroups = (groups: readonly ObservedConsumerGroup[]): string =>
+  `${groups.length === 1 ? "group" : "groups"} ${summarizeList(groups.map(({ id }) => id))}`;
+
+function toReaders(
+  { id, members = 0, committed }: ObservedConsumerGroup,
+  topicsByMember: TopicsByMember | undefined,
+): TopicReader[] {
+  const offsets = groupBy(committed, ({ topic }) => topic);
+  const membersOf = new Map([...offsets.keys()].map((topic) => [topic, topicsByMember ? 0 : members]));
+  for (const topics of topicsByMember ?? [])
+    for (const topic of new Set(topics)) membersOf.set(topic, (membersOf.get(topic) ?? 0) + 1);
+  return [...membersOf].map(([topic, count]) => ({
+    group: id,
+    topic,
+    members: count,
+    offsets: offsets.get(topic) ?? [],
+  }));
 }
 
 /**
- * Returns the topics of each member, by group, because offsets do not reveal a consumer that never commits. Share
- * groups, Kafka Streams groups and classic groups that are rebalancing are left out.
+ * Returns the topics of each member, by group, because offsets do not reveal a consumer that never commits. A classic
+ * group is missing during a rebalance, because Kafka then withholds its members' subscriptions.
  */
 async function fetchSubscriptions(
   client: KafkaClusterClient,
   broker: Broker,
-  ids: readonly string[],
-): Promise<Map<string, string[][]>> {
-  const subscriptions = new Map<string, string[][]>();
-  if (ids.length === 0) return subscriptions;
-  const classic = (await client.call(broker, "DescribeGroups", [...ids], false)).groups.filter(
-    ({ errorCode, groupState }) => errorCode === 0 && groupState !== "Dead",
-  );
+  groups: readonly ObservedConsumerGroup[],
+): Promise<Map<string, TopicsByMember>> {
+  const describe = async <Group extends { readonly errorCode: number }>(
+    wanted: string,
+    request: (ids: string[]) => Promise<{ readonly groups: readonly Group[] }>,
+  ): Promise<Group[]> => {
+    const ids = groups.filter(({ type = "classic" }) => type === wanted).map(({ id }) => id);
+    return ids.length === 0 ? [] : (await request(ids)).groups.filter(({ errorCode }) => errorCode === 0);
+  };
+  const [classic, consumer, share, streams] = await Promise.all([
+    describe("classic", (ids) => client.call(broker, "DescribeGroups", ids, false)),
+    describe("consumer", (ids) => client.call(broker, "ConsumerGroupDescribe", ids, false)),
+    describe("share", (ids) => client.call(broker, "ShareGroupDescribe", ids)),
+    describe("streams", async (ids) => ({
+      groups: await Promise.all(ids.map((id) => client.call(broker, "StreamsGroupDescribe", id))),
+    })),
+  ]);
+  const subscriptions = new Map([...share, ...streams].map(({ groupId, topicsByMember }) => [groupId, topicsByMember]));
   for (const { groupId, groupState, protocolType, members } of classic) {
-    if (protocolType !== "consumer" || groupState !== "Stable") continue;
-    subscriptions.set(
-      groupId,
-      members.map(({ memberMetadata }) => parseSubscribedTopics(memberMetadata)),
-    );
+    // Other users of the classic protocol, such as Connect workers, subscribe to no topics.
+    if (protocolType !== "consumer") subscriptions.set(groupId, []);
+    else if (groupState === "Stable" || members.length === 0)
+      subscriptions.set(
+        groupId,
+        members.map(({ memberMetadata }) => parseSubscribedTopics(memberMetadata)),
+      );
   }
-  const classicIds = new Set(classic.map(({ groupId }) => groupId));
-  const others = ids.filter((id) => !classicIds.has(id));
-  if (others.length === 0) return subscriptions;
-  const { groups } = await client.call(broker, "ConsumerGroupDescribe", others, false);
-  for (const { groupId, members } of groups.filter(({ errorCode }) => errorCode === 0)) {
+  for (const { groupId, members } of consumer) {
     // A member that subscribes with a pattern has the topics only in its assignment.
     const topics = members.map(({ subscribedTopicNames, assignment }) => [
       ...subscribedTopicNames,

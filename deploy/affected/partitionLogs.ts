@@ -9,6 +9,9 @@ import {
 import { groupBy } from "../../kafka/values/lists.ts";
 import type { LowerRetention } from "./changes.ts";
 
+/** Requests the first offset on the broker's own disk. With tiered storage, older records are in remote storage. */
+const EARLIEST_LOCAL_TIMESTAMP = -4;
+
 /** The offsets from `start` up to, but not including, `end`. */
 export interface OffsetRange {
   readonly start: number;
@@ -37,10 +40,11 @@ async function askLeader(
   const offsetsAt = (time: number) => fetchOffsetsAtTime(client, partitions, time);
   // A broker answers the requests of a connection in order. The ends are read before the lookup by time, so a record
   // that arrives in between does not count as old.
-  const [starts, ends, firstKept, sizes] = await Promise.all([
+  const [starts, ends, firstKept, localStarts, sizes] = await Promise.all([
     offsetsAt(EARLIEST_TIMESTAMP),
     offsetsAt(LATEST_TIMESTAMP),
     limits?.ms === undefined ? undefined : offsetsAt(Math.max(0, Date.now() - limits.ms)),
+    limits?.bytes === undefined ? undefined : offsetsAt(EARLIEST_LOCAL_TIMESTAMP),
     limits?.bytes === undefined ? undefined : fetchSizes(client, partitions),
   ]);
   return partitions.map((partition) => {
@@ -49,9 +53,11 @@ async function askLeader(
     // The offset is -1 if every record is older than the new retention.
     const kept = firstKept?.get(partition) ?? start;
     const size = sizes?.get(`${partition.topic}/${partition.partition}`) ?? 0;
-    // Kafka cannot look up an offset by size, so this assumes records of equal size.
-    const excess = size > 0 ? Math.max(0, 1 - (limits.bytes ?? size) / size) : 0;
-    return [partition, { start, end: Math.max(kept < 0 ? end : kept, start + Math.floor((end - start) * excess)) }];
+    // Kafka cannot look up an offset by size, so this assumes records of equal size. The size covers only the records on
+    // the broker's disk, but the limit also covers those in remote storage.
+    const localRecords = end - Math.max(start, localStarts?.get(partition) ?? start);
+    const fitting = size > 0 && localRecords > 0 ? Math.ceil((localRecords * (limits.bytes ?? size)) / size) : Infinity;
+    return [partition, { start, end: Math.max(start, kept < 0 ? end : kept, end - fitting) }];
   });
 }
 

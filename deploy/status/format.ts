@@ -1,7 +1,7 @@
 /** Formats the status for the terminal. The verdict comes last, so that it stays visible below a long table. */
 import { wrap } from "../../components/shared/settings/problem.ts";
 import { groupBy, sum } from "../../kafka/values/lists.ts";
-import { alignTableRows, pluralize, summarizeList } from "../../kafka/values/messageText.ts";
+import { alignTableRows, pluralize, printable, summarizeList } from "../../kafka/values/messageText.ts";
 import { DAY_MS, formatBytes, HOUR_MS, MINUTE_MS, SECOND_MS } from "../../kafka/values/units.ts";
 import { type Colors, NO_COLORS } from "../cli/colors.ts";
 import type {
@@ -44,11 +44,14 @@ export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS,
     .join("\n\n");
 }
 
+/** A finding can quote a log or an error from the cluster. */
+const oneLine = (text: string): string => printable(text.replace(/[\t\n]+/g, " "));
+
 /** A command is never wrapped, so that it can be pasted. */
 const formatFindings = (findings: readonly StatusFinding[], { faint }: Colors, width: number | undefined): string[] =>
   findings.flatMap(({ message, detail, command }) => [
-    wrap("  ", message, 4, width),
-    ...(detail ? [wrap("    ", detail, 6, width)] : []),
+    wrap("  ", oneLine(message), 4, width),
+    ...(detail ? [wrap("    ", oneLine(detail), 6, width)] : []),
     ...(command ? [`    ${faint(command)}`] : []),
   ]);
 
@@ -177,7 +180,7 @@ function formatLag({ groups, largest: [first] }: LagStatus): string {
   if (!first) return `none in ${pluralize(groups, "group")}`;
   const { group, records, topic, members } = first;
   const count = `${formatCount(records)} record${records === 1 ? "" : "s"}`;
-  return `${count}, group ${group} on ${topic}${members === 0 ? " (no members)" : ""}`;
+  return `${count}, group ${printable(group)} on ${topic}${members === 0 ? " (no members)" : ""}`;
 }
 
 /** Shows the certificate that expires first. */

@@ -26,7 +26,11 @@ export async function readLag(
       fetchGroups(client, broker, isHidden).catch(skip(`the consumer groups of ${podOf(broker.nodeId)}`)),
     ),
   );
-  const groups = lists.flatMap((list) => list ?? []).filter(({ committed }) => committed.length > 0);
+  const listed = lists.flatMap((list) => list ?? []);
+  const incomplete = listed.filter(({ isIncomplete }) => isIncomplete).length;
+  if (incomplete > 0)
+    skip(`the lag of ${pluralize(incomplete, "group")}`)(new Error("The coordinator did not return the offsets."));
+  const groups = listed.filter(({ committed }) => committed.length > 0);
   const read = new Set(groups.flatMap(({ committed }) => committed.map(partitionKey)));
   const partitions = partitionsFromMetadata(metadata).filter((partition) => read.has(partitionKey(partition)));
   const ends = await fetchAvailableOffsetsAtTime(client, partitions, LATEST_TIMESTAMP);

@@ -12,6 +12,8 @@ export interface GroupMemberCount {
   readonly errorCode: number;
   readonly groupId: string;
   readonly members: number;
+  /** The topics that each member reads. */
+  readonly topicsByMember: readonly (readonly string[])[];
 }
 
 export interface ShareGroupOffsets {
@@ -30,9 +32,7 @@ export interface ShareGroupOffsets {
   }[];
 }
 
-const skipStrings = (reader: Reader): void => {
-  reader.readArray((item) => item.readString(), true, false);
-};
+const readStrings = (reader: Reader): string[] => reader.readArray((item) => item.readString(), true, false);
 
 const groupsRequest = (ids: readonly string[]) =>
   Writer.create()
@@ -67,7 +67,7 @@ const shareGroupDescribe = createAPI<[ids: readonly string[]], { groups: GroupMe
         member.readInt32();
         member.readString();
         member.readString();
-        skipStrings(member);
+        const topics = readStrings(member);
         member.readArray((assigned) => {
           assigned.readUUID();
           assigned.readString();
@@ -75,9 +75,10 @@ const shareGroupDescribe = createAPI<[ids: readonly string[]], { groups: GroupMe
         });
         // Skip the tagged fields of the assignment.
         member.readTaggedFields();
+        return topics;
       });
       item.readInt32();
-      return { ...group, members: members.length };
+      return { ...group, members: members.length, topicsByMember: members };
     });
     reader.readTaggedFields();
     return { groups };
@@ -91,30 +92,34 @@ const streamsGroupDescribe = createAPI<[id: string], GroupMemberCount>(
   (id: string) => groupsRequest([id]),
   (_correlation, _key, _version, reader) => {
     const COMPACT_ARRAY_LENGTH_OFFSET = 1;
-    const skipTopicInfo = (info: Reader): void => {
-      info.readString();
+    const readTopicName = (info: Reader): string => {
+      const name = info.readString();
       info.readInt32();
       info.readInt16();
       info.readArray((config) => {
         config.readString();
         config.readString();
       });
+      return name;
     };
     reader.readInt32();
     reader.readUnsignedVarInt();
     const group = readGroupHeader(reader);
+    const topics: string[] = [];
     if (reader.readInt8() >= 0) {
       reader.readInt32();
       reader.readNullableArray((part) => {
         part.readString();
-        skipStrings(part);
-        skipStrings(part);
-        part.readArray(skipTopicInfo);
-        part.readArray(skipTopicInfo);
+        topics.push(...readStrings(part));
+        // Skip the repartition topics that this part writes. Its changelogs and the ones that it reads follow.
+        readStrings(part);
+        topics.push(...part.readArray(readTopicName), ...part.readArray(readTopicName));
       });
       reader.readTaggedFields();
     }
-    return { ...group, members: reader.readUnsignedVarInt() - COMPACT_ARRAY_LENGTH_OFFSET };
+    const members = reader.readUnsignedVarInt() - COMPACT_ARRAY_LENGTH_OFFSET;
+    // All members run the same topology.
+    return { ...group, members, topicsByMember: Array.from({ length: members }, () => topics) };
   },
 );
 

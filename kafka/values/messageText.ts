@@ -9,6 +9,9 @@ export function summarizeList(names: readonly string[], shown = 3): string {
   return `${names.slice(0, shown).join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
 }
 
+/** Clients choose their group names and client ids, which must not be able to move the cursor or start a line. */
+export const printable = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, "?");
+
 /** Returns the message of any thrown value. */
 export const getErrorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 

@@ -28,11 +28,15 @@ export interface GroupPartitionOffset {
 
 export interface ObservedConsumerGroup {
   readonly id: string;
+  /** The type as Kafka names it: `classic`, `consumer`, `share` or `streams`. */
+  readonly type?: string;
   /** The state as Kafka names it, such as `Stable` or `Empty`. */
   readonly state: string;
   /** The number of members, or undefined if the group disappeared during the poll. */
   readonly members: number | undefined;
   readonly committed: readonly GroupPartitionOffset[];
+  /** Set if the coordinator returned an error for some of the offsets, for example because it is still loading them. */
+  readonly isIncomplete?: boolean;
 }
 
 export interface ClusterMetricsSnapshot {
@@ -57,6 +61,8 @@ type Broker = Metadata["brokers"][number];
 const GROUPS_PER_REQUEST = 200;
 /** The members of a share group share the records of a partition and commit no offsets. */
 const SHARE_GROUP_TYPE = "share";
+/** The codes for success, a deleted topic and a deleted group. */
+const NO_OFFSET_IS_MISSING: ReadonlySet<number> = new Set([0, 3, 69]);
 
 const fetchMetadata = (cluster: KafkaClusterClient): Promise<Metadata> =>
   cluster.call("any", "Metadata", null, false, false);
@@ -113,63 +119,82 @@ export async function fetchGroups(
       fetchShareGroupOffsets(cluster, broker, ids(true)),
       fetchMemberCounts(cluster, broker, batch),
     ]);
-    return batch.map(({ groupId, groupState }) => ({
+    return batch.map(({ groupId, groupType, groupState }) => ({
       id: groupId,
+      type: groupType,
       state: groupState,
       members: members.get(groupId),
-      committed: committed.get(groupId) ?? shared.get(groupId) ?? [],
+      ...(committed.get(groupId) ?? shared.get(groupId) ?? { committed: [] }),
     }));
   });
   return (await Promise.all(batches)).flat().filter(({ id, members: present }) => !isAbandonedGroup(id, present));
+}
+
+type GroupOffsets = Pick<ObservedConsumerGroup, "committed" | "isIncomplete">;
+
+interface OffsetErrors {
+  readonly errorCode: number;
+  readonly topics: readonly { readonly partitions: readonly { readonly errorCode: number }[] }[];
+}
+
+function toGroupOffsets({ errorCode, topics }: OffsetErrors, committed: GroupPartitionOffset[]): GroupOffsets {
+  const codes = [errorCode, ...topics.flatMap(({ partitions }) => partitions.map((partition) => partition.errorCode))];
+  return { committed, ...(codes.some((code) => !NO_OFFSET_IS_MISSING.has(code)) ? { isIncomplete: true } : {}) };
 }
 
 async function fetchCommittedOffsets(
   cluster: KafkaClusterClient,
   broker: Broker,
   ids: readonly string[],
-): Promise<Map<string, GroupPartitionOffset[]>> {
+): Promise<Map<string, GroupOffsets>> {
   if (ids.length === 0) return new Map();
   const request = ids.map((groupId) => ({ groupId, memberId: null, memberEpoch: -1, topics: null }));
   const { groups } = await cluster.call(broker, "OffsetFetch", request, false);
   return new Map(
-    groups.map(({ groupId, topics }) => [
-      groupId,
-      topics.flatMap(({ name, partitions }) =>
-        partitions
-          .filter(({ errorCode, committedOffset }) => errorCode === 0 && committedOffset >= 0n)
-          .map((partition) => ({
-            topic: name,
-            partition: partition.partitionIndex,
-            offset: Number(partition.committedOffset),
-          })),
+    groups.map((group) => [
+      group.groupId,
+      toGroupOffsets(
+        group,
+        group.topics.flatMap(({ name, partitions }) =>
+          partitions
+            .filter(({ errorCode, committedOffset }) => errorCode === 0 && committedOffset >= 0n)
+            .map((partition) => ({
+              topic: name,
+              partition: partition.partitionIndex,
+              offset: Number(partition.committedOffset),
+            })),
+        ),
       ),
     ]),
   );
 }
 
 /** Returns the offsets of share groups. Kafka 4.2 may not report their lag yet. */
-async function fetchShareGroupOffsets(
+export async function fetchShareGroupOffsets(
   cluster: KafkaClusterClient,
   broker: Broker,
   ids: readonly string[],
-): Promise<Map<string, GroupPartitionOffset[]>> {
+): Promise<Map<string, GroupOffsets>> {
   if (ids.length === 0) return new Map();
   const { groups } = await cluster.call(broker, "ShareGroupOffsets", ids).catch((error: unknown) => {
     if (!(error instanceof UnsupportedApiError)) throw error;
     return cluster.call(broker, "FormerShareGroupOffsets", ids);
   });
   return new Map(
-    groups.map(({ groupId, topics }) => [
-      groupId,
-      topics.flatMap(({ name, partitions }) =>
-        partitions
-          .filter(({ errorCode, startOffset }) => errorCode === 0 && startOffset >= 0n)
-          .map(({ partitionIndex, startOffset, lag }) => ({
-            topic: name,
-            partition: partitionIndex,
-            offset: Number(startOffset),
-            ...(lag < 0n ? {} : { lag: Number(lag) }),
-          })),
+    groups.map((group) => [
+      group.groupId,
+      toGroupOffsets(
+        group,
+        group.topics.flatMap(({ name, partitions }) =>
+          partitions
+            .filter(({ errorCode, startOffset }) => errorCode === 0 && startOffset >= 0n)
+            .map(({ partitionIndex, startOffset, lag }) => ({
+              topic: name,
+              partition: partitionIndex,
+              offset: Number(startOffset),
+              ...(lag < 0n ? {} : { lag: Number(lag) }),
+            })),
+        ),
       ),
     ]),
   );

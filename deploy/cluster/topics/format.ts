@@ -1,5 +1,5 @@
 /** Formats the result of `topic describe` for a terminal. */
-import { alignTableRows, summarizeList } from "../../../kafka/values/messageText.ts";
+import { alignTableRows, printable, summarizeList } from "../../../kafka/values/messageText.ts";
 import { formatBytes, formatDuration } from "../../../kafka/values/units.ts";
 import { type Colors, NO_COLORS } from "../../cli/colors.ts";
 import { MAIN_TOPIC_CONFIGS, type TopicDescription, type TopicPartitionState } from "./describe.ts";
@@ -12,7 +12,9 @@ const MAX_CONFIG_LENGTH = 60;
 export function formatTopicUsage(usage: TopicUsage | TopicDescription, colors: Colors = NO_COLORS): string {
   const { topic, team, contact, anonymous, users, groups } = usage;
   const table = (rows: readonly (readonly string[])[]): string[] =>
-    alignTableRows(rows).map((line, index) => (index === 0 ? colors.heading(line) : line));
+    alignTableRows(rows.map((row) => row.map(printable))).map((line, index) =>
+      index === 0 ? colors.heading(line) : line,
+    );
   const userRows = users.map((access) => [
     access.user === "*" ? "(every user)" : access.user,
     access.write ?? "-",

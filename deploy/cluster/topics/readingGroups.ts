@@ -1,15 +1,22 @@
 /** Finds the consumer groups that read a topic, with their members and lag. */
 import { decodeConsumerProtocolAssignment } from "@platformatic/kafka";
+import { fetchShareGroupOffsets } from "../../../components/monitoring/job/observe.ts";
 import { chunkBySize } from "../../../kafka/client/chunks.ts";
-import type { BrokerTarget, KafkaClusterClient, KafkaResponse } from "../../../kafka/client/connection.ts";
+import type { KafkaClusterClient, KafkaResponse } from "../../../kafka/client/connection.ts";
 import { readConsumerGroups } from "../../../kafka/client/groupOffsets.ts";
 import {
   fetchAvailableOffsetsAtTime,
   LATEST_TIMESTAMP,
   partitionsFromMetadata,
 } from "../../../kafka/client/offsets.ts";
-import { assertNoKafkaError, isRetriableErrorCode } from "../../../kafka/client/retry.ts";
+import { assertNoKafkaError, isRetriableErrorCode, TransientError } from "../../../kafka/client/retry.ts";
+import { printable } from "../../../kafka/values/messageText.ts";
 import type { GroupTopicUsage } from "./usage.ts";
+
+type Broker = KafkaResponse<"Metadata">["brokers"][number];
+type ListedGroup = KafkaResponse<"ListGroups">["groups"][number];
+/** A group's offsets in one topic, by partition. Only a share group reports its own lag. */
+type Offsets = Readonly<Record<string, { readonly offset: number; readonly lag?: number }>>;
 
 const GROUPS_PER_REQUEST = 200;
 /** Other users of the classic protocol, such as Connect workers, encode their assignments differently. */
@@ -21,36 +28,61 @@ export async function listReadingGroups(
   topic: string,
   metadata: KafkaResponse<"Metadata">,
 ): Promise<GroupTopicUsage[]> {
-  const [{ entries }, ...assigned] = await Promise.all([
+  const askCoordinator = async (broker: Broker) => {
+    const { errorCode, groups } = await client.call(broker, "ListGroups", [], []);
+    assertNoKafkaError(errorCode, "consumer groups");
+    return {
+      assigned: await countAssignedMembers(client, broker, groups, topic),
+      shared: await readShareOffsets(client, broker, groups, topic),
+    };
+  };
+  const [{ entries }, ...coordinators] = await Promise.all([
     readConsumerGroups(client),
-    ...metadata.brokers.map((broker) => countAssignedMembers(client, broker, topic)),
+    ...metadata.brokers.map(askCoordinator),
   ]);
-  const members = new Map(assigned.flat().filter(([, count]) => count > 0));
-  const committed = new Map(
-    entries.flatMap(({ name, offsets }) => (Object.hasOwn(offsets, topic) ? [[name, offsets[topic]] as const] : [])),
-  );
+  const members = new Map(coordinators.flatMap(({ assigned }) => assigned).filter(([, count]) => count > 0));
+  const committed = new Map<string, Offsets | undefined>([
+    ...entries.flatMap(({ name, offsets }) => (Object.hasOwn(offsets, topic) ? [[name, offsets[topic]] as const] : [])),
+    ...coordinators.flatMap(({ shared }) => shared),
+  ]);
   // The end offsets are read last, because a group could otherwise appear to be ahead of the end.
   const partitions = partitionsFromMetadata(metadata).filter((partition) => partition.topic === topic);
   const ends = [...(await fetchAvailableOffsetsAtTime(client, partitions, LATEST_TIMESTAMP))];
   return [...new Set([...committed.keys(), ...members.keys()])].sort().map((group) => {
     const lags = ends.flatMap(([{ partition }, end]) => {
-      const offset = committed.get(group)?.[String(partition)]?.offset;
-      return offset === undefined ? [] : [Math.max(0, end - offset)];
+      const entry = committed.get(group)?.[String(partition)];
+      return entry === undefined ? [] : [entry.lag ?? Math.max(0, end - entry.offset)];
     });
     const lag = lags.length === 0 ? null : lags.reduce((sum, partitionLag) => sum + partitionLag);
     return { group, members: members.get(group) ?? 0, lag };
   });
 }
 
-/** Counts the members that are assigned a partition of the topic, for each group that the broker coordinates. */
+async function readShareOffsets(
+  client: KafkaClusterClient,
+  broker: Broker,
+  groups: readonly ListedGroup[],
+  topic: string,
+): Promise<(readonly [group: string, offsets: Offsets])[]> {
+  const ids = groups.filter(({ groupType }) => groupType === "share").map(({ groupId }) => groupId);
+  return [...(await fetchShareGroupOffsets(client, broker, ids))].flatMap(([group, { committed, isIncomplete }]) => {
+    if (isIncomplete) throw new TransientError(`broker ${broker.nodeId} did not return the offsets of a share group`);
+    const own = committed.filter((entry) => entry.topic === topic);
+    return own.length === 0 ? [] : [[group, Object.fromEntries(own.map((entry) => [entry.partition, entry]))] as const];
+  });
+}
+
+/**
+ * Counts the members that are assigned a partition of the topic, for each group that the broker coordinates. In a share
+ * group or a Streams group, every member that subscribes to the topic counts.
+ */
 async function countAssignedMembers(
   client: KafkaClusterClient,
-  broker: BrokerTarget,
+  broker: Broker,
+  groups: readonly ListedGroup[],
   topic: string,
 ): Promise<(readonly [group: string, members: number])[]> {
-  const listed = await client.call(broker, "ListGroups", [], []);
-  assertNoKafkaError(listed.errorCode, "consumer groups");
-  const active = listed.groups.filter(({ groupState }) => groupState !== "Empty");
+  const active = groups.filter(({ groupState }) => groupState !== "Empty");
   // Brokers before Kafka 3.8 report no type, and have only classic groups.
   const batchesOf = (type: string): string[][] =>
     chunkBySize(
@@ -58,9 +90,12 @@ async function countAssignedMembers(
       GROUPS_PER_REQUEST,
     );
   const counts: (readonly [string, number])[] = [];
-  const count = (group: { groupId: string; errorCode: number }, topicsByMember: readonly string[][]): void => {
+  const count = (
+    group: { groupId: string; errorCode: number },
+    topicsByMember: readonly (readonly string[])[],
+  ): void => {
     // Any other error means that the group was deleted after it was listed.
-    if (isRetriableErrorCode(group.errorCode)) assertNoKafkaError(group.errorCode, `group ${group.groupId}`);
+    if (isRetriableErrorCode(group.errorCode)) assertNoKafkaError(group.errorCode, `group ${printable(group.groupId)}`);
     counts.push([group.groupId, topicsByMember.filter((topics) => topics.includes(topic)).length]);
   };
   for (const ids of batchesOf("classic")) {
@@ -79,6 +114,13 @@ async function countAssignedMembers(
         group.members.map(({ assignment }) => assignment.topicPartitions.map(({ topicName }) => topicName)),
       );
   }
+  for (const ids of batchesOf("share")) {
+    for (const group of (await client.call(broker, "ShareGroupDescribe", ids)).groups)
+      count(group, group.topicsByMember);
+  }
+  const streams = batchesOf("streams").flat();
+  for (const group of await Promise.all(streams.map((id) => client.call(broker, "StreamsGroupDescribe", id))))
+    count(group, group.topicsByMember);
   return counts;
 }
 

@@ -158,6 +158,35 @@ describe("topic describe", () => {
     assert.match(formatTopicUsage(description), /shop\n\nGroups may be missing, [^\n]+$/);
   });
 
+  it("lists share groups and Streams groups", async () => {
+    const group = (groupId: string) => ({ groupId, errorCode: 0, members: 1, topicsByMember: [[TOPIC]] });
+    const partitions = [{ partitionIndex: 0, errorCode: 0, startOffset: 1n, lag: 3n }];
+    const { groups } = await describeWith(
+      brokers({
+        ListGroups: {
+          errorCode: 0,
+          groups: [
+            { groupId: "queue", groupState: "Stable", groupType: "share" },
+            { groupId: "totals", groupState: "Stable", groupType: "streams" },
+          ],
+        },
+        OffsetFetch: { groups: [] },
+        ShareGroupDescribe: { groups: [group("queue")] },
+        ShareGroupOffsets: { groups: [{ groupId: "queue", errorCode: 0, topics: [{ name: TOPIC, partitions }] }] },
+        StreamsGroupDescribe: group("totals"),
+      }),
+    );
+    assert.deepEqual(groups, [
+      { group: "queue", members: 1, lag: 3 },
+      { group: "totals", members: 1, lag: null },
+    ]);
+  });
+
+  it("prints no control characters from a group's name", async () => {
+    const OffsetFetch = { groups: [committed("a\u001b[2J\nb", TOPIC, 8n)] };
+    assert.match(formatTopicUsage(await describeWith(brokers({ OffsetFetch }))), /^a\?\[2J\?b +0 +0$/m);
+  });
+
   it("suggests a topic for a misspelt name", async () => {
     await assert.rejects(describeWith(brokers(), "shop.ordres"), {
       message: 'Topic "shop.ordres" not found. Did you mean "shop.orders"?',

@@ -141,7 +141,7 @@ describe("status", () => {
     const behind = (groupId: string, records: number) => {
       const committedOffset = BigInt(2 ** 50 - records);
       const partitions = [0, 1].map((partitionIndex) => ({ partitionIndex, errorCode: 0, committedOffset }));
-      return { groupId, topics: [{ name: "orders", partitions }] };
+      return { groupId, errorCode: 0, topics: [{ name: "orders", partitions }] };
     };
     responses["OffsetFetch"] = () => ({
       groups: [behind("audit", 5), behind("billing", 1200), behind("kafka-platform.verify", 9000)],
@@ -156,6 +156,21 @@ describe("status", () => {
       status.unseen.map(({ what }) => what),
       ["the lag in 1 partition", "the disk and consumer groups of kafka-1"],
     );
+  });
+
+  it("does not claim that there is no lag if a coordinator cannot return the offsets", async () => {
+    responses["ListGroups"] = (broker) => ({ errorCode: 0, groups: broker === 0 ? [{ groupId: "billing" }] : [] });
+    responses["DescribeGroups"] = () => ({ groups: [] });
+    responses["OffsetFetch"] = () => ({ groups: [{ groupId: "billing", errorCode: 14, topics: [] }] });
+    assert.match(formatStatus(await read()), /^Largest lag .*; incomplete$/m);
+  });
+
+  it("prints no control characters from a group's name or a log", async () => {
+    const lag = { groups: 1, largest: [{ group: "a\u001b[2J\nb", records: 1, topic: "orders", members: 1 }] };
+    const problems = [{ message: "kafka-0 is not ready: \u009b2J.", detail: "Log: c\b\u0007d" }];
+    const text = formatStatus({ ...(await read()), lag, problems });
+    assert.match(text, /group a\?\[2J\?b on orders$/m);
+    assert.ok(text.endsWith("  kafka-0 is not ready: ?2J.\n    Log: c??d"), text);
   });
 
   it("explains each pod when all brokers are down", async () => {

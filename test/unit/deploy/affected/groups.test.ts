@@ -1,0 +1,125 @@
+/** The groups that a change of a topic affects, with a broker that answers from a table. */
+import assert from "node:assert/strict";
+import { Writer } from "@platformatic/kafka";
+import type { TopicChange } from "../../../../deploy/affected/changes.ts";
+import { findAffectedGroups } from "../../../../deploy/affected/groups.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { uncheckedSettings } from "../../../support/settings/changes.ts";
+
+type Answers = Readonly<Record<string, (...args: never[]) => unknown>>;
+
+const DELETION: TopicChange = { kind: "topic-deleted", subject: "orders", title: "Topic orders is deleted" };
+const COORDINATOR_LOAD_IN_PROGRESS = 14;
+const settings = uncheckedSettings({ preset: "none" });
+
+const listed = (groupType: string, groupState = "Stable") => ({
+  errorCode: 0,
+  groups: [{ groupId: "app", groupType, groupState }],
+});
+const classic = (groupState: string, members: readonly object[]) => ({
+  groups: [{ errorCode: 0, groupId: "app", groupState, protocolType: "consumer", members }],
+});
+const committed = (name: string, committedOffset: bigint) => ({
+  groups: [
+    {
+      groupId: "app",
+      errorCode: 0,
+      topics: [{ name, partitions: [{ partitionIndex: 0, errorCode: 0, committedOffset }] }],
+    },
+  ],
+});
+const offset = (value: bigint) => ({
+  topics: [{ name: "orders", partitions: [{ partitionIndex: 0, errorCode: 0, offset: value }] }],
+});
+
+async function lookUp(changed: Answers, change: TopicChange = DELETION) {
+  const answers: Answers = {
+    Metadata: () => ({
+      brokers: [{ nodeId: 0, host: "kafka-0", port: 9092 }],
+      topics: [{ name: "orders", partitions: [{ partitionIndex: 0, leaderId: 0 }] }],
+    }),
+    ListGroups: () => listed("classic", "Empty"),
+    DescribeGroups: () => classic("Dead", []),
+    ConsumerGroupDescribe: () => ({ groups: [] }),
+    OffsetFetch: () => ({ groups: [{ groupId: "app", errorCode: 0, topics: [] }] }),
+    ShareGroupOffsets: () => ({ groups: [] }),
+    ListOffsets: () => offset(0n),
+    ...changed,
+  };
+  const call = (_target: unknown, name: string, ...args: never[]) => Promise.resolve(answers[name]?.(...args));
+  const { found, notes } = await findAffectedGroups({ call } as unknown as KafkaClusterClient, [change], {
+    running: settings,
+    planned: settings,
+    ownerOf: () => ({ team: null, contact: null }),
+  });
+  const { clients = [], isComplete } = found.get(change) ?? {};
+  return { lines: clients.map(({ name, effect }) => `${name}: ${effect}`), isComplete, notes };
+}
+
+describe("the groups that a change affects", () => {
+  it("include a share group and a Streams group that have no offsets yet", async () => {
+    const group = { errorCode: 0, groupId: "app", members: 2 };
+    const share = await lookUp({
+      ListGroups: () => listed("share"),
+      ShareGroupDescribe: () => ({ groups: [{ ...group, topicsByMember: [["orders"], ["logs"]] }] }),
+    });
+    const streams = await lookUp({
+      ListGroups: () => listed("streams"),
+      StreamsGroupDescribe: () => ({ ...group, topicsByMember: [["orders"], ["orders"]] }),
+    });
+    assert.deepEqual([share.lines, streams.lines], [["app: 1 active member"], ["app: 2 active members"]]);
+  });
+
+  it("are incomplete if a coordinator cannot return a group's offsets", async () => {
+    const { isComplete, notes } = await lookUp({
+      OffsetFetch: () => ({ groups: [{ groupId: "app", errorCode: COORDINATOR_LOAD_IN_PROGRESS, topics: [] }] }),
+    });
+    assert.deepEqual([isComplete, notes[0]], [false, "The offsets of group app could not be read."]);
+  });
+
+  it("are incomplete if a group rebalances, unless its offsets show what it reads", async () => {
+    const rebalancing = {
+      ListGroups: () => listed("classic", "PreparingRebalance"),
+      DescribeGroups: () => classic("PreparingRebalance", [{ memberMetadata: Buffer.alloc(0) }]),
+    };
+    const { isComplete, notes } = await lookUp(rebalancing);
+    assert.deepEqual([isComplete, notes[0]], [false, "The topics of group app are unknown during a rebalance."]);
+    assert.equal((await lookUp({ ...rebalancing, OffsetFetch: () => committed("logs", 1n) })).isComplete, true);
+  });
+
+  it("count the records in tiered storage towards a retention by size", async () => {
+    // The broker's disk has only the last 100 of 1,000 records, with 10 bytes each.
+    const offsetByTime: Readonly<Record<string, bigint>> = { "-2": 0n, "-4": 900n, "-1": 1000n };
+    const { lines } = await lookUp(
+      {
+        OffsetFetch: () => committed("orders", 100n),
+        ListOffsets: (_replica: number, _isolation: number, topics: { partitions: { timestamp: bigint }[] }[]) =>
+          offset(offsetByTime[String(topics[0]?.partitions[0]?.timestamp)] ?? -1n),
+        DescribeLogDirs: () => ({
+          results: [{ topics: [{ name: "orders", partitions: [{ partitionIndex: 0, partitionSize: 1000n }] }] }],
+        }),
+      },
+      { kind: "retention", subject: "orders", title: "", limits: { bytes: 5000 } },
+    );
+    assert.deepEqual(lines, ["app: no active members, loses about 400 unread records"]);
+  });
+
+  it("are found quickly if members subscribe to 10,000 topics", async () => {
+    const topics = [...Array.from({ length: 10_000 }, (_, index) => `topic-${10_000 + index}`), "orders"];
+    const subscription = Writer.create().appendInt16(0);
+    subscription.appendArray(topics, (writer, topic) => writer.appendString(topic, false), false, false);
+    const member = { memberMetadata: subscription.buffer };
+    const start = process.cpuUsage();
+    const { lines } = await lookUp({
+      ListGroups: () => listed("classic"),
+      DescribeGroups: () =>
+        classic(
+          "Stable",
+          Array.from({ length: 50 }, () => member),
+        ),
+    });
+    assert.deepEqual(lines, ["app: 50 active members"]);
+    const seconds = process.cpuUsage(start).user / 1e6;
+    assert.ok(seconds < 2, `it took ${seconds} s of CPU time`);
+  }).timeout(60_000);
+});
