@@ -10,7 +10,7 @@ import {
   type Stack,
   StackAlreadyExistsError,
 } from "@pulumi/pulumi/automation/index.js";
-import { parse } from "yaml";
+import { parse, stringify } from "yaml";
 import { EXECUTABLE_SUFFIX } from "../../local/host.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { SettingsNotFoundError } from "./errors.ts";
@@ -85,10 +85,18 @@ async function createStackInTempProject(
   workDir: string,
   options: LocalWorkspaceOptions,
 ): Promise<boolean> {
-  const project = parse(readFileSync(join(workDir, "Pulumi.yaml"), "utf8")) as { name: string };
+  const project = parse(readFileSync(join(workDir, "Pulumi.yaml"), "utf8")) as {
+    name: string;
+    backend?: { url?: string };
+  };
+  // Without the project's backend, the stack would be created in the backend of `pulumi login`.
+  const url = project.backend?.url?.replace(/(?<=^file:\/\/)[^/~][^?]*/, (folder) => resolve(workDir, folder));
   const scratch = mkdtempSync(join(tmpdir(), "kafka-platform-stack-"));
   try {
-    writeFileSync(join(scratch, "Pulumi.yaml"), `name: ${project.name}\nruntime: nodejs\n`);
+    writeFileSync(
+      join(scratch, "Pulumi.yaml"),
+      stringify({ name: project.name, runtime: "nodejs", ...(url ? { backend: { url } } : {}) }),
+    );
     await LocalWorkspace.createStack({ stackName: stack, workDir: scratch }, options);
     return true;
   } catch (error) {
