@@ -12,6 +12,7 @@ import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import { requireStackFile } from "../engine/engine.ts";
+import { CancelledError } from "../engine/errors.ts";
 import { loadRunningStackSettings, loadStackSettings, readProjectName } from "../stackSettings.ts";
 import { differsOnlyByChanges, editStackFile } from "./edit.ts";
 import { listMultiStepProcedures, type MultiStepProcedure, type ProcedureStep, type SettingChange } from "./steps.ts";
@@ -164,17 +165,47 @@ export async function applyProcedureStep(
       `${file} cannot be edited automatically. Add these settings yourself, and run \`up\`:\n${formatSettingChanges(changes)}`,
     );
   }
-  writeFileSync(file, edited);
-  const progress = { hasBegun: false };
+  let state: "written" | "restored" | "begun" = "written";
+  const restore = (): void => {
+    if (state !== "written") return;
+    state = "restored";
+    // The file is not restored if someone has edited it in the meantime.
+    if (readFileSync(file, "utf8") === edited) writeFileSync(file, bytes);
+  };
+  const stopWatching = onProcessStop(restore);
   try {
+    writeFileSync(file, edited);
     // Validates the edited file first, so that a settings rule can refuse it before the engine starts.
     loadStackSettings(stack, { file });
     await apply(() => {
-      progress.hasBegun = true;
+      if (state === "restored") throw new CancelledError(stack);
+      state = "begun";
+      stopWatching();
     });
   } catch (error) {
-    // The file is not restored if someone has edited it in the meantime.
-    if (!progress.hasBegun && readFileSync(file, "utf8") === edited) writeFileSync(file, bytes);
+    restore();
     throw error;
+  } finally {
+    stopWatching();
   }
+}
+
+const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+
+/**
+ * Calls `cleanUp` when this process exits or receives a stop signal. The signal then has its usual effect.
+ * @returns a function that removes the listeners
+ */
+function onProcessStop(cleanUp: () => void): () => void {
+  const onSignal = (signal: NodeJS.Signals): void => {
+    cleanUp();
+    // Node ends the process only if nobody listens to the signal.
+    if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
+  };
+  process.once("exit", cleanUp);
+  for (const signal of STOP_SIGNALS) process.prependOnceListener(signal, onSignal);
+  return () => {
+    process.off("exit", cleanUp);
+    for (const signal of STOP_SIGNALS) process.off(signal, onSignal);
+  };
 }

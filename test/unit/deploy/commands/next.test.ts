@@ -1,8 +1,10 @@
 /** The next step of a long change in the stack file: only what is applied stays there. */
 import { strict as assert } from "node:assert";
+import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import {
   applyProcedureStep,
   formatProcedureStatuses,
@@ -86,6 +88,22 @@ describe("the next step of a long change", () => {
     await assert.rejects(refused, /Nothing was done/);
     assert.equal(readFileSync(file, "utf8"), FILE);
   });
+
+  for (const [cause, end, expected] of [
+    ["Ctrl-C", 'process.kill(process.pid, "SIGINT")', "SIGINT"],
+    ["a closed terminal", 'process.kill(process.pid, "SIGHUP")', "SIGHUP"],
+    ["a second Ctrl-C", "process.exit(130)", 130],
+  ] as const) {
+    it(`restores the file if ${cause} ends the process before the deployment`, () => {
+      const script = `
+        import { applyProcedureStep } from "${pathToFileURL(projectPath("deploy/next/statuses.ts")).href}";
+        const apply = () => new Promise((resolve) => { setTimeout(resolve, 5000); ${end}; });
+        await applyProcedureStep("test", ${JSON.stringify(step())}, apply, ${JSON.stringify(file)});`;
+      const { signal, status, stderr } = spawnSync(process.execPath, ["--input-type=module", "--eval", script]);
+      assert.equal(signal ?? status, expected, String(stderr));
+      assert.equal(readFileSync(file, "utf8"), FILE);
+    }).timeout(30_000);
+  }
 
   it("is refused by name where there is none", () => {
     const all = readProcedureStatuses("test", applied, "plaintext", file);
