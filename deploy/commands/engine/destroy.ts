@@ -7,11 +7,13 @@ import { formatDestroyClosing } from "../../progress/closing.ts";
 import { confirmDataLoss, DryRunEnd } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
 import { formatPlanFor, type OperationInput, prepareOperation, withLiveProgress } from "./operation.ts";
+import { assertNotStopped } from "./stopSignal.ts";
 
 export async function runDestroy(input: OperationInput): Promise<void> {
   const { stack } = input;
-  const { options, context } = await prepareOperation(input);
+  const { options, context } = await prepareOperation({ ...input, usesStoredProvider: true });
   const plan = await operations.previewDestroy(stack, options);
+  assertNotStopped(stack, options.signal);
   if (input.dryRun) {
     printResult({ ...plan, lostData: destroyedData(plan.steps) }, formatPlanFor(process.stdout, plan, input), input);
     throw new DryRunEnd();

@@ -8,7 +8,7 @@ import { startProgressDisplay } from "../../progress/liveProgress.ts";
 import type { ConfirmationFlags } from "../confirm.ts";
 import type { OutputFlags } from "../output.ts";
 import type { StackInput } from "../target/cluster.ts";
-import { resolveEngineTarget } from "../target/engine.ts";
+import { type EngineTargetFlags, resolveEngineTarget } from "../target/engine.ts";
 import { createStopSignal } from "./stopSignal.ts";
 
 export interface OperationInput extends StackInput, ConfirmationFlags, OutputFlags {
@@ -25,7 +25,10 @@ export interface PreparedOperation {
 }
 
 /** Prints the target, and returns the options for one of the engine's operations. */
-export async function prepareOperation(input: OperationInput, isAnnounced = false): Promise<PreparedOperation> {
+export async function prepareOperation(
+  input: OperationInput & EngineTargetFlags,
+  isAnnounced = false,
+): Promise<PreparedOperation> {
   const { stack, expectNoChanges, refresh, parallel, lookupSeconds } = input;
   const { engine, context } = await resolveEngineTarget(stack, input, isAnnounced);
   const options = {

@@ -6,7 +6,7 @@ import { printResult } from "../output.ts";
 import { formatPlanFor, type OperationInput, prepareOperation, withLiveProgress } from "./operation.ts";
 
 export async function runRefresh(input: OperationInput): Promise<void> {
-  const { options } = await prepareOperation(input);
+  const { options } = await prepareOperation({ ...input, usesStoredProvider: true });
   const result = await withLiveProgress(input, (display) =>
     operations.refresh(input.stack, { ...options, ...display }),
   );

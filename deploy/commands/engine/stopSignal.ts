@@ -1,5 +1,6 @@
 /** Lets Ctrl-C and SIGTERM stop the engine after its running steps, so that the stack is not left locked. */
 import { EXIT_CODES } from "../../cli/exitCodes.ts";
+import { CancelledError } from "../../engine/errors.ts";
 import { onParentProcessExit } from "../../engine/orphaned.ts";
 import { printStderr } from "../output.ts";
 
@@ -10,11 +11,20 @@ let interruptedAt: number | undefined;
 export const wasInterrupted = (): boolean => interruptedAt !== undefined;
 
 /**
+ * Call this between two runs of the engine. On a terminal, only a running engine receives Ctrl-C, so the next run would
+ * start as if nothing had happened.
+ */
+export function assertNotStopped(stack: string, signal: AbortSignal | undefined): void {
+  if (wasInterrupted() || signal?.aborted) throw new CancelledError(stack);
+}
+
+/**
  * On a terminal the engine receives Ctrl-C directly. Otherwise the returned signal forwards it. A second Ctrl-C exits
  * this process.
  */
 export function createStopSignal(): AbortSignal {
   const controller = new AbortController();
+  interruptedAt = undefined;
   process.on("SIGINT", () => {
     if (interruptedAt !== undefined && Date.now() - interruptedAt < DUPLICATE_SIGINT_MS) return;
     if (interruptedAt !== undefined) process.exit(EXIT_CODES.interrupted);

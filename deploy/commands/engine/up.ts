@@ -6,12 +6,15 @@ import {
   selectBlockedComponentWarnings,
 } from "../../cluster/blockedComponents.ts";
 import { findNetworkWarnings } from "../../cluster/network/warnings.ts";
+import { stackFilePath } from "../../engine/engine.ts";
+import { NotApprovedError } from "../../engine/errors.ts";
 import * as operations from "../../engine/operations.ts";
 import { withProgramProcess } from "../../engine/programProcess.ts";
 import { DataLossError, losesData, type OperationResult, type UpOptions, type UpResult } from "../../index.ts";
 import { formatPlanDataLosses, losses } from "../../plan/notices.ts";
 import { formatOperationSummary, formatStackOutputs } from "../../plan/progress.ts";
 import { formatDeployClosing } from "../../progress/closing.ts";
+import { loadStackSettings } from "../../stackSettings.ts";
 import { confirmDataLoss, DataLossNotAllowedError, DryRunEnd, requireConfirmation } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
 import {
@@ -21,6 +24,7 @@ import {
   prepareOperation,
   withLiveProgress,
 } from "./operation.ts";
+import { assertNotStopped } from "./stopSignal.ts";
 
 export interface UpInput extends OperationInput {
   readonly confirmReplace?: boolean;
@@ -30,10 +34,21 @@ export interface UpInput extends OperationInput {
 const allowsReplacement = ({ confirmReplace, allowDataLoss }: UpInput): boolean =>
   confirmReplace === true || allowDataLoss === true;
 
+/** Returns the settings in a form that can be compared. The engine reports invalid settings. */
+function snapshotSettings(stack: string, options: UpOptions): string | undefined {
+  try {
+    return JSON.stringify(loadStackSettings(stack, { file: stackFilePath(stack, options) }).settings);
+  } catch {
+    return undefined;
+  }
+}
+
 /** Prints the plan and asks the user to confirm it. */
 async function previewAndConfirm(input: UpInput, { options, context }: PreparedOperation): Promise<OperationResult> {
   const { stack, dryRun } = input;
+  const previewedSettings = snapshotSettings(stack, options);
   const plan = await operations.preview(stack, options);
+  assertNotStopped(stack, options.signal);
   const stream = dryRun ? process.stdout : process.stderr;
   const text = formatPlanFor(stream, plan, input);
   if (dryRun) {
@@ -50,6 +65,9 @@ async function previewAndConfirm(input: UpInput, { options, context }: PreparedO
   } else if (plan.steps.length > 0) {
     await requireConfirmation(`\nApply this plan to stack "${stack}" in context ${context}?`, input);
   }
+  assertNotStopped(stack, options.signal);
+  // The engine reads the files again, so an edit or a `git pull` during the question could delete records unasked.
+  if (snapshotSettings(stack, options) !== previewedSettings) throw new NotApprovedError(stack, ["settings"], plan);
   return plan;
 }
 
@@ -93,6 +111,7 @@ async function confirmAndDeploy(input: UpInput, prepared: PreparedOperation, onS
           approved,
           dataLoss: allowsReplacement(input) ? "allow" : "refuse",
           checkPlan: (plan) => {
+            assertNotStopped(stack, prepared.options.signal);
             assertDataLossAllowed(plan, input);
           },
         };

@@ -18,6 +18,7 @@ import { resolveLocalCluster } from "./cluster.ts";
 import { overrideContext } from "./contextOverride.ts";
 import { type ClusterFlags, formatClusterFlags, selectCluster } from "./flags.ts";
 import { describeStateBackend, findStateBackend, folderHoldsStack } from "./stateBackend.ts";
+import { type ClusterSettings, readStoredCluster } from "./storedCluster.ts";
 import { describeContext, printTargetLine } from "./targetLine.ts";
 
 export interface EngineTarget {
@@ -68,24 +69,36 @@ async function importEscKubeconfig(stack: string): Promise<boolean> {
 function selectClusterByFlags(
   stack: string,
   flags: ClusterFlags,
-  settings: Settings | undefined,
+  configured: ClusterSettings | undefined,
   isSetByEsc: boolean,
 ): EngineOptions {
-  const access = selectCluster(flags, settings?.kubernetes);
+  const access = selectCluster(flags, configured);
   // The engine would ignore $KUBECONFIG in these cases, and deploy to a cluster that the flags do not select.
-  const fixedBy = isSetByEsc ? "its ESC environment" : settings?.kubernetes.kubeconfig && "kubernetes.kubeconfig";
+  const fixedBy = isSetByEsc ? "its ESC environment" : configured?.kubeconfig && "kubernetes.kubeconfig";
   if (fixedBy)
     throw new UsageError(
       `the kubeconfig of stack "${stack}" is set by ${fixedBy}, which ${formatClusterFlags(flags)} cannot override. ` +
         "Run the command without the option. To choose a context, set kubernetes.context in the stack file.",
     );
-  const KUBECONFIG = overrideContext(access, settings?.kubernetes.context ?? null);
+  const KUBECONFIG = overrideContext(access, configured?.context ?? null);
   return { env: { KUBECONFIG }, target: formatClusterFlags(flags) };
 }
 
-interface EngineTargetFlags extends ClusterFlags {
+/** A refresh against the wrong cluster would remove every resource from the state, and asks no question. */
+function assertContextIsDeployed(stack: string, pinned: string | null | undefined, access: KubeconfigSource): void {
+  const context = describeContext(access);
+  if (!pinned || pinned === context) return;
+  throw new UsageError(
+    `the stack file names the context ${pinned}, but that has not been deployed, so the state of stack "${stack}" selects ${context}. ` +
+      `Choose one, for example with --context ${pinned}.`,
+  );
+}
+
+export interface EngineTargetFlags extends ClusterFlags {
   /** Set by a command that starts no pods, so that it neither prepares the local cluster nor waits for a `start`. */
   readonly readsOnly?: boolean;
+  /** Set by a command that reaches the cluster through the provider in the state, without running the program. */
+  readonly usesStoredProvider?: boolean;
 }
 
 /** @param isAnnounced whether the command has already printed its target */
@@ -121,10 +134,15 @@ export async function resolveEngineTarget(
     }
   }
   const isSetByEsc = await importEscKubeconfig(stack);
-  const access = selectCluster(flags, settings?.kubernetes);
+  const stored = flags.usesStoredProvider ? await readStoredCluster(stack) : undefined;
+  const configured = stored ?? settings?.kubernetes;
+  const access = selectCluster(flags, configured);
   const hasFlags = formatClusterFlags(flags) !== "";
+  // If the kubeconfig is fixed, --context is refused, so only the target line can tell the user.
+  if (stored && !hasFlags && !flags.isReleasedForm && !isSetByEsc && !stored.kubeconfig)
+    assertContextIsDeployed(stack, settings?.kubernetes.context, access);
   // Reports a misspelt context before it is announced.
   if (hasFlags) loadKubeconfig(access);
-  const engine = hasFlags ? selectClusterByFlags(stack, flags, settings, isSetByEsc) : {};
+  const engine = hasFlags ? selectClusterByFlags(stack, flags, configured, isSetByEsc) : {};
   return { engine, context: announce(access, describeStateBackend(findStateBackend())) };
 }

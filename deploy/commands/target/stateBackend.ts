@@ -21,7 +21,7 @@ export function findStateBackend(env: NodeJS.ProcessEnv = process.env, project =
     env["PULUMI_BACKEND_URL"] ||
     readField(join(project, "Pulumi.yaml"), ({ backend }: { backend?: { url?: string } }) => backend?.url) ||
     readField(join(home, "credentials.json"), ({ current }: { current?: string }) => current) ||
-    (env["PULUMI_ACCESS_TOKEN"] ? "https://api.pulumi.com" : undefined)
+    (env["PULUMI_ACCESS_TOKEN"] ? env["PULUMI_API"] || "https://api.pulumi.com" : undefined)
   );
 }
 

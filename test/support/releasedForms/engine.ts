@@ -20,6 +20,10 @@ export interface EngineScenario {
   /** What the engine plans for the brokers' StatefulSet. Defaults to `update`. */
   readonly step?: "same" | "update" | "replace";
   readonly failure?: "missing" | "noStack" | "locked" | "resource";
+  /** The provider's context in the state of a deployed stack. Null means that it uses the current context. */
+  readonly storedContext?: string | null;
+  /** Is called when a preview has made its plan. */
+  readonly afterPreview?: () => void;
 }
 
 interface OperationOptions {
@@ -53,14 +57,14 @@ function describeState({ PULUMI_BACKEND_URL: backend = "login" }: NodeJS.Process
   return backend.includes("/kind/") ? "local" : "start";
 }
 
-function describeTarget(env: NodeJS.ProcessEnv, configFile: string | undefined): string {
-  const [, context] = /context: "?(\w+)/.exec(configFile ? readFileSync(configFile, "utf8") : "") ?? [];
+function describeTarget(env: NodeJS.ProcessEnv, configFile: string | undefined, stored?: string | null): string {
+  const [, context = stored] = /context: "?(\w+)/.exec(configFile ? readFileSync(configFile, "utf8") : "") ?? [];
   const cluster = loadKubeconfig(resolveKubeconfigSource({ context: context ?? null }, env)).getCurrentCluster()?.name;
   return `${cluster}, ${describeState(env)} state`;
 }
 
 function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScenario, record: (effect: string) => void) {
-  const { step: op = "update", failure } = scenario;
+  const { step: op = "update", failure, storedContext, afterPreview } = scenario;
   const type = "kubernetes:apps/v1:StatefulSet";
   const metadata = { op, type, urn: `urn:pulumi:${name}::kafka-platform::${type}::kafka`, provider: "" };
   const operation =
@@ -70,7 +74,11 @@ function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScena
       // This value is in no stack file, so it shows that `--set` has reached the engine.
       const [, heap] = /heap"?: "?(300m)/.exec(configFile ? readFileSync(configFile, "utf8") : "") ?? [];
       const flags = Object.entries({ refresh, expectNoChanges, parallel, heap }).filter(([, value]) => value);
-      record(`${describeTarget(env, configFile)}: ${[verb, name, ...flags.map((flag) => flag.join("="))].join(" ")}`);
+      // Only `preview` and `up` run the program. The other operations configure the provider from the state.
+      const stored = ["preview", "up"].includes(verb) ? undefined : storedContext;
+      record(
+        `${describeTarget(env, configFile, stored)}: ${[verb, name, ...flags.map((flag) => flag.join("="))].join(" ")}`,
+      );
       if (failure === "locked") throw sdkError(ConcurrentUpdateError);
       const emit = (event: object): void => onEvent?.(event as EngineEvent);
       emit({ resourcePreEvent: { metadata } });
@@ -81,6 +89,7 @@ function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScena
         throw new Error("error: update failed");
       }
       emit({ summaryEvent: { resourceChanges: { [op]: 1 } } });
+      if (verb.startsWith("preview")) afterPreview?.();
       return await Promise.resolve({});
     };
   return {
@@ -88,6 +97,11 @@ function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScena
     ...Object.fromEntries(
       ["preview", "up", "refresh", "previewDestroy", "destroy"].map((verb) => [verb, operation(verb)]),
     ),
+    exportStack: () => {
+      const urn = `urn:pulumi:${name}::kafka-platform::pulumi:providers:kubernetes::kubernetes`;
+      const provider = { urn, inputs: { kubeconfig: "", context: storedContext ?? undefined } };
+      return Promise.resolve({ deployment: { resources: storedContext === undefined ? [] : [provider] } });
+    },
     cancel: () => {
       record(`${describeState(env)} state: cancel ${name}`);
       return Promise.resolve();

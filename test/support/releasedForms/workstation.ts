@@ -27,6 +27,8 @@ export interface Scenario extends ClusterScenario, EngineScenario {
   /** What the user types on a terminal. Without it, standard input is not a terminal. */
   readonly answer?: string;
   readonly env?: Readonly<Record<string, string>>;
+  /** Lines to append to Pulumi.shop.yaml. */
+  readonly moreSettings?: string;
 }
 
 export interface WorkstationResult extends CommandResult {
@@ -175,6 +177,7 @@ export class Workstation {
     const folder = mkdtempSync(join(laptop.root, "project-"));
     const files = { ...FILES, "other.yaml": clusters.kubeconfig("other", "second") };
     for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
+    fs.appendFileSync(join(folder, "Pulumi.shop.yaml"), scenario.moreSettings ?? "");
     clusters.scenario = scenario;
     const restoreEnvironment = setEnvironment(scenario.env ?? {});
     const result = await this.runIn(folder, line, scenario).finally(restoreEnvironment);

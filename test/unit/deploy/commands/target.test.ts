@@ -52,6 +52,8 @@ describe("the target of a command", () => {
   it("has the state backend that the Pulumi CLI would use", () => {
     const env = { PULUMI_HOME: folder };
     assert.equal(findStateBackend(env, folder), undefined);
+    const selfHosted = { ...env, PULUMI_ACCESS_TOKEN: "token", PULUMI_API: "https://pulumi.invalid" };
+    assert.equal(findStateBackend(selfHosted, folder), "https://pulumi.invalid");
     writeFileSync(join(folder, "credentials.json"), '{ "current": "s3://login" }');
     assert.equal(findStateBackend(env, folder), "s3://login");
     writeFileSync(join(folder, "Pulumi.yaml"), "backend: { url: s3://project }");
