@@ -9,7 +9,7 @@ import {
   readProcedureStatuses,
   selectNextStep,
 } from "../../next/statuses.ts";
-import { replaceStackVolumes } from "../../next/volumes.ts";
+import { replaceStackVolumes, type UserPrompts } from "../../next/volumes.ts";
 import { requireConfirmation } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
 import { resolveEngineTarget } from "../target/engine.ts";
@@ -20,6 +20,21 @@ import { deployStack, type UpInput } from "./up.ts";
 interface StepInput extends UpInput {
   readonly back?: boolean;
   readonly to?: SecurityMode;
+}
+
+/** A dry run ends at the question, so its JSON document is printed there, with the lines of the plan. */
+export function createVolumePrompts(input: StepInput, context: string): UserPrompts {
+  const lines: string[] = [];
+  return {
+    say: (text) => {
+      lines.push(...text.split("\n"));
+      printStderr(text);
+    },
+    confirm: () => {
+      if (input.dryRun && input.json) printResult({ stack: input.stack, replaced: [], lines }, "", input);
+      return requireConfirmation(`Replace the brokers' volumes in context ${context}?`, input);
+    },
+  };
 }
 
 async function replaceVolumes(input: StepInput): Promise<void> {
@@ -37,8 +52,7 @@ async function replaceVolumes(input: StepInput): Promise<void> {
     process.removeAllListeners("SIGINT").removeAllListeners("SIGTERM");
     if (wasInterrupted()) throw new Error("The migration was stopped. Run the same command again to continue.");
   };
-  const confirm = () => requireConfirmation(`Replace the brokers' volumes in context ${context}?`, input);
-  const replaced = await replaceStackVolumes(stack, engine, { say: printStderr, confirm }, up);
+  const replaced = await replaceStackVolumes(stack, engine, createVolumePrompts(input, context), up);
   printResult({ stack, replaced }, "The brokers use the volumes that the stack file describes.", input);
 }
 

@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { mock } from "node:test";
+import { DryRunEnd } from "../../../../deploy/commands/confirm.ts";
+import { createVolumePrompts } from "../../../../deploy/commands/engine/steps.ts";
 import { projectPath } from "../../../support/paths.ts";
 import { Workstation } from "../../../support/releasedForms/workstation.ts";
 
@@ -60,6 +63,20 @@ describe("the commands that run the engine", () => {
       const { status, effects } = await workstation.run(`up shop --approved ${fingerprint}`, given);
       assert.deepEqual([status, effects], [130, ["current, login state: preview shop"]]);
     });
+  });
+
+  it("migrate volumes prints its plan as one JSON document in a dry run", async () => {
+    const stdout = mock.method(process.stdout, "write", () => true);
+    const stderr = mock.method(process.stderr, "write", () => true);
+    const { say, confirm } = createVolumePrompts({ stack: "shop", dryRun: true, json: true }, "current");
+    say("These claims are deleted:\n  data-kafka-0");
+    const confirmed = confirm("");
+    for (const stub of [stdout, stderr]) stub.mock.restore();
+    await assert.rejects(confirmed, DryRunEnd);
+    assert.deepEqual(
+      stdout.mock.calls.map((call) => JSON.parse(String(call.arguments[0])) as unknown),
+      [{ stack: "shop", replaced: [], lines: ["These claims are deleted:", "  data-kafka-0"] }],
+    );
   });
 
   it("up does not deploy a stack file that was edited after its preview", async () => {
