@@ -18,7 +18,13 @@ export async function readPodAddresses(core: CoreV1Api, fallback: readonly V1Pod
     );
   // Pods in the host's network share the address of their Kubernetes node.
   const byAddress = new Map(
-    pods.filter(({ spec }) => spec?.hostNetwork !== true).map((pod) => [pod.status?.podIP, pod]),
+    pods
+      .filter(({ spec }) => spec?.hostNetwork !== true)
+      .flatMap((pod) =>
+        [pod.status?.podIP, ...(pod.status?.podIPs ?? []).map(({ ip }) => ip)].map(
+          (address) => [address, pod] as const,
+        ),
+      ),
   );
   return (address, time = Infinity) => {
     const metadata = byAddress.get(address)?.metadata;

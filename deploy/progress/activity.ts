@@ -1,4 +1,5 @@
 /** Works out how far a Job or a rollout has come, from the Job's log or from the workload's pods. */
+import { printable } from "../../kafka/values/messageText.ts";
 import type { Activity } from "../engine/results.ts";
 
 /** The fields of a StatefulSet or Deployment that this file reads. */
@@ -37,7 +38,7 @@ const WAITING = /^waiting for [^:]+/;
  * of context in the progress.
  */
 export function parseJobActivity(log: string): Activity {
-  const line = log.trimEnd().split("\n").at(-1) ?? "";
+  const line = printable(log.trimEnd().split("\n").at(-1) ?? "");
   const [, stage, partitions] = PARTITIONS_MOVED.exec(line) ?? [];
   if (stage !== undefined && partitions !== undefined) return { stage, detail: partitions };
   const [, verb, done, total] = TOPICS_APPLIED.exec(line) ?? [];
