@@ -24,9 +24,9 @@ const READ: Acl = {
   host: "*",
 };
 
-/** Warnings about backups. */
+/** Returns the warnings about backups. Other warnings mention the stack file, Pulumi.backup.yaml. */
 const told = ({ warnings }: OperationResult): string[] =>
-  warnings.map((warning) => warning.text).filter((line) => line.includes("backup"));
+  warnings.map((warning) => warning.text).filter((line) => /(?<!Pulumi\.)backup/.test(line));
 
 describe("backups of a platform on pods", function () {
   this.timeout(1_200_000);
