@@ -58,7 +58,7 @@ describe("the table of components", () => {
 
   it("has every alert in the catalogue, once", async () => {
     const tables = (
-      await exportsOf("components/{*/alerts.ts,monitoring/alerts/{cluster,load,infrastructure}.ts}")
+      await exportsOf("components/{*/alerts.ts,monitoring/alerts/{cluster,load,infrastructure,oldClients}.ts}")
     ).filter(isObject);
     const names = tables.flatMap((table) =>
       Object.keys(table).filter((name) => isObject(table[name]) && "expr" in table[name]),

@@ -92,9 +92,7 @@ describe("deploy: pods that are waited for", () => {
     const status = { conditions: [{ type: "PodScheduled", status: "False", message }] };
     const settings = ["kafka", "kafka-controller", "zookeeper", SHARED_SERVICES.ksqldb.app].map(
       (app) =>
-        /check (\w+)\.storage\.class /.exec(
-          describeUnscheduledPod({ metadata: { labels: { app } }, status }).join(),
-        )?.[1],
+        /(\w+)\.storage\.class\b/.exec(describeUnscheduledPod({ metadata: { labels: { app } }, status }).join())?.[1],
     );
     assert.deepEqual(settings, ["kafka", "controllers", "zookeeper", "ksqldb"]);
   });
