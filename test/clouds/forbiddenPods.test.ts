@@ -22,7 +22,7 @@ describe("a stack with a fixed user id on OpenShift", function () {
     await assert.rejects(stack.up({ admissionGraceSeconds: 1 }), (error) => {
       assert.ok(error instanceof ResourceFailedError, String(error));
       assert.match(error.message, /is forbidden: .*unable to validate against any security context constraint/);
-      assert.match(error.message, /set namespace\.podUser=assigned/);
+      assert.match(error.message, /Set namespace\.podUser=assigned/);
       return true;
     });
     // productionStack.test.ts deploys with the remedy. A second deployment here would double the time of this test.
