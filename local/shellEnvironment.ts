@@ -49,7 +49,10 @@ export async function buildShellEnvironment(
   const kubectl = await tools.kubectl(report).catch(warnAbout("kubectl", "https://kubernetes.io/docs/tasks/tools/"));
   const folders = [
     ...(engine ? [await writePulumiWrapper(cacheFolder(env), engine.pulumi, kubeconfig)] : []),
-    ...(engine?.env["PATH"] ?? env["PATH"] ?? "").split(delimiter),
+    // npx adds these folders only for the command that it runs.
+    ...(engine?.env["PATH"] ?? env["PATH"] ?? "")
+      .split(delimiter)
+      .filter((folder) => !/[/\\](?:_npx[/\\]|node-gyp-bin$)/.test(folder)),
     ...(kubectl === undefined ? [] : [dirname(kubectl)]),
   ];
   return { ...engine?.env, KUBECONFIG: kubeconfig, PATH: [...new Set(folders)].join(delimiter) };

@@ -40,7 +40,7 @@ export const affectedLines = ({ changes, notes }: Affected, colors: Colors = NO_
 
 /** Returns the section for a terminal, with its heading. It has no lines if the plan cannot affect any client. */
 export const formatAffected = (affected: Affected | undefined, colors: Colors = NO_COLORS): string[] =>
-  affected ? [colors.heading(AFFECTED_TITLE), ...affectedLines(affected, colors).map((line) => `  ${line}`)] : [];
+  affected ? [colors.heading(`${AFFECTED_TITLE}:`), ...affectedLines(affected, colors).map((line) => `  ${line}`)] : [];
 
 /** Inside a code span, a name cannot become a link, a mention, an image or HTML. */
 function code(text: string): string {

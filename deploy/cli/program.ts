@@ -99,6 +99,6 @@ export function createProgram(run: CommandRunner): Command {
   return program.addHelpText(
     "after",
     () =>
-      `\n${formatExamples(ROOT_EXAMPLES)}\n\nRun \`${commandLine("help <command>")}\` for a command's options, or \`help exit-codes\` for the exit codes.`,
+      `\n${formatExamples(ROOT_EXAMPLES)}\n\nRun \`${commandLine("help <command>")}\` for a command's options.\nRun \`${commandLine("help exit-codes")}\` for the exit codes.`,
   );
 }

@@ -7,6 +7,7 @@ import { join, relative } from "node:path";
 import { parseDocument } from "yaml";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { CommandInput } from "../cli/definition.ts";
+import { wrapLines } from "../cli/wrapLines.ts";
 import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../engine/programProcess.ts";
 import { MODULE_TYPE_WARNING, setModuleType } from "../init/moduleType.ts";
 import { describeWorkflowsWithoutStack, describeWrittenWorkflows, writeWorkflows } from "../init/writeWorkflows.ts";
@@ -145,5 +146,5 @@ export function runInit(input: InitInput): void {
     ...(notes.length > 0 ? ["", ...notes] : []),
     ...formatNextSteps(stack),
   ];
-  printResult({ stack, files, notes }, lines.join("\n"), input);
+  printResult({ stack, files, notes }, wrapLines(lines.join("\n"), process.stdout), input);
 }

@@ -36,7 +36,7 @@ function selectAccess({ kubeconfig, context, isReleasedForm }: StartInput): Kube
 
 const describeState = (access: KubeconfigSource | undefined): string =>
   access === undefined
-    ? "of the local cluster"
+    ? "local"
     : describeStateBackend(process.env["PULUMI_BACKEND_URL"] || `file://${resolveStateFolder(access, false)}`);
 
 export async function runStart(input: StartInput): Promise<void> {

@@ -1,6 +1,8 @@
 /** Implements `verify`. */
+
 import { colorsFor } from "../cli/colors.ts";
 import { EXIT_CODES } from "../cli/exitCodes.ts";
+import { wrapLines } from "../cli/wrapLines.ts";
 import type { VerificationCheck } from "../cluster/verification/agentLog.ts";
 import { formatVerification, formatVerificationCheck } from "../cluster/verification/format.ts";
 import { verify } from "../cluster/verify.ts";
@@ -15,9 +17,9 @@ export async function runVerify(input: StackInput & OutputFlags): Promise<void> 
   const printed: VerificationCheck[] = [];
   const onUnreadyPod = (check: VerificationCheck): void => {
     printed.push(check);
-    if (!input.json) printStdout(formatVerificationCheck(check, colors));
+    if (!input.json) printStdout(wrapLines(formatVerificationCheck(check, colors), process.stdout));
   };
   const result = await verify(input.stack, { ...engine, flags: engine.target, onUnreadyPod, onProgress: printStderr });
-  printResult(result, formatVerification(result, colors, printed), input);
+  printResult(result, wrapLines(formatVerification(result, colors, printed), process.stdout), input);
   if (!result.healthy) process.exitCode = EXIT_CODES.unhealthy;
 }

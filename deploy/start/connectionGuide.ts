@@ -48,7 +48,9 @@ export function formatConnectionGuide(
       : []),
     `To review and apply your changes to Pulumi.${stack}.yaml:`,
     `  ${commandLine(`up ${stack} ${target}`)}`,
-    ...(isLocal ? ["To delete the cluster and its data:", `  ${commandLine("local down")}`] : []),
+    isLocal ? "To delete this stack, or the local cluster with all its stacks:" : "To delete this stack:",
+    `  ${commandLine(`destroy ${stack} ${target}`)}`,
+    ...(isLocal ? [`  ${commandLine("local down")}`] : []),
     ...fixedSizeWarning(settings),
   ];
   return lines.join("\n");

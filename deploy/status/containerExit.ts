@@ -5,6 +5,8 @@ import type { StatusContext } from "./context.ts";
 
 /** A shell reports a process that received SIGKILL with this code. Such a process cannot log a reason. */
 const KILLED_EXIT_CODE = 137;
+/** A JVM exits with this code after SIGTERM. Its log then ends with an ordinary shutdown. */
+const TERMINATED_EXIT_CODE = 143;
 /** Kafka logs its shutdown after the error, so the error can be far from the end. */
 const LOG_LINES = 300;
 const MAX_LINE_LENGTH = 240;
@@ -23,6 +25,7 @@ export const lastExitOf = ({ state, lastState }: V1ContainerStatus): V1Container
 /** Returns words that follow the container's name, such as `exited with code 1`. */
 export function describeExit({ exitCode, reason }: V1ContainerStateTerminated): string {
   if (reason === "OOMKilled") return "ran out of memory";
+  if (exitCode === TERMINATED_EXIT_CODE) return "was stopped by SIGTERM";
   return exitCode === KILLED_EXIT_CODE ? "was killed" : `exited with code ${exitCode}`;
 }
 
@@ -44,7 +47,7 @@ export async function readCrashCause(
   container: V1ContainerStatus,
 ): Promise<string | undefined> {
   const { exitCode = 0, message = "" } = lastExitOf(container) ?? {};
-  if (exitCode === 0 || exitCode === KILLED_EXIT_CODE) return undefined;
+  if ([0, KILLED_EXIT_CODE, TERMINATED_EXIT_CODE].includes(exitCode)) return undefined;
   const request = { namespace, name: pod, container: container.name, previous: !container.state?.terminated };
   const log = await core.readNamespacedPodLog({ ...request, tailLines: LOG_LINES }).catch(() => "");
   // The kubelet responds with this text and status 200 once it has removed the container.

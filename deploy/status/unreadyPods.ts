@@ -33,7 +33,9 @@ export async function diagnoseUnreadyPod(
     const cause = await readCrashCause(context, name, container);
     // Until a container is restarted, `--previous` refers to the run before, whose log the kubelet has removed.
     const words = `${logs(container.name)}${container.state?.terminated ? "" : " --previous"}`;
-    return diagnosis(state, message, words, cause && `Log: ${cause}`);
+    const exit = lastExitOf(container);
+    const lastExit = state === "crashing" && exit ? `The last time, it ${describeExit(exit)}.` : undefined;
+    return diagnosis(state, message, words, cause === undefined ? lastExit : `Log: ${cause}`);
   };
   const inits = status?.initContainerStatuses ?? [];
   const containers = [...inits, ...(status?.containerStatuses ?? [])];

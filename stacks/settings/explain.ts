@@ -24,7 +24,7 @@ export function explainSettings({ settings, provenance }: LoadedSettings, prefix
 
 const DURATION_PATHS = /(?:^|\.)(?:retention|terminationGrace|startupBudget|rebalance\.timeout)$|\["retention\.ms"\]$/;
 
-const MAX_VALUE_WIDTH = 60;
+const MAX_VALUE_WIDTH = 24;
 
 /** Formats the settings in three columns: path, value and layer. */
 export function formatExplainedSettings(explanations: readonly ExplainedSetting[]): string {

@@ -13,7 +13,7 @@ export const UNKNOWN_TOPIC_RULE_ID = "user-topic-unknown";
 export const TEAM_TOPIC_ACCESS_RULES: Readonly<Record<string, string>> = {
   [TOPIC_NOT_SHARED_RULE_ID]:
     "To read or write another team's topic, a team must list the topic, and the topic's owner must list the team.",
-  [UNKNOWN_TOPIC_RULE_ID]: "A role must only refer to declared topics.",
+  [UNKNOWN_TOPIC_RULE_ID]: "A role must only refer to topics that are declared and not absent.",
 };
 
 const ACCESS_TERMS = {

@@ -205,7 +205,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "user-topic-unknown",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "A role must only refer to declared topics.",
+    summary: "A role must only refer to topics that are declared and not absent.",
     check: unknownTopicFindings,
   },
   {

@@ -70,7 +70,7 @@ export const INSPECT: CommandSection = {
     connections,
     {
       name: "topic",
-      summary: "Show who uses a topic",
+      summary: "Show who uses a topic, and how to delete one",
       details:
         "Topics are declared under `topics.items` in the stack file. To create or change a topic, edit its entry and run `up`. " +
         "To delete a topic, set `state: absent` on its entry and run `up`.",

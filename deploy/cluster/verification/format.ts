@@ -12,7 +12,9 @@ export function formatVerificationCheck(
   colors: Colors = NO_COLORS,
 ): string {
   const label = colors[COLOR_BY_STATE[state]](state) + " ".repeat("FAIL".length - state.length);
-  return `${label}  ${title}: ${state === "ok" ? colors.faint(detail) : detail}`;
+  // A title such as "no offline partition" would otherwise contradict the failure.
+  const expectation = state === "FAIL" && title.startsWith("no ") ? `expected ${title}` : title;
+  return `${label}  ${expectation}: ${state === "ok" ? colors.faint(detail) : detail}`;
 }
 
 /**
@@ -21,10 +23,15 @@ export function formatVerificationCheck(
  * they usually explain the other failures.
  */
 export function formatVerification(
-  { checks, warnings, healthy }: Verification,
+  { checks, warnings: allWarnings, healthy }: Verification,
   colors: Colors = NO_COLORS,
   printed: readonly VerificationCheck[] = [],
 ): string {
+  // The check of an unready pod already reports its containers.
+  const pods = printed.map(({ title }) => title.split(" ")[0]);
+  const warnings = allWarnings.filter(
+    (warning) => !pods.includes(/^Container \S+ of pod \S+\/(\S+) /.exec(warning)?.[1] ?? ""),
+  );
   const remaining = checks.filter((check) => !printed.includes(check));
   const byCause = groupBy(
     remaining.filter(({ state }) => state === "FAIL"),

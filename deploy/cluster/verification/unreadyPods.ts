@@ -1,7 +1,7 @@
 /** Finds the brokers, controllers and ZooKeeper members that are not ready, with the same reasons as `status` gives. */
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { AppLabel } from "../../../components/shared/labels.ts";
-import { pluralize } from "../../../kafka/values/messageText.ts";
+import { pluralize, printable } from "../../../kafka/values/messageText.ts";
 import { ignoreStatus } from "../../../stacks/apiServer/retry.ts";
 import { createStatusContext, type StatusContext, type StatusTarget } from "../../status/context.ts";
 import { readNodes } from "../../status/nodes.ts";
@@ -51,9 +51,10 @@ export async function checkServerPods(
   return { failures: [brokers, ...others].flatMap(({ failures }) => failures), allBrokersDown: brokers.isDown };
 }
 
-function toFailure(pod: string, { message, command }: StatusFinding): VerificationCheck {
+function toFailure(pod: string, { message, detail, command }: StatusFinding): VerificationCheck {
   const next = command?.startsWith("kubectl") ? "See" : "Run";
-  return { title: `${pod} is not ready`, state: "FAIL", detail: command ? `${message}. ${next}: ${command}` : message };
+  const sentences = [message, detail && printable(detail).replace(/\.$/, ""), command && `${next}: ${command}`];
+  return { title: `${pod} is not ready`, state: "FAIL", detail: sentences.filter(Boolean).join(". ") };
 }
 
 function explainMissingPod(

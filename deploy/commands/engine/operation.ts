@@ -1,5 +1,7 @@
 /** What the commands that run the engine share: their options, the plan's text and the live progress. */
+
 import { colorsFor } from "../../cli/colors.ts";
+import { wrapLines } from "../../cli/wrapLines.ts";
 import type { UpOptions } from "../../engine/operations.ts";
 import type { Message, OperationResult } from "../../engine/results.ts";
 import { openStepDurationCache } from "../../engine/stepTimes.ts";
@@ -43,7 +45,7 @@ export async function prepareOperation(
 }
 
 export const formatPlanFor = (stream: NodeJS.WriteStream, plan: OperationResult, { verbose }: OutputFlags): string =>
-  formatDeployPlan(plan, { verbose: verbose ?? false, colors: colorsFor(stream) });
+  wrapLines(formatDeployPlan(plan, { verbose: verbose ?? false, colors: colorsFor(stream) }), stream);
 
 /**
  * Runs one operation and shows its progress on standard error.

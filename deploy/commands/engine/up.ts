@@ -1,5 +1,7 @@
 /** Implements `up`, which shows the plan, asks for confirmation and deploys. */
+import { formatAffected } from "../../affected/format.ts";
 import { colorsFor } from "../../cli/colors.ts";
+import { wrapLines } from "../../cli/wrapLines.ts";
 import {
   findFailingComponents,
   formatComponentProblems,
@@ -60,8 +62,10 @@ async function previewAndConfirm(input: UpInput, { options, context }: PreparedO
   if (dangerous.length > 0 && !allowsReplacement(input)) throw new DataLossError(stack, dangerous);
   if (losses(plan).losesData) {
     // The losses are repeated, because the beginning of a long plan has scrolled out of sight.
-    const warning = ["", `This deletes data in context ${context}.`, ...formatPlanDataLosses(plan, colorsFor(stream))];
-    await confirmDataLoss(stack, warning.join("\n"), input);
+    const colors = colorsFor(stream);
+    const repeated = [...formatPlanDataLosses(plan, colors), ...formatAffected(plan.affected, colors)];
+    const warning = ["", `This deletes data in context ${context}.`, ...repeated].join("\n");
+    await confirmDataLoss(stack, wrapLines(warning, stream), input);
   } else if (plan.steps.length > 0) {
     await requireConfirmation(`\nApply this plan to stack "${stack}" in context ${context}?`, input);
   }
@@ -91,7 +95,8 @@ async function printDeployment(input: UpInput, options: UpOptions, result: UpRes
     ...(input.isReleasedForm || input.verbose
       ? [formatOperationSummary(result), formatStackOutputs(result.outputs)]
       : []),
-    ...formatPlanDataLosses(result, colors),
+    // Somebody who was asked has just read the losses twice.
+    ...(input.isReleasedForm || input.yes || input.approved ? formatPlanDataLosses(result, colors) : []),
     ...(input.isReleasedForm ? [] : [formatDeployClosing(result, colors)]),
   ];
   printResult(

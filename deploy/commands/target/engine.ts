@@ -119,7 +119,7 @@ export async function resolveEngineTarget(
     readYamlFile(PROJECT_ROOT, basename(requireStackFile(stack)));
     let context = "";
     const onCluster = (access: KubeconfigSource): void => {
-      context = announce(access, "of the local cluster");
+      context = announce(access, "local");
     };
     const running = flags.readsOnly ? await resolveLocalCluster() : undefined;
     const engine = await prepareLocalTarget(stack, printStderr, onCluster, running);

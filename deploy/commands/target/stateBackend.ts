@@ -27,7 +27,7 @@ export function findStateBackend(env: NodeJS.ProcessEnv = process.env, project =
 
 /** Omits the URL's credentials and its query, which can also contain secrets. */
 export const describeStateBackend = (url: string | undefined): string =>
-  url?.replace(/\?.*/s, "").replace(/\/\/[^/]*:.*@/s, "//") ?? "(not logged in)";
+  url?.replace(/\?.*/s, "").replace(/\/\/[^/]*:.*@/s, "//") ?? "none (not logged in to Pulumi)";
 
 /** Returns whether the file backend in a folder of `start --kubeconfig` contains a stack. */
 export function folderHoldsStack(folder: string, stack: string): boolean {

@@ -88,7 +88,7 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
           path: userSettingPath(name, "roles"),
           found: "none",
           expected: "at least one role or ACL",
-          remedy: "write roles, such as [{ role: consumer, topics: [orders] }]",
+          remedy: "write roles, such as [{ role: consumer, topics: [<topic>] }]",
         })),
   },
 ];

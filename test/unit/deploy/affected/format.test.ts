@@ -27,7 +27,7 @@ describe("the section on who is affected", () => {
   it("tells nobody apart from unchecked", () => {
     const result = affected(deletion([group("ledger")], false), deletion([]), deletion([], false));
     assert.deepEqual(formatAffected(result), [
-      "Who is affected",
+      "Who is affected:",
       "  Topic orders is deleted:",
       "    group ledger (team billing, ask #billing): 1 active member",
       "    others could not be checked",

@@ -216,7 +216,12 @@ describe("deploy: verify", () => {
     });
 
     for (const [status, reason, see] of [
-      [CRASHED, "container kafka keeps crashing", "logs kafka-0 -c kafka --previous"],
+      // The fake API server returns the same log for every pod.
+      [
+        CRASHED,
+        "container kafka keeps crashing. Log: verify: 0 ok, 0 failed, 0 skipped",
+        "logs kafka-0 -c kafka --previous",
+      ],
       [undefined, "the pod does not exist", "describe statefulset kafka"],
     ] as const) {
       it(`gives the reason "${reason}"`, async () => {
@@ -234,6 +239,17 @@ describe("deploy: verify", () => {
       const lines = formatVerification(result, NO_COLORS, result.checks.slice(0, 1)).split("\n");
       assert.match(lines.at(-2) ?? "", /^warn {2}Network policies are not enforced/);
       assert.equal(lines.at(-1), "verify: 3 ok, 1 failed, 1 warning (kafka-0 is not ready)");
+    });
+
+    it("reports a crash once, and words a failed check as an expectation", () => {
+      const down = { title: "kafka-0 is not ready", state: "FAIL", detail: "it keeps crashing" } as const;
+      const checks = [down, { title: "no offline partition", state: "FAIL", detail: "found 3" } as const];
+      const warnings = ["kafka-0", "kafka-ui-1"].map((pod) => `Container main of pod kafka/${pod} keeps crashing.`);
+      const text = formatVerification({ stack: "dev", healthy: false, lines: [], checks, warnings }, NO_COLORS, [down]);
+      assert.deepEqual(text.split("\n").slice(0, 2), [
+        "warn  Container main of pod kafka/kafka-ui-1 keeps crashing.",
+        "FAIL  expected no offline partition: found 3",
+      ]);
     });
 
     it("misses a broker that was deployed, but not a pod that is being removed", async () => {

@@ -1,0 +1,26 @@
+import assert from "node:assert/strict";
+import { wrapLines } from "../../../../deploy/cli/wrapLines.ts";
+
+describe("wrapLines", () => {
+  const wrap = (text: string) => wrapLines(text, { isTTY: true, columns: 24 }).split("\n");
+
+  it("breaks at spaces, and does not count colours", () => {
+    assert.deepEqual(wrap("  \u001b[31mthe topic orders is deleted\u001b[39m"), [
+      "  \u001b[31mthe topic orders is",
+      "    deleted\u001b[39m",
+    ]);
+  });
+
+  it("keeps a command on one line, below the text after the label", () => {
+    assert.deepEqual(wrap("FAIL  it crashes. See: kubectl logs kafka-0 -c kafka"), [
+      "FAIL  it crashes. See:",
+      "      kubectl logs kafka-0 -c kafka",
+    ]);
+  });
+
+  it("leaves tables and pipes alone", () => {
+    const row = "kafka-0  broker  ready  0  35m  81% of 252 GiB";
+    assert.deepEqual(wrap(row), [row]);
+    assert.equal(wrapLines("one two three", { columns: 5 }), "one two three");
+  });
+});
