@@ -96,7 +96,7 @@ describe("backup and restore on a real broker and S3 server", function () {
     const entries = Object.values(report.manifest.files).map((file) => file.entries);
     assert.deepEqual(entries, [2, 1, 1, 1, 1]);
     const { report: all } = await agent<BackupManifest[]>("backup-list");
-    assert.deepEqual(all, [report.manifest]);
+    assert.deepEqual(all, [{ ...report.manifest, isFromPreviousCluster: false }]);
     assert.deepEqual(await differences(), []);
   });
 

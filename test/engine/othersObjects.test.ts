@@ -30,7 +30,7 @@ describe("a namespace of applications that another platform has made", function 
 
   it("is neither taken over nor written to, and is used as it is under names of its own", async () => {
     await assert.rejects(stack.preview(settings(true)), (error: Error) => {
-      assert.match(error.message, /-owners-shop\.create.*of the platform in namespace first/);
+      assert.match(error.message, /-owners-shop\.create.*\n +Found: .*of the platform in namespace first/);
       assert.match(error.message, /names\.client.*\n +Found: +a ConfigMap kafka-client in \S+-owners-shop/);
       return true;
     });
