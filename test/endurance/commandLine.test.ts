@@ -6,7 +6,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { parse } from "yaml";
+import { parse, parseDocument } from "yaml";
 import { cacheFolder } from "../../local/cache.ts";
 import { ensurePulumiEngine } from "../../local/index.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";
@@ -59,7 +59,7 @@ describe("the command line on a user's own backend and kubeconfig", function () 
       ...(await ensurePulumiEngine({ progress: () => undefined })).env,
       KUBECONFIG: join(folder, "kubeconfig"),
       PULUMI_BACKEND_URL: `file://${folder}`,
-      PULUMI_CONFIG_PASSPHRASE: "test",
+      PULUMI_CONFIG_PASSPHRASE: "a-passphrase",
     };
     execFileSync(process.execPath, ["deploy/command.mjs", "init", STACK], { cwd: PROJECT_ROOT });
     edit((stackFile) => `${stackFile}  kafka-platform:kubernetes: { context: other }\n`);
@@ -103,11 +103,14 @@ describe("the command line on a user's own backend and kubeconfig", function () 
     await run(
       "exec <stack> -- kafka-console-consumer.sh --topic orders --group reports --from-beginning --max-messages 1",
     );
-    edit((stackFile) =>
-      stackFile
-        .replace("{ partitions: 6 }", "{ state: absent }\n      invoices: {}")
-        .replaceAll("[orders]", "[invoices]"),
-    );
+    edit((stackFile) => {
+      const document = parseDocument(stackFile.replaceAll("[orders]", "[invoices]"));
+      document.setIn(["config", "kafka-platform:topics", "items"], {
+        orders: { state: "absent" },
+        invoices: { partitions: 1 },
+      });
+      return document.toString();
+    });
     assert.match((await run("up <stack> --yes", 8)).stderr, /reports[^]*add --allow-data-loss/);
     const { fingerprint } = JSON.parse((await run("preview <stack> --json")).stdout) as { fingerprint: string };
     await run(`up <stack> --approved ${fingerprint}`, 8);
