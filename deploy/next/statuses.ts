@@ -87,11 +87,11 @@ const unappliedStatus = (
         },
 });
 
-/** Returns the command that takes the next step of a procedure, without the program's name. */
-export function formatStepCommand(stack: string, name: string): string {
-  if (name === "upgrade") return `upgrade ${stack}`;
+/** Returns the command that takes the next step of a procedure, and its argument after the stack. */
+export function stepCommandOf(name: string): readonly [command: "upgrade" | "rotate" | "migrate", argument?: string] {
+  if (name === "upgrade") return ["upgrade"];
   const isRotation = name === "ca" || name === "passwords" || name.startsWith("user/");
-  return `${isRotation ? "rotate" : "migrate"} ${stack} ${name}`;
+  return [isRotation ? "rotate" : "migrate", name];
 }
 
 /** Formats the statuses for the terminal, with changes in progress first. */
@@ -132,7 +132,7 @@ export function selectNextStep(
   const unapplied = found.isAhead && step !== undefined ? undefined : statuses.find(({ isAhead }) => isAhead);
   if (unapplied)
     throw new Error(
-      `${unapplied.name}: ${unapplied.now}. Apply it first: ${commandLine(formatStepCommand(stack, unapplied.name))}`,
+      `${unapplied.name}: ${unapplied.now}. Apply it first: ${commandLine(stepCommandOf(unapplied.name).toSpliced(1, 0, stack).join(" "))}`,
     );
   if (step === undefined)
     throw new Error(`There is no step ${back ? "back" : "to take"} for ${name}. Its state is: ${found.now}.`);

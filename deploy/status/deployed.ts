@@ -9,7 +9,7 @@ import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import { defaultEngineEnvironment, type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import { StackNotFoundError } from "../engine/errors.ts";
 import { redactEngineOutput } from "../engine/redact.ts";
-import { type ProcedureStatus, readProcedureStatuses } from "../next/statuses.ts";
+import { type ProcedureStatus, readProcedureStatuses, stepCommandOf } from "../next/statuses.ts";
 import type { StatusContext } from "./context.ts";
 import type { ChangeStatus } from "./report.ts";
 
@@ -66,13 +66,9 @@ export function describeProcedure(
   { name, now, forward }: ProcedureStatus,
   { command }: Pick<StatusContext, "command">,
 ): ChangeStatus {
-  const isRotation = name === "ca" || name === "passwords" || name.startsWith("user/");
-  const [title, nextStep] =
-    name === "upgrade"
-      ? ["Upgrade", command("upgrade")]
-      : isRotation
-        ? [`Rotation of ${name}`, command("rotate", name)]
-        : [`Migration of ${name}`, command("migrate", name)];
+  const [verb, argument] = stepCommandOf(name);
+  const title = { upgrade: "Upgrade", rotate: `Rotation of ${name}`, migrate: `Migration of ${name}` }[verb];
+  const nextStep = command(verb, argument);
   return forward
     ? { kind: "procedure", message: `${title}: ${now}. The next step ${forward.does}.`, command: nextStep }
     : { kind: "procedure", message: `${title}: ${now}.` };
