@@ -162,6 +162,16 @@ export async function isApiServerListening(kubeconfig: string): Promise<boolean>
   });
 }
 
+/** Explains why kind, k3d and minikube provide no cluster. */
+interface NoContainerCluster {
+  /** The reasons with their remedies, for the error if the embedded cluster is not possible either. */
+  readonly problems: readonly string[];
+  /** What to tell the user if the embedded cluster is used instead. */
+  readonly notes: readonly string[];
+}
+
+const EMBEDDED_FALLBACK_NOTE = "Using the embedded cluster, because none of kind, k3d and minikube is ready to use.";
+
 /** A local cluster whose API server responds, but which may not be able to run pods yet. */
 export interface StartingLocalCluster extends LocalCluster {
   readonly ready: Promise<void>;
@@ -188,11 +198,9 @@ export async function ensureLocalCluster(
  * Resumes the kind, k3d or minikube cluster, or creates one with the first tool that succeeds.
  * @returns the cluster, or the reasons why there is none
  */
-async function startContainerCluster(
-  options: ContainerStartOptions,
-): Promise<ContainerCluster | { readonly problems: readonly string[] }> {
+async function startContainerCluster(options: ContainerStartOptions): Promise<ContainerCluster | NoContainerCluster> {
   // An existing embedded cluster stays in use, because it has the user's data.
-  if (findLocalCluster()?.origin === "embedded") return { problems: [] };
+  if (findLocalCluster()?.origin === "embedded") return { problems: [], notes: [] };
   return await withContainerClusterLock(options.progress, () => {
     const existing = findContainerCluster();
     return existing ? resumeContainerCluster(existing, options) : createWithFirstWorkingTool(options);
@@ -201,7 +209,7 @@ async function startContainerCluster(
 
 async function createWithFirstWorkingTool(
   options: ContainerStartOptions,
-): Promise<ContainerCluster | { readonly problems: readonly string[] }> {
+): Promise<ContainerCluster | NoContainerCluster> {
   const { usable, problems } = await surveyContainerTools();
   const failures: string[] = [];
   for (const [index, candidate] of usable.entries()) {
@@ -216,7 +224,9 @@ async function createWithFirstWorkingTool(
       if (!isLast) options.progress(failure.replaceAll("\n", " "));
     }
   }
-  return { problems: [...problems, ...failures] };
+  // A stopped or incomplete Docker is not an error if the embedded cluster works.
+  const notes = problems.length > 0 ? [EMBEDDED_FALLBACK_NOTE] : failures;
+  return { problems: [...problems, ...failures], notes };
 }
 
 /** Starts the local cluster like {@link ensureLocalCluster}, but does not wait for the embedded cluster's node. */
@@ -234,7 +244,7 @@ export async function startLocalCluster(
     return { ...toLocalCluster(container), ready: Promise.resolve() };
   }
   await assertHostSupportsEmbeddedCluster(container.problems);
-  for (const problem of container.problems) progress(problem.replaceAll("\n", " "));
+  for (const note of container.notes) progress(note.replaceAll("\n", " "));
   const expectedDuration = (await loadEmbeddedModule()).describeStartDuration(cacheFolder());
   if (!(await isApiServerListening(embeddedClusterPaths(cacheFolder()).kubeconfig)))
     progress(`embedded: ${expectedDuration}`);
