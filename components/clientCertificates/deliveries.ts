@@ -38,6 +38,9 @@ export interface CertificateDelivery extends UserCertificate {
 export const userCertificateName = (brokers: string, user: string, generation: number): string =>
   `${userSecretName(`${brokers}-user`, user)}-${generation}`;
 
+/** Returns the name of the Secret in which applications get a user's certificate. */
+export const certificateSecretName = (prefix: string, user: string): string => `${userSecretName(prefix, user)}-tls`;
+
 const describeCertificate = (brokers: string, user: string, generation: number): UserCertificate => ({
   user,
   certificate: userCertificateName(brokers, user, generation),
@@ -56,6 +59,6 @@ export const listCertificateDeliveries = ({ names, users }: CertificateUsersView
     const [newest] = openCertificateGenerations(settings);
     const namespaces = [...new Set(settings.namespaces)];
     if (newest === undefined || namespaces.length === 0) return [];
-    const secret = `${userSecretName(names.client, user)}-tls`;
+    const secret = certificateSecretName(names.client, user);
     return [{ ...describeCertificate(names.brokers, user, newest), secret, namespaces }];
   });

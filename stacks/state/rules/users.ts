@@ -3,6 +3,7 @@
  * user is removed with `state: absent`. A user that is only omitted from the settings stays in Kafka.
  */
 
+import { certificateSecretName } from "../../../components/clientCertificates/deliveries.ts";
 import type { Settings, UserSettings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { receivesCredential } from "../../../components/users/rules/secretNamespaces.ts";
@@ -59,6 +60,23 @@ function describeLeftovers(name: string, user: UserSettings): string {
   if (certificatePrincipals(name, user).length === 0) return forPassword;
   const forCertificates = "its certificates lose their ACLs at once";
   return user.password === false ? forCertificates : `${forCertificates}, but ${forPassword}`;
+}
+
+interface SecretOwner {
+  readonly name: string;
+  /** Whether the Secret holds the user's certificate rather than its password. */
+  readonly isCertificate: boolean;
+}
+
+/** Maps the name of each Secret in the client namespaces to its user. */
+function secretOwners(settings: AppliedSettings, prefix: string): Map<string, SecretOwner> {
+  const owners = new Map<string, SecretOwner>();
+  for (const [name, { state, certificate }] of Object.entries(appliedUsers(settings))) {
+    if (state === "absent") continue;
+    owners.set(userSecretName(prefix, name), { name, isCertificate: false });
+    if (certificate) owners.set(certificateSecretName(prefix, name), { name, isCertificate: true });
+  }
+  return owners;
 }
 
 export const USER_CHANGE_RULES: readonly ChangeRule[] = [
@@ -118,27 +136,24 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ALWAYS_ERROR,
     summary: "If a new user's Secret has the same name as an old user's Secret, the old user must be deleted first.",
     check: (previous, next) => {
-      const existsIn = (settings: AppliedSettings) => (name: string) =>
-        (appliedUsers(settings)[name]?.state ?? "absent") !== "absent";
-      const userSecret = (name: string) => userSecretName(next.names.client, name);
-      const removedUsers = Object.keys(appliedUsers(previous))
-        .filter(existsIn(previous))
-        .filter((name) => !existsIn(next)(name));
-      return Object.keys(next.users.items)
-        .filter((name) => existsIn(next)(name) && !existsIn(previous)(name))
-        .flatMap((name) => {
-          const previousOwner = removedUsers.find((other) => userSecret(other) === userSecret(name));
-          if (previousOwner === undefined) return [];
-          return [
-            {
-              message: `User ${name} would take over Secret ${userSecret(name)} from user ${previousOwner}.`,
-              path: userPath(name),
-              found: `a user with the Secret of ${previousOwner}`,
-              expected: `${previousOwner} to be deleted first`,
-              remedy: `set ${userPath(previousOwner, "state")}=absent now, and add ${name} in the next deployment`,
-            },
-          ];
-        });
+      const previousOwners = secretOwners(previous, next.names.client);
+      return [...secretOwners(next, next.names.client)].flatMap(([secret, owner]) => {
+        const former = previousOwners.get(secret);
+        if (former === undefined || former.name === owner.name) return [];
+        const release = former.isCertificate
+          ? `${userPath(former.name, "certificate")}=false`
+          : `${userPath(former.name, "state")}=absent`;
+        const claim = owner.isCertificate ? `give ${owner.name} its certificate` : `add ${owner.name}`;
+        return [
+          {
+            message: `User ${owner.name} would take over Secret ${secret} from user ${former.name}.`,
+            path: userPath(owner.name),
+            found: `a user with the Secret of ${former.name}`,
+            expected: `${former.isCertificate ? "that Secret" : former.name} to be deleted first`,
+            remedy: `set ${release} now, and ${claim} in the next deployment`,
+          },
+        ];
+      });
     },
   },
   {

@@ -6,6 +6,12 @@ const user = (user: NonNullable<NonNullable<NonNullable<SettingsInput["users"]>[
   users: { items: { orders: { acls: [{ operations: ["Read"], resource: "topic", name: "orders" }], ...user } } },
 });
 
+const withCertificateListener = (items: NonNullable<NonNullable<SettingsInput["users"]>["items"]>): SettingsInput => ({
+  security: { mode: "scram-tls" },
+  listeners: { additional: { apps: { type: "internal", port: 9096, clientCa: "platform" } } },
+  users: { items },
+});
+
 export const USERS: ChangeCases = {
   "password-replaced-at-once": [
     {
@@ -47,6 +53,22 @@ export const USERS: ChangeCases = {
       good: { users: { items: { order_service: { state: "absent" } } } },
       at: "users.items.order-service",
       says: "users.items.order_service.state=absent now",
+    },
+    {
+      what: "a certificate whose Secret has the name of a removed user's Secret",
+      from: withCertificateListener({ orders: {}, "orders-tls": {} }),
+      bad: withCertificateListener({ orders: { certificate: true }, "orders-tls": { state: "absent" } }),
+      good: withCertificateListener({ orders: {}, "orders-tls": { state: "absent" } }),
+      at: "users.items.orders",
+      says: "users.items.orders-tls.state=absent now, and give orders its certificate",
+    },
+    {
+      what: "a new user whose Secret has the name of a removed certificate's Secret",
+      from: withCertificateListener({ orders: { certificate: true } }),
+      bad: withCertificateListener({ orders: {}, "orders-tls": {} }),
+      good: withCertificateListener({ orders: {} }),
+      at: "users.items.orders-tls",
+      says: "users.items.orders.certificate=false now, and add orders-tls",
     },
   ],
   "user-left-out": [
