@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
-import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import { defaultKafkaImage, defaultKafkaVersion } from "../../kafka/versions.ts";
+import { ensureLocalCluster } from "../../local/index.ts";
+import { CertificateProducers, type RunningProducer } from "../support/clients/certificateProducers.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { loadRoles, startLoad } from "../support/clients/load.ts";
 import { kafkaTool } from "../support/cluster/kafkaTool.ts";
@@ -171,6 +173,8 @@ for (const version of [defaultKafkaVersion("kraft"), OLDEST_VERSION])
     }
 
     before(async () => {
+      // The local cluster has only the default versions until a stack asks for another.
+      await ensureLocalCluster(() => undefined, { images: [defaultKafkaImage("apache", version)], certManager: true });
       platform = await PlatformUnderTest.open("certificate-refusals", {
         preset: "none",
         deletionProtection: false,
@@ -205,13 +209,37 @@ for (const version of [defaultKafkaVersion("kraft"), OLDEST_VERSION])
 
     itKeepsCertificatesApart("after the sidecar's first reload");
 
-    it("restarts the broker when a certificate of a company's CA is dropped, and then refuses that CA", async () => {
+    describe("when a certificate of a company's CA is dropped", () => {
       const retired = issue(retiredCa, "billing");
-      assert.deepEqual(await staysOpen("partners", retired), [true, true]);
-      const previousPod = (await platform.pods.get(POD)).metadata?.uid;
-      await platform.up(withListeners(companyCa.cert));
-      assert.notEqual((await platform.pods.get(POD)).metadata?.uid, previousPod);
-      assert.deepEqual(await staysOpen("partners", retired), [false, false]);
+      let java: CertificateProducers;
+      let running: RunningProducer;
+      let previousPod: string | undefined;
+
+      before(async () => {
+        java = await CertificateProducers.open(`${podHost()}:${PORTS.partners}`, nodesCa(), TOPIC);
+        java.writeKeyFile(retired);
+        running = java.start();
+        await pollUntil("the Java client writes", 90, async () => running.acknowledged() > 0);
+        java.writeKeyFile(issue(companyCa, "billing"));
+        assert.deepEqual(await staysOpen("partners", retired), [true, true]);
+        previousPod = (await platform.pods.get(POD)).metadata?.uid;
+        await platform.up(withListeners(companyCa.cert));
+      });
+      after(() => java.close());
+
+      // A reload of the trust store would refuse new connections, but let an open connection go on writing.
+      it("restarts the broker, and then refuses that CA", async () => {
+        assert.notEqual((await platform.pods.get(POD)).metadata?.uid, previousPod);
+        assert.deepEqual(await staysOpen("partners", retired), [false, false]);
+      });
+
+      it("cuts off a running Java client although its key file was replaced, and admits a new client", async () => {
+        const acknowledged = running.acknowledged();
+        await pollUntil("the running client is refused", 60, async () => /failed authentication/.test(running.log()));
+        const restarted = java.start();
+        await pollUntil("the new client writes", 90, async () => restarted.acknowledged() > 0);
+        assert.equal(running.acknowledged(), acknowledged);
+      });
     });
 
     itKeepsCertificatesApart("after a restart");

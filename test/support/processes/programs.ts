@@ -30,6 +30,13 @@ export async function pythonPackage(name: string, version: string): Promise<stri
   return folder;
 }
 
+/** Writes a resolv.conf for the cluster's name server to a folder, and returns the arguments of `unshare` that use it. */
+export function unshareArguments(folder: string, command: readonly string[]): string[] {
+  const resolv = join(folder, "resolv.conf");
+  writeFileSync(resolv, `nameserver ${EMBEDDED_NETWORK.node}\n`);
+  return ["--mount", "sh", "-c", 'mount --bind "$0" /etc/resolv.conf && exec "$@"', resolv, ...command];
+}
+
 /**
  * Runs a program that asks the cluster's own name server, by a resolv.conf that it alone sees. One that hangs on a busy machine is run
  * once more.
@@ -42,11 +49,8 @@ export async function withClusterNames(
   env: Readonly<Record<string, string>> = {},
 ): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "names-"));
-  const resolv = join(folder, "resolv.conf");
-  writeFileSync(resolv, `nameserver ${EMBEDDED_NETWORK.node}\n`);
-  const script = 'mount --bind "$0" /etc/resolv.conf && exec "$@"';
   const once = async () => {
-    const { stdout } = await run("unshare", ["--mount", "sh", "-c", script, resolv, command, ...args], {
+    const { stdout } = await run("unshare", unshareArguments(folder, [command, ...args]), {
       timeout: 120_000,
       env: { ...process.env, ...env },
     });

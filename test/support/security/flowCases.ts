@@ -171,6 +171,40 @@ export const FLOW_CASES: readonly FlowCase[] = [
     reach: { ...BROKERS, ...ofParts(), ...WITH_PARTS, "kafka:9092": [...OWN, ...PARTS], "kafka:9093": ["kafka"] },
   },
   {
+    title: "additional listeners, each with its own sources",
+    input: {
+      preset: "none",
+      security: { mode: "scram-tls", networkPolicies: true },
+      controllers: { mode: "combined" },
+      monitoring: { enabled: false },
+      clients: { namespaces: { shop: {}, billing: {} } },
+      listeners: {
+        additional: {
+          apps: { type: "internal", port: 9095 },
+          billing: { type: "internal", port: 9096, namespaces: ["billing"] },
+          closed: { type: "internal", port: 9097, namespaces: [] },
+          office: {
+            type: "loadBalancer",
+            port: 9098,
+            hostTemplate: "b{id}.office.example.com",
+            trafficPolicy: "Local",
+            sourceRanges: ["198.51.100.0/24"],
+          },
+          public: { type: "loadBalancer", port: 9099, hostTemplate: "b{id}.example.com" },
+        },
+      },
+    },
+    reach: {
+      ...BROKERS,
+      "kafka:9092": ["client in shop", "client in billing", "kafka", "kafka-disk-guard", "jobs"],
+      "kafka:9093": ["kafka"],
+      "kafka:9095": ["client in shop", "client in billing"],
+      "kafka:9096": ["client in billing"],
+      "kafka:9098": ["office"],
+      "kafka:9099": [EVERYBODY],
+    },
+  },
+  {
     title: "amazon-api, prod, in the namespace of its applications",
     rows: "R-NET-07",
     input: { preset: "amazon-api", environment: "prod", ...on },
