@@ -11,6 +11,7 @@ import { combineDeferredStrings, deferred, type StringInput } from "../shared/de
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { type CaRotation, generationSuffix, signingCaGeneration, trustedCaGenerations } from "./caRotation.ts";
+import { CERTIFICATE_KEY_SPEC, goDuration } from "./certificateSpec.ts";
 import {
   certManagerObject,
   clusterCaObjects,
@@ -66,19 +67,6 @@ export function nodeCertificateRefs(set: string, prefix: string, choice: IssuerS
     trust: trustConfigMapName(prefix, authority),
   };
 }
-
-const [MINUTE, HOUR] = [60_000, 3_600_000];
-/** Formats milliseconds as cert-manager expects a duration. */
-export const goDuration = (ms: number): string => (ms % HOUR === 0 ? `${ms / HOUR}h` : `${Math.round(ms / MINUTE)}m`);
-
-/**
- * Generates a new key on each renewal and stores it in one file with the certificate. Kafka needs PKCS #8, and our TLS
- * 1.2 cipher suites need ECDSA.
- */
-export const CERTIFICATE_KEY_SPEC = {
-  privateKey: { algorithm: "ECDSA", size: 256, encoding: "PKCS8", rotationPolicy: "Always" },
-  additionalOutputFormats: [{ type: "CombinedPEM" }],
-} as const;
 
 /** The trust store for Java clients that do not support PEM. */
 export interface JavaTrustStoreData {

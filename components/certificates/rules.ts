@@ -6,6 +6,7 @@ import { listAdditionalListeners } from "../../kafka/additionalListeners.ts";
 import { usesTls } from "../../kafka/security/modes.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../rule.ts";
 import type { Settings } from "../settings.ts";
+import { listenerSettingPath } from "../shared/settings/listenerPath.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import type { CaRotation } from "./caRotation.ts";
 import { clientCertificateSettings } from "./clientSettings.ts";
@@ -16,7 +17,7 @@ const CERT_MANAGER_GROUP = "cert-manager.io";
 const CERT_MANAGER_KINDS: readonly string[] = ["Issuer", "ClusterIssuer"];
 const minutes = (ms: number): string => `${Math.floor(ms / MINUTE)}m`;
 
-const additionalIssuerPath = (name: string): string => `listeners.additional.${name}.certificate.issuer`;
+const additionalIssuerPath = (name: string): string => listenerSettingPath({ name }, "certificate", "issuer");
 
 function unknownKind(path: string, issuer: IssuerRef | null): RuleFinding[] {
   if (

@@ -1,9 +1,9 @@
 /** Builds the Certificates of users, which the clients' CA signs in the platform's namespace. */
 import { PLATFORM_CLIENT_CA } from "../../kafka/access/certificatePrincipals.ts";
+import { CERTIFICATE_KEY_SPEC, goDuration } from "../certificates/certificateSpec.ts";
 import { clientCaIssuerRef } from "../certificates/clientCas.ts";
 import { clientCertificateSettings } from "../certificates/clientSettings.ts";
 import { certManagerObject, WAIT_FOR_READY } from "../certificates/clusterCas.ts";
-import { CERTIFICATE_KEY_SPEC, goDuration } from "../certificates/objects.ts";
 import { additionalClientConfigs } from "../clients/additionalListeners.ts";
 import type { PlatformContext } from "../context.ts";
 import type { Settings } from "../settings.ts";

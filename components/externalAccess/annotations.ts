@@ -1,5 +1,5 @@
 /** Lists the annotations of the external Services and routes, and fills in their placeholders. */
-import { listenerPathSegments } from "./externalListeners.ts";
+import { listenerPathSegments } from "../shared/settings/listenerPath.ts";
 import { annotationIdentityKind } from "./providerAnnotations.ts";
 
 type Annotations = Readonly<Record<string, string>>;

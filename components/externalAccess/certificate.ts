@@ -1,8 +1,8 @@
 /** A dedicated certificate for a listener, from an issuer that its clients already trust, such as a public CA. */
 import { listenerCertificateName } from "../../kafka/security/listenerCertificates.ts";
 import { ipVersion } from "../../kafka/values/ipVersion.ts";
+import { CERTIFICATE_KEY_SPEC } from "../certificates/certificateSpec.ts";
 import { certManagerObject, WAIT_FOR_READY } from "../certificates/clusterCas.ts";
-import { CERTIFICATE_KEY_SPEC } from "../certificates/objects.ts";
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { isUnspecifiedAddress } from "./hosts.ts";

@@ -3,7 +3,6 @@
  * objects, rules and checks.
  */
 import { type AdditionalListenersSection, listAdditionalListeners } from "../../kafka/additionalListeners.ts";
-import { formatSettingPath, type SettingPathSegment } from "../shared/settings/path.ts";
 import type { DeepReadonly, SectionSettings } from "../shared/settings/section.ts";
 import type { AdditionalListener } from "./additionalListenerSettings.ts";
 import { externalAccessSettings } from "./settings.ts";
@@ -47,13 +46,3 @@ export function listExternalListeners<Access extends { readonly enabled: boolean
     );
   return externalAccess.enabled ? [externalAccess, ...additional] : additional;
 }
-
-/** Returns the path of a listener's settings. A listener without a name is `externalAccess`. */
-export const listenerPathSegments = ({ name }: Pick<ExternalListener, "name">): string[] =>
-  name === undefined ? ["externalAccess"] : ["listeners", "additional", name];
-
-/** Returns the path of one of a listener's settings as text, such as `listeners.additional.office.port`. */
-export const listenerSettingPath = (
-  listener: Pick<ExternalListener, "name">,
-  ...keys: readonly SettingPathSegment[]
-): string => formatSettingPath([...listenerPathSegments(listener), ...keys]);

@@ -1,11 +1,11 @@
 /** Gives the source's further listeners names and ports that a stack accepts. */
+
+import { RESERVED_PORTS } from "../../components/brokers/rules/listeners.ts";
 import { listenersSettings } from "../../components/brokers/settings.ts";
-import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
 import { externalAccessSettings } from "../../components/externalAccess/settings.ts";
 import type { JsonObject } from "../../components/shared/settings/path.ts";
 import { ADDITIONAL_LISTENER_NAME_PATTERN, RESERVED_LISTENER_NAMES } from "../../kafka/additionalListeners.ts";
 import { LISTENER_SETTING_KEYS } from "../../kafka/listeners.ts";
-import { NODE_METRICS_CONFIG } from "../../kafka/metrics.ts";
 import type { OptionalSetting } from "./source.ts";
 
 /** A listener of the source that uses TLS, with either SCRAM or client certificates. */
@@ -27,9 +27,7 @@ const MAX_LISTENERS = 100;
 const STACK_PORTS = [
   ...LISTENER_SETTING_KEYS.map((key) => listenersSettings.defaults[key].port),
   externalAccessSettings.defaults.port,
-  NODE_METRICS_CONFIG.port,
-  SIDECAR_CONTRACT.port,
-  SIDECAR_CONTRACT.gatePort,
+  ...Object.keys(RESERVED_PORTS).map(Number),
 ];
 
 /** @throws Error if there are far more listeners than any cluster has, because each is compared with all others */

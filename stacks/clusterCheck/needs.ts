@@ -3,10 +3,10 @@
  * adds, so that a stack that runs today is never refused, and an unchanged stack causes no request.
  */
 import type { V1Toleration } from "@kubernetes/client-node";
-import { listenerSettingPath } from "../../components/externalAccess/externalListeners.ts";
 import type { Settings } from "../../components/settings.ts";
 import { filterByKind, listKubernetesObjects, type NamespaceSpec } from "../../components/shared/objects.ts";
 import type { ApiJson } from "../../components/shared/runtime/apiObjects.ts";
+import { listenerSettingPath } from "../../components/shared/settings/listenerPath.ts";
 import { listOwnCertificates } from "../../kafka/security/listenerCertificates.ts";
 import { componentSpecsForSettings } from "../contents.ts";
 import { losesRemoteRecords } from "../state/rules/tieredStorage.ts";

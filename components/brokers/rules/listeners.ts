@@ -2,13 +2,14 @@
 
 import { listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
 import { LISTENER_SETTING_KEYS, type ListenerPorts } from "../../../kafka/listeners.ts";
-import { listenerSettingPath } from "../../externalAccess/externalListeners.ts";
+import { NODE_METRICS_CONFIG } from "../../../kafka/metrics.ts";
 import { ALWAYS_ERROR, type SettingsRule } from "../../rule.ts";
+import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import { SIDECAR_CONTRACT } from "../sidecarContract.ts";
 
 /** Ports that other components use in the same pods or Services. */
-const RESERVED_PORTS: Readonly<Record<number, string>> = {
-  7071: "broker metrics",
+export const RESERVED_PORTS: Readonly<Record<number, string>> = {
+  [NODE_METRICS_CONFIG.port]: "broker metrics",
   [SIDECAR_CONTRACT.port]: "the sidecar",
   [SIDECAR_CONTRACT.gatePort]: "the sidecar's stop gate",
 };

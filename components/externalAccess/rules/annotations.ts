@@ -2,10 +2,11 @@
 
 import { ALWAYS_WARNING, findDuplicateGroups, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
+import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import { formatSettingPath, getAtPath } from "../../shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
 import { listExternalAnnotations } from "../annotations.ts";
-import { type ExternalListener, listenerSettingPath } from "../externalListeners.ts";
+import { type ExternalListener } from "../externalListeners.ts";
 import { isUnspecifiedAddress } from "../hosts.ts";
 import { hasBrokerIdPlaceholder } from "../listener.ts";
 import {

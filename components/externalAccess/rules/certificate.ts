@@ -1,8 +1,8 @@
 /** Rules for a listener's own certificate. It needs TLS, one source, and hosts that a certificate can cover. */
 import { ipVersion } from "../../../kafka/values/ipVersion.ts";
 import { ALWAYS_ERROR, type SettingsRule } from "../../rule.ts";
+import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
-import { listenerSettingPath } from "../externalListeners.ts";
 import { allExternalHosts } from "../listener.ts";
 import {
   accessPath,

@@ -1,9 +1,10 @@
 /** Lists the annotations that each external Service gets, together with the settings that they come from, for rules. */
 
 import { firstNodeId } from "../../../kafka/quorum.ts";
+import { listenerPathSegments } from "../../shared/settings/listenerPath.ts";
 import type { SettingPathSegment } from "../../shared/settings/path.ts";
 import { bootstrapAnnotationValues, brokerAnnotationValues } from "../annotations.ts";
-import { type ExternalListener, listenerPathSegments } from "../externalListeners.ts";
+import { type ExternalListener } from "../externalListeners.ts";
 import { externalBrokerHost } from "../listener.ts";
 
 export interface ServiceAnnotation {

@@ -3,11 +3,11 @@
 import { listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule, type SettingsRuleContext } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
+import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
 import { ADDITIONAL_LISTENER_KEYS_BY_TYPE } from "../additionalListenerSettings.ts";
 import { listExternalAnnotations } from "../annotations.ts";
-import { listenerSettingPath } from "../externalListeners.ts";
 import { isLoadBalancerAnnotation } from "../providerAnnotations.ts";
 import { accessPath } from "./helpers.ts";
 

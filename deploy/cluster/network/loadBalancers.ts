@@ -4,17 +4,14 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { CoreV1Api, CoreV1Event, V1Service } from "@kubernetes/client-node";
-import {
-  type ExternalListener,
-  listExternalListeners,
-  listenerSettingPath,
-} from "../../../components/externalAccess/externalListeners.ts";
+import { type ExternalListener, listExternalListeners } from "../../../components/externalAccess/externalListeners.ts";
 import { listenerServiceName } from "../../../components/externalAccess/listener.ts";
 import {
   hasLoadBalancerAddress,
   loadBalancerTimeoutMs,
 } from "../../../components/externalAccess/loadBalancerStatus.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { ignoreStatus } from "../../../stacks/apiServer/retry.ts";
 

@@ -2,10 +2,10 @@
 import { clientCaPrefix } from "../../../components/certificates/clientCas.ts";
 import { clientCertificateSettings } from "../../../components/certificates/clientSettings.ts";
 import { parseCompanyCa } from "../../../components/certificates/companyCa.ts";
-import { listenerSettingPath } from "../../../components/externalAccess/externalListeners.ts";
 import { sharesNamespaceWithClients } from "../../../components/networkPolicies/policies.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { PLATFORM_CLIENT_CA } from "../../../kafka/access/certificatePrincipals.ts";

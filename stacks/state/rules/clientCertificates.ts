@@ -4,9 +4,9 @@
  */
 import { clientCertificateSettings } from "../../../components/certificates/clientSettings.ts";
 import { shareCaKey } from "../../../components/certificates/companyCa.ts";
-import { listenerSettingPath } from "../../../components/externalAccess/externalListeners.ts";
 import { userSettingPath } from "../../../components/rule.ts";
 import type { Settings, UserSettings } from "../../../components/settings.ts";
+import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import {
   listCertificateSubjects,

@@ -1,15 +1,12 @@
 /** Finds the changes that take an address away from the clients of `externalAccess` or of an additional listener. */
-import {
-  type ExternalListener,
-  listenerPathSegments,
-  listenerSettingPath,
-} from "../../../components/externalAccess/externalListeners.ts";
+import { type ExternalListener } from "../../../components/externalAccess/externalListeners.ts";
 import {
   listOptionalListeners,
   matchListeners,
   type OptionalListener,
 } from "../../../components/externalAccess/rules/helpers.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { listenerPathSegments, listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";

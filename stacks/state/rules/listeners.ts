@@ -3,9 +3,10 @@
  * a while.
  */
 
-import { listExternalListeners, listenerSettingPath } from "../../../components/externalAccess/externalListeners.ts";
+import { listExternalListeners } from "../../../components/externalAccess/externalListeners.ts";
 import { matchListeners } from "../../../components/externalAccess/rules/helpers.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { LISTENER_SETTING_KEYS } from "../../../kafka/listeners.ts";
 import { type AppliedSettings, flattenAppliedSettings } from "../appliedSettings.ts";

@@ -1,9 +1,5 @@
 /** Change rules for the load balancers of external access, whose provider may act on a changed Service by replacing them. */
-import {
-  type ExternalListener,
-  listExternalListeners,
-  listenerSettingPath,
-} from "../../../components/externalAccess/externalListeners.ts";
+import { type ExternalListener, listExternalListeners } from "../../../components/externalAccess/externalListeners.ts";
 import { externalServiceName } from "../../../components/externalAccess/listener.ts";
 import {
   AWS_ANNOTATION_PREFIX,
@@ -15,6 +11,7 @@ import {
   listServiceAnnotations,
 } from "../../../components/externalAccess/rules/serviceAnnotations.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../../components/shared/settings/problem.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";

@@ -5,13 +5,13 @@
 
 import { type CaRotation, nextCaRotationStates } from "../../../components/certificates/caRotation.ts";
 import { clientCertificateSettings } from "../../../components/certificates/clientSettings.ts";
-import { listenerSettingPath } from "../../../components/externalAccess/externalListeners.ts";
 import {
   listOptionalListeners,
   matchListeners,
   type OptionalListener,
 } from "../../../components/externalAccess/rules/helpers.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { nextPasswordRotationSteps } from "../../../kafka/access/platformLogins.ts";
 import { trustsPlatformCa } from "../../../kafka/security/clientCertificateAuth.ts";
