@@ -7,7 +7,7 @@ import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerPathSegments, listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
-import { type ExternalListener } from "../externalListeners.ts";
+import type { ExternalListener } from "../externalListeners.ts";
 import { isUnspecifiedAddress, isValidHost } from "../hosts.ts";
 import { externalBrokerHost, listenerServiceName } from "../listener.ts";
 import { findRepeatsAcrossListeners, firstPerPath, forEachExternalListener, setTextRemedy } from "./helpers.ts";

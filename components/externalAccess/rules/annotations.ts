@@ -6,7 +6,7 @@ import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import { formatSettingPath, getAtPath } from "../../shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
 import { listExternalAnnotations } from "../annotations.ts";
-import { type ExternalListener } from "../externalListeners.ts";
+import type { ExternalListener } from "../externalListeners.ts";
 import { isUnspecifiedAddress } from "../hosts.ts";
 import { hasBrokerIdPlaceholder } from "../listener.ts";
 import {

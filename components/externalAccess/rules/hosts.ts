@@ -5,7 +5,7 @@ import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerPathSegments, listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
-import { type ExternalListener } from "../externalListeners.ts";
+import type { ExternalListener } from "../externalListeners.ts";
 import { extractHost, HOST_KEYS, type HostKey, isValidHost, withIdPlaceholder } from "../hosts.ts";
 import { externalBrokerPort, hasBrokerIdPlaceholder } from "../listener.ts";
 import { accessPath, forEachExternalListener, setTextRemedy } from "./helpers.ts";

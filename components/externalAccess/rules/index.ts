@@ -6,7 +6,7 @@ import type { Settings } from "../../settings.ts";
 import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
 import { listExternalAnnotations } from "../annotations.ts";
-import { type ExternalListener } from "../externalListeners.ts";
+import type { ExternalListener } from "../externalListeners.ts";
 import { externalBrokerPort } from "../listener.ts";
 import { AWS_ANNOTATION_PREFIX } from "../providerAnnotations.ts";
 import { ADDITIONAL_LISTENER_RULES } from "./additionalListeners.ts";

@@ -4,7 +4,7 @@ import { firstNodeId } from "../../../kafka/quorum.ts";
 import { listenerPathSegments } from "../../shared/settings/listenerPath.ts";
 import type { SettingPathSegment } from "../../shared/settings/path.ts";
 import { bootstrapAnnotationValues, brokerAnnotationValues } from "../annotations.ts";
-import { type ExternalListener } from "../externalListeners.ts";
+import type { ExternalListener } from "../externalListeners.ts";
 import { externalBrokerHost } from "../listener.ts";
 
 export interface ServiceAnnotation {

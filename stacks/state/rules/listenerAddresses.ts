@@ -1,5 +1,5 @@
 /** Finds the changes that take an address away from the clients of `externalAccess` or of an additional listener. */
-import { type ExternalListener } from "../../../components/externalAccess/externalListeners.ts";
+import type { ExternalListener } from "../../../components/externalAccess/externalListeners.ts";
 import {
   listOptionalListeners,
   matchListeners,
