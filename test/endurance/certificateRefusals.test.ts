@@ -219,13 +219,15 @@ for (const version of [defaultKafkaVersion("kraft"), OLDEST_VERSION])
         java = await CertificateProducers.open(`${podHost()}:${PORTS.partners}`, nodesCa(), TOPIC);
         java.writeKeyFile(retired);
         running = java.start();
-        await pollUntil("the Java client writes", 90, async () => running.acknowledged() > 0);
+        await pollUntil("the Java client writes", 90, () => Promise.resolve(running.acknowledged() > 0));
         java.writeKeyFile(issue(companyCa, "billing"));
         assert.deepEqual(await staysOpen("partners", retired), [true, true]);
         previousPod = (await platform.pods.get(POD)).metadata?.uid;
         await platform.up(withListeners(companyCa.cert));
       });
-      after(() => java.close());
+      after(() => {
+        java.close();
+      });
 
       // A reload of the trust store would refuse new connections, but let an open connection go on writing.
       it("restarts the broker, and then refuses that CA", async () => {
@@ -235,12 +237,17 @@ for (const version of [defaultKafkaVersion("kraft"), OLDEST_VERSION])
 
       it("cuts off a running Java client although its key file was replaced, and admits a new client", async () => {
         const acknowledged = running.acknowledged();
-        await pollUntil("the running client is refused", 60, async () => /failed authentication/.test(running.log()));
+        await pollUntil("the running client is refused", 60, () =>
+          Promise.resolve(running.log().includes("failed authentication")),
+        );
         const restarted = java.start();
-        await pollUntil("the new client writes", 90, async () => restarted.acknowledged() > 0);
+        await pollUntil("the new client writes", 90, () => Promise.resolve(restarted.acknowledged() > 0));
         assert.equal(running.acknowledged(), acknowledged);
       });
     });
 
-    itKeepsCertificatesApart("after a restart");
+    // Mocha runs the tests of a suite before its inner suites, so these tests need a suite to come after the restart.
+    describe("with the restarted broker", () => {
+      itKeepsCertificatesApart("after a restart");
+    });
   });

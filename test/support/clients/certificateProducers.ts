@@ -40,7 +40,7 @@ export class CertificateProducers {
     writeFileSync(config, properties.join("\n"));
     const home = await ensureKafkaHome(join(folder, "kafka"), console.log);
     return new CertificateProducers(folder, [
-      join(home, "bin/kafka-verifiable-producer.sh"),
+      ...[join(home, "bin/kafka-run-class.sh"), "org.apache.kafka.tools.VerifiableProducer"],
       ...["--bootstrap-server", broker, "--topic", topic, "--producer.config", config],
       ...["--throughput", "2", "--max-messages", String(MAX_RECORDS)],
     ]);
