@@ -221,6 +221,8 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
   const { core, batch } = createKubernetesClient(access, { retryMs, say });
   // Logs use a client without the long retries, because an unreadable log is not worth waiting for.
   const logs = createKubernetesClient(access).core;
+  // Kubernetes deletes a pending pod at the Job's deadline, and the scheduler's reason goes with it.
+  let schedulingProblem: string | undefined;
   try {
     for (;;) {
       const labelSelector = `${RUN_LABEL}=${job}`;
@@ -230,7 +232,10 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
       const phase = status?.phase ?? "";
       const found = await batch.readNamespacedJob({ namespace, name: job });
       const isOver = ["Succeeded", "Failed"].includes(phase) || (found.status?.failed ?? 0) > 0 || isJobFinished(found);
+      if (items[0]) schedulingProblem = findSchedulingProblem(items[0]);
       if (isOver || Date.now() > until) {
+        if (schedulingProblem !== undefined)
+          return { succeeded: false, log: `The pod of Job ${job} could not be scheduled: ${schedulingProblem}` };
         const podLog = items[0] ? await readPodLog(logs, items[0], tailLines) : "its pod is gone, or was never made";
         const exitCode = items[0]?.status?.containerStatuses?.[0]?.state?.terminated?.exitCode;
         const tooLong =
@@ -245,6 +250,12 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
   } catch (error) {
     throw new Error(`${describeApiError(error)}. Job ${job} in namespace ${namespace} may go on.`, { cause: error });
   }
+}
+
+/** Returns the scheduler's reason if it has found no Kubernetes node for the pod. */
+function findSchedulingProblem(pod: V1Pod): string | undefined {
+  const condition = (pod.status?.conditions ?? []).find(({ type }) => type === "PodScheduled");
+  return condition?.status === "False" ? (condition.message ?? "not scheduled") : undefined;
 }
 
 async function readPodLog(core: CoreV1Api, pod: V1Pod, tailLines = 50): Promise<string> {
@@ -271,9 +282,9 @@ export async function describeUnreadyPods(access: KubeconfigSource, namespace: s
   const unready = items.filter((pod) => !isPodReadyOrDone(pod));
   return Promise.all(
     unready.map(async (pod) => {
-      const scheduling = (pod.status?.conditions ?? []).find(({ type }) => type === "PodScheduled");
-      const schedulingProblem = scheduling?.status === "False" ? `${scheduling.message ?? "not scheduled"}\n` : "";
-      return `Pod ${pod.metadata?.name ?? ""} (${pod.status?.phase ?? "unknown"}):\n${schedulingProblem}${await readPodLog(core, pod, 20)}`;
+      const heading = `Pod ${pod.metadata?.name ?? ""} (${pod.status?.phase ?? "unknown"}):`;
+      const lines = [heading, findSchedulingProblem(pod), await readPodLog(core, pod, 20)];
+      return lines.filter((line) => line !== undefined).join("\n");
     }),
   );
 }

@@ -13,6 +13,13 @@ interface FakeJob {
   status: { conditions?: { type: string; status: string; reason?: string }[] };
 }
 
+interface FakePodStatus {
+  readonly phase: string;
+  readonly reason?: string;
+  readonly conditions?: readonly object[];
+  readonly containerStatuses?: readonly object[];
+}
+
 interface LabelledPod {
   readonly metadata?: { readonly labels?: Readonly<Record<string, string>> };
 }
@@ -23,9 +30,7 @@ export interface FakeJobs {
   /** Pods that CronJobs have. */
   readonly scheduled: object[];
   /** What a pod has become; undefined where there is none any more. */
-  pod: (
-    job: string,
-  ) => { readonly phase: string; readonly reason?: string; readonly containerStatuses?: readonly object[] } | undefined;
+  pod: (job: string) => FakePodStatus | undefined;
   /** Pods that no Job has made. */
   readonly others: object[];
   /** Nodes by name. */

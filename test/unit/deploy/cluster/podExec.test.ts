@@ -62,6 +62,20 @@ describe("a pod that a command runs", () => {
     assert.equal(log, "done\nstopped after 1m, the longest that it may take");
   });
 
+  it("reports the scheduler's reason if it found no node, although Kubernetes has deleted it", async () => {
+    const message = "0/1 nodes are available: 1 Insufficient cpu.";
+    const statuses = [{ phase: "Pending", conditions: [{ type: "PodScheduled", status: "False", message }] }];
+    api.pod = () => {
+      const conditions = [{ type: "Failed", status: "True", reason: "DeadlineExceeded" }];
+      if (statuses.length === 0) for (const job of api.jobs) job.status = { conditions };
+      return statuses.shift();
+    };
+    const log = /^The pod of Job kafka-restore-\w+ could not be scheduled: 0\/1 nodes .* Insufficient cpu\.$/;
+    const result = await run();
+    assert.match(result.log, log);
+    assert.deepEqual([result.succeeded, result.tooLong], [false, undefined]);
+  });
+
   it("is not needed to see whether a Secret has a key, which an account that may see none takes for granted", async () => {
     const has = (secret: string, key: string) => hasSecretKey(api, { namespace: "kafka", secret, key });
     api.secrets.set("hook", { url: "aHR0cDov" });
