@@ -10,7 +10,7 @@ const addresses = z.strictObject({
   brokers: z
     .array(z.string())
     .optional()
-    .meta({ description: "Addresses of the brokers' load balancers, by ordinal; default any" }),
+    .meta({ description: "Addresses of the brokers' load balancers, by broker id; default any" }),
 });
 
 const internalKeys = z.strictObject({
@@ -36,7 +36,7 @@ const loadBalancerKeys = z.strictObject({
     description: "Annotations of only the bootstrap Service. They take precedence over `annotations`",
   }),
   brokerAnnotations: shared.brokerAnnotations.optional().meta({
-    description: "Annotations of each broker's Service, by ordinal",
+    description: "Annotations of each broker's Service, by broker id",
   }),
   sourceRanges: shared.sourceRanges.optional().meta({ description: "Allowed client networks, as CIDR; default all" }),
   addresses: addresses.optional().meta({ description: "Addresses to request for the load balancers" }),

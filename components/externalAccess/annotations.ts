@@ -24,8 +24,8 @@ export function listExternalAnnotations(access: AnnotationConfig): AnnotationSet
   return [
     { path: [...listener, "annotations"], annotations: access.annotations },
     { path: [...listener, "bootstrapAnnotations"], annotations: access.bootstrapAnnotations ?? {} },
-    ...(access.brokerAnnotations ?? []).map((annotations, ordinal) => ({
-      path: [...listener, "brokerAnnotations", ordinal],
+    ...(access.brokerAnnotations ?? []).map((annotations, id) => ({
+      path: [...listener, "brokerAnnotations", id],
       annotations,
     })),
   ];
@@ -39,9 +39,9 @@ const replaceId = (value: string, id: string): string => value.replaceAll(ID_PLA
 /** Returns the annotations of one broker's Service or route. */
 export function brokerAnnotationValues(
   access: AnnotationConfig,
-  broker: { readonly ordinal: number; readonly id: number; readonly host: string },
+  broker: { readonly id: number; readonly host: string },
 ): Record<string, string> {
-  const configured = Object.entries({ ...access.annotations, ...access.brokerAnnotations?.[broker.ordinal] });
+  const configured = Object.entries({ ...access.annotations, ...access.brokerAnnotations?.[broker.id] });
   return Object.fromEntries(
     configured.map(([key, value]) => [key, replaceId(value, String(broker.id)).replaceAll("{host}", broker.host)]),
   );

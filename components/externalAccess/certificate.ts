@@ -6,7 +6,7 @@ import { certManagerObject, WAIT_FOR_READY } from "../certificates/clusterCas.ts
 import type { Labels } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { isUnspecifiedAddress } from "./hosts.ts";
-import { allExternalHosts } from "./listener.ts";
+import { allExternalHosts, type BrokerIdsOrCount } from "./listener.ts";
 import type { ExternalAccessConfig } from "./objects.ts";
 
 /** The subset of {@link Settings} that determines the certificate. `externalAccess` may be any external listener. */
@@ -30,10 +30,10 @@ export const externalCertificateName = ({ externalAccess: listener, names }: Inp
  */
 export function nodeCertificateExternalHosts(
   access: ExternalAccessConfig,
-  replicas: number,
+  brokers: BrokerIdsOrCount,
   hasExistingIssuer: boolean,
 ): string[] {
-  const hosts = allExternalHosts(access, replicas);
+  const hosts = allExternalHosts(access, brokers);
   const address = access.addresses.bootstrap ?? "";
   if (ipVersion(address) === 0 || isUnspecifiedAddress(address)) return hosts;
   const isServed = access.enabled && access.type === "loadBalancer" && !access.certificate;
@@ -45,22 +45,22 @@ export function nodeCertificateExternalHosts(
 export const toWildcardHost = (host: string): string => host.replace(/^[^.]*/, "*");
 
 /** Omits hosts that the brokers' wildcard covers, because Let's Encrypt rejects an order that contains both. */
-function dnsNames(access: ExternalAccessConfig, replicas: number): string[] {
-  const hosts = allExternalHosts(access, replicas).map((host) => host.toLowerCase());
+function dnsNames(access: ExternalAccessConfig, brokers: BrokerIdsOrCount): string[] {
+  const hosts = allExternalHosts(access, brokers).map((host) => host.toLowerCase());
   const wildcard = access.certificate?.wildcard === true ? toWildcardHost(hosts[0] ?? "") : undefined;
   return [...new Set(hosts.map((host) => (toWildcardHost(host) === wildcard ? wildcard : host)))];
 }
 
 /**
  * Returns the Certificate of an external listener, if it has an issuer.
- * @param replicas the number of brokers that serve clients during this deployment
+ * @param brokers the brokers that serve clients during this deployment
  */
-export function externalCertificateObjects(input: Input, replicas: number, labels: Labels): PlatformObject[] {
+export function externalCertificateObjects(input: Input, brokers: BrokerIdsOrCount, labels: Labels): PlatformObject[] {
   const { externalAccess: listener, names } = input;
   if (!listener.enabled) return [];
   return listenerCertificateObjects(listener, {
     brokers: names.brokers,
-    dnsNames: dnsNames(listener, replicas),
+    dnsNames: dnsNames(listener, brokers),
     labels,
   });
 }

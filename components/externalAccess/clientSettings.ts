@@ -1,7 +1,6 @@
 /** The configuration that an external client needs in addition to its credentials. */
 import type { KafkaProperty } from "../../kafka/properties.ts";
-import { firstNodeId } from "../../kafka/quorum.ts";
-import { externalBrokerAddresses, externalBrokerPort } from "./listener.ts";
+import { type BrokerIdsOrCount, externalBrokerAddresses, externalBrokerPort } from "./listener.ts";
 import type { ExternalAccessConfig } from "./objects.ts";
 
 export interface ExternalClientConfig {
@@ -35,15 +34,17 @@ const FAILOVER_PROPERTIES: readonly KafkaProperty[] = [
 ];
 
 /** Returns the configuration for external clients, or undefined if external access is disabled. */
-export function externalClientConfig(access: ExternalAccessConfig, replicas: number): ExternalClientConfig | undefined {
+export function externalClientConfig(
+  access: ExternalAccessConfig,
+  brokers: BrokerIdsOrCount,
+): ExternalClientConfig | undefined {
   if (!access.enabled) return undefined;
   const { sharedHost = null, certificate = null } = access;
   const host = sharedHost ?? access.bootstrapHost;
   // The port is null if Kubernetes chooses it.
   const port = access.type === "nodePort" ? access.nodePorts.bootstrap : externalBrokerPort(access, 0);
-  const brokers = externalBrokerAddresses(access, replicas, firstNodeId("brokers"));
   return {
-    bootstrap: host === null || port === null ? brokers : `${host}:${port}`,
+    bootstrap: host === null || port === null ? externalBrokerAddresses(access, brokers) : `${host}:${port}`,
     properties: [IDLE_TIMEOUT, ...(sharedHost === null ? [] : FAILOVER_PROPERTIES)],
     trustsClusterCa: certificate === null,
   };

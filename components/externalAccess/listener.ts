@@ -5,7 +5,6 @@
  */
 
 import { POD_CONFIG_PLACEHOLDERS } from "../../kafka/listeners.ts";
-import { firstNodeId } from "../../kafka/quorum.ts";
 import type { ExternalAccessSettings } from "../shared/ports.ts";
 
 export type { ExternalAccessSettings };
@@ -15,25 +14,24 @@ const ID_PLACEHOLDER = "{id}";
 /** Returns whether the template gives each broker a different host. */
 export const hasBrokerIdPlaceholder = (template: string): boolean => template.includes(ID_PLACEHOLDER);
 
-/**
- * Returns the host that a broker advertises.
- * @param nodeIdBase the node id of the pod with ordinal 0
- */
-export const externalBrokerHost = (access: ExternalAccessSettings, ordinal: number, nodeIdBase: number): string =>
-  access.hostTemplate?.replaceAll(ID_PLACEHOLDER, String(nodeIdBase + ordinal)) ??
-  access.addresses.brokers[ordinal] ??
-  "";
+/** The ids of some brokers. A number stands for that many brokers with ids from 0, as in a stack without pools. */
+export type BrokerIdsOrCount = number | readonly number[];
+
+export const toBrokerIds = (brokers: BrokerIdsOrCount): readonly number[] =>
+  typeof brokers === "number" ? Array.from({ length: brokers }, (_, id) => id) : brokers;
+
+/** Returns the host that a broker advertises. */
+export const externalBrokerHost = (access: ExternalAccessSettings, id: number): string =>
+  access.hostTemplate?.replaceAll(ID_PLACEHOLDER, String(id)) ?? access.addresses.brokers[id] ?? "";
 
 /** Returns every host that an external certificate must cover: the broker hosts, followed by the bootstrap hosts. */
 export function allExternalHosts(
   access: ExternalAccessSettings & { readonly bootstrapHost: string | null; readonly sharedHost?: string | null },
-  replicas: number,
+  brokers: BrokerIdsOrCount,
 ): string[] {
   if (!access.enabled) return [];
-  const brokers = Array.from({ length: replicas }, (_, ordinal) =>
-    externalBrokerHost(access, ordinal, firstNodeId("brokers")),
-  );
-  return [...brokers, access.bootstrapHost ?? "", access.sharedHost ?? ""].filter((host) => host !== "");
+  const brokerHosts = toBrokerIds(brokers).map((id) => externalBrokerHost(access, id));
+  return [...brokerHosts, access.bootstrapHost ?? "", access.sharedHost ?? ""].filter((host) => host !== "");
 }
 
 /**
@@ -42,23 +40,20 @@ export function allExternalHosts(
 export const externalHostPlaceholder = ({ hostTemplate }: ExternalAccessSettings): string =>
   hostTemplate?.replaceAll(ID_PLACEHOLDER, POD_CONFIG_PLACEHOLDERS.nodeId) ?? POD_CONFIG_PLACEHOLDERS.externalHost;
 
-/**
- * Returns the port that a broker advertises to external clients.
- * @param ordinal the ordinal of the broker's pod
- */
-export function externalBrokerPort(access: ExternalAccessSettings, ordinal: number): number {
-  return access.type === "nodePort" ? (access.nodePorts.first ?? 0) + ordinal : (access.advertisedPort ?? access.port);
+/** Returns the port that a broker advertises to external clients. */
+export function externalBrokerPort(access: ExternalAccessSettings, id: number): number {
+  return access.type === "nodePort" ? (access.nodePorts.first ?? 0) + id : (access.advertisedPort ?? access.port);
 }
 
-/**
- * Returns the comma-separated external `host:port` addresses of all brokers.
- * @param nodeIdBase the node id of the pod with ordinal 0
- */
-export function externalBrokerAddresses(access: ExternalAccessSettings, replicas: number, nodeIdBase: number): string {
-  return Array.from(
-    { length: replicas },
-    (_, ordinal) => `${externalBrokerHost(access, ordinal, nodeIdBase)}:${externalBrokerPort(access, ordinal)}`,
-  ).join(",");
+/** Returns the comma-separated external `host:port` addresses of the brokers. */
+export function externalBrokerAddresses(
+  access: ExternalAccessSettings,
+  brokers: BrokerIdsOrCount,
+  nodeIdBase = 0,
+): string {
+  return toBrokerIds(brokers)
+    .map((id) => `${externalBrokerHost(access, nodeIdBase + id)}:${externalBrokerPort(access, id)}`)
+    .join(",");
 }
 
 /** Returns whether a gateway is configured. Its routes may exist alongside load balancers, to prepare a switch. */

@@ -37,11 +37,11 @@ export interface ExternalAccessConfig extends ExternalAccessSettings {
   readonly annotations: Readonly<Record<string, string>>;
   /** Additional annotations for the bootstrap Service or route. They take precedence over `annotations`. */
   readonly bootstrapAnnotations?: Readonly<Record<string, string>>;
-  /** Additional annotations for each broker's Service or route, by ordinal. They take precedence over `annotations`. */
+  /** Additional annotations for each broker's Service or route, by broker id. They take precedence over `annotations`. */
   readonly brokerAnnotations?: readonly Readonly<Record<string, string>>[];
   /** The CIDR ranges that load balancers admit. An empty list admits all addresses. */
   readonly sourceRanges: readonly string[];
-  /** The addresses to request from the load balancer provider. Broker addresses are listed by ordinal. */
+  /** The addresses to request from the load balancer provider. Broker addresses are listed by broker id. */
   readonly addresses: { readonly bootstrap: string | null; readonly brokers: readonly string[] };
   /**
    * `Local` preserves the client's address and saves a hop, but the load balancer must check which Kubernetes nodes run
@@ -52,10 +52,9 @@ export interface ExternalAccessConfig extends ExternalAccessSettings {
 
 export interface ExternalServiceArgs {
   readonly labels: Labels;
-  /** The name of the bootstrap Service. `pods` lists the broker pods by ordinal. */
+  /** The name of the bootstrap Service. */
   readonly bootstrap: string;
-  readonly pods: readonly string[];
-  readonly nodeIdBase: number;
+  readonly brokers: readonly { readonly id: number; readonly pod: string }[];
   /** Selects every broker. */
   readonly selector: Readonly<Record<string, string>>;
 }
@@ -75,7 +74,16 @@ interface ServiceTarget {
   readonly whenReadyOnly: boolean;
 }
 
-export function externalAccessObjects(access: ExternalAccessConfig, args: ExternalServiceArgs): PlatformObject[] {
+type ArgsByOrdinal = Omit<ExternalServiceArgs, "brokers"> & {
+  readonly pods: readonly string[];
+  readonly nodeIdBase: number;
+};
+
+export function externalAccessObjects(
+  access: ExternalAccessConfig,
+  args: ExternalServiceArgs | ArgsByOrdinal,
+): PlatformObject[] {
+  const brokers = "brokers" in args ? args.brokers : args.pods.map((pod, id) => ({ id, pod }));
   const { gateway } = access;
   const idPrefix = access.name === undefined ? "external" : `external-${access.name}`;
   const bootstrap: ServiceTarget = {
@@ -90,15 +98,15 @@ export function externalAccessObjects(access: ExternalAccessConfig, args: Extern
   };
   const targets: ServiceTarget[] = [
     bootstrap,
-    ...args.pods.map((pod, ordinal) => {
-      const host = externalBrokerHost(access, ordinal, args.nodeIdBase);
+    ...brokers.map(({ id, pod }) => {
+      const host = externalBrokerHost(access, id);
       return {
-        suffix: `${idPrefix}-broker-${ordinal}`,
+        suffix: `${idPrefix}-broker-${id}`,
         service: listenerServiceName(access, pod),
         host,
-        address: access.addresses.brokers[ordinal] ?? null,
-        annotations: brokerAnnotationValues(access, { ordinal, id: args.nodeIdBase + ordinal, host }),
-        nodePort: access.type === "nodePort" ? externalBrokerPort(access, ordinal) : null,
+        address: access.addresses.brokers[id] ?? null,
+        annotations: brokerAnnotationValues(access, { id, host }),
+        nodePort: access.type === "nodePort" ? externalBrokerPort(access, id) : null,
         selector: { "statefulset.kubernetes.io/pod-name": pod },
         whenReadyOnly: false,
       };

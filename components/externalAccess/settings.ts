@@ -95,14 +95,14 @@ export const LOAD_BALANCER_KEYS = {
     description: "Annotations of only the bootstrap Service or route. They take precedence over `annotations`",
   }),
   brokerAnnotations: z.array(z.record(z.string(), z.string())).meta({
-    description: "Annotations of each broker's Service or route, by ordinal, e.g. for Elastic IPs; empty for none",
+    description: "Annotations of each broker's Service or route, by broker id, e.g. for Elastic IPs; empty for none",
   }),
   sourceRanges: z.array(z.string()).meta({ description: "Allowed client networks, as CIDR; empty for all" }),
   addresses: z.strictObject({
     bootstrap: z.string().nullable().meta({ description: "Address of the bootstrap load balancer; null for any" }),
     brokers: z
       .array(z.string())
-      .meta({ description: "Addresses of the brokers' load balancers, by ordinal; empty for any" }),
+      .meta({ description: "Addresses of the brokers' load balancers, by broker id; empty for any" }),
   }),
   addressTimeout: durationSchema.nullable().meta({
     description: "How long a deployment waits for the address of a new load balancer; null to ignore their status",

@@ -56,7 +56,8 @@ describe("load balancers on an imitated EKS", function () {
     await cloud.createNamespace(namespace, "tenant");
     const { externalAccess, names } = checksFor().settings;
     const pods = ["kafka-0", "kafka-1", "kafka-2"];
-    const args = { labels: {}, bootstrap: names.bootstrap, pods, nodeIdBase: 0, selector: { app: "kafka" } };
+    const brokers = pods.map((pod, id) => ({ id, pod }));
+    const args = { labels: {}, bootstrap: names.bootstrap, brokers, selector: { app: "kafka" } };
     for (const { name, body } of filterByKind(externalAccessObjects(externalAccess, args), "Service"))
       await cloud.api.apply({ ...body, apiVersion: "v1", kind: "Service", metadata: { name, namespace } });
   });

@@ -1,7 +1,6 @@
 /** Rules for what additional listeners require of a stack, and for what two listeners must not share. */
 import { listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
 import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
-import { firstNodeId } from "../../../kafka/quorum.ts";
 import { ipVersion } from "../../../kafka/values/ipVersion.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
@@ -63,7 +62,7 @@ function longNameFindings(listener: ExternalListener, settings: Settings): RuleF
 function listHosts(listener: ExternalListener, replicas: number) {
   const brokers = Array.from({ length: replicas }, (_, ordinal) => ({
     key: "hostTemplate" as const,
-    host: externalBrokerHost(listener, ordinal, firstNodeId("brokers")),
+    host: externalBrokerHost(listener, ordinal),
   }));
   const others = (["bootstrapHost", "sharedHost"] as const).map((key) => ({ key, host: listener[key] ?? "" }));
   // The rule `external-host-invalid` reports a value that is not a host at all.

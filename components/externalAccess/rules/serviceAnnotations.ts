@@ -1,14 +1,13 @@
 /** Lists the annotations that each external Service gets, together with the settings that they come from, for rules. */
 
-import { firstNodeId } from "../../../kafka/quorum.ts";
 import { listenerPathSegments } from "../../shared/settings/listenerPath.ts";
 import type { SettingPathSegment } from "../../shared/settings/path.ts";
 import { bootstrapAnnotationValues, brokerAnnotationValues } from "../annotations.ts";
 import type { ExternalListener } from "../externalListeners.ts";
-import { externalBrokerHost } from "../listener.ts";
+import { type BrokerIdsOrCount, externalBrokerHost, toBrokerIds } from "../listener.ts";
 
 export interface ServiceAnnotation {
-  /** The ordinal of the Service's broker, or `bootstrap`. */
+  /** The id of the Service's broker, or `bootstrap`. */
   readonly service: number | "bootstrap";
   readonly key: string;
   /** The value with its placeholders filled in. */
@@ -19,7 +18,7 @@ export interface ServiceAnnotation {
   readonly isOwn: boolean;
 }
 
-export function listServiceAnnotations(listener: ExternalListener, replicas: number): ServiceAnnotation[] {
+export function listServiceAnnotations(listener: ExternalListener, brokers: BrokerIdsOrCount): ServiceAnnotation[] {
   const list = (service: ServiceAnnotation["service"], values: Record<string, string>): ServiceAnnotation[] => {
     const [own, ownPath] =
       service === "bootstrap"
@@ -31,12 +30,10 @@ export function listServiceAnnotations(listener: ExternalListener, replicas: num
       return { service, key, value, source, isOwn };
     });
   };
-  const base = firstNodeId("brokers");
-  const brokers = Array.from({ length: replicas }, (_, ordinal) => {
-    const host = externalBrokerHost(listener, ordinal, base);
-    return list(ordinal, brokerAnnotationValues(listener, { ordinal, id: base + ordinal, host }));
-  });
-  return [...list("bootstrap", bootstrapAnnotationValues(listener, listener.bootstrapHost)), ...brokers.flat()];
+  const ofBrokers = toBrokerIds(brokers).flatMap((id) =>
+    list(id, brokerAnnotationValues(listener, { id, host: externalBrokerHost(listener, id) })),
+  );
+  return [...list("bootstrap", bootstrapAnnotationValues(listener, listener.bootstrapHost)), ...ofBrokers];
 }
 
 export const describeService = (service: ServiceAnnotation["service"]): string =>

@@ -11,7 +11,6 @@ import { externalBrokerHost } from "../../../components/externalAccess/listener.
 import type { Settings } from "../../../components/settings.ts";
 import { additionalListenerPortName, listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
 import { listenerPortName, podHostname } from "../../../kafka/listeners.ts";
-import { firstNodeId } from "../../../kafka/quorum.ts";
 import { isPodReadyOrDone } from "../cluster.ts";
 import { openPortForward, type PodPort } from "../direct/portForward.ts";
 
@@ -42,11 +41,9 @@ export function listTlsListeners(settings: Settings): TlsListener[] {
           : additionalListenerPortName(listener.name),
       secret: listener.certificate?.secret,
       hostsOf: (ordinal) =>
-        [
-          externalBrokerHost(listener, ordinal, firstNodeId("brokers")),
-          listener.bootstrapHost,
-          listener.sharedHost,
-        ].filter((host) => host !== null),
+        [externalBrokerHost(listener, ordinal), listener.bootstrapHost, listener.sharedHost].filter(
+          (host) => host !== null,
+        ),
     }),
   );
   const internal = listAdditionalListeners(listeners)

@@ -19,7 +19,8 @@ function valuesOf(key: string, value: string, access: SettingsInput["externalAcc
       ...access,
     },
   });
-  const args = { labels: {}, bootstrap: "kafka", pods: ["kafka-0", "kafka-1"], nodeIdBase: 0, selector: {} };
+  const brokers = [0, 1].map((id) => ({ id, pod: `kafka-${id}` }));
+  const args = { labels: {}, bootstrap: "kafka", brokers, selector: {} };
   return externalAccessObjects(settings.externalAccess, args)
     .filter(({ kind }) => kind === (access.type === "gateway" ? "CustomResource" : "Service"))
     .map((object) => getAtPath(object, ["annotations", key]));
