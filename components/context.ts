@@ -1,5 +1,6 @@
 /** The context from which every component in the table builds its objects. stacks/context.ts creates it. */
 
+import type { BrokerPod } from "../kafka/brokers/ids.ts";
 import type { PlatformCertsAndLogins } from "./access.ts";
 import type { Settings } from "./settings.ts";
 import type { ComponentContext, ComponentPods, InClusterProgramBundles } from "./shared/componentContext.ts";
@@ -21,6 +22,10 @@ export interface RolloutState {
   readonly formerBrokers?: number;
   /** The lowest id of the brokers that the deployment adds, or keeps after an interrupted scale-down. */
   readonly joinedFrom?: number;
+  /** The brokers that the deployment removes, sorted by id. A stack with pools has this instead of `formerBrokers`. */
+  readonly leavingBrokers?: readonly BrokerPod[];
+  /** The ids of the brokers that join. A stack with pools has this instead of `joinedFrom`. */
+  readonly joiningBrokers?: readonly number[];
   /** Set if a single voter had the metadata and other voters are about to join it. */
   readonly growsFromOne?: true;
   /**

@@ -31,7 +31,7 @@ import { namespaceSettings } from "./namespace/settings.ts";
 import { schemaRegistrySettings } from "./schemaRegistry/settings.ts";
 import { defineSettingsSection, type SectionSettings, type SettingsSection } from "./shared/settings/section.ts";
 import { markSharedByNodes } from "./shared/settings/sharedByNodes.ts";
-import { classNameSchema, imageRegistrySchema, labelsSchema } from "./shared/settings/values.ts";
+import { classNameSchema, imageRegistrySchema, labelsSchema, tolerationsSchema } from "./shared/settings/values.ts";
 import { teamsSettings } from "./teams/settings.ts";
 import { tieredStorageSettings } from "./tieredStorage/settings.ts";
 import { topicsSettings } from "./topics/settings.ts";
@@ -93,17 +93,9 @@ const schedulingSettings = defineSettingsSection({
       .enum(["required", "preferred", "none"])
       .meta({ description: "Whether pods of the same role are spread across zones" }),
     nodeSelector: labelsSchema.meta({ description: "Labels that a Kubernetes node must have" }),
-    tolerations: z
-      .array(
-        z.strictObject({
-          key: z.string().optional(),
-          operator: z.enum(["Exists", "Equal"]).optional(),
-          value: z.string().optional(),
-          effect: z.enum(["NoSchedule", "PreferNoSchedule", "NoExecute"]).optional(),
-          tolerationSeconds: z.int().optional(),
-        }),
-      )
-      .meta({ description: "Tolerations of brokers and controllers, in the Kubernetes format" }),
+    tolerations: tolerationsSchema.meta({
+      description: "Tolerations of brokers and controllers, in the Kubernetes format",
+    }),
     priorityClass: classNameSchema
       .nullable()
       .meta({ description: "PriorityClass of brokers and controllers; null for none" }),

@@ -1,10 +1,13 @@
 /** The settings that the brokers and controllers of a cluster share. */
 
+import type { BrokerIdsView } from "../../kafka/brokers/ids.ts";
+import type { PoolOverrides } from "../../kafka/brokers/pools.ts";
 import type { LogLevels } from "../../kafka/logLevels.ts";
 import type { KafkaDistribution } from "../../kafka/versions.ts";
 import type { ClientCertificatesSection } from "../certificates/clientSettings.ts";
 import type { IssuerSettings } from "../certificates/objects.ts";
 import type { ExternalAccessConfig } from "../externalAccess/objects.ts";
+import type { SchedulingSettings } from "../shared/pod.ts";
 import type { NodeStorageSettings } from "../shared/statefulSets.ts";
 import type { TieredStorageSettings } from "../tieredStorage/settings.ts";
 import type { ServerPropertiesInput } from "./config/serverProperties.ts";
@@ -25,6 +28,10 @@ export interface KafkaClusterSpec extends ServerPropertiesInput {
     /** The log levels of brokers and controllers. */
     readonly logLevels?: LogLevels | undefined;
     readonly storage: NodeStorageSettings;
+    /** The pools in addition to the default pool, which `replicas`, `heap` and `storage` describe. */
+    readonly pools?: BrokerIdsView<PoolOverrides<SchedulingSettings>>["kafka"]["pools"];
+    /** The pool that is updated before the others. */
+    readonly restartFirst?: string | undefined;
     readonly terminationGrace: number;
     readonly startupBudget: number;
   };

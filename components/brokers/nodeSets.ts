@@ -1,7 +1,9 @@
 /** Pure functions that derive the arguments of the broker and controller StatefulSets, and the brokers' addresses. */
+
 import { platformSecretNames } from "../../kafka/access/secrets.ts";
+import { listBrokers } from "../../kafka/brokers/brokers.ts";
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
-import { nodeListeners, podHostname, serviceHostname } from "../../kafka/listeners.ts";
+import { nodeListeners, serviceHostname } from "../../kafka/listeners.ts";
 import { firstNodeId, isDynamicQuorum, listQuorumVoters, type QuorumVoter } from "../../kafka/quorum.ts";
 import { trustsCompanyCa } from "../../kafka/security/clientCertificateAuth.ts";
 import { listOwnCertificates } from "../../kafka/security/listenerCertificates.ts";
@@ -148,11 +150,9 @@ const nodeSecrets = (
  * @param port defaults to the port of the active client listener
  */
 export function brokerAddresses(cluster: KafkaClusterSpec, port = cluster.listeners.client.port): string {
-  const { names, namespace, kafka } = cluster;
-  const hosts = Array.from({ length: kafka.replicas }, (_, ordinal) =>
-    podHostname(`${names.brokers}-${ordinal}`, names.headless, namespace),
-  );
-  return hosts.map((host) => `${host}:${port}`).join(",");
+  return listBrokers(cluster)
+    .map(({ host }) => `${host}:${port}`)
+    .join(",");
 }
 
 /**

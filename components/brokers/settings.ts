@@ -1,6 +1,7 @@
 /** The settings of the Kafka nodes: brokers, controllers, the quorum, zones and listeners. */
 
 import * as z from "zod";
+import { countBrokers, hasPools } from "../../kafka/brokers/ids.ts";
 import { TOPIC_COMPRESSION_TYPES } from "../../kafka/compressions.ts";
 import { MIGRATION_PHASES } from "../../kafka/coordination.ts";
 import { kafkaVersionFromImage } from "../../kafka/images.ts";
@@ -12,6 +13,7 @@ import { defineSettingsSection, schemaWithEnabledFlag } from "../shared/settings
 import { markSharedByNodes } from "../shared/settings/sharedByNodes.ts";
 import {
   byteRateSchema,
+  countOrZeroSchema,
   countSchema,
   durationSchema,
   heapSizeSchema,
@@ -24,7 +26,9 @@ import {
   retentionSchema,
   serverTimeoutSchema,
   unprivilegedPortSchema,
+  zoneNameSchema,
 } from "../shared/settings/values.ts";
+import { poolsSchema } from "./poolSettings.ts";
 
 const brokers = z.strictObject({
   version: z
@@ -43,8 +47,14 @@ const brokers = z.strictObject({
   image: imageSchema
     .optional()
     .meta({ description: "Image reference. Default: derived from distribution and version" }),
-  replicas: countSchema.meta({
-    description: "Number of brokers. With combined controllers, this is also the number of voters",
+  replicas: countOrZeroSchema.meta({
+    description:
+      "Number of brokers in the default pool, which may be 0 if other pools have brokers. With combined controllers, this is also the number of voters",
+  }),
+  pools: poolsSchema,
+  restartFirst: z.string().optional().meta({
+    description:
+      "Pool that a deployment restarts before the others. Set it to take back a change that stopped a broker of that pool",
   }),
   heap: heapSizeSchema
     .optional()
@@ -137,8 +147,19 @@ const brokers = z.strictObject({
   ),
 });
 
+/** Reports a stack without brokers. Without pools, `replicas` is an ordinary count that must be at least 1. */
+function checkHasBrokers({ value: kafka, issues }: z.core.ParsePayload<z.output<typeof brokers>>): void {
+  if (kafka.replicas !== 0 || countBrokers({ kafka }) !== 0) return;
+  const found = { path: ["replicas"], input: kafka.replicas };
+  issues.push(
+    hasPools({ kafka })
+      ? { ...found, code: "custom", message: "expected at least 1, because no pool in kafka.pools has brokers" }
+      : { ...found, code: "too_small", origin: "number", minimum: 1, inclusive: true },
+  );
+}
+
 /** The schema of the `kafka` section. If only an image is specified, the version is taken from its tag. */
-export const kafkaSchema = brokers.overwrite((input) => {
+export const kafkaSchema = brokers.check(checkHasBrokers).overwrite((input) => {
   const { image: reference, distribution, version } = input;
   const release = version ?? (reference === undefined ? undefined : kafkaVersionFromImage(reference, distribution));
   return release === undefined ? input : { ...input, version: release };
@@ -205,10 +226,10 @@ export const controllersSettings = defineSettingsSection({
     resources: { requests: { cpu: "250m", memory: "1Gi" }, limits: { memory: "1Gi" } },
     storage: { class: null, data: "10Gi", logs: null },
   },
-  resolve: (values, { kafka: { replicas } }) => ({
-    ...values,
-    replicas: values.replicas ?? (values.mode === "combined" || replicas === 1 ? replicas : 3),
-  }),
+  resolve: (values, stack) => {
+    const count = countBrokers(stack);
+    return { ...values, replicas: values.replicas ?? (values.mode === "combined" || count === 1 ? count : 3) };
+  },
 });
 
 const listener = z.strictObject({ port: unprivilegedPortSchema.meta({ description: "TCP port, 1024 to 65535" }) });
@@ -264,15 +285,11 @@ export const coordinationSettings = defineSettingsSection({
   resolve: (values) => ({ ...values, phase: values.phase ?? values.mode }),
 });
 
-const zoneName = z
-  .string()
-  .regex(/^[A-Za-z0-9._-]+$/, { error: 'expected the name of a zone such as "eu-central-1a"' });
-
 export const rackAwarenessSettings = defineSettingsSection({
   key: "rackAwareness",
   description: "Spreading of replicas across zones with broker.rack",
   schema: schemaWithEnabledFlag({
-    zones: z.array(zoneName).meta({
+    zones: z.array(zoneNameSchema).meta({
       description:
         "Zones that are assigned to the brokers in turn, by ordinal. Use it if pods may not read Kubernetes nodes. If empty, each broker reads the zone of its node",
     }),

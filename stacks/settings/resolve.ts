@@ -11,6 +11,7 @@ import { createTeamOwnerLookup } from "../../components/teams/request/owner.ts";
 import { NO_TEAM_DECLARATIONS, resolveTeams, type TeamDeclarations } from "../../components/teams/resolve.ts";
 import { addTieredStorageProperties } from "../../components/tieredStorage/properties.ts";
 import { resolveUsers } from "../../components/users/resolve.ts";
+import { countBrokers } from "../../kafka/brokers/ids.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { defaultHeapSize } from "../../kafka/sizing.ts";
 import { defaultMinInSyncReplicas, resolveTopicSettings } from "../../kafka/topicSettings.ts";
@@ -85,7 +86,7 @@ function resolveKafka(parsed: ParsedSettings): Settings["kafka"] {
   const { kafka, coordination } = parsed;
   const version = kafka.version ?? defaultKafkaVersion(coordination.mode);
   const knownVersion = findKafkaVersionInfo(version) ? version : defaultKafkaVersion(coordination.mode);
-  const replicationFactor = kafka.replicationFactor ?? Math.min(3, kafka.replicas);
+  const replicationFactor = kafka.replicationFactor ?? Math.min(3, countBrokers(parsed));
   return {
     ...kafka,
     version,

@@ -2,6 +2,7 @@
  * Defines a settings section, which is one top-level key of a stack file with its schema and defaults.
  * components/schema.ts collects the sections.
  */
+import type { BrokerIdsView } from "../../../kafka/brokers/ids.ts";
 import type { ImageRegistrySettingsView } from "./imageRegistry.ts";
 import "./disableZodJit.ts";
 import * as z from "zod";
@@ -21,10 +22,7 @@ export interface SettingsSection<
    */
   readonly defaults: z.input<Schema>;
   /** Fills in derived values. It must not throw, because the rules report invalid settings. */
-  resolve?(
-    value: z.output<Schema>,
-    stack: ImageRegistrySettingsView & { readonly kafka: { readonly replicas: number } },
-  ): Resolved;
+  resolve?(value: z.output<Schema>, stack: ImageRegistrySettingsView & BrokerIdsView): Resolved;
 }
 
 /** Defines a section. It preserves the exact key and types, and type-checks the defaults against the schema. */

@@ -142,6 +142,7 @@ export const propertyMapSchema = z.record(
 
 /** A positive count, up to one million. */
 export const countSchema = z.int().min(1).max(1_000_000);
+export const countOrZeroSchema = z.int().min(0).max(1_000_000);
 
 /**
  * The patterns below match an image reference as containerd parses it: a registry, a lower-case path, and then a tag, a
@@ -213,6 +214,20 @@ export const namespaceNamesSchema = z.array(
 );
 
 export const labelsSchema = z.record(z.string(), z.string());
+
+export const zoneNameSchema = z
+  .string()
+  .regex(/^[A-Za-z0-9._-]+$/, { error: 'expected the name of a zone such as "eu-central-1a"' });
+
+export const tolerationsSchema = z.array(
+  z.strictObject({
+    key: z.string().optional(),
+    operator: z.enum(["Exists", "Equal"]).optional(),
+    value: z.string().optional(),
+    effect: z.enum(["NoSchedule", "PreferNoSchedule", "NoExecute"]).optional(),
+    tolerationSeconds: z.int().optional(),
+  }),
+);
 
 /** A TCP port that an unprivileged process can listen on. */
 export const unprivilegedPortSchema = z.int().min(1024).max(65_535);
