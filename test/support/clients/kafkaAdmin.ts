@@ -131,8 +131,13 @@ export async function untilBrokersKnown(client: KafkaTestClient, count: number, 
 /**
  * Watches how few replicas any partition of the topic comes to have that are in sync and there: a cluster that lost its
  * quorum cannot take a broker that is gone out of the in-sync replicas any more.
+ * @param ids the id of each broker in `client.brokers`, which must list every broker that exists during the watch
  */
-export function watchIsr(client: KafkaTestClient, topic: string): { stop(): Promise<number> } {
+export function watchIsr(
+  client: KafkaTestClient,
+  topic: string,
+  ids: readonly number[] = [...client.brokers.keys()],
+): { stop(): Promise<number> } {
   let [watching, fewest, before] = [true, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY];
   const work = withAdmin({ ...client }, async (admin) => {
     while (watching) {
@@ -141,7 +146,7 @@ export function watchIsr(client: KafkaTestClient, topic: string): { stop(): Prom
         Promise.all(client.brokers.map(acceptsConnections)),
       ]);
       const partitions = found?.topics.get(topic)?.partitions ?? [];
-      const now = Math.min(...partitions.map(({ isr }) => isr.filter((id) => present[id]).length));
+      const now = Math.min(...partitions.map(({ isr }) => isr.filter((id) => present[ids.indexOf(id)]).length));
       // A look takes in two things that change apart, and a busy machine answers late: two in a row have to agree.
       fewest = Math.min(fewest, Math.max(before, now));
       before = now;

@@ -46,9 +46,15 @@ export interface FakeBrokers {
   before: (call: string) => void;
 }
 
-/** @param layout replicas by `topic-partition`; all in sync, led by the first */
-export function fakeBrokers(count: number, layout: Readonly<Record<string, number[]>>): FakeBrokers {
-  const ids = Array.from({ length: count }, (_, id) => id);
+/**
+ * @param brokers the number of brokers, or their ids
+ * @param layout replicas by `topic-partition`; all in sync, led by the first
+ */
+export function fakeBrokers(
+  brokers: number | readonly number[],
+  layout: Readonly<Record<string, number[]>>,
+): FakeBrokers {
+  const ids = typeof brokers === "number" ? Array.from({ length: brokers }, (_, id) => id) : brokers;
   const fake: FakeBrokers = {
     partitions: new Map(
       Object.entries(layout).map(([name, replicas]) => [

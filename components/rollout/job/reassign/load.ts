@@ -7,7 +7,7 @@ import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts"
 import { fetchAvailableOffsetsAtTime, LATEST_TIMESTAMP } from "../../../../kafka/client/offsets.ts";
 import type { BrokerCapacity, PartitionLoad } from "../planner/model.ts";
 import { type ClusterState, formatTopicPartition } from "./state.ts";
-import { type BrokerVolume, computeBrokerCapacities, readBrokerVolume } from "./volumes.ts";
+import { type BrokerVolume, computeBrokerCapacities, type DeclaredVolumeBytes, readBrokerVolume } from "./volumes.ts";
 
 /** The special ListOffsets timestamp that returns the first offset on the broker's local disk. */
 const EARLIEST_LOCAL = -4;
@@ -29,7 +29,7 @@ export interface ClusterLoad {
 export async function readClusterSizes(
   cluster: KafkaClusterClient,
   state: ClusterState,
-  declared?: number,
+  declared?: DeclaredVolumeBytes,
 ): Promise<ClusterLoad> {
   const found = await Promise.all(state.brokers.map((broker) => readBrokerVolume(cluster, broker, true)));
   const volumes = found.filter((volume) => volume !== undefined);
@@ -50,7 +50,7 @@ export async function readClusterSizes(
 export async function readClusterLoad(
   cluster: KafkaClusterClient,
   state: ClusterState,
-  declared?: number,
+  declared?: DeclaredVolumeBytes,
   readers?: ReadonlyMap<string, number>,
 ): Promise<ClusterLoad> {
   const load = await readClusterSizes(cluster, state, declared);
@@ -78,5 +78,8 @@ export const readLoadForMoves = (
   cluster: KafkaClusterClient,
   state: ClusterState,
   throttle?: number | null,
+  declared?: DeclaredVolumeBytes,
 ): Promise<ClusterLoad> =>
-  throttle === null || throttle === undefined ? readClusterSizes(cluster, state) : readClusterLoad(cluster, state);
+  throttle === null || throttle === undefined
+    ? readClusterSizes(cluster, state, declared)
+    : readClusterLoad(cluster, state, declared);

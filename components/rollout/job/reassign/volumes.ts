@@ -63,6 +63,9 @@ const SAME_DISK_TOLERANCE_BYTES = 64 * 2 ** 20;
 const isSameDisk = (one: BrokerVolume, other: BrokerVolume): boolean =>
   one.total === other.total && Math.abs(one.free - other.free) <= SAME_DISK_TOLERANCE_BYTES;
 
+/** The size that the stack requests for the data volumes in bytes, either for all brokers or by broker id. */
+export type DeclaredVolumeBytes = number | ReadonlyMap<number, number>;
+
 /**
  * Returns the capacity of each broker. A directory on a larger shared disk, such as a hostPath volume, counts as a
  * volume of the declared size, and so does a volume that a broker does not report. If that size is needed but unknown,
@@ -71,17 +74,23 @@ const isSameDisk = (one: BrokerVolume, other: BrokerVolume): boolean =>
 export function computeBrokerCapacities(
   brokers: readonly BrokerLocation[],
   volumes: readonly BrokerVolume[],
-  declared?: number,
+  declared?: DeclaredVolumeBytes,
 ): BrokerCapacity[] {
+  // A broker that is being removed has no declared size any more.
+  const declaredBytes = (id: number) =>
+    typeof declared === "object" ? (declared.get(id) ?? Math.max(1, ...declared.values())) : declared;
   const measured = new Map(
     volumes.map((volume) => {
-      const isShared = volume.total > 1.25 * (declared ?? 0) && holdsOtherData(volume);
+      const isShared = volume.total > 1.25 * (declaredBytes(volume.id) ?? 0) && holdsOtherData(volume);
       return [volume.id, isShared ? undefined : { capacity: volume.total, other: otherDataBytes(volume) }];
     }),
   );
-  const assumed = { capacity: declared ?? Math.max(1, ...volumes.map(({ total }) => total)), other: 0 };
+  const largest = Math.max(1, ...volumes.map(({ total }) => total));
+  const assumed = (id: number) => ({ capacity: declaredBytes(id) ?? largest, other: 0 });
   if (declared === undefined && brokers.some(({ id }) => !measured.get(id))) measured.clear();
-  return brokers.map(({ id, rack }) => ({ id, rack, ...(measured.get(id) ?? assumed) })).sort((a, b) => a.id - b.id);
+  return brokers
+    .map(({ id, rack }) => ({ id, rack, ...(measured.get(id) ?? assumed(id)) }))
+    .sort((a, b) => a.id - b.id);
 }
 
 /**
