@@ -4,6 +4,7 @@ import type { Acl } from "../kafka/access/acl.ts";
 import { CERTIFICATE_PRINCIPAL_PREFIXES } from "../kafka/access/certificatePrincipals.ts";
 import { componentUsername } from "../kafka/access/platformLogins.ts";
 import { componentSecretName, platformSecretNames } from "../kafka/access/secrets.ts";
+import type { RemovedBrokers } from "../kafka/brokers/ids.ts";
 import { defaultClientEndpoint, findSaslEndpoint } from "../kafka/clientEndpoints.ts";
 import type { SecurityProtocol } from "../kafka/listeners.ts";
 import { listTrustedClientCas } from "../kafka/security/clientCertificateAuth.ts";
@@ -68,13 +69,12 @@ function ownedPrincipalPrefixes({ security: { tokens }, listeners, certificates 
 
 /**
  * Derives the endpoints, credentials and certificates from the settings.
- * @param previousBrokers the number of brokers before a scale-down. The certificates must still cover the brokers that
- * are being removed, because they serve clients until they are drained.
+ * @param removed the brokers that the deployment removes, which the certificates must still cover
  */
 export function platformAccess(
   settings: Settings,
   componentUsers: ComponentUsers,
-  previousBrokers = 0,
+  removed: RemovedBrokers = {},
 ): PlatformCertsAndLogins {
   const endpoint = defaultClientEndpoint(settings);
   const connection = {
@@ -99,7 +99,7 @@ export function platformAccess(
   }
   const prefix = settings.names.brokers;
   const labels = stackLabels(settings, "kafka");
-  const certificates = usesTls(settings) ? clusterCertificates(settings, previousBrokers) : undefined;
+  const certificates = usesTls(settings) ? clusterCertificates(settings, removed) : undefined;
   const ca = sasl.protocol === "SASL_SSL" ? certificates?.ca : undefined;
   const truststore = ca === undefined ? undefined : certificates?.truststore;
   const brokers = brokerAddresses(settings, sasl.port);

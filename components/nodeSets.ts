@@ -5,7 +5,9 @@
  */
 
 import { migrationPhaseLayout } from "../kafka/coordination.ts";
-import { brokerNodeSetArgs, controllerNodeSetArgs } from "./brokers/nodeSets.ts";
+import type { KafkaNodeSetArgs } from "./brokers/nodeSetArgs.ts";
+import { controllerNodeSetArgs } from "./brokers/nodeSets.ts";
+import { brokerPoolNodeSetArgs } from "./brokers/poolNodeSets.ts";
 import type { SidecarRuntime } from "./brokers/sidecarObjects.ts";
 import type { Settings } from "./settings.ts";
 import { type Labels, platformLabels } from "./shared/labels.ts";
@@ -57,13 +59,10 @@ export function buildAllNodeSetArgs(settings: PodAffectingSettings, firstVoters?
   };
 }
 
-/** Returns the StatefulSets of the Kafka nodes, with the brokers first. */
-export function kafkaNodeSets(
-  settings: PodAffectingSettings,
-  firstVoters?: readonly number[],
-): ReturnType<typeof brokerNodeSetArgs>[] {
+/** Returns the StatefulSets of the Kafka nodes, with the pools of brokers first. */
+export function kafkaNodeSets(settings: PodAffectingSettings, firstVoters?: readonly number[]): KafkaNodeSetArgs[] {
   const { brokers, controllers } = buildAllNodeSetArgs(settings, firstVoters);
-  return [brokerNodeSetArgs(brokers), ...(controllers ? [controllerNodeSetArgs(controllers)] : [])];
+  return [...brokerPoolNodeSetArgs(brokers), ...(controllers ? [controllerNodeSetArgs(controllers)] : [])];
 }
 
 /**

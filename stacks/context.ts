@@ -27,7 +27,7 @@ export function createPlatformContext(
 ): PlatformContext {
   const isOverridden = (rule: string): boolean => stack.allowUnsafe.some((override) => override.rule === rule);
   const componentUsers = { used: enabledComponentUsers(stack), unused: unusedComponentUsers(stack) };
-  const access = platformAccess(stack, componentUsers, rollout.formerBrokers);
+  const access = platformAccess(stack, componentUsers, rollout);
   const adminAgent = agentRuntime(agentArguments(stack, programs, access.login));
   const context = {
     stack,

@@ -12,13 +12,13 @@ import { type KafkaSidecarArgs, sidecarObjects } from "../../components/brokers/
 import { initialVotersConfigMapObjects, type KafkaVotersArgs } from "../../components/brokers/votersObjects.ts";
 import { externalBrokerAddresses } from "../../components/externalAccess/listener.ts";
 import { deferred } from "../../components/shared/deferred.ts";
-import { firstNodeId } from "../../kafka/quorum.ts";
+import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import { defineComponentClass } from "./base.ts";
 
 export type { KafkaBrokersArgs } from "../../components/brokers/args.ts";
 
 const externalAddresses = ({ externalAccess, kafka }: KafkaBrokersArgs["cluster"]): string | undefined =>
-  externalAccess.enabled ? externalBrokerAddresses(externalAccess, kafka.replicas, firstNodeId("brokers")) : undefined;
+  externalAccess.enabled ? externalBrokerAddresses(externalAccess, listBrokerIds({ kafka })) : undefined;
 
 export class KafkaBrokers extends defineComponentClass("KafkaBrokers", (args: KafkaBrokersArgs) => ({
   place: args,

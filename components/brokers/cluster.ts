@@ -28,10 +28,13 @@ export interface KafkaClusterSpec extends ServerPropertiesInput {
     /** The log levels of brokers and controllers. */
     readonly logLevels?: LogLevels | undefined;
     readonly storage: NodeStorageSettings;
+    readonly resources: { readonly limits: { readonly memory?: string | undefined } };
     /** The pools in addition to the default pool, which `replicas`, `heap` and `storage` describe. */
     readonly pools?: BrokerIdsView<PoolOverrides<SchedulingSettings>>["kafka"]["pools"];
     /** The pool that is updated before the others. */
     readonly restartFirst?: string | undefined;
+    /** Whether all pools are updated at the same time. By default each pool waits for the pool before it. */
+    readonly restartTogether?: boolean | undefined;
     readonly terminationGrace: number;
     readonly startupBudget: number;
   };

@@ -81,7 +81,7 @@ export const controllers = {
   },
 } satisfies ComponentDefinition;
 
-/** The StatefulSet of the brokers, with its Services. */
+/** The StatefulSets of the brokers, with their Services. */
 export const brokers = {
   id: "brokers",
   type: "KafkaBrokers",
@@ -102,7 +102,9 @@ export const brokers = {
   objects: ({ stack, rollout, imagePullSecrets }) => {
     const args = buildAllNodeSetArgs(stack, rollout.firstVoters).brokers;
     const deletionProtection = isNodeSetProtected(stack, "brokers");
-    return brokerObjects({ ...args, imagePullSecrets, deletionProtection }, rollout.formerBrokers);
+    // After a first deployment that failed, brokers may already be serving clients.
+    const isFirstStart = rollout.isNew === true && rollout.number === 1;
+    return brokerObjects({ ...args, imagePullSecrets, deletionProtection }, { ...rollout, isFirstStart });
   },
 } satisfies ComponentDefinition;
 

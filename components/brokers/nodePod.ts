@@ -12,7 +12,7 @@ import { toSecondsRoundedUp } from "../shared/availability.ts";
 import { CLUSTER_ID_DEFERRED_KEY, deferred } from "../shared/deferred.ts";
 import { initContainerEnvironment, kafkaServerEnvironment } from "../shared/jvm.ts";
 import { emptyDirVolume, HARDENED_CONTAINER_SPEC, HARDENED_POD_SPEC, podPlacement } from "../shared/pod.ts";
-import { zoneLimitPlacement } from "../shared/scheduling/zoneLimit.ts";
+import { ignoringPodsWithLabel, zoneLimitPlacement } from "../shared/scheduling/zoneLimit.ts";
 import { nodeConfigVolume, nodeSetConfigMapName } from "../shared/statefulSets.ts";
 import { clientTrustStorePodParts } from "./clientTrustStores.ts";
 import { listenerSecretPodParts } from "./listenerSecrets.ts";
@@ -49,9 +49,8 @@ export function kafkaPodSpec(args: KafkaNodeSetArgs): types.input.core.v1.PodSpe
   const zoneReader = args.zones === "node" ? args.zoneReader : undefined;
   return {
     ...HARDENED_POD_SPEC,
-    ...podPlacement(args.scheduling, args.selector),
-    ...zoneLimitPlacement(args),
-    serviceAccountName: args.name,
+    ...nodePlacement(args),
+    serviceAccountName: args.serviceAccount ?? args.name,
     terminationGracePeriodSeconds: toSecondsRoundedUp(args.terminationGrace),
     initContainers: [
       ...(zoneReader ? [zoneInitContainer(zoneReader)] : []),
@@ -115,6 +114,12 @@ export function kafkaPodSpec(args: KafkaNodeSetArgs): types.input.core.v1.PodSpe
       ...(tiered?.volumes ?? []),
     ],
   };
+}
+
+function nodePlacement(args: KafkaNodeSetArgs): Partial<types.input.core.v1.PodSpec> {
+  const { scheduling, selector, antiAffinitySelector, spreadIgnores } = args;
+  const placement = { ...podPlacement(scheduling, selector, antiAffinitySelector), ...zoneLimitPlacement(args) };
+  return spreadIgnores === undefined ? placement : ignoringPodsWithLabel(placement, spreadIgnores);
 }
 
 /** Mounts whole folders, because the kubelet never updates a file that is mounted with `subPath`. */

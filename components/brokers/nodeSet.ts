@@ -50,7 +50,7 @@ export function nodeConfigFiles(args: KafkaNodeSetArgs): Record<string, string> 
       convertedKeystores: args.listenerCertificates?.some(({ source }) => source === "secret")
         ? CONVERTED_KEYSTORES_DIR
         : undefined,
-      sizeSetting: `${args.kind === "broker" ? "kafka" : "controllers"}.storage.data`,
+      sizeSetting: args.sizeSetting ?? `${args.kind === "broker" ? "kafka" : "controllers"}.storage.data`,
     }),
     ...(args.zones === "node" ? { [NODE_CONFIG_FILES.zoneScript]: zoneLookupScript() } : {}),
     [logging.file]: logging.text,

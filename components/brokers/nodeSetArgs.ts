@@ -33,6 +33,10 @@ export interface MountedListenerCertificate extends ListenerCertificateSource {
 export interface KafkaNodeSetArgs {
   /** Name of the StatefulSet; pods are `<name>-<ordinal>`. */
   readonly name: string;
+  /** The key in `kafka.pools`. It is unset for the default pool and for controllers. */
+  readonly pool?: string | undefined;
+  /** The pods' ServiceAccount. Defaults to the name of the StatefulSet. */
+  readonly serviceAccount?: string;
   /** Name of its headless Service. */
   readonly headless: string;
   readonly replicas: number;
@@ -41,6 +45,10 @@ export interface KafkaNodeSetArgs {
   readonly kind: NodeSetKind;
   readonly labels: Labels;
   readonly selector: Labels;
+  /** Selects the pods that should not share a Kubernetes node. Defaults to `selector`. */
+  readonly antiAffinitySelector?: Labels;
+  /** Pods with this label do not count when the set is spread across zones. */
+  readonly spreadIgnores?: string;
   readonly distribution: KafkaDistribution;
   /** Kafka release, e.g. `4.3.1`. */
   readonly version: string;
@@ -63,6 +71,8 @@ export interface KafkaNodeSetArgs {
   readonly logLevels?: LogLevels | undefined;
   readonly resources: ContainerResources;
   readonly storage: NodeStorageSettings;
+  /** The setting that enlarges the data volume. Defaults to the setting of the default pool or of the controllers. */
+  readonly sizeSetting?: string;
   readonly scheduling: SchedulingSettings;
   /** The most pods that one zone may get. If unset, there is no limit. */
   readonly zoneLimit?: ZoneLimit | undefined;

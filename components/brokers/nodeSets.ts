@@ -41,8 +41,10 @@ type NodeSetInput<Args> = Pick<
   readonly labels: Labels;
 };
 
-/** Returns the StatefulSet arguments for the brokers or combined nodes. */
-export function brokerNodeSetArgs(args: NodeSetInput<KafkaBrokersArgs>): KafkaNodeSetArgs {
+export type BrokerNodeSetInput = NodeSetInput<KafkaBrokersArgs>;
+
+/** Returns the StatefulSet arguments for the default pool of brokers, or for combined nodes. */
+export function brokerNodeSetArgs(args: BrokerNodeSetInput): KafkaNodeSetArgs {
   const { cluster } = args;
   const { externalAccess, rackAwareness } = cluster;
   const zones = rackAwareness.zones.length > 0 ? rackAwareness.zones : "node";

@@ -1,6 +1,7 @@
 /** Builds the Kubernetes objects for a set of Kafka nodes: the StatefulSet, its Services and its supporting objects. */
 
-import { firstNodeId } from "../../kafka/quorum.ts";
+import { countBrokers, listBrokerPods, listServingBrokers, type RemovedBrokers } from "../../kafka/brokers/ids.ts";
+import { inRestartOrder } from "../../kafka/brokers/pools.ts";
 import { listExternalListeners } from "../externalAccess/externalListeners.ts";
 import { externalAccessObjects } from "../externalAccess/objects.ts";
 import { unhealthyPodEvictionPolicy } from "../shared/availability.ts";
@@ -17,70 +18,109 @@ import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
 import { bootstrapServiceSpec, brokerServiceSpec, headlessServiceSpec } from "./nodeServices.ts";
 import { kafkaStatefulSetSpec, nodeConfigFiles } from "./nodeSet.ts";
 import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
-import { brokerNodeSetArgs, controllerNodeSetArgs } from "./nodeSets.ts";
+import { controllerNodeSetArgs } from "./nodeSets.ts";
+import { brokerPoolNodeSetArgs } from "./poolNodeSets.ts";
 import { tokenValidatorJarData } from "./tokenKeys.ts";
 import { zoneRbacObjects } from "./zone.ts";
 
 /** The arguments that are known before a deployment starts, from which the objects are built. */
 export type NodeArgsWithoutDeployedValues<Args> = Omit<Args, "namespace" | "clusterId">;
 
+/** What the objects of the brokers need to know about the deployment. */
+export interface BrokerRollout extends RemovedBrokers {
+  /** Whether no broker is running yet, so that the pools need not wait for each other. */
+  readonly isFirstStart?: boolean;
+}
+
+type NodeSetOptions = Pick<KafkaControllersArgs, "imagePullSecrets" | "deletionProtection">;
+
 /**
- * Returns the objects for the brokers, or for combined nodes that are both brokers and voters.
- * @param previousBrokerCount the number of brokers before a scale-down
+ * Returns the objects for the brokers of all pools, or for combined nodes that are both brokers and voters.
+ * @param change a number stands for the number of brokers before a scale-down
  */
 export function brokerObjects(
   args: NodeArgsWithoutDeployedValues<KafkaBrokersArgs>,
-  previousBrokerCount = 0,
+  change: BrokerRollout | number = {},
 ): PlatformObject[] {
   const { cluster, labels } = args;
+  const rollout: BrokerRollout = typeof change === "number" ? { formerBrokers: change } : change;
+  const sets = brokerPoolNodeSetArgs(args);
+  const [defaultSet] = sets;
+  const readsNodes = sets.some(({ zones, replicas }) => zones === "node" && replicas > 0);
+  const shared = [
+    ...commonObjects({ ...defaultSet, replicas: countBrokers(cluster) }, args),
+    ...brokerServiceObjects(cluster, defaultSet, rollout),
+    ...(readsNodes ? zoneRbacObjects(cluster.namespace.name, cluster.names.brokers, labels) : []),
+  ];
+  const ordered = inRestartOrder(
+    sets.map((set) => ({ name: set.pool, set })),
+    cluster.kafka.restartFirst,
+  );
+  const areIndependent = rollout.isFirstStart === true || cluster.kafka.restartTogether === true;
+  return ordered.flatMap(({ set }, index) => {
+    // A pool waits for the pool before it, because the stop gate alone lets a second broker stop after a timeout. The
+    // ConfigMap waits too, because a pod that is recreated from its old template cannot start with the new files.
+    const previous = areIndependent ? undefined : ordered[index - 1]?.set;
+    const config = { ...configMapObject(set), ...(previous && { after: [objectId("nodes", previous)] }) };
+    return [config, ...(index === 0 ? shared : []), statefulSetObject(set, args, [config, ...shared])];
+  });
+}
+
+function brokerServiceObjects(
+  cluster: KafkaBrokersArgs["cluster"],
+  { labels, selector, listeners }: KafkaNodeSetArgs,
+  removed: RemovedBrokers,
+): PlatformObject[] {
   const { names } = cluster;
-  const nodes = brokerNodeSetArgs(args);
-  const selected = platformPodSelector(nodes.selector);
-  const podsUpTo = (length: number) => Array.from({ length }, (_, ordinal) => `${names.brokers}-${ordinal}`);
-  const pods = podsUpTo(nodes.replicas);
+  const selected = platformPodSelector(selector);
+  const brokers = listBrokerPods(cluster);
   // Keep the routes of removed brokers, because clients remember them for minutes. A gateway may answer an unrouted
   // host with its own certificate, which is fatal for a Java client, whereas a route without a pod only closes the
   // connection.
-  const routed = podsUpTo(Math.max(nodes.replicas, previousBrokerCount));
+  const routed = listServingBrokers(cluster, removed);
   const service = (id: string, name: string, spec: ReturnType<typeof bootstrapServiceSpec>) =>
     ({ kind: "Service", id, name, labels, annotations: SKIP_AWAIT_ANNOTATION, body: { spec } }) as const;
-  return nodeSetObjects(nodes, args, [
-    service("bootstrap", names.bootstrap, bootstrapServiceSpec(selected, nodes.listeners)),
-    ...names.aliases.map((alias) => service(`alias-${alias}`, alias, bootstrapServiceSpec(selected, nodes.listeners))),
-    ...pods.map((pod, ordinal) => service(`broker-${ordinal}`, pod, brokerServiceSpec(pod, nodes.listeners))),
+  return [
+    service("bootstrap", names.bootstrap, bootstrapServiceSpec(selected, listeners)),
+    ...names.aliases.map((alias) => service(`alias-${alias}`, alias, bootstrapServiceSpec(selected, listeners))),
+    ...brokers.map(({ id, pod }) => service(`broker-${id}`, pod, brokerServiceSpec(pod, listeners))),
     ...listExternalListeners(cluster).flatMap((listener) =>
       externalAccessObjects(listener, {
         labels,
         bootstrap: names.bootstrap,
-        pods: listener.type === "gateway" ? routed : pods,
-        nodeIdBase: firstNodeId("brokers"),
+        brokers: listener.type === "gateway" ? routed : brokers,
         selector: selected,
       }),
     ),
-    ...(nodes.zones === "node" ? zoneRbacObjects(cluster.namespace.name, names.brokers, labels) : []),
-  ]);
+  ];
 }
 
 /** Returns the objects for the dedicated controllers. */
 export const controllerObjects = (args: NodeArgsWithoutDeployedValues<KafkaControllersArgs>): PlatformObject[] =>
   nodeSetObjects(controllerNodeSetArgs(args), args);
 
-/** @param extraObjects other objects that must exist before the first pod starts */
-export function nodeSetObjects(
-  args: KafkaNodeSetArgs,
-  { imagePullSecrets, deletionProtection }: Pick<KafkaControllersArgs, "imagePullSecrets" | "deletionProtection">,
-  extraObjects: readonly PlatformObject[] = [],
-): PlatformObject[] {
+/** Returns the objects of a StatefulSet that shares none of them with another. */
+export function nodeSetObjects(args: KafkaNodeSetArgs, options: NodeSetOptions): PlatformObject[] {
+  const prerequisites = [configMapObject(args), ...commonObjects(args, options)];
+  return [...prerequisites, statefulSetObject(args, options, prerequisites)];
+}
+
+const objectId = (id: "config" | "nodes", { pool }: KafkaNodeSetArgs): string =>
+  pool === undefined ? id : `${id}-${pool}`;
+
+const configMapObject = (args: KafkaNodeSetArgs): PlatformObject => ({
+  kind: "ConfigMap",
+  id: objectId("config", args),
+  name: nodeSetConfigMapName(args.name),
+  labels: args.labels,
+  body: { data: nodeConfigFiles(args), ...tokenValidatorJarData(args) },
+});
+
+/** Returns the ServiceAccount, the headless Service and the disruption budget, which all pools of brokers share. */
+function commonObjects(args: KafkaNodeSetArgs, { imagePullSecrets }: NodeSetOptions): PlatformObject[] {
   const { name, labels } = args;
   const selected = platformPodSelector(args.selector);
-  const prerequisites: PlatformObject[] = [
-    {
-      kind: "ConfigMap",
-      id: "config",
-      name: nodeSetConfigMapName(name),
-      labels,
-      body: { data: nodeConfigFiles(args), ...tokenValidatorJarData(args) },
-    },
+  return [
     serviceAccountObject(name, labels, { imagePullSecrets, annotations: args.tiered?.accountAnnotations }),
     {
       kind: "Service",
@@ -105,19 +145,27 @@ export function nodeSetObjects(
         },
       },
     },
-    ...extraObjects,
   ];
-  return [
-    ...prerequisites,
-    {
-      kind: "StatefulSet",
-      id: "nodes",
-      name,
-      labels,
-      annotations: { ...deletionPolicyAnnotation(deletionProtection), ...volumeSizesAnnotation(args.storage) },
-      body: { spec: kafkaStatefulSetSpec(args) },
-      after: prerequisites.map(({ id }) => id),
-      options: statefulSetResourceOptions(args, deletionProtection),
-    },
-  ];
+}
+
+/** @param prerequisites the objects that must exist before the first pod starts */
+function statefulSetObject(
+  args: KafkaNodeSetArgs,
+  { deletionProtection }: NodeSetOptions,
+  prerequisites: readonly PlatformObject[],
+): PlatformObject {
+  // An empty pool has no data to protect, and the next deployment must be able to delete it.
+  const isProtected = deletionProtection && (args.pool === undefined || args.replicas > 0);
+  // A pool that is being emptied still has to wait for its brokers, which stop at the same time.
+  const replicas = args.kind === "broker" ? Math.max(1, args.replicas) : args.replicas;
+  return {
+    kind: "StatefulSet",
+    id: objectId("nodes", args),
+    name: args.name,
+    labels: args.labels,
+    annotations: { ...deletionPolicyAnnotation(isProtected), ...volumeSizesAnnotation(args.storage) },
+    body: { spec: kafkaStatefulSetSpec(args) },
+    after: prerequisites.map(({ id }) => id),
+    options: statefulSetResourceOptions({ ...args, replicas }, isProtected),
+  };
 }

@@ -56,6 +56,10 @@ const brokers = z.strictObject({
     description:
       "Pool that a deployment restarts before the others. Set it to take back a change that stopped a broker of that pool",
   }),
+  restartTogether: z.boolean().optional().meta({
+    description:
+      "Updates all pools at the same time. Set it for one deployment if brokers of several pools are down and wait for each other",
+  }),
   heap: heapSizeSchema
     .optional()
     .meta({ description: "Broker JVM heap (-Xms and -Xmx). Default: half of the memory request, at most 6g" }),

@@ -1,6 +1,6 @@
 /** The addresses and properties that clients of the additional listeners need in addition to their credentials. */
 import { listAdditionalListeners } from "../../kafka/additionalListeners.ts";
-import { firstNodeId } from "../../kafka/quorum.ts";
+import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import type { KafkaClusterSpec } from "../brokers/cluster.ts";
 import { brokerAddresses } from "../brokers/nodeSets.ts";
 import { type ExternalClientConfig, externalClientConfig } from "../externalAccess/clientSettings.ts";
@@ -17,14 +17,13 @@ export interface AdditionalClientConfig extends ExternalClientConfig {
 }
 
 export function additionalClientConfigs(cluster: KafkaClusterSpec): AdditionalClientConfig[] {
-  const { replicas } = cluster.kafka;
+  const ids = listBrokerIds(cluster);
   const externalListeners = listExternalListeners(cluster);
   return listAdditionalListeners(cluster.listeners).map(({ name, port, certificate, clientCa }) => {
     const external = externalListeners.find((listener) => listener.name === name);
-    const config = external && externalClientConfig(external, replicas);
+    const config = external && externalClientConfig(external, ids);
     const identity = { name, ...(clientCa === undefined ? {} : { clientCa }) };
-    if (config)
-      return { ...config, ...identity, brokers: externalBrokerAddresses(external, replicas, firstNodeId("brokers")) };
+    if (config) return { ...config, ...identity, brokers: externalBrokerAddresses(external, ids) };
     const brokers = brokerAddresses(cluster, port);
     return { ...identity, brokers, bootstrap: brokers, properties: [], trustsClusterCa: certificate === undefined };
   });

@@ -1,5 +1,7 @@
 /** The clients component, which gives each client namespace the connection details and credentials for its applications. */
+
 import { teamSecretName } from "../../kafka/access/secrets.ts";
+import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { externalClientConfig } from "../externalAccess/clientSettings.ts";
 import { listNonAbsentTopics } from "../rule.ts";
@@ -22,7 +24,7 @@ export const clients = {
       connection: access.connection,
       logins: access.logins,
       door: access.saslEndpoint,
-      external: externalClientConfig(stack.externalAccess, stack.kafka.replicas),
+      external: externalClientConfig(stack.externalAccess, listBrokerIds(stack)),
       additionalListeners: additionalClientConfigs(stack),
       ca: access.ca,
       truststore: access.truststore,

@@ -1,6 +1,7 @@
 /** The `schemaRegistry` settings. */
 
 import * as z from "zod";
+import { countBrokers } from "../../kafka/brokers/ids.ts";
 import type { BackupSettings } from "../backup/settings.ts";
 import type { BaseSettings } from "../shared/componentContext.ts";
 import type { ResourceSettings } from "../shared/pod.ts";
@@ -60,7 +61,7 @@ export const schemaRegistrySettings = defineSettingsSection({
     schemas: {},
     aliases: [],
   },
-  resolve: (settings, { kafka }) => ({ ...settings, replicas: settings.replicas ?? (kafka.replicas === 1 ? 1 : 2) }),
+  resolve: (settings, stack) => ({ ...settings, replicas: settings.replicas ?? (countBrokers(stack) === 1 ? 1 : 2) }),
 });
 
 export type SchemaRegistrySettings = SectionSettings<typeof schemaRegistrySettings>;

@@ -148,13 +148,17 @@ export const withPreferredSpreading = (scheduling: SchedulingSettings): Scheduli
   priorityClass: null,
 });
 
-/** Returns the anti-affinity, zone spread and node selection for the pods that match `selector`. */
+/**
+ * Returns the anti-affinity, zone spread and node selection for the pods that match `selector`.
+ * @param antiAffinitySelector selects the pods that should not share a Kubernetes node
+ */
 export function podPlacement(
   scheduling: SchedulingSettings,
   selector: Readonly<Record<string, string>>,
+  antiAffinitySelector = selector,
 ): Partial<PodSpec> {
   const { antiAffinity, zoneSpread, nodeSelector, tolerations, priorityClass } = scheduling;
-  const sameHost = { labelSelector: { matchLabels: selector }, topologyKey: HOSTNAME_LABEL };
+  const sameHost = { labelSelector: { matchLabels: antiAffinitySelector }, topologyKey: HOSTNAME_LABEL };
   return {
     ...(antiAffinity === "required"
       ? { affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [sameHost] } } }

@@ -3,6 +3,8 @@
  * `firstId` plus its ordinal. Ids can therefore have gaps, and an id is neither an index nor an ordinal.
  */
 
+import { appendToSettingPath } from "../values/settingPath.ts";
+
 /** The settings that determine the ids. `kafka.replicas` is the size of the default pool, whose ids start at 0. */
 export interface BrokerIdsView<Pool = unknown> {
   readonly kafka: {
@@ -39,7 +41,12 @@ export const hasPools = ({ kafka }: BrokerIdsView): boolean => Object.keys(kafka
 /** Returns the default pool, followed by the other pools in the order of their ids. Empty pools are included. */
 export function listPoolRanges({ kafka }: BrokerIdsView): PoolRange[] {
   const named = Object.entries(kafka.pools ?? {})
-    .map(([name, { firstId, replicas }]) => ({ name, path: `kafka.pools.${name}`, firstId, replicas }))
+    .map(([name, { firstId, replicas }]) => ({
+      name,
+      path: appendToSettingPath("kafka.pools", name),
+      firstId,
+      replicas,
+    }))
     .sort((a, b) => a.firstId - b.firstId || (a.name < b.name ? -1 : 1));
   return [{ name: undefined, path: "kafka", firstId: 0, replicas: kafka.replicas }, ...named];
 }
@@ -69,3 +76,24 @@ export const listBrokerPods = (settings: BrokerPodsView): BrokerPod[] =>
       return poolBrokerIds(pool).map((id, ordinal) => ({ id, pod: `${statefulSet}-${ordinal}` }));
     })
     .sort((a, b) => a.id - b.id);
+
+/** The brokers that a deployment removes. Stacks with pools list them, and other stacks have their previous size. */
+export interface RemovedBrokers {
+  readonly formerBrokers?: number | undefined;
+  readonly leavingBrokers?: readonly BrokerPod[] | undefined;
+}
+
+/**
+ * Returns the declared brokers and the brokers that are being removed, sorted by id. Both serve clients during a
+ * deployment, so certificates and routes must cover them all.
+ */
+export function listServingBrokers(
+  settings: BrokerPodsView,
+  { formerBrokers = 0, leavingBrokers = [] }: RemovedBrokers,
+): BrokerPod[] {
+  const previous = listBrokerPods({ names: settings.names, kafka: { replicas: formerBrokers } });
+  const byId = new Map(
+    [...previous, ...leavingBrokers, ...listBrokerPods(settings)].map((broker) => [broker.id, broker]),
+  );
+  return [...byId.values()].sort((a, b) => a.id - b.id);
+}

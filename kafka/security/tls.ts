@@ -93,14 +93,12 @@ export function mutualTlsProperties(listener: string): KafkaProperty[] {
 
 export interface CertificateNamesInput {
   readonly namespace: NamespaceDnsSettings;
-  /** The name of the StatefulSet, whose pods are named `<name>-<ordinal>`. */
-  readonly name: string;
-  readonly replicas: number;
-  /** The name of its headless Service. */
+  readonly pods: readonly string[];
+  /** The name of their headless Service. */
   readonly headless: string;
-  /** The names of the other Services that route to its pods. */
+  /** The names of the other Services that route to the pods. */
   readonly services: readonly string[];
-  /** The host names that external clients use to reach its pods. */
+  /** The host names that external clients use to reach the pods. */
   readonly external: readonly string[];
 }
 
@@ -110,8 +108,7 @@ export interface CertificateNamesInput {
  */
 export function certificateDnsNames({
   namespace,
-  name,
-  replicas,
+  pods,
   headless,
   services,
   external,
@@ -123,7 +120,7 @@ export function certificateDnsNames({
     serviceHostname(service, namespace),
   ];
   // Clients reject a wildcard that is followed by a single label, so the shortest pod names are listed explicitly.
-  const shortest = Array.from({ length: replicas }, (_, ordinal) => `${name}-${ordinal}.${headless}`);
+  const shortest = pods.map((pod) => `${pod}.${headless}`);
   const [, ...longer] = dnsNames(headless).map((dnsName) => `*.${dnsName}`);
   return [...new Set([...shortest, ...longer, ...[headless, ...services].flatMap(dnsNames), "localhost", ...external])];
 }

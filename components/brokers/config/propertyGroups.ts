@@ -2,6 +2,7 @@
  * Builds the sections of server.properties from the settings. serverProperties.ts decides which sections each node
  * gets.
  */
+import { type BrokerIdsView, countBrokers } from "../../../kafka/brokers/ids.ts";
 import { findBrokerConfigKey } from "../../../kafka/catalogue/catalogue.ts";
 import type { CoordinationSettingsView, NodeCoordinationMode } from "../../../kafka/coordination.ts";
 import { type KafkaNodeRole, POD_CONFIG_PLACEHOLDERS } from "../../../kafka/listeners.ts";
@@ -42,6 +43,7 @@ export interface ServerPropertiesInput extends QuorumSettingsView, SecuritySetti
   readonly kafka: {
     readonly version: string;
     readonly replicas: number;
+    readonly pools?: BrokerIdsView["kafka"]["pools"];
     readonly networkThreads: number;
     readonly ioThreads: number;
     readonly compression: string;
@@ -67,7 +69,7 @@ export interface ServerPropertiesInput extends QuorumSettingsView, SecuritySetti
  * broker, both are 1.
  */
 export function effectiveReplication(kafka: ServerPropertiesInput["kafka"]): { factor: number; minInSync: number } {
-  const factor = Math.min(kafka.replicationFactor, kafka.replicas);
+  const factor = Math.min(kafka.replicationFactor, countBrokers({ kafka }));
   return { factor, minInSync: Math.min(kafka.minInSyncReplicas, Math.max(1, factor - 1)) };
 }
 
@@ -207,6 +209,7 @@ export function internalTopicProperties({ kafka }: ServerPropertiesInput): Prope
   return { why: "Internal topics are as safe as the others, as far as the number of brokers allows.", entries };
 }
 
+/** All pools get the same values, because a cluster-wide value would override a pool's own. */
 export function threadProperties({ kafka }: ServerPropertiesInput): PropertyGroup {
   const cores = parseCpuCores(kafka.resources.limits.cpu ?? kafka.resources.requests.cpu) ?? 1;
   return {

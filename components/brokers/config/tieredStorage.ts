@@ -3,8 +3,10 @@
  * Brokers access this topic as ordinary clients. A broker exits if it is not told how to reach the topic, or if the
  * topic's replication factor exceeds the number of brokers.
  */
+
 import { formatJaasConfig } from "../../../kafka/access/jaas.ts";
 import { activePlatformLogin } from "../../../kafka/access/platformLogins.ts";
+import { type BrokerIdsView, countBrokers } from "../../../kafka/brokers/ids.ts";
 import { type KafkaListener, type KafkaNodeRole, nodeListeners } from "../../../kafka/listeners.ts";
 import { KAFKA_NODE_PATHS } from "../../../kafka/paths.ts";
 import type { KafkaProperty, PropertyGroup } from "../../../kafka/properties.ts";
@@ -48,7 +50,7 @@ export function configuredMetadataTopicFactor(config: Config): number | undefine
 }
 
 interface Input extends SecuritySettingsView {
-  readonly kafka: { readonly replicas: number; readonly config: Config };
+  readonly kafka: BrokerIdsView["kafka"] & { readonly config: Config };
 }
 
 /** Returns the listeners through which brokers can reach the metadata topic. */
@@ -58,7 +60,8 @@ export const remoteLogMetadataListeners = (input: SecuritySettingsView): KafkaLi
 /** Returns the properties for reaching the metadata topic that the stack file does not specify. */
 export function remoteLogMetadataProperties(input: Input, role: KafkaNodeRole): PropertyGroup {
   const why = "Tiered storage: brokers note in a topic of their own what they have moved where.";
-  const { config, replicas } = input.kafka;
+  const { config } = input.kafka;
+  const brokers = countBrokers(input);
   const topic = role === "controller" ? undefined : remoteLogMetadataKeys(config);
   if (topic === undefined) return { why, entries: [] };
   const listeners = remoteLogMetadataListeners(input);
@@ -68,7 +71,7 @@ export function remoteLogMetadataProperties(input: Input, role: KafkaNodeRole): 
     why,
     entries: [
       ...(named === undefined && used ? [[TIERED_STORAGE_KEYS.listener, used.name] as const] : []),
-      ...(replicas < REPLICATION_FACTOR ? [[topic.factor, String(replicas)] as const] : []),
+      ...(brokers < REPLICATION_FACTOR ? [[topic.factor, String(brokers)] as const] : []),
       ...(used && !hasCustomSecurity(config, topic)
         ? clientSecurityProperties(input, used).map(([key, value]) => [topic.client + key, value] as const)
         : []),

@@ -84,3 +84,20 @@ function hardConstraint(
     nodeTaintsPolicy: "Ignore",
   };
 }
+
+interface SpreadConstraint extends types.input.core.v1.TopologySpreadConstraint {
+  readonly labelSelector: { readonly matchExpressions?: types.input.meta.v1.LabelSelectorRequirement[] };
+}
+
+/** Returns a placement whose spread constraints do not count the pods that have the label `key`. */
+export function ignoringPodsWithLabel(
+  placement: Partial<types.input.core.v1.PodSpec>,
+  key: string,
+): Partial<types.input.core.v1.PodSpec> {
+  const constraints = (placement.topologySpreadConstraints ?? []) as readonly SpreadConstraint[];
+  const topologySpreadConstraints = constraints.map(({ labelSelector, ...constraint }) => {
+    const matchExpressions = [...(labelSelector.matchExpressions ?? []), { key, operator: "DoesNotExist" }];
+    return { ...constraint, labelSelector: { ...labelSelector, matchExpressions } };
+  });
+  return { ...placement, topologySpreadConstraints };
+}

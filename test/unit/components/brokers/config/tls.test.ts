@@ -73,8 +73,7 @@ describe("TLS of nodes", () => {
   it("R-TLS-06 R-LSN-06 has a certificate for every name by which a set is dialled", () => {
     const names = certificateDnsNames({
       namespace: { name: "shop", clusterDomain: "cluster.local" },
-      name: "kafka",
-      replicas: 2,
+      pods: ["kafka-0", "kafka-1"],
       headless: "kafka-headless",
       services: ["kafka", "kafka-0"],
       external: ["kafka-0.example.com"],
