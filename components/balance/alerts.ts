@@ -4,7 +4,7 @@
  */
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { AlertDefinition } from "../shared/alert.ts";
-import { type BalanceSettingsView, DISK_GUARD_APP, hasBalanceSettings } from "./settingsView.ts";
+import { type BalanceSettingsView, DISK_GUARD_APP, hasBalanceSettings, isDiskGuardEnabled } from "./settingsView.ts";
 
 export const BALANCE_ALERTS = {
   KafkaProducersThrottled: {
@@ -36,7 +36,7 @@ export const BALANCE_ALERTS = {
     below: true,
     for: "15m",
     severity: "warning",
-    when: (stack) => hasBalanceSettings(stack) && (stack.kafka.diskGuard !== null || stack.kafka.storage.max !== null),
+    when: (stack) => hasBalanceSettings(stack) && isDiskGuardEnabled(stack),
     expr: ({ of }, threshold) =>
       `max(${of("kube_deployment_status_replicas_available", `deployment="${DISK_GUARD_APP}"`)}) < ${threshold}`,
   },

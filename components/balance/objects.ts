@@ -1,6 +1,7 @@
 /** Builds the CronJob that rebalances the brokers, and the Deployment of the disk guard. */
+import { countBrokers } from "../../kafka/brokers/ids.ts";
+import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { reservedDiskPercent } from "../../kafka/diskHeadroom.ts";
-import { parseQuantityBytes } from "../../kafka/values/units.ts";
 import { certificateRestartCronJobName } from "../rollout/job/renewals/restarts.ts";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
 import { SKIP_AWAIT_ANNOTATION } from "../shared/commonObjects.ts";
@@ -14,9 +15,11 @@ import { JOB_OVERHEAD_MS, throttleBytesPerSecond } from "../shared/jobs/rebalanc
 import { appSelector, SERVICE_MESH_OPT_OUT } from "../shared/labels.ts";
 import { objectIds, type PlatformObject } from "../shared/objects.ts";
 import { podPlacement, withPreferredSpreading } from "../shared/pod.ts";
+import { describeDeclaredVolumes } from "./declaredVolumes.ts";
+import { guardedClaimsInput, listGuardedPools } from "./guardedClaims.ts";
 import { computeThrottlePacing } from "./job/guard/pacing.ts";
 import { balanceCommand, diskGuardCommand, removeDiskGuardCommand } from "./job/index.ts";
-import { BALANCE_CRONJOB_NAME, type BalanceSettingsView, DISK_GUARD_APP } from "./settingsView.ts";
+import { BALANCE_CRONJOB_NAME, type BalanceSettingsView, DISK_GUARD_APP, isDiskGuardEnabled } from "./settingsView.ts";
 
 type BalanceContext = ComponentContext<BalanceSettingsView>;
 
@@ -25,26 +28,11 @@ const QUOTA_REMOVAL_TIMEOUT_MS = 3_600_000;
 const QUOTA_REMOVAL_RETRIES = 10;
 const READINESS_PORT = 8080;
 
-const dataClaimNames = ({ names, kafka }: BalanceSettingsView, brokers = kafka.replicas): string[] =>
-  Array.from({ length: brokers }, (_, ordinal) => `data-${names.brokers}-${ordinal}`);
-
-const isGuardOn = ({ kafka }: BalanceSettingsView): boolean => kafka.diskGuard !== null || kafka.storage.max !== null;
-
-/**
- * A deployment that adds brokers moves replicas to them before it updates the guard. The guard has to expand their claims before that
- * move, so with `storage.max` it may also expand the claims of brokers that don't exist yet.
- */
-const expandableClaims = (stack: BalanceSettingsView): string[] =>
-  dataClaimNames(
-    stack,
-    stack.kafka.replicas + (stack.kafka.storage.max === null ? 0 : Math.max(6, stack.kafka.replicas)),
-  );
-
 /** Returns the names of all possible StatefulSets, whether or not they exist. */
-const statefulSetNames = ({ names }: BalanceSettingsView): string[] => [
-  names.brokers,
-  names.controllers,
-  names.zookeeper,
+const statefulSetNames = (stack: BalanceSettingsView): string[] => [
+  ...listBrokerSets(stack).map(({ statefulSet }) => statefulSet),
+  stack.names.controllers,
+  stack.names.zookeeper,
 ];
 
 export function balanceObjects(context: BalanceContext): PlatformObject[] {
@@ -54,13 +42,13 @@ export function balanceObjects(context: BalanceContext): PlatformObject[] {
     // A rebalance yields to the Jobs of a deployment and to a rolling restart.
     { apiGroups: ["batch"], resources: ["jobs"], verbs: ["list"] },
     { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: statefulSetNames(stack), verbs: ["get"] },
-    ...(!isGuardOn(stack)
+    ...(!isDiskGuardEnabled(stack)
       ? []
       : [
           {
             apiGroups: [""],
             resources: ["persistentvolumeclaims"],
-            resourceNames: expandableClaims(stack),
+            resourceNames: listGuardedPools(stack).flatMap(({ claims }) => claims),
             verbs: ["get", "patch"],
           },
         ]),
@@ -76,14 +64,14 @@ export function balanceObjects(context: BalanceContext): PlatformObject[] {
 }
 
 function balanceCronJob({ stack, agent, brokers, labels }: BalanceContext, after: readonly string[]): PlatformObject {
-  const { replicas, storage, rebalance, diskGuard } = stack.kafka;
+  const { rebalance, diskGuard } = stack.kafka;
   const { preflightJob, settleJob } = stack.names;
   const name = BALANCE_CRONJOB_NAME;
   const command = balanceCommand.withInput(
     {
       action: "scheduled",
-      replicas,
-      volumeBytes: parseQuantityBytes(storage.data) ?? 0,
+      replicas: countBrokers(stack),
+      ...describeDeclaredVolumes(stack),
       within: rebalance.within,
       throttle: throttleBytesPerSecond(rebalance),
       // This reserve keeps a copy from filling a disk so far that the guard throttles producers.
@@ -110,19 +98,17 @@ function balanceCronJob({ stack, agent, brokers, labels }: BalanceContext, after
  */
 function diskGuardObjects(context: BalanceContext, after: readonly string[]): PlatformObject[] {
   const { stack, brokers } = context;
-  const { storage, diskGuard, rebalance } = stack.kafka;
+  const { diskGuard, rebalance } = stack.kafka;
   const [name, labels] = [DISK_GUARD_APP, context.labels(DISK_GUARD_APP)];
   const configured = context.resources(stack.agent.sidecarResources);
   // A ResourceQuota may be sized exactly for the other pods, and it must still admit the Jobs of a deployment.
   const requests = stack.namespace.quota ? { ...configured.requests, cpu: "0", memory: "0" } : configured.requests;
   const agent = { ...context.agent, resources: { ...configured, requests } };
-  const maxBytes = storage.max === null ? null : (parseQuantityBytes(storage.max) ?? 0);
-  const isOn = isGuardOn(stack);
+  const isOn = isDiskGuardEnabled(stack);
   const pod = agentPodSpec(agent, {
     ...diskGuardCommand.withInput({
       free: diskGuard?.free ?? null,
-      expand: maxBytes === null ? null : { claims: expandableClaims(stack), maxBytes },
-      declared: { claims: dataClaimNames(stack), bytes: parseQuantityBytes(storage.data) ?? 0 },
+      ...guardedClaimsInput(stack),
       pacing: computeThrottlePacing(
         { kafka: { config: stack.kafka.config ?? {} }, topics: stack.topics },
         diskGuard?.producersPerClientId,

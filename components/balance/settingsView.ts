@@ -1,5 +1,6 @@
 /** The settings that the balance component reads, and the names of its objects. */
 
+import { type BrokerSetsView, listBrokerSets } from "../../kafka/brokers/pools.ts";
 import type { BaseSettings } from "../shared/componentContext.ts";
 import type { RebalanceSettings } from "../shared/jobs/rebalance.ts";
 import type { ResourceSettings } from "../shared/pod.ts";
@@ -10,6 +11,7 @@ export type BalanceSettingsView = BaseSettings & {
   readonly agent: { readonly sidecarResources: ResourceSettings };
   readonly kafka: {
     readonly storage: { readonly data: string; readonly max: string | null };
+    readonly pools?: BrokerSetsView["kafka"]["pools"];
     readonly rebalance: RebalanceSettings & { readonly within: number; readonly schedule: string | null };
     readonly diskGuard: { readonly free: number; readonly producersPerClientId?: number | undefined } | null;
     readonly config?: Readonly<Record<string, string>>;
@@ -21,6 +23,10 @@ export type BalanceSettingsView = BaseSettings & {
  * settings nor their pods.
  */
 export const hasBalanceSettings = ({ kafka }: BalanceSettingsView): boolean => "diskGuard" in kafka;
+
+/** The disk guard runs if it may throttle producers or expand the volumes of any pool. */
+export const isDiskGuardEnabled = (stack: BalanceSettingsView): boolean =>
+  stack.kafka.diskGuard !== null || listBrokerSets(stack).some(({ storage }) => storage.max !== null);
 
 /**
  * The name of the CronJob and its ServiceAccount. These names are not derived from `names.brokers`, which may be too

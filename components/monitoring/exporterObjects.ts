@@ -3,6 +3,7 @@
 import type { types } from "@pulumi/kubernetes";
 import { METRICS_PORT_NAME } from "../../kafka/metrics.ts";
 import { parseQuantityBytes } from "../../kafka/values/units.ts";
+import type { DeclaredVolume } from "../balance/job/brokerVolumes.ts";
 import { type AgentRuntime, agentPodSpec } from "../shared/jobs/agentPod.ts";
 import { appSelector, type Labels } from "../shared/labels.ts";
 import { CATALOGUES_DIR } from "../teams/request/catalogue.ts";
@@ -20,6 +21,8 @@ export interface ExporterArgs {
   readonly groupExclude: readonly string[];
   /** The declared size of each data volume in bytes, if the stack declares one. */
   readonly volumeBytes?: number | undefined;
+  /** The size of each broker's data volume. Only stacks with pools have this list. */
+  readonly volumes?: readonly DeclaredVolume[] | undefined;
   /** Maps each listener to the port on which the brokers serve a certificate. Defaults to none. */
   readonly servedPorts?: Readonly<Record<string, number>> | undefined;
   /** The ConfigMap that records the last successful restore drills, or undefined if there are no drills. */
@@ -42,6 +45,7 @@ export function exporterDeploymentSpec({
   brokers,
   groupExclude,
   volumeBytes,
+  volumes,
   servedPorts,
   provenRestores,
   catalogues,
@@ -54,6 +58,7 @@ export function exporterDeploymentSpec({
       interval: 15_000,
       excludeGroup: groupExclude,
       volumeBytes,
+      ...(volumes && { volumes }),
       servedPorts,
       ...(provenRestores !== undefined && { provenRestores: PROVEN_RESTORES_DIR }),
       ...(catalogues.length > 0 && { catalogues: CATALOGUES_DIR }),

@@ -1,6 +1,9 @@
 /** Derives the expectations of the verify Job from the same settings as the rest of the platform. */
 
 import { VERIFY_TOPIC } from "../../kafka/access/platformUsers.ts";
+import { listBrokers } from "../../kafka/brokers/brokers.ts";
+import { countBrokers, hasPools, listBrokerIds } from "../../kafka/brokers/ids.ts";
+import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { serviceHostname } from "../../kafka/listeners.ts";
 import { listQuorumVoters } from "../../kafka/quorum.ts";
@@ -19,7 +22,8 @@ export function verifyJobExpectations(settings: Settings): Pick<KafkaVerifyArgs,
   return {
     spec: {
       mode: usesKraft ? "kraft" : "zookeeper",
-      brokers: kafka.replicas,
+      brokers: countBrokers(settings),
+      ...(hasPools(settings) && { brokerIds: listBrokerIds(settings) }),
       controllers: usesKraft ? listQuorumVoters(settings).map(({ id }) => id) : [],
       services: [
         ...addresses.map((name) => [name, listeners.client.port] as const),
@@ -49,8 +53,10 @@ const NEARLY_FULL_PERCENT = 10;
 /** Kafka creates the index of tiered storage with this many replicas, even if other topics have more. */
 const REMOTE_METADATA_REPLICAS = 3;
 
-function healthExpectations({ kafka, names }: Settings): HealthCheckExpectations {
-  const pods = Array.from({ length: kafka.replicas }, (_, ordinal) => `${names.brokers}-${ordinal}`);
+function healthExpectations(settings: Settings): HealthCheckExpectations {
+  const { kafka, names } = settings;
+  const brokers = listBrokers(settings);
+  const [defaultPool] = listBrokerSets(settings);
   // A stack may give an internal topic fewer replicas on purpose, with a broker property that ends in this name.
   const factor = (property: string, defaultFactor: number = kafka.replicationFactor): number => {
     const configured = Object.entries(kafka.config).find(([key]) => key.endsWith(property));
@@ -64,8 +70,16 @@ function healthExpectations({ kafka, names }: Settings): HealthCheckExpectations
       __share_group_state: factor("share.coordinator.state.topic.replication.factor"),
       __remote_log_metadata: factor("remote.log.metadata.topic.replication.factor", REMOTE_METADATA_REPLICAS),
     },
-    services: [names.headless, ...pods],
-    dataClaims: pods.map((pod) => `data-${pod}`),
-    dataSize: kafka.storage.data,
+    services: [names.headless, ...brokers.map(({ pod }) => pod)],
+    dataClaims: brokers.map(({ dataClaim }) => dataClaim),
+    dataSize: defaultPool?.storage.data ?? "0",
+    ...(hasPools(settings) && {
+      volumes: brokers.map(({ id, dataClaim, pool }) => ({
+        id,
+        claim: dataClaim,
+        size: pool.storage.data,
+        path: pool.path,
+      })),
+    }),
   };
 }

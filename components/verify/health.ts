@@ -19,6 +19,29 @@ export interface HealthCheckExpectations {
   readonly dataClaims: readonly string[];
   /** The value of `kafka.storage.data`. */
   readonly dataSize: string;
+  /** The data claims of all pools, whose sizes replace `dataSize`. Only stacks with pools have this list. */
+  readonly volumes?: readonly ExpectedVolume[];
+}
+
+export interface ExpectedVolume {
+  /** The id of the broker. */
+  readonly id: number;
+  readonly claim: string;
+  readonly size: string;
+  /** Where the stack file configures the broker's pool, such as `kafka` or `kafka.pools.a`. */
+  readonly path: string;
+}
+
+export interface ExpectedClaim {
+  readonly name: string;
+  readonly size: string;
+  /** The setting that declares the size, such as `kafka.storage.data`. */
+  readonly setting: string;
+}
+
+export function listExpectedClaims({ dataClaims, dataSize, volumes }: HealthCheckExpectations): ExpectedClaim[] {
+  const claims = volumes ?? dataClaims.map((claim) => ({ claim, size: dataSize, path: "kafka" }));
+  return claims.map(({ claim, size, path }) => ({ name: claim, size, setting: `${path}.storage.data` }));
 }
 
 /** The flag with which `verify` asks the agent for these checks. */

@@ -1,5 +1,5 @@
 /** What the verification Job and the CLI share about the probe that detects unenforced network policies. */
-import { podHostname } from "../../kafka/listeners.ts";
+import { listBrokers } from "../../kafka/brokers/brokers.ts";
 import { SIDECAR_CONTRACT } from "../brokers/sidecarContract.ts";
 import type { Settings } from "../settings.ts";
 
@@ -16,8 +16,8 @@ export const UNENFORCED_POLICIES_PREFIX = "Network policies are not enforced: ";
 export const isUnenforcedPoliciesWarning = (line: string): boolean => line.startsWith(UNENFORCED_POLICIES_PREFIX);
 
 /** Returns the sidecar of the first broker, which only other Kafka nodes may reach, or undefined without policies. */
-export function policyProbeTarget({ security, names, namespace }: Settings): PolicyProbeTarget | undefined {
-  if (!security.networkPolicies) return undefined;
-  const host = podHostname(`${names.brokers}-0`, names.headless, namespace);
-  return { host, port: SIDECAR_CONTRACT.port, path: SIDECAR_CONTRACT.paths.live };
+export function policyProbeTarget(settings: Settings): PolicyProbeTarget | undefined {
+  const [first] = listBrokers(settings);
+  if (!settings.security.networkPolicies || first === undefined) return undefined;
+  return { host: first.host, port: SIDECAR_CONTRACT.port, path: SIDECAR_CONTRACT.paths.live };
 }

@@ -9,6 +9,8 @@ export interface VerifySpec {
   readonly mode: "kraft" | "zookeeper";
   /** The number of brokers that must be up. */
   readonly brokers: number;
+  /** The ids of those brokers. Only stacks with pools have this list. The ids of other stacks start at 0. */
+  readonly brokerIds?: readonly number[];
   /** The node ids of the quorum's voters. The list is empty with ZooKeeper. */
   readonly controllers: readonly number[];
   /** Addresses that must accept a TCP connection. */
@@ -82,6 +84,7 @@ const SPEC_SHAPE: Shape = {
   keys: {
     mode: { oneOf: ["kraft", "zookeeper"] },
     brokers: "count",
+    brokerIds: { optional: { list: "id" } },
     controllers: { list: "id" },
     services: { list: { keys: { name: "text", host: "text", port: "count" } } },
     criticalTopics: { list: { keys: { name: "text", replicationFactor: "count", minInSyncReplicas: "count" } } },

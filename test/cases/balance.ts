@@ -8,6 +8,11 @@ const UNTIL_FULL = 'kafka_broker_disk_full_seconds{broker="0"}';
 const OVER = 'kafka_broker_over_average_percent{broker="0"}';
 const GUARDS = 'kube_deployment_status_replicas_available{deployment="kafka-disk-guard"}';
 
+const withPool = (storage: { data: string; max?: string }) => ({
+  controllers: { mode: "dedicated" as const },
+  kafka: { storage: { data: "20Gi", max: "30Gi" }, pools: { a: { firstId: 10, replicas: 1, storage } } },
+});
+
 export const cases: ComponentCases = {
   rules: {
     "storage-max-too-small": [
@@ -17,6 +22,13 @@ export const cases: ComponentCases = {
         good: { kafka: { storage: { data: "20Gi", max: "20Gi" } } },
         at: "kafka.storage.max",
         says: "set kafka.storage.max=20Gi",
+      },
+      {
+        what: "a pool whose volumes are larger than the maximum that it inherits",
+        bad: withPool({ data: "40Gi" }),
+        good: withPool({ data: "40Gi", max: "40Gi" }),
+        at: "kafka.pools.a.storage.max",
+        says: "set kafka.pools.a.storage.max=40Gi",
       },
     ],
   },

@@ -15,6 +15,7 @@ import { readThrottleRates } from "../../rollout/job/reassign/throttle.ts";
 import { ReplicationThrottleBudget } from "../../rollout/job/reassign/throttledWrites.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
+import { formatDataSizeSettings } from "./brokerVolumes.ts";
 import { describeNearlyFullDisk, findNearlyFullDisks, type NearlyFullDisk } from "./fullDisks.ts";
 import { createBalanceGoals, isWorthBalancing } from "./goals.ts";
 import type { BalanceInput } from "./input.ts";
@@ -99,9 +100,11 @@ export async function rebalanceCluster(
     ...(nearlyFull.length > 0 ? { nearlyFull } : {}),
   };
   if (!skipsMoves) for (const line of formatBalancePlan(fullPlan, within, throttle)) out.line(line);
-  if (action !== "finish")
-    for (const line of [...cordoned.map(describeCordonedBroker), ...nearlyFull.map(describeNearlyFullDisk)])
-      out.line(line);
+  if (action !== "finish") {
+    for (const id of cordoned) out.line(describeCordonedBroker(id));
+    for (const disk of nearlyFull)
+      out.line(describeNearlyFullDisk(disk, formatDataSizeSettings(input.volumes, [disk.broker])));
+  }
 
   // Copies run one after another if the throttle is too low for all of them, so the rebalance fails only if a single
   // copy exceeds the throttle.
@@ -127,7 +130,15 @@ export async function rebalanceCluster(
     outcome,
     reason: stopReason,
     ...moved
-  } = await executeBalancePlan(cluster, moves, { retry, brokers, throttle, keepFree, fitsThrottle, giveWay });
+  } = await executeBalancePlan(cluster, moves, {
+    retry,
+    brokers,
+    throttle,
+    keepFree,
+    fitsThrottle,
+    giveWay,
+    volumes: input.volumes,
+  });
   const summary = `${pluralize(moved.partitions, "partition")} reassigned, ${formatBytes(moved.bytes)} copied`;
   if (stopReason === undefined)
     return finish(AGENT_EXIT_CODES.ok, { outcome, plan, moved }, `done: ${summary}; no reassignment is running`);

@@ -44,10 +44,11 @@ export function findNearlyFullDisks(
   });
 }
 
-export function describeNearlyFullDisk({ broker, capacity, free, other }: NearlyFullDisk): string {
+/** @param setting the setting that determines the size of the broker's volume */
+export function describeNearlyFullDisk({ broker, capacity, free, other }: NearlyFullDisk, setting: string): string {
   const foreign = other > 0.1 * capacity ? `, and ${formatBytes(other)} belong to no replica` : "";
   return (
     `The disk of broker ${broker} stays nearly full: ${formatBytes(Math.round(free))} of ${formatBytes(capacity)} are free${foreign}. ` +
-    `${foreign === "" ? "Raise" : "Remove those files, raise"} kafka.storage.data, add brokers, or shorten retention.`
+    `${foreign === "" ? "Raise" : "Remove those files, raise"} ${setting}, add brokers, or shorten retention.`
   );
 }

@@ -31,7 +31,8 @@ export const balanceCommand = defineJsonCommand<BalanceInput>({
         ),
       );
       const restart = findRollingRestart(await Promise.all(sets));
-      return findConflictingJob(jobs.items, input.jobs, input.replicas, hostname()) ?? restart;
+      const declared = { replicas: input.replicas, brokers: input.volumes };
+      return findConflictingJob(jobs.items, input.jobs, declared, hostname()) ?? restart;
     };
     return connected((cluster) => rebalanceCluster(cluster, input, { deadline, giveWay }, out));
   },
@@ -53,7 +54,9 @@ export const diskGuardCommand = defineJsonCommand<DiskGuardInput>({
     };
     const guard = new DiskGuard(
       input,
-      input.expand || input.declared ? createVolumeClaimClient(createInClusterApiClient(env)) : undefined,
+      (input.pools ?? input.expand ?? input.declared)
+        ? createVolumeClaimClient(createInClusterApiClient(env))
+        : undefined,
       log,
     );
     const server =

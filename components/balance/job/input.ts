@@ -1,5 +1,6 @@
 /** The inputs of the `balance` and `guard` agent commands. */
 
+import type { DeclaredVolume } from "./brokerVolumes.ts";
 import type { ThrottlePacing } from "./guard/pacing.ts";
 
 export interface BalanceInput {
@@ -8,9 +9,12 @@ export interface BalanceInput {
    * that is worthwhile. `finish` starts nothing, waits for the running reassignments and removes their throttles.
    */
   readonly action: "plan" | "move" | "scheduled" | "finish";
+  /** The number of brokers in all pools. */
   readonly replicas: number;
-  /** The declared size of each data volume, in bytes. */
+  /** The declared size of the default pool's data volumes, in bytes. */
   readonly volumeBytes: number;
+  /** The brokers of all pools with their volumes. Only stacks with pools have this list. */
+  readonly volumes?: readonly DeclaredVolume[];
   /** How far above the average a broker may be, in percent. */
   readonly within: number;
   /** The replication throttle in bytes per second per broker, or null for no limit. */
@@ -23,6 +27,20 @@ export interface BalanceInput {
   readonly nodeSets: readonly string[];
 }
 
+/** The data claims of one pool of brokers. */
+export interface GuardedPool {
+  /** Where the stack file configures the pool, such as `kafka` or `kafka.pools.a`. */
+  readonly path: string;
+  readonly firstId: number;
+  readonly replicas: number;
+  /** The names of the claims by ordinal. Those beyond `replicas` belong to brokers that a deployment may add. */
+  readonly claims: readonly string[];
+  /** The pool's `storage.data` in bytes. A smaller claim is raised to that size. */
+  readonly bytes: number;
+  /** The maximum size of each claim. Null disables expansion. */
+  readonly maxBytes: number | null;
+}
+
 export interface DiskGuardInput {
   /** Producers are throttled when less than this percentage of a volume is free. Null disables throttling. */
   readonly free: number | null;
@@ -32,6 +50,8 @@ export interface DiskGuardInput {
   readonly expand: { readonly claims: readonly string[]; readonly maxBytes: number } | null;
   /** The data claims of the stack's brokers by broker id, and `kafka.storage.data` in bytes. A smaller claim is raised to that size. */
   readonly declared?: { readonly claims: readonly string[]; readonly bytes: number };
+  /** The pools in the order of their ids. Only stacks with pools have this list, which replaces `expand` and `declared`. */
+  readonly pools?: readonly GuardedPool[];
   /** Defaults to the pacing of a stack with default settings. */
   readonly pacing?: ThrottlePacing;
   /** The port of the readiness probe. By default the guard opens no port. */

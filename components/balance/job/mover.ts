@@ -17,6 +17,7 @@ import { type ClusterState, formatTopicPartition, readClusterState } from "../..
 import { readThrottleRates, type ThrottleContext } from "../../rollout/job/reassign/throttle.ts";
 import { readBrokerVolume } from "../../rollout/job/reassign/volumes.ts";
 import { electPreferredLeaders } from "../../rollout/job/settle/leaders.ts";
+import { type DeclaredVolume, formatDataSizeSettings } from "./brokerVolumes.ts";
 import { findForeignThrottle } from "./otherThrottles.ts";
 import { PartitionMoveQueue } from "./queue.ts";
 
@@ -35,6 +36,8 @@ export interface BalanceExecutionOptions {
   readonly fitsThrottle?: (copies: readonly PartitionMove[]) => boolean;
   /** Returns the reason why the rebalance must yield to another operation, or undefined if it can continue. */
   readonly giveWay: () => Promise<string | undefined>;
+  /** The volumes of a stack with pools, so that a message can refer to the right pool's setting. */
+  readonly volumes?: readonly DeclaredVolume[] | undefined;
   /** How long the cluster may be unhealthy before running copies are cancelled, in milliseconds. Defaults to 30 s. */
   readonly tolerance?: number;
 }
@@ -112,7 +115,7 @@ export async function executeBalancePlan(
     if (problem !== undefined || queue.running.length > 0 || state.partitions.some(({ moving }) => moving))
       busyAt = now;
     else if (now - busyAt > FREE_SPACE_WAIT_MS && pending.length > 0)
-      cancelled = `not enough free disk space for ${pluralize(pending.length, "partition")}; raise kafka.storage.data`;
+      cancelled = `not enough free disk space for ${pluralize(pending.length, "partition")}; raise ${formatDataSizeSettings(options.volumes, queue.receivers)}`;
     return pending;
   };
   try {

@@ -3,7 +3,7 @@
  * replicas at once, a replica could land on a broker that is being removed.
  */
 import type { V1Job, V1StatefulSet } from "@kubernetes/client-node";
-import type { PreflightInput } from "../../rollout/job/index.ts";
+import { type DeclaredBrokers, declaredBrokerIds } from "../../../kafka/brokers/declared.ts";
 import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../shared/runtime/apiObjects.ts";
 import type { BalanceInput } from "./input.ts";
 
@@ -29,10 +29,11 @@ const isActive = (job: JobSummary): boolean =>
   job.metadata.deletionTimestamp === undefined && !hasCondition(job, [...SUCCEEDED, ...FAILED]);
 const creationSortKey = ({ metadata }: JobSummary): string => `${metadata.creationTimestamp} ${metadata.name}`;
 
-/** Returns the number of brokers that the deployment of a preflight Job scales to. */
-function targetBrokerCount({ spec }: JobSummary): number | undefined {
+/** Returns the ids of the brokers that the deployment of a preflight Job keeps. */
+function targetBrokerIds({ spec }: JobSummary): number[] | undefined {
   const input = spec.template?.spec?.containers?.[0]?.command?.find((arg) => arg.startsWith("{"));
-  return (JSON.parse(input ?? "{}") as Partial<PreflightInput>).replicas;
+  const { replicas, brokers } = JSON.parse(input ?? "{}") as Partial<DeclaredBrokers>;
+  return replicas === undefined ? undefined : declaredBrokerIds({ replicas, brokers });
 }
 
 /** Whether a Job reconciles topics and may change their replication factors. Most topic Jobs move nothing. */
@@ -44,20 +45,24 @@ function changesReplicationFactors({ spec }: JobSummary): boolean {
 
 /**
  * Looks for a Job that the rebalance must yield to.
+ * @param declared the brokers that the rebalance expects, or their number if the stack has no pools
  * @param pod the name of the calling pod, which starts with the name of its Job
  * @returns the reason to yield, or undefined if there is none
  */
 export function findConflictingJob(
   jobs: readonly JobSummary[],
   names: NonNullable<BalanceInput["jobs"]>,
-  replicas: number,
+  declared: DeclaredBrokers | number,
   pod: string,
 ): string | undefined {
   const withPrefix = (name: string) => jobs.filter(({ metadata }) => metadata.name.startsWith(`${name}-`));
-  // Drained brokers keep running for a while when no Job is active. The deployment gives the CronJob the new broker
-  // count only afterwards.
-  const hasDrained = (job: JobSummary) =>
-    hasCondition(job, SUCCEEDED) && (targetBrokerCount(job) ?? replicas) < replicas;
+  const ids = declaredBrokerIds(typeof declared === "number" ? { replicas: declared } : declared);
+  // Drained brokers keep running for a while when no Job is active. The deployment gives the CronJob the new list of
+  // brokers only afterwards.
+  const hasDrained = (job: JobSummary) => {
+    const kept = targetBrokerIds(job) ?? ids;
+    return hasCondition(job, SUCCEEDED) && ids.some((id) => !kept.includes(id));
+  };
   const deploymentJob =
     [...withPrefix(names.preflight), ...withPrefix(names.settle)].find(isActive) ??
     withPrefix(names.preflight).find(hasDrained);

@@ -73,6 +73,12 @@ export class PartitionMoveQueue {
     return [...this.#pending.values()].flatMap(({ steps, isBegun }) => (isBegun ? steps.slice(0, 1) : []));
   }
 
+  /** The ids of the brokers that the next step of any move copies to, in ascending order. */
+  get receivers(): number[] {
+    const ids = [...this.#pending.values()].flatMap(({ steps }) => steps.slice(0, 1).flatMap(addedReplicaIds));
+    return [...new Set(ids)].sort((a, b) => a - b);
+  }
+
   /**
    * Returns the running copies that are safe to cancel. A copy whose new replica is already in sync is left out,
    * because cancelling removes that replica from the ISR even if it is the last member.

@@ -1,8 +1,10 @@
 /** Alerts on the cluster as a whole: brokers, controllers, partitions and replicas. */
 
+import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
 import { runningPodsQuery } from "../../shared/alert.ts";
 import type { AlertSettingsView, MonitoringAlert, MonitoringQueryContext } from "./alert.ts";
+import { brokerStatefulSetNames, statefulSetMatcher } from "./brokerSets.ts";
 import { AVAILABILITY_METRIC, ROLLING_RESTART_METRIC } from "./recordingRules.ts";
 
 const MONTH_SECONDS = 30 * 86_400;
@@ -10,14 +12,16 @@ const MONTH_SECONDS = 30 * 86_400;
 /**
  * Returns a PromQL condition for a StatefulSet that has too few running pods. One pod may be missing during a rolling
  * restart.
+ * @param statefulSets the name of the StatefulSet, or the names of several that restart one after the other
  * @param up the query for the number of running pods, without labels
  */
 export const tooFewNodesExpr = (
   { of }: MonitoringQueryContext,
-  statefulSet: string,
+  statefulSets: string | readonly string[],
   up: string,
   expected: number,
-): string => `${up} < ${expected} - (max(${of(ROLLING_RESTART_METRIC, `statefulset="${statefulSet}"`)}) or vector(0))`;
+): string =>
+  `${up} < ${expected} - (max(${of(ROLLING_RESTART_METRIC, statefulSetMatcher([statefulSets].flat()))}) or vector(0))`;
 
 /**
  * Returns a PromQL clause that suppresses an alert until the first scrape, because the rules can be loaded minutes
@@ -28,7 +32,7 @@ export const onlyAfterFirstScrapePromql = ({ of }: MonitoringQueryContext): stri
 
 /** Returns a PromQL clause that suppresses an alert during a rolling restart of the brokers. */
 const unlessRolling = ({ of, stack }: MonitoringQueryContext): string =>
-  `unless on () ${of(ROLLING_RESTART_METRIC, `statefulset="${stack.names.brokers}"`)}`;
+  `unless on () ${of(ROLLING_RESTART_METRIC, statefulSetMatcher(brokerStatefulSetNames(stack)))}`;
 
 const hasDedicatedControllers = ({ coordination, controllers }: AlertSettingsView): boolean =>
   controllers.mode === "dedicated" && migrationPhaseLayout(coordination).controllers.startsWith("kraft");
@@ -40,7 +44,7 @@ export const CLUSTER_HEALTH_ALERTS = {
   KafkaBrokerDown: {
     summary: "Only {{ $value }} brokers are up",
     runbook: "alerts.md#nodes-that-are-down",
-    threshold: ({ kafka }) => kafka.replicas,
+    threshold: countBrokers,
     unit: "brokers that are up",
     below: true,
     for: "5m",
@@ -49,7 +53,7 @@ export const CLUSTER_HEALTH_ALERTS = {
     expr: (query, threshold) =>
       tooFewNodesExpr(
         query,
-        query.stack.names.brokers,
+        brokerStatefulSetNames(query.stack),
         `(max(${query.of("kafka_brokers")}) or ${runningPodsQuery(query, "kafka")})`,
         threshold,
       ),

@@ -7,6 +7,7 @@ import { runningPodsQuery } from "../../shared/alert.ts";
 import { SHARED_SERVICES } from "../../shared/services.ts";
 import { hasZooKeeperCertificate } from "../../zookeeper/ensembleTls.ts";
 import type { AlertSettingsView, MonitoringAlert, MonitoringQueryContext } from "./alert.ts";
+import { nodeStatefulSetsPattern } from "./brokerSets.ts";
 import { onlyAfterFirstScrapePromql, tooFewNodesExpr } from "./cluster.ts";
 
 const SERVED_FROM = "kafka_certificate_not_before_timestamp_seconds";
@@ -41,8 +42,8 @@ export const runsZooKeeper = ({ coordination }: AlertSettingsView): boolean =>
   migrationPhaseLayout(coordination).ensemble;
 
 /** Returns a label matcher for the volume claims of the Kafka and ZooKeeper nodes, such as `data-kafka-0`. */
-const volumeClaimMatcher = ({ names }: AlertSettingsView): string =>
-  `persistentvolumeclaim=~"(data|logs)-(${names.brokers}|${names.controllers}|${names.zookeeper})-[0-9]+"`;
+const volumeClaimMatcher = (stack: AlertSettingsView): string =>
+  `persistentvolumeclaim=~"(data|logs)-(${nodeStatefulSetsPattern(stack)})-[0-9]+"`;
 
 const usedPercent = ({ of, stack }: MonitoringQueryContext): string => {
   const [available, capacity] = ["available", "capacity"].map((what) =>

@@ -2,8 +2,10 @@
  * Defines the recording rules. They publish series under names that other systems expect, and compute values that
  * several alerts share.
  */
+import { hasPools } from "../../../kafka/brokers/ids.ts";
 import { JOB_EVER_SCRAPED_METRIC } from "../../shared/alert.ts";
 import type { MonitoringQueryContext } from "./alert.ts";
+import { nodeStatefulSetsPattern } from "./brokerSets.ts";
 
 export interface PrometheusRecordingRule {
   readonly record: string;
@@ -23,15 +25,16 @@ const NODE_START_SECONDS = 300;
  * pod counts as a rolling restart.
  */
 function rollingRestartRule({ of, stack }: MonitoringQueryContext): PrometheusRecordingRule {
-  const { brokers, controllers, zookeeper } = stack.names;
-  const sets = `statefulset=~"${brokers}|${controllers}|${zookeeper}"`;
-  const [updateRevision, currentRevision, updatedReplicas] = [
-    "update_revision",
-    "current_revision",
-    "replicas_updated",
-  ].map((what) => of(`kube_statefulset_status_${what}`, sets));
+  const sets = `statefulset=~"${nodeStatefulSetsPattern(stack)}"`;
+  const status = (what: string): string => of(`kube_statefulset_status_${what}`, sets);
+  const [updateRevision, currentRevision] = ["update_revision", "current_revision"].map(status);
   const bySet = "by (namespace, statefulset)";
-  const isProgressing = `max ${bySet} (changes(${updatedReplicas}[${Math.ceil(stack.kafka.terminationGrace / 1000) + NODE_START_SECONDS}s])) > 0`;
+  const seconds = Math.ceil(stack.kafka.terminationGrace / 1000) + NODE_START_SECONDS;
+  // A pool may have a single broker. If its pod is replaced between two scrapes, the number of updated pods never
+  // seems to change, so the start of the update counts as progress too.
+  const isProgressing = ["replicas_updated", ...(hasPools(stack) ? ["observed_generation"] : [])]
+    .map((what) => `max ${bySet} (changes(${status(what)}[${seconds}s])) > 0`)
+    .join(" or ");
   return {
     record: ROLLING_RESTART_METRIC,
     expr: `max ${bySet} (${updateRevision} unless on (namespace, statefulset, revision) ${currentRevision}) and on (namespace, statefulset) (${isProgressing})`,

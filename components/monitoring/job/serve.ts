@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
+import type { DeclaredVolume } from "../../balance/job/brokerVolumes.ts";
 import { DiskMetrics } from "../../balance/job/metrics.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import { readTopicCatalogues } from "./catalogues.ts";
@@ -30,6 +31,8 @@ export interface MetricsExporterOptions {
   readonly excludeGroup: readonly string[];
   /** The declared size of each data volume in bytes, if it is known. */
   readonly volumeBytes?: number | undefined;
+  /** The size of each broker's data volume. Only stacks with pools have this list. */
+  readonly volumes?: readonly DeclaredVolume[] | undefined;
   /** Maps each listener to the port on which the brokers serve a certificate. Defaults to none. */
   readonly servedPorts?: Readonly<Record<string, number>> | undefined;
   /** The folder with the times of the last successful restore drills. */

@@ -100,10 +100,13 @@ async function checkQuorumLag({ cluster }: VerifyContext): Promise<string> {
 
 async function checkBrokersRegistered({ cluster, spec }: VerifyContext): Promise<string> {
   const { brokers } = await cluster.call("any", "Metadata", [], false, false);
-  const text = `${brokers.length}/${spec.brokers}`;
-  if (brokers.length >= spec.brokers) return text;
   const registered = new Set(brokers.map(({ nodeId }) => nodeId));
-  const missing = Array.from({ length: spec.brokers }, (_, id) => id).filter((id) => !registered.has(id));
+  const ids = spec.brokerIds ?? Array.from({ length: spec.brokers }, (_, id) => id);
+  const missing = ids.filter((id) => !registered.has(id));
+  // With pools, a broker that is being removed must not stand in for a missing broker.
+  const found = spec.brokerIds ? ids.length - missing.length : brokers.length;
+  const text = `${found}/${spec.brokers}`;
+  if (found >= spec.brokers) return text;
   throw new TransientError(`${text}, missing ${missing.map((id) => `broker ${id}`).join(", ")}`);
 }
 

@@ -2,6 +2,7 @@
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { assertNoKafkaError } from "../../../kafka/client/retry.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
+import { formatDataSizeSettings } from "../../balance/job/brokerVolumes.ts";
 import { freeSpaceThreshold, needsReplicaSizes, type VolumeUsage } from "../../balance/job/guard/decision.ts";
 import { readClientQuotas } from "../../balance/job/guard/guard.ts";
 import { currentDiskGuardProducerRate } from "../../balance/job/guard/quotas.ts";
@@ -11,20 +12,21 @@ import type { HealthCheckExpectations } from "../health.ts";
 import type { VerifyCheck } from "./checks.ts";
 
 const UNKNOWN_TOPIC = 3;
-const DISK_SPACE_REMEDY = "Raise kafka.storage.data or lower the retention of large topics, and deploy";
+const diskSpaceRemedy = (settings: string): string =>
+  `Raise ${settings} or lower the retention of large topics, and deploy`;
 
-export function createHealthChecks({ minFreePercent, internalTopics }: HealthCheckExpectations): VerifyCheck[] {
+export function createHealthChecks(expected: HealthCheckExpectations): VerifyCheck[] {
   return [
-    { id: "disk space", title: "disks have room", run: ({ cluster }) => checkDiskSpace(cluster, minFreePercent) },
+    { id: "disk space", title: "disks have room", run: ({ cluster }) => checkDiskSpace(cluster, expected) },
     {
       id: "disk guard",
       title: "producers are not throttled",
-      run: ({ cluster }) => checkProducersNotThrottled(cluster),
+      run: ({ cluster }) => checkProducersNotThrottled(cluster, expected),
     },
     {
       id: "internal topics",
       title: "internal topics replicated",
-      run: ({ cluster }) => checkInternalTopics(cluster, internalTopics),
+      run: ({ cluster }) => checkInternalTopics(cluster, expected.internalTopics),
     },
   ];
 }
@@ -33,14 +35,22 @@ export function createHealthChecks({ minFreePercent, internalTopics }: HealthChe
  * Checks free space against the disk guard's threshold. That threshold ignores unrelated files, so a large shared disk
  * is judged by the space that Kafka could use.
  */
-async function checkDiskSpace(cluster: KafkaClusterClient, percent: number): Promise<string> {
+async function checkDiskSpace(cluster: KafkaClusterClient, expected: HealthCheckExpectations): Promise<string> {
+  const percent = expected.minFreePercent;
   const { brokers } = await cluster.call("any", "Metadata", [], false, false);
   const nodes = brokers.map(({ nodeId: id, host, port }) => ({ id, host, port })).sort((a, b) => a.id - b.id);
   const volumes = await Promise.all(nodes.map((node) => readUsage(cluster, node, percent)));
-  const full = volumes
-    .filter((volume) => volume.free < freeSpaceThreshold(volume, percent))
-    .map((volume) => `${describeFree(volume)}, expected at least ${formatBytes(freeSpaceThreshold(volume, percent))}`);
-  if (full.length > 0) throw new Error(`${full.join("; ")}. ${DISK_SPACE_REMEDY}`);
+  const full = volumes.filter((volume) => volume.free < freeSpaceThreshold(volume, percent));
+  if (full.length > 0) {
+    const found = full.map(
+      (volume) => `${describeFree(volume)}, expected at least ${formatBytes(freeSpaceThreshold(volume, percent))}`,
+    );
+    const settings = formatDataSizeSettings(
+      expected.volumes,
+      full.map(({ id }) => id),
+    );
+    throw new Error(`${found.join("; ")}. ${diskSpaceRemedy(settings)}`);
+  }
   const [fullest] = volumes.toSorted((a, b) => a.free - b.free);
   return fullest ? `${describeFree(fullest)}, and no broker has less` : "no broker is registered";
 }
@@ -63,11 +73,15 @@ async function readUsage(
   return { id, total, free, replicas: withSizes ? totalReplicaBytes(volume) : total - free };
 }
 
-async function checkProducersNotThrottled(cluster: KafkaClusterClient): Promise<string> {
+async function checkProducersNotThrottled(
+  cluster: KafkaClusterClient,
+  { volumes }: HealthCheckExpectations,
+): Promise<string> {
   const rate = currentDiskGuardProducerRate(await readClientQuotas(cluster));
   if (rate === undefined) return "the disk guard has set no limit";
+  const settings = volumes ? "storage.data of the full broker's pool" : "kafka.storage.data";
   throw new Error(
-    `the disk guard limits producers to ${formatBytes(rate)}/s until every broker has room again. ${DISK_SPACE_REMEDY}`,
+    `the disk guard limits producers to ${formatBytes(rate)}/s until every broker has room again. ${diskSpaceRemedy(settings)}`,
   );
 }
 

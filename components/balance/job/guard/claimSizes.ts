@@ -1,11 +1,14 @@
 /** Keeps the brokers' data claims large enough: it raises new claims to the current size, and expands volumes that fill. */
+import { poolBrokerIds } from "../../../../kafka/brokers/ids.ts";
 import { describeError } from "../../../../kafka/client/retry.ts";
 import { expandBelowFreePercent, reservedDiskPercent } from "../../../../kafka/diskHeadroom.ts";
+import { groupBy } from "../../../../kafka/values/lists.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
 import { parseClaimBytes, type VolumeClaim } from "../../../rollout/job/volumes/claims.ts";
 import type { VolumeClaimClient } from "../../../rollout/job/volumes/kubernetes.ts";
-import type { DiskGuardInput } from "../input.ts";
+import type { DiskGuardInput, GuardedPool } from "../input.ts";
 import { expandedClaimSize, needsVolumeExpansion, type VolumeUsage } from "./decision.ts";
+import { findGuardedPool, readGuardedPools } from "./pools.ts";
 
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
 const CHECK_INTERVAL_MS = 30_000;
@@ -21,6 +24,7 @@ interface BrokerClaim {
   readonly id: number;
   readonly name: string;
   readonly claim: VolumeClaim;
+  readonly pool: GuardedPool;
 }
 
 const requestedBytes = (claim: VolumeClaim): number => parseClaimBytes(claim.spec?.resources?.requests?.storage ?? "0");
@@ -29,7 +33,9 @@ const formatQuantity = (bytes: number): string =>
   bytes % GIB === 0 ? `${bytes / GIB}Gi` : bytes % MIB === 0 ? `${bytes / MIB}Mi` : String(bytes);
 
 export class ClaimResizer {
-  readonly #input: DiskGuardInput;
+  /** The value of `diskGuard.free`. */
+  readonly #percent: number | null;
+  readonly #pools: readonly GuardedPool[];
   readonly #claims: VolumeClaimClient | undefined;
   readonly #log: (line: string) => void;
   /** The requested bytes of each broker's claim, as last read or written. */
@@ -40,7 +46,8 @@ export class ClaimResizer {
   #isRunning = false;
 
   constructor(input: DiskGuardInput, claims: VolumeClaimClient | undefined, log: (line: string) => void) {
-    this.#input = input;
+    this.#percent = input.free;
+    this.#pools = readGuardedPools(input);
     this.#claims = claims;
     this.#log = log;
   }
@@ -48,7 +55,7 @@ export class ClaimResizer {
   /** Checks the claims every 30 s, and at once if a volume appears, changes its size or starts to fill. It never throws. */
   async update(volumes: readonly VolumeUsage[], replicaBytes: ReplicaBytesReader, now: number): Promise<void> {
     const situation = volumes
-      .map((volume) => [volume.id, volume.total, needsVolumeExpansion(volume, this.#input.free)])
+      .map((volume) => [volume.id, volume.total, needsVolumeExpansion(volume, this.#percent)])
       .join();
     if (this.#isRunning || (situation === this.#lastCheck.situation && now - this.#lastCheck.at < CHECK_INTERVAL_MS))
       return;
@@ -57,7 +64,9 @@ export class ClaimResizer {
     const all = await this.#read(volumes);
     for (const brokerClaim of all) {
       const volume = volumes.find(({ id }) => id === brokerClaim.id);
-      const others = now - createdAt(brokerClaim.claim) < NEW_CLAIM_MS ? all : [];
+      const isNew = now - createdAt(brokerClaim.claim) < NEW_CLAIM_MS;
+      // Pools may differ in size on purpose, so a claim follows only the claims of its own pool.
+      const others = isNew ? all.filter(({ pool }) => pool === brokerClaim.pool) : [];
       await this.#resize(brokerClaim, others, volume, replicaBytes).catch((error: unknown) => {
         this.#report(brokerClaim.name, error);
       });
@@ -70,15 +79,21 @@ export class ClaimResizer {
    * below the size that a claim has already reached.
    */
   advice(full: readonly VolumeUsage[]): string {
-    const { free: percent, declared, expand } = this.#input;
+    const byPool = groupBy(full, ({ id }) => findGuardedPool(this.#pools, id));
+    return `Raise ${[...byPool].map(([pool, volumes]) => this.#adviceForPool(pool, volumes)).join(", and ")}`;
+  }
+
+  #adviceForPool(pool: GuardedPool | undefined, full: readonly VolumeUsage[]): string {
     const sizes = full.map(({ id, total, free }) => {
-      const current = Math.max(total, this.#requested.get(id) ?? 0, declared?.bytes ?? 0);
+      const current = Math.max(total, this.#requested.get(id) ?? 0, pool?.bytes ?? 0);
       // A file system takes up to a fifth of a volume for itself.
-      return Math.max(1.5 * current, (total - free) / (1 - reservedDiskPercent(percent) / 100) / 0.8);
+      return Math.max(1.5 * current, (total - free) / (1 - reservedDiskPercent(this.#percent) / 100) / 0.8);
     });
     const size = Math.ceil(Math.max(...sizes) / GIB) * GIB;
-    const keys = expand && expand.maxBytes < size ? "kafka.storage.data and kafka.storage.max" : "kafka.storage.data";
-    return `Raise ${keys} to ${formatQuantity(size)}`;
+    if (pool === undefined)
+      return `storage.data of broker ${full.map(({ id }) => id).join(", ")} to ${formatQuantity(size)}`;
+    const keys = pool.maxBytes !== null && pool.maxBytes < size ? ["data", "max"] : ["data"];
+    return `${keys.map((key) => `${pool.path}.storage.${key}`).join(" and ")} to ${formatQuantity(size)}`;
   }
 
   /**
@@ -86,17 +101,17 @@ export class ClaimResizer {
    * are being deleted.
    */
   async #read(volumes: readonly VolumeUsage[]): Promise<BrokerClaim[]> {
-    const { declared, expand } = this.#input;
-    const ids = new Set([...(declared?.claims.keys() ?? []), ...volumes.map(({ id }) => id)]);
+    const ids = new Set([...this.#pools.flatMap(poolBrokerIds), ...volumes.map(({ id }) => id)]);
     const reads = [...ids].map(async (id): Promise<BrokerClaim[]> => {
-      const name = declared?.claims[id] ?? expand?.claims[id];
-      if (name === undefined) return [];
+      const pool = findGuardedPool(this.#pools, id);
+      const name = pool?.claims[id - pool.firstId];
+      if (pool === undefined || name === undefined) return [];
       const claim = await this.#claims?.read(name).catch((error: unknown) => {
         this.#report(name, error);
       });
       if (claim?.status?.phase !== "Bound" || claim.metadata?.deletionTimestamp !== undefined) return [];
       this.#requested.set(id, requestedBytes(claim));
-      return [{ id, name, claim }];
+      return [{ id, name, claim, pool }];
     });
     return (await Promise.all(reads)).flat();
   }
@@ -107,16 +122,16 @@ export class ClaimResizer {
     volume: VolumeUsage | undefined,
     replicaBytes: ReplicaBytesReader,
   ): Promise<void> {
-    const { free: percent, declared, expand } = this.#input;
+    const { path, bytes, maxBytes } = brokerClaim.pool;
     const expanded =
       volume &&
-      expand &&
-      needsVolumeExpansion(volume, percent) &&
-      expandedClaimSize(volume, brokerClaim.claim, expand.maxBytes);
+      maxBytes !== null &&
+      needsVolumeExpansion(volume, this.#percent) &&
+      expandedClaimSize(volume, brokerClaim.claim, maxBytes);
     // The largest size is requested right away, because cloud providers allow a volume to be resized only every few
     // hours.
     const { size, reason } = [
-      { size: declared?.bytes ?? 0, reason: "is smaller than kafka.storage.data" },
+      { size: bytes, reason: `is smaller than ${path}.storage.data` },
       {
         size: await this.#sizeOfOlderClaims(brokerClaim, all, replicaBytes),
         reason: "is smaller than the older claims",
@@ -140,15 +155,15 @@ export class ClaimResizer {
     all: readonly BrokerClaim[],
     replicaBytes: ReplicaBytesReader,
   ): Promise<number> {
-    const { free: percent, declared, expand } = this.#input;
+    const { bytes, maxBytes } = brokerClaim.pool;
     const older = all.filter(({ claim }) => createdAt(brokerClaim.claim) - createdAt(claim) > SAME_AGE_MS);
-    if (!expand || older.length === 0) return 0;
-    const size = Math.min(expand.maxBytes, ...older.map(({ claim }) => requestedBytes(claim)));
-    const current = Math.max(requestedBytes(brokerClaim.claim), declared?.bytes ?? 0);
+    if (maxBytes === null || older.length === 0) return 0;
+    const size = Math.min(maxBytes, ...older.map(({ claim }) => requestedBytes(claim)));
+    const current = Math.max(requestedBytes(brokerClaim.claim), bytes);
     if (size <= current) return 0;
     // Ask one broker at a time, because each response lists all of the broker's replicas.
     for (const { id } of older)
-      if ((await replicaBytes(id)) > (1 - expandBelowFreePercent(percent) / 100) * current) return size;
+      if ((await replicaBytes(id)) > (1 - expandBelowFreePercent(this.#percent) / 100) * current) return size;
     return 0;
   }
 
