@@ -72,6 +72,31 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
     const down = 'count(ALERTS{alertname="KafkaBrokerDown",alertstate="firing"}) > bool 0';
     await testRules(groups, [asked("stuck", STUCK_RESTART_SERIES, down, [1])]);
   });
+  it("with pools, alerts count all brokers, tolerate the restart of any pool, and cover each pool's claims", async () => {
+    const stack = alertStack();
+    const kafka = { ...stack.kafka, replicas: 2, pools: { a: { firstId: 10, replicas: 1 } } };
+    const pooled = prometheusRuleGroups({ ...stack, kafka }, ALERT_STACK_IDENTITY);
+    const count = (name: string) => `count(ALERTS{alertname=~"${name}",alertstate="firing"}) or vector(0)`;
+    const pool = (metric: string, labels = "") => `kube_statefulset_status_${metric}{statefulset="kafka-a"${labels}}`;
+    const down = { "kafka_brokers{}": "3x59 2x60" };
+    // The only pod of the pool is replaced between two scrapes, so the number of updated pods stays 1.
+    const restart = {
+      ...down,
+      [pool("observed_generation")]: "1x59 2x60",
+      [pool("replicas_updated")]: "1x120",
+      [pool("current_revision", ',revision="old"')]: "1x120",
+      [pool("update_revision", ',revision="new"')]: "_x60 1x60",
+    };
+    const claim = (what: string) => `kubelet_volume_stats_${what}_bytes{persistentvolumeclaim="data-kafka-a-0"}`;
+    const full = { [claim("available")]: "15x120", [claim("capacity")]: "100x120" };
+    await testRules(pooled, [
+      asked("well", {}, count(".+"), [0]),
+      asked("down", down, count("KafkaBrokerDown"), [1], [67]),
+      asked("restarting", restart, count("KafkaBrokerDown"), [0], [67]),
+      asked("stuck", restart, count("KafkaBrokerDown"), [1], [80]),
+      asked("full", full, count("KafkaDiskUsageHigh"), [1]),
+    ]);
+  });
   it("none fires after an install, though rules are there before the first scrape", async () => {
     await testRules(groups, [asked("install", FRESH_INSTALL_SERIES, firing, [], between(0, 20))]);
   });

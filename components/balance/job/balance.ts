@@ -15,7 +15,7 @@ import { readThrottleRates } from "../../rollout/job/reassign/throttle.ts";
 import { ReplicationThrottleBudget } from "../../rollout/job/reassign/throttledWrites.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
-import { formatDataSizeSettings } from "./brokerVolumes.ts";
+import { formatDataSizeSettings, readDeclaredVolumeBytes } from "./brokerVolumes.ts";
 import { describeNearlyFullDisk, findNearlyFullDisks, type NearlyFullDisk } from "./fullDisks.ts";
 import { createBalanceGoals, isWorthBalancing } from "./goals.ts";
 import type { BalanceInput } from "./input.ts";
@@ -77,7 +77,7 @@ export async function rebalanceCluster(
   if (foreignMove !== undefined) return refuse(foreignMove);
 
   const { brokers, volumes, partitions } = await retryUntilDeadline("sizes and offsets", shortRetry, async () =>
-    readClusterLoad(cluster, state, input.volumeBytes, await countGroupsByPartition(cluster, state)),
+    readClusterLoad(cluster, state, readDeclaredVolumeBytes(input), await countGroupsByPartition(cluster, state)),
   );
   const brokerWithoutVolume = brokers.find(({ id }) => !volumes.some((volume) => volume.id === id));
   if (brokerWithoutVolume)

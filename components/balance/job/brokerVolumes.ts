@@ -1,4 +1,5 @@
 /** How the inputs of agent commands describe the data volume of each broker in a stack with pools. */
+import type { DeclaredVolumeBytes } from "../../rollout/job/reassign/volumes.ts";
 
 export interface DeclaredVolume {
   /** The id of the broker. */
@@ -7,6 +8,14 @@ export interface DeclaredVolume {
   readonly bytes: number;
   /** Where the stack file configures the broker's pool, such as `kafka` or `kafka.pools.a`. */
   readonly path: string;
+}
+
+/** Returns the declared sizes in an input, by broker if the stack has pools. */
+export function readDeclaredVolumeBytes(input: {
+  readonly volumeBytes?: number | undefined;
+  readonly volumes?: readonly DeclaredVolume[] | undefined;
+}): DeclaredVolumeBytes | undefined {
+  return input.volumes ? new Map(input.volumes.map(({ id, bytes }) => [id, bytes])) : input.volumeBytes;
 }
 
 /**

@@ -8,6 +8,7 @@ import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
 import { computeBrokerLoads } from "../../rollout/job/planner/plan.ts";
 import { type ClusterLoad, readClusterLoad } from "../../rollout/job/reassign/load.ts";
 import { formatTopicPartition, readClusterState } from "../../rollout/job/reassign/state.ts";
+import type { DeclaredVolumeBytes } from "../../rollout/job/reassign/volumes.ts";
 import { RETENTION_CONFIG_KEYS, replicaSizeLimit, secondsUntilDiskFull } from "./forecast.ts";
 import { createBalanceGoals } from "./goals.ts";
 import { readClientQuotas } from "./guard/guard.ts";
@@ -22,7 +23,7 @@ const MAX_FORECAST_SECONDS = 30 * 86_400;
 
 export class DiskMetrics {
   readonly #log: (line: string) => void;
-  readonly #volumeBytes: number | undefined;
+  readonly #volumeBytes: DeclaredVolumeBytes | undefined;
   #rate: Sample[] = [];
   #untilFull: Sample[] = [];
   #overAverage: Sample[] = [];
@@ -32,7 +33,7 @@ export class DiskMetrics {
   /**
    * @param volumeBytes the declared size of each data volume. It is used if brokers share a disk, as in a rebalance.
    */
-  constructor(log: (line: string) => void, volumeBytes?: number) {
+  constructor(log: (line: string) => void, volumeBytes?: DeclaredVolumeBytes) {
     this.#volumeBytes = volumeBytes;
     this.#log = log;
   }

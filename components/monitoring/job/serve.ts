@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
-import type { DeclaredVolume } from "../../balance/job/brokerVolumes.ts";
+import { type DeclaredVolume, readDeclaredVolumeBytes } from "../../balance/job/brokerVolumes.ts";
 import { DiskMetrics } from "../../balance/job/metrics.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import { readTopicCatalogues } from "./catalogues.ts";
@@ -57,7 +57,7 @@ export async function runMetricsExporter(
   const log = (line: string): void => {
     out.line(`${new Date().toISOString()} ${line}`);
   };
-  const disks = new DiskMetrics(log, options.volumeBytes);
+  const disks = new DiskMetrics(log, readDeclaredVolumeBytes(options));
   const certificates = new ServedCertificateMetrics(log, options.servedPorts);
   const extraFamilies = () => [
     restoreDrillMetricFamily(options.provenRestores),
