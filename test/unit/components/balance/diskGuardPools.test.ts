@@ -60,7 +60,9 @@ async function check(changed: Readonly<Record<string, Claim>>, change: SettingsI
       allowedClaims.includes(name) ? Promise.resolve(claims.get(name)) : Promise.reject(new Error("forbidden")),
     grow: (name: string, size: string) => Promise.resolve(void grown.push(`${name} ${size}`)),
   };
-  const diskGuard = new DiskGuard(readCommandInput(diskGuardCommand, { inputs: guard }), client, (line) => log.push(line));
+  const diskGuard = new DiskGuard(readCommandInput(diskGuardCommand, { inputs: guard }), client, (line) =>
+    log.push(line),
+  );
   await diskGuard.look(fake.cluster, NOW);
   await setImmediate();
   const grownOnce = [...grown];
@@ -81,8 +83,11 @@ describe("the disk guard with pools", () => {
   });
 
   it("keeps to each pool's maximum", async () => {
-    const full = { "data-kafka-a-0": { id: 10, size: 400, used: 350 }, "data-kafka-b-0": { id: 30, size: 50, used: 45 } };
-    const { grown } = await check(full, { kafka: { pools: { a: { storage: { max: "450Gi" } } } } } as SettingsInput);
+    const full = {
+      "data-kafka-a-0": { id: 10, size: 400, used: 350 },
+      "data-kafka-b-0": { id: 30, size: 50, used: 45 },
+    };
+    const { grown } = await check(full, { kafka: { pools: { a: { storage: { max: "450Gi" } } } } });
     assert.deepEqual(grown, ["data-kafka-a-0 450Gi"]);
   });
 
@@ -110,7 +115,7 @@ describe("the disk guard with pools", () => {
 
   it("runs if only one pool may be expanded", async () => {
     const change = { kafka: { diskGuard: null, storage: { max: null }, pools: { b: { storage: { max: "60Gi" } } } } };
-    const { grown } = await check({ "data-kafka-b-0": { id: 30, size: 50, used: 45 } }, change as SettingsInput);
+    const { grown } = await check({ "data-kafka-b-0": { id: 30, size: 50, used: 45 } }, change);
     assert.deepEqual(grown, ["data-kafka-b-0 60Gi"]);
   });
 

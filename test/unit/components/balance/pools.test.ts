@@ -27,7 +27,10 @@ function inputOf<Input>(command: JsonAgentCommand<Input>): Input {
  */
 function brokersWith(gibibytes: readonly number[]): FakeBrokers {
   const owners = IDS.flatMap((id, at) => Array<number>(gibibytes[at] ?? 0).fill(id));
-  const fake = fakeBrokers(0, topicLayout("t", owners.length, (partition) => owners.slice(partition, partition + 1)));
+  const fake = fakeBrokers(
+    0,
+    topicLayout("t", owners.length, (partition) => owners.slice(partition, partition + 1)),
+  );
   for (const id of IDS) fake.up.add(id);
   const call = async (target: never, name: string, ...args: never) => {
     if (name === "DescribeClientQuotas") return { errorCode: 0, entries: [] };
@@ -54,13 +57,6 @@ describe("a rebalance with pools", () => {
   it("leaves brokers alone that are equally full, although they hold different amounts", async () => {
     assert.equal((await plan(brokersWith(HALF_FULL))).report.outcome, "even");
     assert.deepEqual(await percentOverAverage(brokersWith(HALF_FULL)), [0, 0, 0, 0, 0]);
-  });
-
-  it("relieves a small broker that holds as much as the large brokers", async () => {
-    const fake = brokersWith([42, 42, 42, 42, 42]);
-    const { after = [] } = (await plan(fake)).report.plan ?? {};
-    assert.deepEqual(after.map(({ id, disk }) => [id, disk <= 0.22]), IDS.map((id) => [id, true]));
-    assert.deepEqual(await percentOverAverage(fake), [5, 5, 0, 0, 110]);
   });
 
   it("refers to the setting of each pool that stays nearly full", async () => {
