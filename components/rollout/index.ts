@@ -1,7 +1,10 @@
 /** The components whose Jobs make a change to the Kafka nodes safe, from the check before it to the rebalance after it. */
 
+import { countBrokers, hasPools, listBrokerPods, poolBrokerIds } from "../../kafka/brokers/ids.ts";
+import { listBrokerSets, poolsInRestartOrder } from "../../kafka/brokers/pools.ts";
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
+import { sum } from "../../kafka/values/lists.ts";
 import { formatVoterEndpoints } from "../brokers/config/voterEndpoints.ts";
 import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
@@ -12,6 +15,7 @@ import { loadBalancerTimeoutMs } from "../externalAccess/loadBalancerStatus.ts";
 import { kafkaNodeSets } from "../nodeSets.ts";
 import { describePodTemplates } from "../podSets.ts";
 import type { Settings } from "../settings.ts";
+import { nodeSetTimeouts } from "../shared/availability.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { listenerSettingPath } from "../shared/settings/listenerPath.ts";
 import { certificateRestartCronJobName } from "./job/renewals/restarts.ts";
@@ -19,6 +23,7 @@ import type { BrokerLoadBalancers } from "./job/settle/loadBalancers.ts";
 import type { NodeSetTemplate } from "./nodeCheckObjects.ts";
 import { preflightObjects } from "./preflightObjects.ts";
 import { rebalanceOptions } from "./rebalanceOptions.ts";
+import { listRemainingBrokers } from "./remainingBrokers.ts";
 import { renewalRestartSets } from "./renewalSets.ts";
 import { certificateRestartObjects } from "./renewalsObjects.ts";
 import { type KafkaSettleArgs, postRolloutJobObjects } from "./settleObjects.ts";
@@ -38,6 +43,7 @@ export const preflight = {
       checks: !overrides.preflight,
       isNew: rollout.isNew,
       formerBrokers: rollout.formerBrokers,
+      leavingIds: rollout.leavingBrokers?.map(({ id }) => id),
       sets: plannedNodeSets(stack),
     });
   },
@@ -60,6 +66,7 @@ export const volumeExpansion = {
       // Treat the stack as new only in its very first rollout. After an interrupted first deployment, `rollout.isNew`
       // is still set, but there may already be volumes that the Job must expand.
       isNew: rollout.number === 1 && rollout.isNew,
+      claimDelay: restartTimeBeforeJoin(stack, rollout.joiningBrokers),
     });
   },
 } satisfies ComponentDefinition;
@@ -93,10 +100,12 @@ export const settle = {
     return postRolloutJobObjects({
       ...rollingRestartJobArgs(context),
       name: stack.names.settleJob,
-      replicas: stack.kafka.replicas,
+      replicas: countBrokers(stack),
+      declaredBrokers: listRemainingBrokers(stack),
       brokers,
       joinedFrom: rollout.joinedFrom,
-      ...(rollout.joinedFrom !== undefined && brokerLoadBalancers(stack)),
+      joining: rollout.joiningBrokers,
+      ...((rollout.joinedFrom ?? rollout.joiningBrokers) !== undefined && brokerLoadBalancers(stack)),
       prepareQuorum: stack.coordination.quorum === "prepared",
       voters: isDynamicQuorum(stack) ? formatVoterEndpoints(stack) : undefined,
     });
@@ -105,21 +114,36 @@ export const settle = {
 
 /** `externalAccess` has a separate key without `setting`, because any change to the input would run the Job again. */
 function brokerLoadBalancers(settings: Settings): Pick<KafkaSettleArgs, "loadBalancers" | "additionalLoadBalancers"> {
-  const { kafka, names } = settings;
+  const brokers = listBrokerPods(settings);
+  const brokerIds = hasPools(settings) ? brokers.map(({ id }) => id) : undefined;
   const all = listExternalListeners(settings).flatMap((listener): BrokerLoadBalancers[] => {
     const timeout = loadBalancerTimeoutMs(listener);
     if (timeout === undefined) return [];
-    const services = Array.from({ length: kafka.replicas }, (_, id) =>
-      listenerServiceName(listener, `${names.brokers}-${id}`),
-    );
+    const services = brokers.map(({ pod }) => listenerServiceName(listener, pod));
     const isAdditional = listener.name !== undefined;
-    return [{ services, timeout, ...(isAdditional && { setting: listenerSettingPath(listener, "addressTimeout") }) }];
+    return [
+      {
+        services,
+        brokerIds,
+        timeout,
+        ...(isAdditional && { setting: listenerSettingPath(listener, "addressTimeout") }),
+      },
+    ];
   });
   const additional = all.filter(({ setting }) => setting !== undefined);
   return {
     loadBalancers: all.find(({ setting }) => setting === undefined),
     additionalLoadBalancers: additional.length > 0 ? additional : undefined,
   };
+}
+
+/** Returns how long the pools may restart that a deployment updates before the last pool that gets new brokers. */
+function restartTimeBeforeJoin(settings: Settings, joining: readonly number[] = []): number {
+  const pools = poolsInRestartOrder(settings);
+  const lastGrowing = pools.findLastIndex((pool) => poolBrokerIds(pool).some((id) => joining.includes(id)));
+  const earlier = pools.slice(0, Math.max(0, lastGrowing)).map(({ statefulSet }) => statefulSet);
+  const sets = kafkaNodeSets(settings).filter(({ name, replicas }) => replicas > 0 && earlier.includes(name));
+  return sum(sets.map((set) => nodeSetTimeouts(set).update));
 }
 
 const jobArgs = ({ labels, adminAgent, imagePullSecrets }: PlatformContext) => ({
@@ -140,10 +164,16 @@ const rollingRestartJobArgs = (context: PlatformContext) => ({
  */
 function plannedNodeSets(settings: Settings): NodeSetTemplate[] {
   const sets = describePodTemplates(settings);
+  const pools = new Map(
+    listBrokerSets(settings).flatMap(({ statefulSet, name, firstId }) =>
+      name === undefined ? [] : [[statefulSet, { name, firstId }] as const],
+    ),
+  );
   return sets.map(({ role, name, replicas, template }) => ({
     name,
     role: role as NodeSetTemplate["role"],
     replicas,
+    ...(pools.has(name) && { pool: pools.get(name) }),
     // Brokers are the voters if the stack has neither dedicated controllers nor ZooKeeper.
     votes: role !== "brokers" || sets.length === 1,
     template: template as NodeSetTemplate["template"],

@@ -139,7 +139,7 @@ function buildImageCheck({ sets, labels, agent, imagePullSecrets }: NodeCheckArg
   const distinct = allImages
     .filter(({ image }, index) => allImages.findIndex((other) => other.image === image) === index)
     .map((entry, index) => ({ ...entry, container: `image-${index}` }));
-  // All nodes of a stack share the setting `scheduling`.
+  // The first StatefulSet has the selector of `scheduling`, because only pools can differ, and they follow the controllers.
   const { nodeSelector = {} } = sets[0]?.template.spec ?? {};
   const { limits } = containerResources({ requests: { cpu: "0", memory: "0" }, limits: agent.resources.limits });
   // A template lists pull Secrets only if `additions` has some, and then it also lists those of its account.

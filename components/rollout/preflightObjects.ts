@@ -5,6 +5,8 @@
  */
 
 import type * as pulumi from "@pulumi/pulumi";
+import { countBrokers } from "../../kafka/brokers/ids.ts";
+import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { podHostname, serviceHostname } from "../../kafka/listeners.ts";
@@ -23,6 +25,7 @@ import { objectIds, type PlatformObject } from "../shared/objects.ts";
 import { ZOOKEEPER_PORTS, zookeeperMembers } from "../zookeeper/zookeeper.ts";
 import { type PreflightInput, preflightCommand } from "./job/index.ts";
 import { type NodeSetTemplate, nodeCheckObjects } from "./nodeCheckObjects.ts";
+import { listRemainingBrokers } from "./remainingBrokers.ts";
 
 export interface KafkaPreflightArgs {
   readonly namespace: pulumi.Input<string>;
@@ -36,6 +39,8 @@ export interface KafkaPreflightArgs {
   readonly roll: string;
   /** The previous number of brokers. It is set only for a scale-down. */
   readonly formerBrokers?: number | undefined;
+  /** The ids of the brokers that a scale-down removes. A cluster with pools has this instead of `formerBrokers`. */
+  readonly leavingIds?: readonly number[] | undefined;
   readonly rebalance: RebalanceSettings;
   /** True on the first deployment, when there is no data to move yet. Defaults to false. */
   readonly isNew?: boolean | undefined;
@@ -81,9 +86,13 @@ function coordinationInput(cluster: KafkaClusterSpec) {
 }
 
 export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "clusterId">): PlatformObject[] {
-  const { cluster, isNew, formerBrokers, checks, agent, labels, name, roll, sets, imagePullSecrets } = args;
-  const { kafka, names, namespace } = cluster;
-  const { replicas } = kafka;
+  const { cluster, isNew, formerBrokers, leavingIds, checks, agent, labels, name, roll, sets, imagePullSecrets } = args;
+  const { names, namespace } = cluster;
+  const isScalingDown = formerBrokers !== undefined || leavingIds !== undefined;
+  const remaining = listRemainingBrokers(cluster);
+  const leavingHosts = listBrokerSets(cluster).map(({ statefulSet, replicas }) =>
+    podHostname(`${statefulSet}-${replicas}`, names.headless, namespace),
+  );
   // The preflight pod is the first to show whether pods can start here at all. Pulumi reports that only when the Job
   // times out, so the first deployment uses a shorter timeout.
   const rebalance = isNew
@@ -94,15 +103,18 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
   const nodes =
     sets && nodeCheckObjects({ name, labels, agent, sets, imagePullSecrets, brokers, checks, deadline }, "check");
   const input: PreflightInput = {
-    replicas,
+    replicas: countBrokers(cluster),
+    // Only a scale-down needs the sizes. Otherwise the expansion of a full volume would have to pass the preflight.
+    brokers: isScalingDown ? remaining : remaining?.map((broker) => ({ ...broker, bytes: undefined })),
     // Nothing else resolves these names later. This matters because a DNS server may cache a negative answer for a
     // while.
     discovery: serviceHostname(names.headless, namespace),
-    leaving: podHostname(`${names.brokers}-${replicas}`, names.headless, namespace),
+    leaving: remaining ? leavingHosts : (leavingHosts[0] ?? null),
     former: formerBrokers ?? null,
+    leavingIds,
     throttle: throttleBytesPerSecond(rebalance),
     // Only a scale-down needs this. Otherwise a change of the disk guard would have to pass the preflight.
-    ...(formerBrokers === undefined ? {} : { keepFree: rebalance.keepFree }),
+    ...(isScalingDown && { keepFree: rebalance.keepFree }),
     checks,
     wait: 300_000,
     grace: 20_000,

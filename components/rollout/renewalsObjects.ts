@@ -58,7 +58,7 @@ function rbacRules({ sets }: Pick<KafkaRenewalsArgs, "sets">) {
   const pods = sets.flatMap(({ name, replicas }) =>
     Array.from({ length: replicas }, (_, ordinal) => `${name}-${ordinal}`),
   );
-  const certificates = sets.map(certificateName);
+  const certificates = [...new Set(sets.map(certificateName))];
   return [
     { apiGroups: ["cert-manager.io"], resources: ["certificates"], resourceNames: certificates, verbs: ["get"] },
     { apiGroups: [""], resources: ["pods"], resourceNames: pods, verbs: ["get"] },

@@ -23,8 +23,10 @@ export interface KafkaSettleArgs {
   readonly labels: Readonly<Record<string, string>>;
   /** The name prefix of the Job. A hash is appended to it. */
   readonly name: string;
-  /** The desired number of brokers. */
+  /** The desired number of brokers in all pools. */
   readonly replicas: number;
+  /** The brokers, sorted by id. A cluster with pools must set this, because all other brokers are drained. */
+  readonly declaredBrokers?: PostRolloutInput["brokers"];
   /** A digest of everything that defines the Kafka and ZooKeeper pods. The Job runs again when the digest changes. */
   readonly roll: string;
   readonly rebalance: RebalanceSettings;
@@ -43,6 +45,8 @@ export interface KafkaSettleArgs {
    * Omit it if no broker is added.
    */
   readonly joinedFrom?: number | undefined;
+  /** The ids of those brokers. A cluster with pools has this instead of `joinedFrom`. */
+  readonly joining?: readonly number[] | undefined;
   /** The load balancers that new brokers need before they get partitions. With them, the Job gets a ServiceAccount. */
   readonly loadBalancers?: PostRolloutInput["loadBalancers"];
   /** The same for each additional listener that has load balancers. */
@@ -71,9 +75,11 @@ export function postRolloutJobObjects(args: Omit<KafkaSettleArgs, "namespace">):
         ...postRolloutCommand.withInput(
           {
             replicas: args.replicas,
+            brokers: args.declaredBrokers,
             throttle: throttleBytesPerSecond(args.rebalance),
             keepFree: args.rebalance.keepFree,
             joinedFrom: args.joinedFrom,
+            joining: args.joining,
             loadBalancers,
             additionalLoadBalancers,
             spread: args.rebalance.onScaleUp === "spread",

@@ -22,6 +22,8 @@ export interface KafkaVolumesArgs extends PodNamespaceArgs {
    * fails. Defaults to false.
    */
   readonly isNew?: boolean | undefined;
+  /** How long other StatefulSets may restart before the last claim is created, in milliseconds. Defaults to 0. */
+  readonly claimDelay?: number | undefined;
   /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly agent: AgentRuntime;
@@ -36,6 +38,7 @@ export function volumeExpansionObjects(args: Omit<KafkaVolumesArgs, "namespace">
       listVolumeSizes(set.storage).map(([volume, size]) => ({ name: `${volume}-${set.name}-${ordinal}`, size })),
     ).flat(),
   );
+  const deadline = DEADLINE_MS + (args.claimDelay ?? 0);
   const account = serviceAccountWithRoleObjects(args, [
     {
       apiGroups: [""],
@@ -52,13 +55,13 @@ export function volumeExpansionObjects(args: Omit<KafkaVolumesArgs, "namespace">
       name: args.name,
       agent: apiOnlyAgentRuntime(args.agent, args.name),
       run: {
-        ...expandVolumesCommand.withInput({ claims, isNew: args.isNew ?? false }, DEADLINE_MS - 60_000),
+        ...expandVolumesCommand.withInput({ claims, isNew: args.isNew ?? false }, deadline - 60_000),
         brokers: args.brokers,
         inputs: {},
         apiToken: true,
       },
       subject: null,
-      deadline: DEADLINE_MS,
+      deadline,
       after: account.map(({ id }) => id),
     }),
   ];

@@ -3,13 +3,17 @@ import type { VoterEndpoint } from "../../../kafka/client/apis.ts";
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import type { KubernetesPreflightPlan } from "./preflight/nodeChecks.ts";
 import type { PlannedStatefulSet } from "./preflight/nodePods.ts";
-import type { PreflightOptions } from "./preflight/preflight.ts";
+import type { PreflightOptions } from "./preflight/options.ts";
+import type { RemainingBroker } from "./reassign/remaining.ts";
 import type { CertificateRestartTiming, StatefulSetCertificateRef } from "./renewals/nodes.ts";
 import type { BrokerLoadBalancers } from "./settle/loadBalancers.ts";
 import type { PostRolloutOptions } from "./settle/settle.ts";
 import type { DesiredClaimSize } from "./volumes/claims.ts";
 
-export interface PreflightInput extends Omit<PreflightOptions, "brokers" | "clusterId" | "deadline" | "nodeChecks"> {
+export interface PreflightInput
+  extends Omit<PreflightOptions, "brokers" | "declaredBrokers" | "clusterId" | "deadline" | "nodeChecks"> {
+  /** The brokers of a stack with pools. */
+  readonly brokers?: readonly RemainingBroker[] | undefined;
   /** The StatefulSets and images of the deployment. Without them, the preflight does not ask the API server. */
   readonly nodes?: KubernetesPreflightPlan;
 }
@@ -17,12 +21,15 @@ export interface PreflightInput extends Omit<PreflightOptions, "brokers" | "clus
 export const preflightCommand = defineJsonCommand<PreflightInput>({
   name: "preflight",
   description: "Before brokers change: check that a rolling restart is safe, and drain brokers that are to be removed",
-  async run({ nodes, ...input }, { brokers, clusterId = null, deadline, connected, env, out }) {
+  async run(
+    { nodes, brokers: declaredBrokers, ...input },
+    { brokers, clusterId = null, deadline, connected, env, out },
+  ) {
     const { runPreflight } = await import("./preflight/preflight.ts");
     const { createNodeChecks } = await import("./preflight/nodeChecks.ts");
     const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
     const checks = nodes && input.checks ? createNodeChecks(createInClusterApiClient(env), nodes, out) : undefined;
-    const options = { ...input, brokers, clusterId, deadline, nodeChecks: checks };
+    const options = { ...input, brokers, declaredBrokers, clusterId, deadline, nodeChecks: checks };
     return connected((cluster) => runPreflight(cluster, options, out));
   },
 });
@@ -37,7 +44,10 @@ export const repairPodsCommand = defineJsonCommand<{ readonly sets: readonly Pla
   },
 });
 
-export interface PostRolloutInput extends Omit<PostRolloutOptions, "voters" | "deadline" | "waitUntilReachable"> {
+export interface PostRolloutInput
+  extends Omit<PostRolloutOptions, "declaredBrokers" | "voters" | "deadline" | "waitUntilReachable"> {
+  /** The brokers of a stack with pools. */
+  readonly brokers?: readonly RemainingBroker[] | undefined;
   /** If this is set, new brokers get partitions only once their load balancers have addresses. */
   readonly loadBalancers?: BrokerLoadBalancers | undefined;
   /** The same for each additional listener that has load balancers. */
@@ -50,7 +60,10 @@ export const postRolloutCommand = defineJsonCommand<PostRolloutInput>({
   name: "settle",
   description:
     "After brokers changed: spread partitions onto new ones, elect preferred leaders, unregister removed ones",
-  async run({ voters, loadBalancers, additionalLoadBalancers = [], ...input }, { deadline, connected, env, out }) {
+  async run(
+    { brokers: declaredBrokers, voters, loadBalancers, additionalLoadBalancers = [], ...input },
+    { deadline, connected, env, out },
+  ) {
     const { runPostRolloutTasks } = await import("./settle/settle.ts");
     const { waitForNewLoadBalancers } = await import("./settle/loadBalancers.ts");
     const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
@@ -60,7 +73,11 @@ export const postRolloutCommand = defineJsonCommand<PostRolloutInput>({
         ? (brokers, retry) => waitForNewLoadBalancers(createInClusterApiClient(env), listeners, brokers, retry)
         : undefined;
     return connected((cluster) =>
-      runPostRolloutTasks(cluster, { ...input, voters: voters && new Map(voters), waitUntilReachable, deadline }, out),
+      runPostRolloutTasks(
+        cluster,
+        { ...input, declaredBrokers, voters: voters && new Map(voters), waitUntilReachable, deadline },
+        out,
+      ),
     );
   },
 });

@@ -1,7 +1,8 @@
 /** Runs the preflight against an in-memory cluster. */
 import { once } from "node:events";
 import { createServer, type Server } from "node:net";
-import { type PreflightOptions, runPreflight } from "../../../components/rollout/job/preflight/preflight.ts";
+import type { PreflightOptions } from "../../../components/rollout/job/preflight/options.ts";
+import { runPreflight } from "../../../components/rollout/job/preflight/preflight.ts";
 import type { FakeBrokers } from "../fakes/fakeBrokers.ts";
 import { runAgentCommand } from "./runCommand.ts";
 

@@ -14,13 +14,13 @@ const PROBE_EXPLANATIONS: Readonly<Partial<Record<ConnectionProbeResult, string>
 
 /**
  * Creates a function that tracks how long brokers have been unreachable.
- * @param addresses the `host:port` of each broker, indexed by id
+ * @param addresses the `host:port` of each broker, by id
  * @param limit how long a broker must be unreachable before it is reported, in milliseconds
  * @returns a function that takes the ids of the brokers that are down, and returns a message for each broker that has
  * reached the limit
  */
 export function createAbsentBrokerTracker(
-  addresses: readonly string[],
+  addresses: Readonly<Record<number, string>>,
   limit = ABSENCE_LIMIT_MS,
 ): (downIds: readonly number[]) => Promise<string[]> {
   let since = new Map<number, number>();

@@ -12,14 +12,16 @@ import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
 import { majoritySize } from "../../../../kafka/quorum.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { MAX_QUORUM_LAG_MS } from "../../../brokers/job/sidecar/rules.ts";
+import { type RemainingBrokerOptions, remainingBrokerIds, toRemainingBrokers } from "../reassign/remaining.ts";
 import { type ClusterState, formatTopicPartition, type PartitionState, readClusterState } from "../reassign/state.ts";
 
-export interface ClusterHealthOptions {
+/** Lagging replicas on brokers that are being removed are ignored. */
+export interface ClusterHealthOptions extends RemainingBrokerOptions {
   /**
-   * The desired number of brokers. Brokers with this id or a higher id are being removed, so their lagging replicas are
-   * ignored.
+   * The brokers with which a rolling restart may begin (see components/rollout/job/preflight/poolOrder.ts). Defaults to
+   * the last broker if the stack has no pools, and otherwise to none.
    */
-  readonly replicas: number;
+  readonly lastBrokerIds?: readonly number[] | undefined;
 }
 
 const MIN_ISR = "min.insync.replicas";
@@ -50,19 +52,21 @@ export async function checkClusterHealth(
   repaired: readonly number[] = [],
 ): Promise<ClusterHealth> {
   const state = await readClusterState(cluster);
-  const others = withoutFirstToRestart(state, options, repaired);
+  const remainingIds = remainingBrokerIds(toRemainingBrokers(options));
+  const { lastBrokerIds = options.declaredBrokers ? [] : remainingIds.slice(-1) } = options;
+  const others = withoutFirstToRestart(state, remainingIds, lastBrokerIds, repaired);
   const problems = [
     ...(await quorumProblems(cluster, state, repaired)),
     ...offlineProblems(others),
     ...(await minIsrProblems(cluster, others)),
-    ...underReplicationProblems(others, options),
-    ...reassignmentProblems(others, options),
+    ...underReplicationProblems(others, remainingIds),
+    ...reassignmentProblems(others, remainingIds),
   ];
   const liveIds = new Set(state.brokers.map(({ id }) => id));
   const assignedIds = new Set(others.partitions.flatMap(({ target }) => target));
   return {
     problems,
-    away: [...assignedIds].filter((id) => id < options.replicas && !liveIds.has(id)).sort((a, b) => a - b),
+    away: [...assignedIds].filter((id) => remainingIds.includes(id) && !liveIds.has(id)).sort((a, b) => a - b),
     up: state.brokers
       .map(({ id }) => id)
       .sort((a, b) => a - b)
@@ -73,15 +77,18 @@ export async function checkClusterHealth(
 
 /**
  * Leaves out the partitions whose only out-of-sync replicas are on brokers that restart first. Those are the repaired
- * brokers, and the last broker if it is down and no broker after it has to be drained.
+ * brokers, and one last broker if it is down and no running broker has to be drained.
  */
 function withoutFirstToRestart(
   state: ClusterState,
-  { replicas }: ClusterHealthOptions,
+  remainingIds: readonly number[],
+  lastBrokerIds: readonly number[],
   repaired: readonly number[],
 ): ClusterState {
-  const last = replicas - 1;
-  const first = state.brokers.some(({ id }) => id >= last) ? repaired : [...repaired, last];
+  const liveIds = state.brokers.map(({ id }) => id);
+  const last = lastBrokerIds.find((id) => !liveIds.includes(id));
+  const isDraining = liveIds.some((id) => !remainingIds.includes(id));
+  const first = last === undefined || isDraining ? repaired : [...repaired, last];
   const lacksNoOther = ({ target, isr }: PartitionState) =>
     target.some((id) => first.includes(id)) && target.every((id) => first.includes(id) || isr.includes(id));
   return { ...state, partitions: state.partitions.filter((partition) => !lacksNoOther(partition)) };
@@ -93,10 +100,11 @@ function withoutFirstToRestart(
  */
 export async function findProgressingMoves(
   cluster: KafkaClusterClient,
-  { replicas: stay }: ClusterHealthOptions,
+  options: ClusterHealthOptions,
 ): Promise<string[]> {
+  const remainingIds = remainingBrokerIds(toRemainingBrokers(options));
   const { brokers, partitions } = await readClusterState(cluster);
-  const liveIds = new Set(brokers.map(({ id }) => id).filter((id) => id < stay));
+  const liveIds = new Set(brokers.map(({ id }) => id).filter((id) => remainingIds.includes(id)));
   return partitions
     .filter(({ moving, leader, target }) => moving && leader >= 0 && target.every((id) => liveIds.has(id)))
     .map(({ topic, partition }) => formatTopicPartition(topic, partition));
@@ -144,8 +152,9 @@ async function minIsrProblems(cluster: KafkaClusterClient, state: ClusterState):
   );
 }
 
-function underReplicationProblems({ partitions }: ClusterState, { replicas: stay }: ClusterHealthOptions): string[] {
-  const laggingReplicas = ({ target, isr }: PartitionState) => target.filter((id) => id < stay && !isr.includes(id));
+function underReplicationProblems({ partitions }: ClusterState, remainingIds: readonly number[]): string[] {
+  const laggingReplicas = ({ target, isr }: PartitionState) =>
+    target.filter((id) => remainingIds.includes(id) && !isr.includes(id));
   const short = partitions.filter((partition) => !partition.moving && laggingReplicas(partition).length > 0);
   return describePartitions(
     "under-replicated",
@@ -154,9 +163,11 @@ function underReplicationProblems({ partitions }: ClusterState, { replicas: stay
   );
 }
 
-function reassignmentProblems({ partitions }: ClusterState, { replicas: stay }: ClusterHealthOptions): string[] {
+function reassignmentProblems({ partitions }: ClusterState, remainingIds: readonly number[]): string[] {
   // The preflight resumes a drain that an earlier run started, so it does not wait for those moves.
-  const foreign = partitions.filter((partition) => partition.moving && partition.replicas.every((id) => id < stay));
+  const foreign = partitions.filter(
+    (partition) => partition.moving && partition.replicas.every((id) => remainingIds.includes(id)),
+  );
   return describePartitions("being reassigned", foreign, ({ target }) => `to ${formatIds(target)}`);
 }
 

@@ -72,7 +72,12 @@ interface Verdict {
 
 /** Images that a node already uses need no check, so a registry outage does not block other changes. */
 function newImages(check: ImageCheckSpec, sets: readonly ObservedStatefulSet[]): ImageToPullCheck[] {
-  const pods = sets.flatMap((set) => set.pods).filter((pod) => isDeepStrictEqual(pod.nodeSelector, check.nodeSelector));
+  const selected = sets
+    .flatMap((set) => set.pods)
+    .filter((pod) => isDeepStrictEqual(pod.nodeSelector, check.nodeSelector));
+  // A pool may have its own node selector, so its pods count once other pods have proved the selector of the check.
+  const pooled = selected.length > 0 ? sets.flatMap((set) => (set.pool ? set.pods : [])) : [];
+  const pods = [...selected, ...pooled];
   return check.images.filter(({ image }) => !pods.some(({ images }) => images.includes(image)));
 }
 

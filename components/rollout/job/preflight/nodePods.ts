@@ -18,6 +18,8 @@ export interface PlannedStatefulSet {
   readonly name: string;
   readonly role: "zookeeper" | "controllers" | "brokers";
   readonly replicas: number;
+  /** The entry of `kafka.pools`. The default pool and the other roles have none. */
+  readonly pool?: { readonly name: string; readonly firstId: number } | undefined;
   /** Whether its pods form the quorum or the ZooKeeper ensemble. */
   readonly votes: boolean;
   /** The fingerprint of its pod template (see components/rollout/job/preflight/podTemplate.ts). */
@@ -43,6 +45,8 @@ export interface ObservedNodePod {
   readonly outdated: boolean;
   /** False only if Kubernetes is certain to keep the pod. */
   readonly mayRestart: boolean;
+  /** Whether its StatefulSet already has a newer template, so that Kubernetes replaces the pod even without a deployment. */
+  readonly awaitsRestart: boolean;
   /** Images of its template that its Kubernetes node already has. */
   readonly images: readonly string[];
   readonly nodeSelector: Readonly<Record<string, string>>;
@@ -85,7 +89,8 @@ async function readStatefulSet(api: ApiServerClient, planned: PlannedStatefulSet
     const template = templates.get(revision ?? "") ?? set.spec.template;
     const outdated = podTemplateFingerprint(template, metadataKeys) !== planned.template;
     const mayRestart = outdated || !keepsMetadata(template, set.spec.template, metadataKeys);
-    pods.push({ name: podName, ordinal, revision, outdated, mayRestart, ...podState(pod, template) });
+    const awaitsRestart = revision !== undefined && revision !== (set.status?.updateRevision ?? revision);
+    pods.push({ name: podName, ordinal, revision, outdated, mayRestart, awaitsRestart, ...podState(pod, template) });
   }
   const isObserved = (set.status?.observedGeneration ?? 0) >= set.metadata.generation;
   const isApplied = isObserved && podTemplateFingerprint(set.spec.template, metadataKeys) === planned.template;
@@ -118,7 +123,7 @@ async function readRevisionTemplate(api: ApiServerClient, revision: string): Pro
 function podState(
   pod: PodApiResponse | undefined,
   template: NodePodTemplate,
-): Omit<ObservedNodePod, "name" | "ordinal" | "revision" | "outdated" | "mayRestart"> {
+): Omit<ObservedNodePod, "name" | "ordinal" | "revision" | "outdated" | "mayRestart" | "awaitsRestart"> {
   const { conditions = [], containerStatuses = [], initContainerStatuses = [] } = pod?.status ?? {};
   const statuses = [...containerStatuses, ...initContainerStatuses];
   const statusOf = (container: string | undefined) => statuses.find(({ name }) => name === container);
@@ -136,6 +141,12 @@ function podState(
     nodeSelector: template.spec.nodeSelector ?? {},
   };
 }
+
+/** Returns the pods that are not ready, without those that the deployment removes. */
+export const unreadyPods = ({ pods, replicas }: ObservedStatefulSet): ObservedNodePod[] =>
+  pods.filter(({ ready, ordinal }) => !ready && ordinal < replicas);
+
+export const formatPodNames = (pods: readonly ObservedNodePod[]): string => pods.map(({ name }) => name).join(", ");
 
 /** Deletes the pod that was observed, and never a newer pod with the same name. */
 export async function deletePod(api: ApiServerClient, { name, uid }: ObservedNodePod): Promise<void> {

@@ -6,7 +6,8 @@
  * grace period. A repair is therefore safe only if every pod that is down comes before every healthy pod in that order.
  */
 import { firstNodeId, majoritySize } from "../../../../kafka/quorum.ts";
-import type { ObservedNodePod, ObservedStatefulSet } from "./nodePods.ts";
+import { formatPodNames, type ObservedNodePod, type ObservedStatefulSet, unreadyPods } from "./nodePods.ts";
+import { checkPoolRestartOrder, type PoolRestartOrder } from "./poolOrder.ts";
 
 export interface PodRepairPlan {
   /** Pods that are stuck and that the deployment replaces before any healthy node stops. */
@@ -18,6 +19,8 @@ export interface PodRepairPlan {
   readonly restoresEnsemble: boolean;
   /** Why the deployment does not count as a repair, although pods are failing. */
   readonly obstacles: readonly string[];
+  /** Undefined if the stack has no pools, or if the pods could not be read. */
+  readonly poolOrder?: PoolRestartOrder | undefined;
 }
 
 export const EMPTY_REPAIR_PLAN: PodRepairPlan = {
@@ -28,11 +31,8 @@ export const EMPTY_REPAIR_PLAN: PodRepairPlan = {
   obstacles: [],
 };
 
-const unreadyPods = ({ pods, replicas }: ObservedStatefulSet): ObservedNodePod[] =>
-  pods.filter(({ ready, ordinal }) => !ready && ordinal < replicas);
 const mayRestartPods = ({ pods }: ObservedStatefulSet): boolean => pods.some(({ mayRestart }) => mayRestart);
 const isBroken = ({ failing, unschedulable }: ObservedNodePod): boolean => failing || unschedulable;
-const formatPodNames = (pods: readonly ObservedNodePod[]): string => pods.map(({ name }) => name).join(", ");
 
 /** Whether so many voters are broken that the others cannot form a quorum. */
 const blocksQuorum = ({ votes, pods }: ObservedStatefulSet): boolean =>
@@ -47,11 +47,15 @@ function podsToReplace(set: ObservedStatefulSet, sets: readonly ObservedStateful
 
 /** @param sets the StatefulSets, in the order in which the deployment updates them */
 export function planPodRepair(sets: readonly ObservedStatefulSet[]): PodRepairPlan {
-  const obstacles = sets.flatMap((set, index) => findObstacles(set, sets.slice(index + 1)));
+  const poolOrder = checkPoolRestartOrder(sets);
+  const obstacles = [
+    ...sets.flatMap((set, index) => findObstacles(set, sets.slice(index + 1))),
+    ...(poolOrder?.conflicts ?? []),
+  ];
   const repaired = sets.filter((set) => podsToReplace(set, sets).length > 0);
   if (obstacles.length > 0 || repaired.length === 0) {
     const isFailing = sets.some((set) => unreadyPods(set).some(({ failing }) => failing));
-    return { ...EMPTY_REPAIR_PLAN, obstacles: isFailing ? obstacles : [] };
+    return { ...EMPTY_REPAIR_PLAN, obstacles: isFailing ? obstacles : [], poolOrder };
   }
   return {
     pods: repaired.flatMap((set) => podsToReplace(set, sets)).map(({ name }) => name),
@@ -59,11 +63,12 @@ export function planPodRepair(sets: readonly ObservedStatefulSet[]): PodRepairPl
     restoresQuorum: repaired.some(({ votes }) => votes),
     restoresEnsemble: repaired.some(({ role }) => role === "zookeeper"),
     obstacles: [],
+    poolOrder,
   };
 }
 
-const toNodeIds = ({ role }: ObservedStatefulSet, pods: readonly ObservedNodePod[]): number[] =>
-  role === "zookeeper" ? [] : pods.map(({ ordinal }) => firstNodeId(role) + ordinal);
+const toNodeIds = ({ role, pool }: ObservedStatefulSet, pods: readonly ObservedNodePod[]): number[] =>
+  role === "zookeeper" ? [] : pods.map(({ ordinal }) => (pool?.firstId ?? firstNodeId(role)) + ordinal);
 
 function findObstacles(set: ObservedStatefulSet, later: readonly ObservedStatefulSet[]): string[] {
   const down = unreadyPods(set);
@@ -72,7 +77,8 @@ function findObstacles(set: ObservedStatefulSet, later: readonly ObservedStatefu
   const [lowest] = down;
   if (lowest === undefined) return [];
   const untouched = down.filter(({ outdated }) => !outdated);
-  const next = later.find(mayRestartPods);
+  // The order among pools is checked separately.
+  const next = later.filter(({ role }) => role !== set.role).find(mayRestartPods);
   // Pulumi does not wait for a StatefulSet that it leaves unchanged.
   if (untouched.length > 0 && next !== undefined) {
     return [

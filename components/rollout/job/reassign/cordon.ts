@@ -68,10 +68,10 @@ export async function cordonBrokers(cluster: KafkaClusterClient, brokers: readon
 
 export interface UncordonOptions {
   /**
-   * The lowest id of the brokers that the deployment adds, or keeps after an interrupted scale-down. Kafka remembers the cordon of a
+   * The ids of the brokers that the deployment adds, or keeps after an interrupted scale-down. Kafka remembers the cordon of a
    * removed broker, and earlier releases of the platform cordoned with `*`, so these brokers lose a cordon of any value, once.
    */
-  readonly joinedFrom?: number | undefined;
+  readonly joining?: readonly number[] | undefined;
   readonly say?: (line: string) => void;
 }
 
@@ -82,13 +82,13 @@ export interface UncordonOptions {
 export async function uncordonBrokers(
   cluster: KafkaClusterClient,
   brokers: readonly LiveBroker[],
-  { joinedFrom, say }: UncordonOptions = {},
+  { joining = [], say }: UncordonOptions = {},
 ): Promise<number> {
-  const firstJoined = joinedFrom !== undefined && (await isSupported(cluster)) ? joinedFrom : Number.POSITIVE_INFINITY;
+  const hasCordons = joining.length > 0 && (await isSupported(cluster));
   const changed = await Promise.all(
     brokers.map(async (broker) => {
       const { value, ownValue, hasJoined } = await readCordon(cluster, broker);
-      const isJoining = broker.id >= firstJoined && !hasJoined;
+      const isJoining = hasCordons && joining.includes(broker.id) && !hasJoined;
       const isRemoved = value !== undefined && (value === ownValue || isJoining);
       const changes: ConfigAlteration["configs"] = [];
       if (isRemoved) changes.push({ name: CORDON_KEY, configOperation: DELETE });

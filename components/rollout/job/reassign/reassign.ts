@@ -8,15 +8,17 @@ import { retryUntilDeadline, TransientError } from "../../../../kafka/client/ret
 import { sum } from "../../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
-import type { BrokerCapacity, PartitionMove, PartitionPlacement } from "../planner/model.ts";
+import type { PartitionMove, PartitionPlacement } from "../planner/model.ts";
 import { planDrain, planScaleUp } from "../planner/plan.ts";
 import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from "./cordon.ts";
 import { readClusterLoad, readLoadForMoves } from "./load.ts";
 import { type ReassignmentOptions, runReassignmentLoop, startReassignments } from "./mover.ts";
+import { findPendingExpansion, withExpandedCapacity } from "./newVolumeSizes.ts";
+import { declaredBytesById, formatVolumeSizeSettings, type RemainingBrokers, remainingBrokerIds } from "./remaining.ts";
 import { type ClusterState, formatTopicPartition, readClusterState } from "./state.ts";
 import type { ThrottleContext } from "./throttle.ts";
 import { ReplicationThrottleBudget } from "./throttledWrites.ts";
-import { type BrokerVolume, findDiskSpaceShortages } from "./volumes.ts";
+import { findBrokersWithoutRoom } from "./volumes.ts";
 
 export interface BrokerDrainOptions extends ReassignmentOptions {
   /**
@@ -35,8 +37,6 @@ const LAG_MS = 5_000;
 const VOLUME_GROWTH_WAIT_MS = 300_000;
 /** The disk guard expands the claim of a new broker to the size of the others, which can take a cloud provider many minutes. */
 const GUARD_EXPANSION_WAIT_MS = 1_200_000;
-/** Volumes of the same requested size can report slightly different sizes. */
-const SAME_SIZE_RATIO = 0.95;
 
 /** Deleting a topic is no remedy, because the list may contain Kafka's own topics or those of a component. */
 const TOO_FEW_BROKERS_REMEDY =
@@ -47,7 +47,7 @@ const TOO_FEW_BROKERS_REMEDY =
 export class ImpossibleReassignmentError extends Error {}
 
 /**
- * Moves every replica off the brokers whose id is `replicas` or higher, and waits until those brokers are empty.
+ * Moves every replica off the brokers that are being removed, and waits until those brokers are empty.
  * @returns the number of partitions that were moved
  * @throws ImpossibleReassignmentError if too few brokers remain for a partition, if they lack disk space, or if the
  * throttle is too low
@@ -55,11 +55,12 @@ export class ImpossibleReassignmentError extends Error {}
  */
 export async function drainBrokers(
   cluster: KafkaClusterClient,
-  replicas: number,
+  remaining: RemainingBrokers,
   options: BrokerDrainOptions,
 ): Promise<number> {
   const { lag = LAG_MS } = options;
-  const isLeaving = (id: number) => id >= replicas;
+  const remainingIds = remainingBrokerIds(remaining);
+  const isLeaving = (id: number) => !remainingIds.includes(id);
   const startedMoves = new Map<string, readonly number[]>();
   let idleSince = new Map<string, number>();
   const purpose = "Moving replicas off the removed brokers";
@@ -75,34 +76,42 @@ export async function drainBrokers(
       return !isLate && now - (idleSince.get(name) ?? 0) >= lag;
     };
     if (!pending.some((entry) => entry.target.some(isLeaving) && isKnown(entry))) return pending;
-    const { brokers, volumes, partitions } = await readLoadForMoves(cluster, state, options.throttle);
+    const { brokers, volumes, partitions } = await readLoadForMoves(
+      cluster,
+      state,
+      options.throttle,
+      declaredBytesById(remaining),
+    );
     const cordoned = await findCordonedBrokers(
       cluster,
       state.brokers.filter(({ id }) => !isLeaving(id)),
     );
-    const remaining = markCordonedBrokers(brokers, cordoned).filter(({ id }) => !isLeaving(id));
-    const { moves, impossible } = planDrain(remaining, partitions.filter(isKnown), isLeaving);
-    if (impossible.length > 0 && remaining.length < replicas && !options.asTheyAre) {
+    const live = markCordonedBrokers(brokers, cordoned).filter(({ id }) => !isLeaving(id));
+    const { moves, impossible } = planDrain(live, partitions.filter(isKnown), isLeaving);
+    if (impossible.length > 0 && live.length < remainingIds.length && !options.asTheyAre) {
       throw new TransientError(
-        `${remaining.length}/${replicas} remaining brokers are up, which is too few to take over the replicas`,
+        `${live.length}/${remainingIds.length} remaining brokers are up, which is too few to take over the replicas`,
       );
     }
     if (impossible.length > 0) {
       const names = impossible.map(
         ({ topic, partition, replicas: all }) => `${formatTopicPartition(topic, partition)} × ${all.length}`,
       );
-      const usable = pluralize(remaining.length - cordoned.length, "remaining usable broker");
+      const usable = pluralize(live.length - cordoned.length, "remaining usable broker");
       const found = `${pluralize(impossible.length, "partition")} with more replicas than the ${usable}: ${summarizeList(names)}`;
       throw new ImpossibleReassignmentError(
         [found, TOO_FEW_BROKERS_REMEDY, ...cordoned.map(describeCordonedBroker)].join("; "),
       );
     }
-    const full = options.asTheyAre ? [] : findDiskSpaceShortages(volumes, moves, options.keepFree);
+    const full = options.asTheyAre ? [] : findBrokersWithoutRoom(volumes, moves, options.keepFree);
     if (full.length > 0) {
-      const remedy =
-        "raise kafka.storage.data in a separate deployment first, keep more brokers, or shorten retention; if the disk is shared with other data, allow the rule preflight";
+      const settings = formatVolumeSizeSettings(
+        remaining,
+        full.map(({ id }) => id),
+      );
+      const remedy = `raise ${settings} in a separate deployment first, keep more brokers, or shorten retention; if the disk is shared with other data, allow the rule preflight`;
       throw new ImpossibleReassignmentError(
-        `not enough disk space on the remaining brokers: ${summarizeList(full)}; ${remedy}`,
+        `not enough disk space on the remaining brokers: ${summarizeList(full.map(({ message }) => message))}; ${remedy}`,
       );
     }
     const tooSlow = options.asTheyAre
@@ -139,38 +148,44 @@ function trackIdleSince(
  */
 export async function spreadOntoNewBrokers(
   cluster: KafkaClusterClient,
-  replicas: number,
+  remaining: RemainingBrokers,
   joined: readonly number[],
   options: ReassignmentOptions,
 ): Promise<number> {
   const { retry } = options;
+  const remainingIds = remainingBrokerIds(remaining);
   const start = Date.now();
   const growth = { ...retry, deadline: Math.min(retry.deadline, start + VOLUME_GROWTH_WAIT_MS) };
   const batches = await retryUntilDeadline("disk space on the new brokers", growth, async () => {
     const state = await readClusterState(cluster);
-    const { brokers, volumes, partitions } = await readClusterLoad(cluster, state);
-    const remaining = markCordonedBrokers(brokers, await findCordonedBrokers(cluster, state.brokers)).filter(
-      ({ id }) => id < replicas,
+    const { brokers, volumes, partitions } = await readClusterLoad(cluster, state, declaredBytesById(remaining));
+    const live = markCordonedBrokers(brokers, await findCordonedBrokers(cluster, state.brokers)).filter(({ id }) =>
+      remainingIds.includes(id),
     );
-    if (remaining.length < replicas) throw new TransientError(`${remaining.length}/${replicas} brokers are up`);
-    const planned = planScaleUp(withExpandedCapacity(remaining, joined), partitions, joined);
+    if (live.length < remainingIds.length)
+      throw new TransientError(`${live.length}/${remainingIds.length} brokers are up`);
+    const planned = planScaleUp(withExpandedCapacity(live, joined, remaining), partitions, joined);
     // The new brokers are already running, so failing now would leave the deployment half applied. Busy partitions move
     // in batches instead.
     const writes = new ReplicationThrottleBudget(partitions);
     const orderedBatches = writes.batches(planned, options.throttle);
     const [tooSlow] = orderedBatches.flatMap((batch) => writes.problem(batch, options.throttle) ?? []);
     if (tooSlow !== undefined) throw new ImpossibleReassignmentError(tooSlow);
-    const full = findDiskSpaceShortages(volumes, planned, options.keepFree);
+    const full = findBrokersWithoutRoom(volumes, planned, options.keepFree);
     if (full.length === 0) return orderedBatches;
-    const size = pendingSize(volumes, joined);
-    if (size !== undefined) growth.deadline = Math.min(retry.deadline, start + GUARD_EXPANSION_WAIT_MS);
+    const pending = findPendingExpansion(volumes, joined, remaining);
+    if (pending !== undefined) growth.deadline = Math.min(retry.deadline, start + GUARD_EXPANSION_WAIT_MS);
+    const settings = formatVolumeSizeSettings(
+      remaining,
+      (pending ? [pending] : full).map(({ id }) => id),
+    );
     const remedy =
-      size === undefined
-        ? "raise kafka.storage.data"
-        : `the new volumes have not been expanded to the ${formatBytes(size)} of the others yet. If that does not happen, ` +
-          "read the log of kafka-disk-guard and the events of the claims, raise kafka.storage.data to that size";
+      pending === undefined
+        ? `raise ${settings}`
+        : `the new volumes have not been expanded to the ${formatBytes(pending.size)} of the others yet. If that does not happen, ` +
+          `read the log of kafka-disk-guard and the events of the claims, raise ${settings} to that size`;
     throw new TransientError(
-      `not enough disk space to spread the partitions evenly: ${summarizeList(full)}; ${remedy}, or set kafka.rebalance.onScaleUp=leave`,
+      `not enough disk space to spread the partitions evenly: ${summarizeList(full.map(({ message }) => message))}; ${remedy}, or set kafka.rebalance.onScaleUp=leave`,
     );
   });
   for (const [index, batch] of batches.entries()) {
@@ -178,20 +193,6 @@ export async function spreadOntoNewBrokers(
     await reassignAndWait(cluster, batch, { ...options, purpose: `Moving replicas to the new brokers${position}` });
   }
   return sum(batches.map(({ length }) => length));
-}
-
-/** A new broker's volume starts with the size that the StatefulSet was created with, and may not have been expanded yet. */
-function withExpandedCapacity(brokers: readonly BrokerCapacity[], joined: readonly number[]): BrokerCapacity[] {
-  const least = Math.min(...brokers.filter(({ id }) => !joined.includes(id)).map(({ capacity }) => capacity));
-  return brokers.map((broker) => ({ ...broker, capacity: Math.max(broker.capacity, least) }));
-}
-
-/** The size that the volumes of new brokers have yet to be expanded to; undefined if they are as large as the others. */
-function pendingSize(volumes: readonly BrokerVolume[], joined: readonly number[]): number | undefined {
-  const others = volumes.filter(({ id }) => !joined.includes(id));
-  const least = Math.min(...others.map(({ total }) => total));
-  const isPending = volumes.some(({ id, total }) => joined.includes(id) && total < SAME_SIZE_RATIO * least);
-  return others.length > 0 && isPending ? least : undefined;
 }
 
 /** Starts the moves and waits until no partition is moving, including reassignments that were already running. */

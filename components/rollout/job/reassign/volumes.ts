@@ -104,17 +104,22 @@ function sharedDiskReserve(volume: BrokerVolume, keepFree: number): number {
   return Math.min(keepFree * volume.total, Math.max(share, minimum));
 }
 
+export interface DiskSpaceShortage {
+  readonly id: number;
+  readonly message: string;
+}
+
 /**
  * Checks that the volumes have room for the moves. Brokers that share a disk are checked together.
  * @param keepFree the fraction of a volume that must stay free for new records, and to keep the disk guard from
  * throttling producers
- * @returns a message for each broker that would be too full if all moves started at once
+ * @returns each broker that would be too full if all moves started at once
  */
-export function findDiskSpaceShortages(
+export function findBrokersWithoutRoom(
   volumes: readonly BrokerVolume[],
   moves: readonly PartitionMove[],
   keepFree: number = reservedDiskPercent(null) / 100,
-): string[] {
+): DiskSpaceShortage[] {
   const incomingBytes = incomingBytesByBroker(moves);
   const reason = keepFree > reservedDiskPercent(null) / 100 ? " because of kafka.diskGuard.free" : "";
   const reserve = `${Number((100 * keepFree).toFixed(1))} % must stay free${reason}`;
@@ -129,12 +134,19 @@ export function findDiskSpaceShortages(
       const reservedBytes = Math.max(...onSameDisk.map((other) => sharedDiskReserve(other, keepFree)));
       const found = `the shared disk of broker ${id} would receive ${formatBytes(copiedBytes)}, but has ${formatBytes(free)} free`;
       return copiedBytes > free - reservedBytes
-        ? [`${found} (${formatBytes(reservedBytes)} must stay free${reason})`]
+        ? [{ id, message: `${found} (${formatBytes(reservedBytes)} must stay free${reason})` }]
         : [];
     }
     const usedBytes = total - free + addedBytes;
     return usedBytes > (1 - keepFree) * total
-      ? [`broker ${id} would hold ${formatBytes(usedBytes)} of ${formatBytes(total)} (${reserve})`]
+      ? [{ id, message: `broker ${id} would hold ${formatBytes(usedBytes)} of ${formatBytes(total)} (${reserve})` }]
       : [];
   });
 }
+
+/** Like {@link findBrokersWithoutRoom}, but returns only the messages. */
+export const findDiskSpaceShortages = (
+  volumes: readonly BrokerVolume[],
+  moves: readonly PartitionMove[],
+  keepFree?: number,
+): string[] => findBrokersWithoutRoom(volumes, moves, keepFree).map(({ message }) => message);

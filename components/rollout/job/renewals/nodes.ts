@@ -79,7 +79,8 @@ export function findStaleCertificates(
   const unknown: string[] = [];
   for (const { certificate, nodes } of sets) {
     const issued = newestCertificateStart(certificate);
-    if (typeof issued === "string") unknown.push(issued);
+    // The pools of brokers share one certificate.
+    if (typeof issued === "string" && !unknown.includes(issued)) unknown.push(issued);
     const times = scaleTimingToLifetime(timing, certificate.found);
     // Start with the highest ordinal, as a StatefulSet does.
     for (const { name, pod } of [...nodes].reverse()) {

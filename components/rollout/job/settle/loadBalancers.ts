@@ -8,8 +8,10 @@ import { hasLoadBalancerAddress, type LoadBalancerService } from "../../../exter
 import { type ApiServerClient, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
 
 export interface BrokerLoadBalancers {
-  /** The names of the brokers' external Services, by broker id. */
+  /** The names of the brokers' external Services. */
   readonly services: readonly string[];
+  /** The id of each Service's broker. Defaults to the Service's position in the list. */
+  readonly brokerIds?: readonly number[] | undefined;
   /** The longest wait, in milliseconds. */
   readonly timeout: number;
   /** The path of the setting that turns the wait off. Defaults to `externalAccess.addressTimeout`. */
@@ -39,7 +41,7 @@ export async function waitForNewLoadBalancers(
  */
 async function waitForListener(
   api: ApiServerClient,
-  { services, setting = "externalAccess.addressTimeout" }: BrokerLoadBalancers,
+  { services, brokerIds, setting = "externalAccess.addressTimeout" }: BrokerLoadBalancers,
   newBrokers: readonly number[],
   retry: RetryOptions,
 ): Promise<void> {
@@ -51,7 +53,7 @@ async function waitForListener(
     }
     return pending;
   };
-  const added = services.filter((_, id) => newBrokers.includes(id));
+  const added = services.filter((_, index) => newBrokers.includes(brokerIds?.[index] ?? index));
   const others = services.filter((name) => !added.includes(name));
   let pending: string[] = [];
   await retryUntilDeadline("load balancers", retry, async () => {

@@ -6,19 +6,25 @@
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { addQuorumVoters, type DesiredVoters, removeQuorumVoters } from "../../../../kafka/client/voters.ts";
+import { sum } from "../../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { describeCordonedBroker, findCordonedBrokers, uncordonBrokers } from "../reassign/cordon.ts";
 import { drainBrokers, reassignAndWait, spreadOntoNewBrokers } from "../reassign/reassign.ts";
+import {
+  declaredBytesById,
+  formatBrokerIds,
+  type RemainingBrokerOptions,
+  remainingBrokerIds,
+  toRemainingBrokers,
+} from "../reassign/remaining.ts";
 import { type ClusterState, formatTopicPartition, readClusterState } from "../reassign/state.ts";
 import { electPreferredLeaders } from "./leaders.ts";
 import { prepareDynamicQuorum } from "./prepareQuorum.ts";
 import { unregisterRemovedBrokers } from "./unregister.ts";
 
-export interface PostRolloutOptions {
-  /** The desired number of brokers. Their ids range from 0 to `replicas - 1`. */
-  readonly replicas: number;
+export interface PostRolloutOptions extends RemainingBrokerOptions {
   /** Whether to move partitions onto new brokers. */
   readonly spread: boolean;
   /** The replication throttle in bytes per second per broker, or null for no limit. */
@@ -30,6 +36,8 @@ export interface PostRolloutOptions {
    * are none.
    */
   readonly joinedFrom?: number | undefined;
+  /** The ids of those brokers. A stack with pools has this instead of `joinedFrom`. */
+  readonly joining?: readonly number[] | undefined;
   /** Waits until clients can reach the brokers that the deployment adds. It is called before partitions move to them. */
   readonly waitUntilReachable?: ((brokers: readonly number[], retry: RetryOptions) => Promise<void>) | undefined;
   readonly deadline: number;
@@ -61,9 +69,12 @@ export async function runPostRolloutTasks(
 ): Promise<AgentExitCode> {
   const retry: RetryOptions = { deadline: options.deadline, say: out.progress };
   const moveOptions = { retry, throttle: options.throttle, keepFree: options.keepFree };
-  const { replicas, joinedFrom } = options;
+  const remaining = toRemainingBrokers(options);
+  const remainingIds = remainingBrokerIds(remaining);
+  const { replicas, joinedFrom = Number.POSITIVE_INFINITY } = options;
+  const joining = options.joining ?? remainingIds.filter((id) => id >= joinedFrom);
 
-  await waitForAllBrokers(cluster, replicas, retry);
+  await waitForAllBrokers(cluster, remainingIds, retry);
   const voters = options.voters ? await addQuorumVoters(cluster, options.voters, retry) : [];
   // Remove the brokers from the quorum if dedicated controllers have replaced them as voters.
   const removedVoters = options.voters
@@ -74,33 +85,31 @@ export async function runPostRolloutTasks(
   // This step connects to every broker by name, so it also keeps the election below from choosing a restarted broker
   // whose old address is still cached (test/endurance/dnsCache.test.ts).
   const cordoned = await retryUntilDeadline("the remaining brokers", retry, async () => {
-    const remaining = (await readClusterState(cluster)).brokers.filter(({ id }) => id < replicas);
-    await uncordonBrokers(cluster, remaining, { joinedFrom, say: out.line });
-    return findCordonedBrokers(cluster, remaining);
+    const live = (await readClusterState(cluster)).brokers.filter(({ id }) => remainingIds.includes(id));
+    await uncordonBrokers(cluster, live, { joining, say: out.line });
+    return findCordonedBrokers(cluster, live);
   });
   for (const id of cordoned) out.line(describeCordonedBroker(id));
   // A topic that was created between the preflight and the scale-down may have replicas on a removed broker.
-  const rescued = await drainBrokers(cluster, replicas, moveOptions);
+  const rescued = await drainBrokers(cluster, remaining, moveOptions);
   await waitForInSyncReplicas(cluster, retry);
   const state = await readClusterState(cluster);
-  const joined = findBrokersWithFewReplicas({
-    ...state,
-    brokers: state.brokers.filter(({ id }) => !cordoned.includes(id)),
-  });
+  const usable = state.brokers.filter(({ id }) => remainingIds.includes(id) && !cordoned.includes(id));
+  const joined = findBrokersWithFewReplicas({ ...state, brokers: usable }, declaredBytesById(remaining));
   let moved = 0;
   if (joined.length > 0 && !options.spread)
     out.line(
       `${formatBrokerIds(joined)} hold few replicas; no partitions are moved, because kafka.rebalance.onScaleUp is leave`,
     );
   if (joined.length > 0 && options.spread) {
-    const added = joined.filter((id) => joinedFrom !== undefined && id >= joinedFrom);
+    const added = joined.filter((id) => joining.includes(id));
     if (added.length > 0) await options.waitUntilReachable?.(added, retry);
     out.progress(`spreading partitions onto ${formatBrokerIds(joined)}`);
-    moved = await spreadOntoNewBrokers(cluster, replicas, joined, moveOptions);
+    moved = await spreadOntoNewBrokers(cluster, remaining, joined, moveOptions);
     await waitForInSyncReplicas(cluster, retry);
   }
   const elected = await electPreferredLeaders(cluster, retry);
-  const unregistered = await unregisterRemovedBrokers(cluster, replicas, retry);
+  const unregistered = await unregisterRemovedBrokers(cluster, remaining, retry);
 
   if (removedVoters.length > 0) out.line(`nodes ${removedVoters.join(", ")} are no longer voters`);
   const isPrepared = options.prepareQuorum === true && (await prepareDynamicQuorum(cluster, retry));
@@ -129,14 +138,16 @@ export async function runPostRolloutTasks(
   return AGENT_EXIT_CODES.ok;
 }
 
-const formatBrokerIds = (ids: readonly number[]) => `${ids.length === 1 ? "broker" : "brokers"} ${ids.join(", ")}`;
-
-async function waitForAllBrokers(cluster: KafkaClusterClient, replicas: number, retry: RetryOptions): Promise<void> {
-  await retryUntilDeadline(pluralize(replicas, "broker"), retry, async () => {
-    const up = (await cluster.call("any", "Metadata", [], false, false)).brokers.filter(
-      ({ nodeId }) => nodeId < replicas,
+async function waitForAllBrokers(
+  cluster: KafkaClusterClient,
+  ids: readonly number[],
+  retry: RetryOptions,
+): Promise<void> {
+  await retryUntilDeadline(pluralize(ids.length, "broker"), retry, async () => {
+    const up = (await cluster.call("any", "Metadata", [], false, false)).brokers.filter(({ nodeId }) =>
+      ids.includes(nodeId),
     );
-    if (up.length < replicas) throw new TransientError(`${up.length}/${replicas} brokers are up`);
+    if (up.length < ids.length) throw new TransientError(`${up.length}/${ids.length} brokers are up`);
   });
 }
 
@@ -150,11 +161,21 @@ async function waitForInSyncReplicas(cluster: KafkaClusterClient, retry: RetryOp
   });
 }
 
-/** Returns the ids of the brokers that hold fewer than half the average number of replicas. */
-export function findBrokersWithFewReplicas(state: ClusterState): number[] {
+/**
+ * Returns the ids of the brokers that hold fewer than half of their share of the replicas. The share is the average, or
+ * less for a broker whose volume is smaller than the average.
+ * @param declaredBytes the size of each broker's volume by id, if the sizes can differ
+ */
+export function findBrokersWithFewReplicas(state: ClusterState, declaredBytes?: ReadonlyMap<number, number>): number[] {
   const load = new Map(state.brokers.map(({ id }) => [id, 0]));
   for (const id of state.partitions.flatMap(({ target }) => target))
     if (load.has(id)) load.set(id, (load.get(id) ?? 0) + 1);
-  const mean = [...load.values()].reduce((sum, replicaCount) => sum + replicaCount, 0) / Math.max(1, load.size);
-  return [...load].filter(([, replicaCount]) => replicaCount < mean / 2).map(([id]) => id);
+  const bytesOf = (id: number) => declaredBytes?.get(id) ?? 1;
+  const meanReplicas = sum([...load.values()]) / load.size;
+  const meanBytes = sum([...load.keys()].map(bytesOf)) / load.size;
+  const share = (id: number) => meanReplicas * Math.min(1, bytesOf(id) / meanBytes);
+  return [...load]
+    .filter(([id, replicaCount]) => replicaCount < share(id) / 2)
+    .map(([id]) => id)
+    .sort((a, b) => a - b);
 }

@@ -7,32 +7,38 @@ import {
   retryUntilDeadline,
   TransientError,
 } from "../../../../kafka/client/retry.ts";
+import { firstNodeId } from "../../../../kafka/quorum.ts";
 import { listRegisteredBrokers } from "../reassign/registered.ts";
+import { type RemainingBrokers, remainingBrokerIds } from "../reassign/remaining.ts";
 
 const NOT_REGISTERED = 102;
-/** Broker ids follow pod ordinals, so the search can stop after a few unused ids. */
+/** Without pools, broker ids follow pod ordinals, so the search can stop after a few unused ids. */
 const MAX_UNUSED_IDS = 5;
 
-/** @returns the ids that were unregistered, all of which are `replicas` or higher */
+/** @returns the ids that were unregistered */
 export async function unregisterRemovedBrokers(
   cluster: KafkaClusterClient,
-  replicas: number,
+  remaining: RemainingBrokers,
   retry: RetryOptions,
 ): Promise<number[]> {
+  const remainingIds = remainingBrokerIds(remaining);
+  const isLeaving = (id: number) => !remainingIds.includes(id);
   return retryUntilDeadline("the removed brokers to stop", retry, async () => {
-    const up = (await cluster.call("any", "Metadata", [], false, false)).brokers.filter(
-      ({ nodeId }) => nodeId >= replicas,
+    const up = (await cluster.call("any", "Metadata", [], false, false)).brokers.filter(({ nodeId }) =>
+      isLeaving(nodeId),
     );
     if (up.length > 0) throw new TransientError(`broker ${up[0]?.nodeId ?? ""} is still up`);
     const registered = await listRegisteredBrokers(cluster);
     if (registered) {
-      const removed = registered.filter((id) => id >= replicas);
+      const removed = registered.filter(isLeaving);
       for (const id of removed) await unregisterBroker(cluster, id);
       return removed;
     }
     const removed: number[] = [];
-    for (let id = replicas; id < replicas + removed.length + MAX_UNUSED_IDS; id += 1) {
-      if (await unregisterBroker(cluster, id)) removed.push(id);
+    const searchEnd = () =>
+      typeof remaining === "number" ? remaining + removed.length + MAX_UNUSED_IDS : firstNodeId("controllers");
+    for (let id = 0; id < searchEnd(); id += 1) {
+      if (isLeaving(id) && (await unregisterBroker(cluster, id))) removed.push(id);
     }
     return removed;
   });

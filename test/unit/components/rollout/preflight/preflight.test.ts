@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { UnsupportedApiError } from "@platformatic/kafka";
-import type { PreflightOptions } from "../../../../../components/rollout/job/preflight/preflight.ts";
+import type { PreflightOptions } from "../../../../../components/rollout/job/preflight/options.ts";
 import { TransientError } from "../../../../../kafka/client/retry.ts";
 import { usePreflightRunner } from "../../../../support/agent/preflight.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";

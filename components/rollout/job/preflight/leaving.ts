@@ -1,0 +1,76 @@
+/** Finds and cordons the brokers that a deployment removes. */
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { describeError } from "../../../../kafka/client/retry.ts";
+import { pluralize } from "../../../../kafka/values/messageText.ts";
+import type { Reporter } from "../../../shared/runtime/reporter.ts";
+import { cordonBrokers, uncordonBrokers } from "../reassign/cordon.ts";
+import {
+  describeLeavingBrokers,
+  formatBrokerIds,
+  type RemainingBrokers,
+  remainingBrokerIds,
+} from "../reassign/remaining.ts";
+import { type LiveBroker, readClusterState } from "../reassign/state.ts";
+import { hostnameResolves } from "./domain.ts";
+import type { PreflightOptions } from "./options.ts";
+
+/** Returns the host name of a pod that the deployment removes, or undefined if no such pod exists. */
+export async function findLeavingHost({ leaving }: PreflightOptions): Promise<string | undefined> {
+  for (const host of [leaving ?? []].flat()) if (await hostnameResolves(host)) return host;
+  return undefined;
+}
+
+/** Describes the brokers that the previous deployment had and this deployment removes, if there are any. */
+export function describeScaleDown({ replicas, former, leavingIds }: PreflightOptions): string | undefined {
+  if (leavingIds !== undefined) return formatBrokerIds(leavingIds);
+  return former === null ? undefined : `brokers ${replicas} to ${former - 1}`;
+}
+
+async function readLiveBrokers(
+  cluster: KafkaClusterClient,
+  remaining: RemainingBrokers,
+): Promise<{ staying: LiveBroker[]; leaving: LiveBroker[] }> {
+  const remainingIds = remainingBrokerIds(remaining);
+  const { brokers } = await readClusterState(cluster);
+  return {
+    staying: brokers.filter(({ id }) => remainingIds.includes(id)),
+    leaving: brokers.filter(({ id }) => !remainingIds.includes(id)),
+  };
+}
+
+/**
+ * Cordons the brokers that are being removed, if they support it. Any replica that still lands on them is found and
+ * moved after the change.
+ */
+export async function cordonLeavingBrokers(
+  cluster: KafkaClusterClient,
+  remaining: RemainingBrokers,
+  out: Reporter,
+): Promise<void> {
+  try {
+    const { staying, leaving } = await readLiveBrokers(cluster, remaining);
+    // An interrupted scale-down may have cordoned brokers that now remain.
+    await uncordonBrokers(cluster, staying, { say: out.line });
+    const closed = await cordonBrokers(cluster, leaving);
+    if (closed > 0) out.progress(`cordoned ${pluralize(closed, "broker")}, so that no new replicas are placed there`);
+  } catch (error) {
+    out.progress(
+      `could not cordon ${describeLeavingBrokers(remaining)}, so they may still get new replicas: ${describeError(error)}`,
+    );
+  }
+}
+
+/** Removes the cordons again, because the brokers cannot be removed after all. */
+export async function uncordonLeavingBrokers(
+  cluster: KafkaClusterClient,
+  remaining: RemainingBrokers,
+  out: Reporter,
+): Promise<void> {
+  try {
+    await uncordonBrokers(cluster, (await readLiveBrokers(cluster, remaining)).leaving, { say: out.progress });
+  } catch (error) {
+    out.progress(
+      `could not uncordon ${describeLeavingBrokers(remaining)}, so they may still reject new replicas: ${describeError(error)}`,
+    );
+  }
+}

@@ -1,0 +1,77 @@
+/**
+ * Checks that a deployment stops brokers of only one pool at a time. Pulumi updates the StatefulSets of the pools in
+ * order, but it waits only for a StatefulSet that it changes. Each StatefulSet then restarts its pods without regard to
+ * the other pools, and the sidecar delays an unsafe stop only for half of the termination grace period.
+ */
+import { formatPodNames, type ObservedNodePod, type ObservedStatefulSet, unreadyPods } from "./nodePods.ts";
+
+export interface PoolRestartOrder {
+  /** The last broker of each pool, unless another pool would restart while that broker is down. */
+  readonly lastBrokerIds: readonly number[];
+  /** The pods that would still be down when a broker of another pool stops, each with a remedy. */
+  readonly conflicts: readonly string[];
+  /** The rolling restarts that are still running and would overlap with the restart of another pool. */
+  readonly overlaps: readonly string[];
+}
+
+const remainingPods = ({ pods, replicas }: ObservedStatefulSet): ObservedNodePod[] =>
+  pods.filter(({ ordinal }) => ordinal < replicas);
+const stopsRunningBroker = (pool: ObservedStatefulSet): boolean =>
+  remainingPods(pool).some(({ serving, mayRestart }) => serving && mayRestart);
+
+/**
+ * @param sets the StatefulSets, in the order in which the deployment updates them
+ * @returns undefined if the stack has no pools
+ */
+export function checkPoolRestartOrder(sets: readonly ObservedStatefulSet[]): PoolRestartOrder | undefined {
+  const pools = sets.filter(({ role }) => role === "brokers");
+  if (pools.length < 2) return undefined;
+  const conflicts = pools.map((pool) => findConflict(pool, pools));
+  return {
+    lastBrokerIds: pools
+      .filter(({ replicas }, index) => replicas > 0 && conflicts[index] === undefined)
+      .map(({ pool, replicas }) => (pool?.firstId ?? 0) + replicas - 1),
+    conflicts: conflicts.filter((conflict) => conflict !== undefined),
+    overlaps: pools.flatMap((pool) => findOverlap(pool, pools) ?? []),
+  };
+}
+
+/**
+ * Returns a pool that would stop a broker without waiting for this pool.
+ * @param isAwaited whether Pulumi waits for this pool before it updates the later pools
+ */
+function findConcurrentPool(
+  pool: ObservedStatefulSet,
+  pools: readonly ObservedStatefulSet[],
+  isAwaited: boolean,
+): ObservedStatefulSet | undefined {
+  const others = isAwaited ? pools.slice(0, pools.indexOf(pool)) : pools.filter((other) => other !== pool);
+  return others.find(stopsRunningBroker);
+}
+
+function findConflict(pool: ObservedStatefulSet, pools: readonly ObservedStatefulSet[]): string | undefined {
+  const down = unreadyPods(pool);
+  if (down.length === 0) return undefined;
+  const unchanged = down.filter(({ outdated }) => !outdated);
+  const other = findConcurrentPool(pool, pools, unchanged.length === 0);
+  if (other === undefined) return undefined;
+  if (unchanged.length > 0)
+    return `the deployment does not change ${formatPodNames(unchanged)}, and would restart StatefulSet ${other.name} while that is down`;
+  const found = `the deployment would restart StatefulSet ${other.name} before it replaces ${formatPodNames(down)}, which is down`;
+  // With the opposite order, the pods of the other pool would be the problem.
+  if (unreadyPods(other).length > 0) return `${found}; repair one pool at a time, with the settings of that pool`;
+  const remedy = pool.pool === undefined ? "remove kafka.restartFirst" : `set kafka.restartFirst=${pool.pool.name}`;
+  return `${found}; to replace it first, ${remedy}`;
+}
+
+/** Between two pods of a rolling restart, Kafka looks healthy, so only the revisions of the pods show that more will stop. */
+function findOverlap(pool: ObservedStatefulSet, pools: readonly ObservedStatefulSet[]): string | undefined {
+  const pods = remainingPods(pool);
+  if (!pods.some(({ awaitsRestart }) => awaitsRestart)) return undefined;
+  const isAwaited = pods.some(({ outdated }) => outdated);
+  const other = findConcurrentPool(pool, pools, isAwaited);
+  return (
+    other &&
+    `StatefulSet ${pool.name} has not finished an earlier rolling restart, and StatefulSet ${other.name} would restart at the same time`
+  );
+}
