@@ -36,12 +36,22 @@ export function setBrokerLoadLimits(
     for (const node of nodes) {
       const average = averages.get(node.rack) ?? 0;
       const high = average * (1 + within);
-      node[resource].high = Math.max(1, capacity(node) * Math.max(high, threshold));
-      node[resource].low = high < threshold ? 0 : capacity(node) * average * low;
+      const { least, most } = resource === "size" ? { least: 1, most: 1 } : shareRange(node);
+      node[resource].high = Math.max(1, capacity(node) * Math.max(most * high, threshold));
+      node[resource].low = high < threshold ? 0 : capacity(node) * least * average * low;
     }
   }
   const replicas = sum(nodes.map(({ held }) => held.size)) / nodes.length;
-  for (const node of nodes) node.maxReplicas = Math.max(node.held.size, Math.ceil(replicas * MAX_REPLICA_RATIO));
+  for (const node of nodes)
+    node.maxReplicas = Math.max(node.held.size, Math.ceil(shareRange(node).most * replicas * MAX_REPLICA_RATIO));
+}
+
+/**
+ * Returns the multiples of the average writes and replicas that suit a broker. A broker in a pool with larger volumes
+ * needs more of both to fill its volume evenly, so anything between an equal share and a share by size is balanced.
+ */
+function shareRange({ broker: { relativeSize = 1 } }: PlannedBroker): { least: number; most: number } {
+  return { least: Math.min(1, relativeSize), most: Math.max(1, relativeSize) };
 }
 
 /**

@@ -18,6 +18,8 @@ export interface BrokerCapacity extends BrokerLocation {
   readonly capacity: number;
   /** The bytes on the volume that do not belong to any replica. */
   readonly other: number;
+  /** The declared size of the broker's volume as a multiple of the average, if pools differ in size. Defaults to 1. */
+  readonly relativeSize?: number;
   /** A cordoned broker gets no new replicas and is excluded from averages. Defaults to false. */
   readonly isCordoned?: boolean;
 }

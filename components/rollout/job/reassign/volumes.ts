@@ -88,8 +88,11 @@ export function computeBrokerCapacities(
   const largest = Math.max(1, ...volumes.map(({ total }) => total));
   const assumed = (id: number) => ({ capacity: declaredBytes(id) ?? largest, other: 0 });
   if (declared === undefined && brokers.some(({ id }) => !measured.get(id))) measured.clear();
+  const sizes = brokers.map(({ id }) => declaredBytes(id) ?? 0);
+  const relativeSize = (id: number) =>
+    new Set(sizes).size > 1 && { relativeSize: ((declaredBytes(id) ?? 0) * sizes.length) / sum(sizes) };
   return brokers
-    .map(({ id, rack }) => ({ id, rack, ...(measured.get(id) ?? assumed(id)) }))
+    .map(({ id, rack }) => ({ id, rack, ...(measured.get(id) ?? assumed(id)), ...relativeSize(id) }))
     .sort((a, b) => a.id - b.id);
 }
 
