@@ -26,11 +26,20 @@ const REBUILDABLE_RESOURCES: ReadonlySet<string> = new Set(["ksqldb-servers"]);
 
 const DESTRUCTIVE_OPS: ReadonlySet<string> = new Set(["delete", "replace", "delete-replaced"]);
 
+/** Returns the entry of `kafka.pools` whose StatefulSet a step changes. A named platform puts its name in front. */
+export const poolOfStep = ({ type, name }: Step): string | undefined =>
+  type === STATEFUL_SET ? /(?:^|-)brokers-nodes-(.+)$/.exec(name)?.[1] : undefined;
+
+/** The brokers of such a pool were drained before their pods were removed. */
+const isEmptyPool = (step: Step): boolean => poolOfStep(step) !== undefined && step.pods?.before === 0;
+
 /** Returns the steps that delete or replace a resource that holds data. Each replacement is listed once. */
 export function losesData(steps: readonly Step[]): Step[] {
-  const dangerous = steps.filter(
-    ({ op, type, name }) => DESTRUCTIVE_OPS.has(op) && type in DATA_LOSS_REASONS && !REBUILDABLE_RESOURCES.has(name),
-  );
+  const dangerous = steps
+    .filter(
+      ({ op, type, name }) => DESTRUCTIVE_OPS.has(op) && type in DATA_LOSS_REASONS && !REBUILDABLE_RESOURCES.has(name),
+    )
+    .filter((step) => !isEmptyPool(step));
   const replaced = new Set(dangerous.filter(({ op }) => op === "replace").map(({ urn }) => urn));
   return dangerous.filter(({ op, urn }) => op === "replace" || !replaced.has(urn));
 }

@@ -4,7 +4,9 @@
  * new code of the agent.
  */
 import { pluralize } from "../../kafka/values/messageText.ts";
+import { poolLabel } from "../../stacks/state/podSetLabels.ts";
 import type { OperationResult, Step, StepPods } from "../engine/results.ts";
+import { poolOfStep } from "./dataLoss.ts";
 import { changedResources, formatObjectLabel } from "./objectChanges.ts";
 
 const IMAGE_PATH = /ontainers\[\d+\]\.image$/;
@@ -41,13 +43,19 @@ function formatRestart({ op, diff }: Step, pods: StepPods): string[] {
     : [`${subject} ${verb} because of ${reasons}`];
 }
 
-/** Returns the lines of `restartPlan` that are about a StatefulSet. They begin with its role, or list its pods. */
+/** Returns the lines of `restartPlan` that are about a StatefulSet. They begin with its name, or list its pods. */
 const predictedLines = (restartPlan: readonly string[], { type, objectName }: Step): string[] =>
   type.endsWith(":StatefulSet")
     ? restartPlan.filter(
-        (line) => line.startsWith(`${objectName}: `) || /^\w+: (\S+)-\d+ /.exec(line)?.[1] === objectName,
+        (line) => line.startsWith(`${objectName}: `) || /^\w+(?: \S+)?: (\S+)-\d+ /.exec(line)?.[1] === objectName,
       )
     : [];
+
+/** Returns the label with which `restartPlan` refers to the pods of a step. */
+function planLabel(step: Step): string {
+  const pool = poolOfStep(step);
+  return pool === undefined ? step.name.replace(/-[^-]+$/, "") : poolLabel(pool);
+}
 
 /** Whether a line of the section announces a restart. */
 export const isRestartLine = (line: string): boolean => /^\S.*(?<!\bno) restarts?\b/.test(line);
@@ -63,7 +71,7 @@ export function formatPodChanges({ restartPlan, steps }: OperationResult): strin
   // The settings predict no restart if, for example, a refresh finds that somebody has edited the pod template.
   const contradicted = unpredicted
     .filter(({ restart }) => restart.length > 0)
-    .map(({ step }) => `${step.name.replace(/-[^-]+$/, "")}: no restart`);
+    .map(({ step }) => `${planLabel(step)}: no restart`);
   return [
     ...restartPlan.filter((line) => !contradicted.includes(line)),
     ...unpredicted.map(({ step, changes }) => `${formatObjectLabel(step)}: ${changes.join("; ")}`),

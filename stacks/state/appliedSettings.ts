@@ -180,13 +180,14 @@ function valueBeforeIntroduction(path: readonly string[]): object | undefined {
  * Whether a path that is missing from the stored values must stay missing. This applies to:
  * - the `kubernetes` section, which is never stored
  * - topics, because a missing topic was not declared, and a declared topic is stored whole
- * - additional listeners, because none of their keys has a default
+ * - additional listeners and broker pools, because none of their keys has a default
  * - a user's `team`, because a user from the stack file must not silently become a team's user
  */
 const isNeverNew = ([first, second, , fourth, ...below]: readonly string[]): boolean =>
   first === EXCLUDED_SECTION ||
   (first === "topics" && second === "items") ||
   (first === "listeners" && second === "additional") ||
+  (first === "kafka" && second === "pools") ||
   (first === "users" && fourth === "team" && below.length === 0);
 
 /**

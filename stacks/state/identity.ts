@@ -10,6 +10,7 @@ import type { Settings } from "../../components/settings.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { createSecretPatch } from "../../components/shared/register.ts";
 import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { isDynamicQuorum, listQuorumVoters, majoritySize, type QuorumKind } from "../../kafka/quorum.ts";
 import type { PlatformProviders } from "../provider.ts";
 import { automaticSettingMarkers } from "./automaticSettings.ts";
@@ -179,8 +180,9 @@ const base64 = (text: string): string => Buffer.from(text).toString("base64");
  * Returns the claims of this stack's nodes. A claim's name consists of the volume, the StatefulSet and the pod's
  * ordinal.
  */
-function nodeClaims({ names }: Settings, { claims }: ExistingVolumes): string[] {
-  const sets = [names.brokers, names.controllers, names.zookeeper];
+function nodeClaims(settings: Settings, { claims }: ExistingVolumes): string[] {
+  const { controllers, zookeeper } = settings.names;
+  const sets = [...listBrokerSets(settings).map(({ statefulSet }) => statefulSet), controllers, zookeeper];
   return claims.filter((claim) => sets.some((set) => new RegExp(`^[a-z]+-${set}-\\d+$`).test(claim))).sort();
 }
 

@@ -12,6 +12,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import { isSharedByNodes } from "../settings/schemaKeys.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, readAppliedValue } from "./appliedSettings.ts";
+import { defaultPoolSize, findBrokerChanges } from "./brokerChanges.ts";
 import { withDeploymentHistory } from "./history.ts";
 import type { PreviousUpdate, RolloutRecord } from "./read.ts";
 import { formatPodSetLines } from "./restartPlan.ts";
@@ -29,13 +30,20 @@ export const markAsUnfinished = (previous: PreviousUpdate): PreviousUpdate => ({
 const filterShared = (values: AppliedSettingsByPath, shared: boolean): AppliedSettingsByPath =>
   Object.fromEntries(Object.entries(values).filter(([path, value]) => isSharedByNodes(path, value) === shared));
 
-const brokerCount = (values: AppliedSettingsByPath | undefined): number =>
-  Number(readAppliedValue(values, "kafka.replicas"));
+/**
+ * Returns the values that a rollout record stores. With pools they include the size of the default pool, because the
+ * rules compare the sizes of all pools with each other.
+ */
+function recordedValues(values: AppliedSettingsByPath): AppliedSettingsByPath {
+  const hasPools = Object.keys(values).some((path) => /^kafka\.pools[.[]/.test(path));
+  const size = hasPools ? values["kafka.replicas"] : undefined;
+  return { ...filterShared(values, true), ...(size === undefined ? {} : { "kafka.replicas": size }) };
+}
 
 function voterCount(values: AppliedSettingsByPath | undefined): number {
-  if (readAppliedValue(values, "controllers.mode") !== "dedicated") return brokerCount(values);
+  if (readAppliedValue(values, "controllers.mode") !== "dedicated") return defaultPoolSize(values);
   const controllers = Number(readAppliedValue(values, "controllers.replicas"));
-  return readAppliedValue(values, "controllers.joining") === true ? controllers + brokerCount(values) : controllers;
+  return readAppliedValue(values, "controllers.joining") === true ? controllers + defaultPoolSize(values) : controllers;
 }
 
 /**
@@ -46,18 +54,6 @@ export function unfinishedNodeSettings(previous: PreviousUpdate): AppliedSetting
   const { applied, record } = previous;
   if (applied === undefined || record === undefined || !isUnfinished(previous)) return [];
   return record.begun.map((begun) => ({ ...filterShared(applied, false), ...begun }));
-}
-
-/**
- * Returns the broker counts that an unfinished deployment may have left: its own target, and the lowest count of the
- * unfinished deployments before it.
- */
-function possibleBrokerCounts(record: RolloutRecord | undefined): number[] {
-  // Read the broker count from the last line of `pods`, because `formatPodSetLines` lists the brokers last.
-  const recordedCount = / × (\d+):/.exec(record?.pods?.at(-1) ?? "")?.[1];
-  return record?.isNew
-    ? []
-    : [recordedCount, record?.joinedFrom].flatMap((count) => (count === undefined ? [] : [Number(count)]));
 }
 
 const joinIds = (voters: readonly number[] = []): string => voters.join();
@@ -76,17 +72,13 @@ export function nextRolloutRecord(
 ): RolloutRecord {
   const { applied, record, stepsFinished = 0 } = previous;
   const unfinished = isUnfinished(previous);
-  const next = filterShared(settings, true);
+  const next = recordedValues(settings);
   const earlierSettings =
-    record !== undefined && unfinished ? record.begun : applied === undefined ? [] : [filterShared(applied, true)];
+    record !== undefined && unfinished ? record.begun : applied === undefined ? [] : [recordedValues(applied)];
   const isKnownState = earlierSettings.some((begun) => isDeepStrictEqual(begun, next));
   const isSame = record?.pods?.join() === pods.join() && joinIds(record.firstVoters) === joinIds(firstVoters);
   if (record !== undefined && !unfinished && isKnownState && isSame) return record;
-  const formerBrokers = brokerCount(applied);
-  const fewestBrokers = Math.min(
-    applied ? formerBrokers : Infinity,
-    ...(unfinished ? possibleBrokerCounts(record) : []),
-  );
+  const interrupted = record && unfinished ? { record, settings: unfinishedNodeSettings(previous) } : undefined;
   return {
     format: 2,
     number: Math.max(record?.number ?? 0, stepsFinished) + 1,
@@ -94,8 +86,7 @@ export function nextRolloutRecord(
     pods,
     resumed: (record?.resumed ?? 0) + (unfinished ? 1 : 0),
     ...(applied === undefined ? { isNew: true } : {}),
-    ...(formerBrokers > brokerCount(settings) ? { formerBrokers } : {}),
-    ...(fewestBrokers < brokerCount(settings) ? { joinedFrom: fewestBrokers } : {}),
+    ...findBrokerChanges(applied, settings, interrupted),
     ...(voterCount(applied) === 1 && voterCount(settings) > 1 ? { growsFromOne: true } : {}),
     ...(firstVoters === undefined ? {} : { firstVoters }),
   };

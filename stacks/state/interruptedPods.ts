@@ -1,6 +1,5 @@
 /** Corrects the restart plan for what interrupted deployments may have done to the pods. */
 
-import { describePodSets, type PodSet } from "../../components/podSets.ts";
 import { getAtPath, isJsonObject } from "../../components/shared/settings/path.ts";
 import {
   type AppliedSettings,
@@ -10,6 +9,7 @@ import {
   toAppliedSettings,
 } from "./appliedSettings.ts";
 import { interruptedDeploymentSettings } from "./history.ts";
+import { findPodSet, type LabelledPodSet } from "./podSetLabels.ts";
 import { type PlatformLocation, type PreviousUpdate, resourceNamePrefix, type StackState } from "./read.ts";
 import { findRestartCauses, podTemplateDigest } from "./restartCauses.ts";
 import { type PodSetChange, planPodChanges } from "./restartPlan.ts";
@@ -64,7 +64,7 @@ interface RolloutAttempt {
 }
 
 function interruptedAttempts(
-  { role, name }: PodSet,
+  { label, name }: LabelledPodSet,
   previous: PreviousUpdate,
   next: AppliedSettings,
 ): RolloutAttempt[] {
@@ -72,7 +72,7 @@ function interruptedAttempts(
   if (record === undefined || record.number === stepsFinished) return [];
   const known = interruptedDeploymentSettings(previous).flatMap((storedValues) => {
     const values = addSettingsMissingFromState(storedValues, next);
-    const digest = podTemplateDigest(values, role);
+    const digest = podTemplateDigest(values, label);
     return digest === undefined ? [] : [{ digest, values }];
   });
   const recorded = record.pods?.find((line) => line.startsWith(`${name} × `))?.split(": ")[1];
@@ -91,13 +91,11 @@ export function planPodChangesWithHistory(
   next: AppliedSettings,
   rolledOut: RolledOutTemplates = {},
 ): PodSetChange[] {
-  const before = describePodSets(toAppliedSettings(addSettingsMissingFromState(applied, next)));
+  const before = toAppliedSettings(addSettingsMissingFromState(applied, next));
   return planPodChanges(applied, next, previous.podTemplates).map((change): PodSetChange => {
-    const { role, name } = change;
-    const [oldSet, newSet] = [before, describePodSets(next)].map((sets) =>
-      sets.find((candidate) => candidate.role === role),
-    );
-    if (!oldSet || !newSet) return change;
+    const { label, name, replicas } = change;
+    const [oldSet, newSet] = [findPodSet(before, label), findPodSet(next, label)];
+    if (!oldSet || !newSet || replicas.includes(0)) return change;
     const running = previous.podTemplates?.[name] ?? oldSet.digest;
     const attempts = interruptedAttempts(newSet, previous, next).filter(({ digest }) => digest !== running);
     const others = attempts.filter(({ digest }) => digest !== newSet.digest);
@@ -112,7 +110,7 @@ export function planPodChangesWithHistory(
     if (others.length === 0) return change;
     const because = others.flatMap(({ digest, values }) =>
       values
-        ? findRestartCauses(values, flattenAppliedSettings(next), role)
+        ? findRestartCauses(values, flattenAppliedSettings(next), label)
         : [`the interrupted deployment had another pod template (${digest} → ${newSet.digest})`],
     );
     return { ...change, restart: true, reasons: [...new Set(because)], interruption: "undone" };

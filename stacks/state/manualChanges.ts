@@ -7,8 +7,9 @@ import { describePodSets } from "../../components/podSets.ts";
 import type { Settings } from "../../components/settings.ts";
 import { platformPodSelector } from "../../components/shared/labels.ts";
 import { type KubernetesKind, listKubernetesObjects } from "../../components/shared/objects.ts";
-import { getAtPath } from "../../components/shared/settings/path.ts";
+import { formatSettingPath, getAtPath } from "../../components/shared/settings/path.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
+import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { type FieldConflict, findFieldConflicts } from "../apiServer/fieldConflicts.ts";
 import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
@@ -96,12 +97,13 @@ function setsWithExtraNodes(
   live: ReadonlyMap<string, LiveKubernetesObject>,
 ): Set<string> {
   const extra = new Set<string>();
+  const pools = listBrokerSets(settings);
   for (const { role, name, replicas } of describePodSets(settings)) {
     if (role === "zookeeper") continue;
     const title = `StatefulSet ${name}`;
-    const applied = Number(
-      readAppliedValue(previous.applied, role === "brokers" ? "kafka.replicas" : "controllers.replicas"),
-    );
+    const pool = pools.find(({ statefulSet }) => statefulSet === name)?.name;
+    const section = role !== "brokers" ? ["controllers"] : pool === undefined ? ["kafka"] : ["kafka", "pools", pool];
+    const applied = Number(readAppliedValue(previous.applied, formatSettingPath([...section, "replicas"])));
     const running = Number(getAtPath({ ...live.get(title) }, ["spec", "replicas"]));
     if (running > Math.max(replicas, applied || 0)) extra.add(title);
   }

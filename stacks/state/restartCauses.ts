@@ -1,8 +1,8 @@
 /** Works out which of the changed settings give a pod set a new template. */
 
-import { describePodSets } from "../../components/podSets.ts";
 import { parseSettingPath } from "../../components/shared/settings/path.ts";
 import { type AppliedSettingsByPath, formatSettingChange, toAppliedSettings } from "./appliedSettings.ts";
+import { findPodSet } from "./podSetLabels.ts";
 
 const SECTIONS_WITHOUT_PODS: readonly string[] = ["topics", "users", "allowUnsafe"];
 
@@ -13,9 +13,9 @@ const PLACEHOLDERS: readonly string[] = ["{}", "null"];
  * Returns the digest of a pod set's template for unvalidated settings, or undefined if no template can be built from
  * them.
  */
-export function podTemplateDigest(values: AppliedSettingsByPath, role: string): string | undefined {
+export function podTemplateDigest(values: AppliedSettingsByPath, label: string): string | undefined {
   try {
-    return describePodSets(toAppliedSettings(values)).find((set) => set.role === role)?.digest;
+    return findPodSet(toAppliedSettings(values), label)?.digest;
   } catch {
     return undefined;
   }
@@ -43,18 +43,22 @@ function isImageOfNewVersion(before: AppliedSettingsByPath, after: AppliedSettin
 }
 
 /**
- * Returns the setting changes that restart the pods of `role`, each as `setting: old → new`. A change is ruled out if
- * reverting it leaves the new pod template the same. Whole sections are reverted before single keys, because some keys
- * only make sense together.
+ * Returns the setting changes that restart the pod set with this label, each as `setting: old → new`. A change is ruled
+ * out if reverting it leaves the new pod template the same. Whole sections are reverted before single keys, because some
+ * keys only make sense together.
  */
-export function findRestartCauses(before: AppliedSettingsByPath, after: AppliedSettingsByPath, role: string): string[] {
-  const digest = podTemplateDigest(after, role);
+export function findRestartCauses(
+  before: AppliedSettingsByPath,
+  after: AppliedSettingsByPath,
+  label: string,
+): string[] {
+  const digest = podTemplateDigest(after, label);
   const changed = Object.keys({ ...before, ...after })
     .filter((path) => before[path] !== after[path] && !SECTIONS_WITHOUT_PODS.includes(parseSettingPath(path)[0] ?? ""))
     .sort();
   const irrelevant: string[] = [];
   const findRelevant = (paths: readonly string[], depth: number): readonly string[] => {
-    if (podTemplateDigest(revertPaths(before, after, [...irrelevant, ...paths]), role) === digest) {
+    if (podTemplateDigest(revertPaths(before, after, [...irrelevant, ...paths]), label) === digest) {
       irrelevant.push(...paths);
       return [];
     }

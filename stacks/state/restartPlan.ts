@@ -5,6 +5,8 @@
 
 import { describePodSets, type PodSet } from "../../components/podSets.ts";
 import { parseSettingPath } from "../../components/shared/settings/path.ts";
+import { listBrokers } from "../../kafka/brokers/brokers.ts";
+import { hasPools } from "../../kafka/brokers/ids.ts";
 import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import {
   type AppliedSettings,
@@ -14,14 +16,21 @@ import {
   formatSettingChange,
   toAppliedSettings,
 } from "./appliedSettings.ts";
+import { type LabelledPodSet, labelPodSets } from "./podSetLabels.ts";
 import type { PodTemplateDigests } from "./read.ts";
 import { findRestartCauses } from "./restartCauses.ts";
 
 export interface PodSetChange {
   readonly role: string;
+  /** See {@link LabelledPodSet.label}. */
+  readonly label: string;
   readonly name: string;
   /** The number of pods before and after the change. It is 0 for a set that is added or removed. */
   readonly replicas: readonly [before: number, after: number];
+  /** The claims of the removed brokers. They are listed only for a stack with pools, where their names vary. */
+  readonly keptClaims?: readonly string[];
+  /** Set if brokers of other pools keep running while these brokers restart. */
+  readonly hasOtherPools?: true;
   /** Whether every remaining pod is replaced, one at a time. */
   readonly restart: boolean;
   /**
@@ -59,35 +68,51 @@ export function planPodChanges(
   templates?: PodTemplateDigests,
 ): PodSetChange[] {
   const previous = addSettingsMissingFromState(applied, next);
-  const before = describePodSets(toAppliedSettings(previous));
-  const after = describePodSets(next);
-  const roles = [...new Set([...before, ...after].map(({ role }) => role))];
-  return roles.map((role): PodSetChange => {
-    const [oldSet, newSet] = [
-      before.find((candidate) => candidate.role === role),
-      after.find((candidate) => candidate.role === role),
-    ];
+  const previousSettings = toAppliedSettings(previous);
+  const [before, after] = [labelPodSets(previousSettings), labelPodSets(next)];
+  return listSetsInPlanOrder(before, after).map(({ role, label, name }): PodSetChange => {
+    const [oldSet, newSet] = [before, after].map((sets) => sets.find((candidate) => candidate.label === label));
     const replicas = [oldSet?.replicas ?? 0, newSet?.replicas ?? 0] as const;
-    const name = newSet?.name ?? oldSet?.name ?? role;
-    if (!oldSet || !newSet) return { role, name, replicas, restart: false, reasons: [], live: [] };
+    const set = { role, label, name, replicas, ...(role === "brokers" && poolFacts(previousSettings, next, name)) };
+    if (!oldSet || !newSet || replicas.includes(0)) return { ...set, restart: false, reasons: [], live: [] };
     const running = templates?.[name] ?? oldSet.digest;
     const restart = running !== newSet.digest;
     const reasons = restart
       ? [
-          ...(oldSet.digest === newSet.digest ? [] : findRestartCauses(previous, flattenAppliedSettings(next), role)),
+          ...(oldSet.digest === newSet.digest ? [] : findRestartCauses(previous, flattenAppliedSettings(next), label)),
           ...releaseCauses(running, oldSet),
         ]
       : [];
     const logLevels = role === "zookeeper" ? [] : changedLogLevels(previous, flattenAppliedSettings(next));
     return {
-      role,
-      name,
-      replicas,
+      ...set,
       restart,
       reasons,
       live: restart ? [] : [...changedProperties(oldSet.live, newSet.live), ...logLevels],
     };
   });
+}
+
+/** Lists each set once. The sets of one role stay together, in the order in which the deployment updates them. */
+function listSetsInPlanOrder(before: readonly LabelledPodSet[], after: readonly LabelledPodSet[]): LabelledPodSet[] {
+  const sets = [...after, ...before.filter(({ label }) => !after.some((set) => set.label === label))];
+  const roles = [...new Set([...before, ...after].map(({ role }) => role))];
+  return roles.flatMap((role) => sets.filter((set) => set.role === role));
+}
+
+function poolFacts(
+  previous: AppliedSettings,
+  next: AppliedSettings,
+  statefulSet: string,
+): Pick<PodSetChange, "keptClaims" | "hasOtherPools"> {
+  if (!hasPools(next)) return {};
+  const remainingPods = new Set(listBrokers(next).map(({ pod }) => pod));
+  const brokers = listBrokers(previous);
+  const own = brokers.filter(({ pool }) => pool.statefulSet === statefulSet);
+  return {
+    keptClaims: own.filter(({ pod }) => !remainingPods.has(pod)).flatMap(({ claims }) => claims),
+    ...(own.length < brokers.length ? { hasOtherPools: true } : {}),
+  };
 }
 
 /**
@@ -120,11 +145,17 @@ function changedLogLevels(before: AppliedSettingsByPath, after: AppliedSettingsB
     .map((path) => formatSettingChange(path, before, after));
 }
 
-/** Formats the restart plan as lines of text. The list is empty if no pod is touched and nothing is updated live. */
-export function formatRestartPlan(changes: readonly PodSetChange[]): string[] {
+/**
+ * Formats the restart plan as lines of text. The list is empty if no pod is touched and nothing is updated live.
+ * @param restartTogether the value of `kafka.restartTogether`
+ */
+export function formatRestartPlan(changes: readonly PodSetChange[], restartTogether = false): string[] {
   const isUnchanged = ({ restart, live, interruption, replicas: [before, after] }: PodSetChange) =>
     !restart && interruption === undefined && live.length === 0 && before === after;
-  return changes.every(isUnchanged) ? [] : changes.flatMap(formatPodSetChange);
+  if (changes.every(isUnchanged)) return [];
+  const restartingPools = changes.filter(({ role, restart }) => role === "brokers" && restart).length;
+  const together = `kafka.restartTogether: ${restartingPools} pools restart at the same time, so partitions may be unavailable`;
+  return [...changes.flatMap(formatPodSetChange), ...(restartTogether && restartingPools > 1 ? [together] : [])];
 }
 
 const CONDITIONS = {
@@ -134,29 +165,33 @@ const CONDITIONS = {
 } as const;
 
 function formatPodSetChange({
-  role,
+  label,
   name,
   replicas: [before, after],
+  keptClaims = [],
+  hasOtherPools,
   restart,
   reasons: because,
   live,
   interruption,
 }: PodSetChange): string[] {
+  if (before === 0 && after === 0) return [];
   const podRange = (from: number, to: number) =>
     to - from === 1 ? `${name}-${from}` : `${name}-${from} to ${name}-${to - 1}`;
   const remaining = Math.min(before, after);
-  const how = remaining === 1 ? "restarts, with downtime" : "restart, one at a time";
+  const how = remaining > 1 ? "restart, one at a time" : hasOtherPools ? "restarts" : "restarts, with downtime";
   const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
   const condition = interruption === undefined ? "" : CONDITIONS[interruption];
   const reasons = because.map((reason) => `  ${reason}`);
   return [
-    ...(after > before ? [`${role}: ${podRange(before, after)} ${after - before === 1 ? "is" : "are"} added`] : []),
-    ...(after < before ? [`${role}: ${podRange(after, before)} ${removal}`] : []),
-    ...(restart ? [`${role}: ${podRange(0, remaining)} ${how}${condition}, because of`, ...reasons] : []),
+    ...(after > before ? [`${label}: ${podRange(before, after)} ${after - before === 1 ? "is" : "are"} added`] : []),
+    ...(after < before ? [`${label}: ${podRange(after, before)} ${removal}`] : []),
+    ...(keptClaims.length > 0 ? [`  claims that stay: ${keptClaims.join(", ")}`] : []),
+    ...(restart ? [`${label}: ${podRange(0, remaining)} ${how}${condition}, because of`, ...reasons] : []),
     ...(interruption === "done"
-      ? [`${role}: no restart; the interrupted deployment has already applied`, ...reasons]
+      ? [`${label}: no restart; the interrupted deployment has already applied`, ...reasons]
       : []),
-    ...(live.length > 0 ? [`${role}: no restart (dynamic update)`, ...live.map((key) => `  ${key}`)] : []),
-    ...(!restart && !interruption && live.length === 0 && before === after ? [`${role}: no restart`] : []),
+    ...(live.length > 0 ? [`${label}: no restart (dynamic update)`, ...live.map((key) => `  ${key}`)] : []),
+    ...(!restart && !interruption && live.length === 0 && before === after ? [`${label}: no restart`] : []),
   ];
 }

@@ -12,6 +12,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
 import { type ResourceScope, ROOT_RESOURCE_SCOPE } from "../../components/shared/scope.ts";
+import type { RemovedBrokers } from "../../kafka/brokers/ids.ts";
 import {
   flattenAppliedSettings,
   formatAppliedSettings,
@@ -132,7 +133,7 @@ type Lines = readonly string[] | pulumi.Output<readonly string[]>;
  * @param isComplete see {@link CompletionOutputs}. If `--target` skipped resources, the outputs keep their previous
  * values.
  * @param rolledOut shows which restarts an interrupted deployment has finished
- * @param formerBrokers the number of brokers before a scale-down, from the rollout record
+ * @param removed the brokers that the deployment removes, from the rollout record
  */
 export function buildChangeOutputs(
   previous: PreviousUpdate,
@@ -140,11 +141,11 @@ export function buildChangeOutputs(
   volumePlan: readonly string[],
   isComplete: pulumi.Output<boolean>,
   rolledOut: RolledOutTemplates = {},
-  formerBrokers?: number,
+  removed: RemovedBrokers = {},
 ): ChangeOutputs {
   const currentIfComplete = <T>(current: T, before: T | undefined): pulumi.Output<T> =>
     isComplete.apply<T>((complete) => (complete || before === undefined ? current : before));
-  const plans: PlanOutputs = { ...buildPlans(previous, settings, rolledOut, formerBrokers), volumePlan };
+  const plans: PlanOutputs = { ...buildPlans(previous, settings, rolledOut, removed), volumePlan };
   const planEntries = PLAN_OUTPUT_NAMES.flatMap((name) => {
     const before = previous[name];
     const current = plans[name]?.length ? plans[name] : before;
@@ -170,16 +171,19 @@ function buildPlans(
   previous: PreviousUpdate,
   settings: Settings,
   rolledOut: RolledOutTemplates,
-  formerBrokers: number | undefined,
+  removed: RemovedBrokers,
 ): PlanOutputs {
   const { applied } = previous;
   const before = applied && restoreAppliedSettings(withUnmanagedTopics(applied, previous), settings);
   if (applied === undefined || before === undefined || before instanceof Error) return {};
   return {
     restartPlan: distinctFrom(previous.restartPlan, [
-      ...formatRestartPlan(planPodChangesWithHistory(previous, applied, settings, rolledOut)),
+      ...formatRestartPlan(
+        planPodChangesWithHistory(previous, applied, settings, rolledOut),
+        settings.kafka.restartTogether,
+      ),
       ...formatKsqldbMove(settings, rolledOut),
-      ...formatCertificateRestarts(previous, settings, formerBrokers),
+      ...formatCertificateRestarts(previous, settings, removed),
     ]),
     topicPlan: distinctFrom(previous.topicPlan, formatTopicPlan(before, settings)),
     userPlan: distinctFrom(previous.userPlan, formatUserPlan(before, settings)),

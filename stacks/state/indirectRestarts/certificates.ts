@@ -10,6 +10,7 @@ import {
 } from "../../../components/rollout/job/renewals/restarts.ts";
 import { renewalRestartSets } from "../../../components/rollout/renewalSets.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { listServingBrokers, type RemovedBrokers } from "../../../kafka/brokers/ids.ts";
 import { formatDuration } from "../../../kafka/values/units.ts";
 import {
   type AppliedSettingsByPath,
@@ -28,21 +29,21 @@ const MAX_LISTED_NAMES = 3;
 
 /**
  * Returns the lines for the restart plan, or none if no certificate change leads to a restart.
- * @param formerBrokers the number of brokers before a scale-down, whose names stay in the certificate
+ * @param removed the brokers that the deployment removes, whose names stay in the certificate
  */
 export function formatCertificateRestarts(
   { applied, deployed }: PreviousUpdate,
   settings: Settings,
-  formerBrokers = 0,
+  removed: RemovedBrokers = {},
 ): string[] {
   if (applied === undefined || deployed === undefined) return [];
-  const namesBySet = certificateNamesBySet(settings, Math.max(settings.kafka.replicas, formerBrokers));
+  const namesBySet = certificateNamesBySet(settings, listServingBrokers(settings, removed));
   const cronJob = certificateRestartCronJobName(settings.names.brokers);
   const delay = formatDuration(renewalRestartDelays(settings.certificates.renewBefore).grace);
-  return renewalRestartSets(settings).flatMap(({ name, certificate }) => {
+  return renewalRestartSets(settings).flatMap(({ name, replicas, certificate }) => {
     const before = deployed.certificateNames.get(objectKey(settings.namespace.name, certificate?.secret ?? ""));
     // Nodes start with the first certificate of a new Certificate, so they need no further restart.
-    if (before === undefined) return [];
+    if (before === undefined || replicas === 0) return [];
     const after = namesBySet[name] ?? [];
     const reasons = [
       ...formatNames("added", after, before),

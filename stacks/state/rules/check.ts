@@ -11,7 +11,7 @@ import { unfinishedNodeSettings } from "../interrupted.ts";
 import { assertUnchangedSincePreview } from "../previewGuard.ts";
 import type { PreviousUpdate } from "../read.ts";
 import { firstDeploymentWarnings } from "./firstDeployment.ts";
-import { THEN_OVERRIDE } from "./rule.ts";
+import { type ChangeRule, THEN_OVERRIDE } from "./rule.ts";
 import { CHANGE_RULES, UNREADABLE_SETTINGS_RULE } from "./table.ts";
 
 /**
@@ -54,7 +54,7 @@ export function enforceChangeRules(
   deployed?: DeployedObjects,
 ): readonly SettingsProblem[] {
   if (previous === undefined) return [];
-  const appliedProblems = changeProblems(previous, next, deployed);
+  const appliedProblems = changeProblems(CHANGE_RULES, previous, next, deployed);
   const problems = applyRuleOverrides(
     [...appliedProblems, ...problemsFromUnfinished(unfinished, next, appliedProblems)],
     next.allowUnsafe,
@@ -62,6 +62,10 @@ export function enforceChangeRules(
   if (problems.every(({ severity }) => severity === "warning")) return problems;
   throw new SettingsError(suggestRuleOverrides(problems, next.allowUnsafe, CHANGE_RULES, today), "with the change");
 }
+
+const RULES_AFTER_INTERRUPTION: readonly ChangeRule[] = CHANGE_RULES.filter((rule) => !rule.ignoresInterrupted).map(
+  (rule) => (rule.checkInterrupted ? { ...rule, check: rule.checkInterrupted } : rule),
+);
 
 /**
  * Compares `next` with the settings of each interrupted deployment, and returns the problems that are not in `known`.
@@ -72,21 +76,33 @@ function problemsFromUnfinished(
   known: readonly SettingsProblem[],
 ): SettingsProblem[] {
   const seen = new Set(known.map(formatProblem));
+  const hasOwnRemedy = ({ rule }: SettingsProblem): boolean =>
+    CHANGE_RULES.some(({ id, checkInterrupted }) => id === rule && checkInterrupted !== undefined);
+  // Such a rule may word the same problem differently for each deployment, so it reports a setting only once.
+  const isReported = (problem: SettingsProblem, earlier: readonly SettingsProblem[]): boolean =>
+    hasOwnRemedy(problem) && earlier.some(({ rule, path }) => rule === problem.rule && path === problem.path);
   return settings
-    .flatMap((begun) => changeProblems(begun, next))
-    .filter((problem) => !CHANGE_RULES.some(({ id, ignoresInterrupted }) => ignoresInterrupted && id === problem.rule))
+    .flatMap((begun) => changeProblems(RULES_AFTER_INTERRUPTION, begun, next))
     .filter((problem) => !seen.has(formatProblem(problem)))
+    .filter((problem, index, all) => !isReported(problem, [...known, ...all.slice(0, index)]))
     .map((problem) => ({
       ...problem,
       found: `${problem.found}, compared with an interrupted deployment`,
       ...(problem.message === undefined
         ? {}
         : { message: `${problem.message} Some nodes may have the settings of an interrupted deployment.` }),
-      remedy: `finish the interrupted deployment with its settings first (if it changed no node, you can override this rule instead), and then ${problem.remedy}`,
+      remedy: hasOwnRemedy(problem)
+        ? problem.remedy
+        : `finish the interrupted deployment with its settings first (if it changed no node, you can override this rule instead), and then ${problem.remedy}`,
     }));
 }
 
-function changeProblems(values: AppliedSettingsByPath, next: Settings, deployed?: DeployedObjects): SettingsProblem[] {
+function changeProblems(
+  rules: readonly ChangeRule[],
+  values: AppliedSettingsByPath,
+  next: Settings,
+  deployed?: DeployedObjects,
+): SettingsProblem[] {
   const previous = restoreAppliedSettings(values, next);
   if (previous instanceof Error) {
     const expected = "the settings of the previous deployment, one per line";
@@ -103,11 +119,13 @@ function changeProblems(values: AppliedSettingsByPath, next: Settings, deployed?
       },
     ];
   }
-  return CHANGE_RULES.flatMap((rule): SettingsProblem[] => {
-    const severity = rule.severity[next.profile];
-    if (severity === "off") return [];
-    return rule
-      .check(previous, next, deployed)
-      .map((finding) => ({ rule: rule.id, severity, summary: rule.summary, ...finding }));
-  }).map(teamProblemRelocator(next));
+  return rules
+    .flatMap((rule): SettingsProblem[] => {
+      const severity = rule.severity[next.profile];
+      if (severity === "off") return [];
+      return rule
+        .check(previous, next, deployed)
+        .map((finding) => ({ rule: rule.id, severity, summary: rule.summary, ...finding }));
+    })
+    .map(teamProblemRelocator(next));
 }

@@ -2,6 +2,7 @@
 
 import type { Settings } from "../../../components/settings.ts";
 import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { isDynamicQuorum } from "../../../kafka/quorum.ts";
 import { hasDedicatedControllers, hasKraftVoters } from "./rule.ts";
 
@@ -9,7 +10,7 @@ import { hasDedicatedControllers, hasKraftVoters } from "./rule.ts";
 export function firstDeploymentWarnings(isDeployed: boolean, settings: Settings): SettingsProblem[] {
   if (isDeployed || !hasKraftVoters(settings) || hasDedicatedControllers(settings) || isDynamicQuorum(settings))
     return [];
-  const { replicas } = settings.kafka;
+  const replicas = countBrokers(settings);
   return [
     {
       rule: "voters-changed",

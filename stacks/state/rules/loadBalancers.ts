@@ -14,6 +14,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../../components/shared/settings/problem.ts";
+import { listBrokerIds, listBrokerPods } from "../../../kafka/brokers/ids.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { type DeployedObjects, objectKey } from "../deployedObjects.ts";
 import { ALWAYS_WARNING, CHANGE_RULE_DEFAULTS, type ChangeRule, formatNewAndAppliedValue } from "./rule.ts";
@@ -35,14 +36,16 @@ interface Identity {
 }
 
 /** Returns the values that decide which load balancer and address each Service gets, by Service and key. */
-function loadBalancerIdentities(listener: ExternalListener, replicas: number): Map<string, Identity> {
-  const annotations = listServiceAnnotations(listener, replicas)
+function loadBalancerIdentities(listener: ExternalListener, brokerIds: readonly number[]): Map<string, Identity> {
+  const annotations = listServiceAnnotations(listener, brokerIds)
     .filter(({ key }) => SCHEME_KEYS.has(key) || (annotationIdentityKind(key) ?? "host") !== "host")
     .map(({ service, key, value, source }) => ({ service, key, value, path: formatSettingPath([...source, key]) }));
   const { bootstrap, brokers } = listener.addresses;
   const addresses = [
     ...(bootstrap === null ? [] : [{ service: "bootstrap" as const, value: bootstrap, setting: "bootstrap" }]),
-    ...brokers.slice(0, replicas).map((value, service) => ({ service, value, setting: "brokers" })),
+    ...brokers.flatMap((value, service) =>
+      brokerIds.includes(service) ? [{ service, value, setting: "brokers" }] : [],
+    ),
   ].map(({ setting, ...address }) => ({
     ...address,
     key: "address",
@@ -51,11 +54,15 @@ function loadBalancerIdentities(listener: ExternalListener, replicas: number): M
   return new Map([...annotations, ...addresses].map((entry) => [`${entry.service} ${entry.key}`, entry]));
 }
 
-function changedIdentityFindings(previous: ExternalListener, next: ExternalListener, replicas: number): RuleFinding[] {
+function changedIdentityFindings(
+  previous: ExternalListener,
+  next: ExternalListener,
+  brokerIds: readonly number[],
+): RuleFinding[] {
   // Settings that an earlier release applied lack the newer keys.
   const applied = { ...next, bootstrapAnnotations: {}, brokerAnnotations: [] };
-  const before = loadBalancerIdentities(Object.assign(applied, previous), replicas);
-  const after = loadBalancerIdentities(next, replicas);
+  const before = loadBalancerIdentities(Object.assign(applied, previous), brokerIds);
+  const after = loadBalancerIdentities(next, brokerIds);
   return [...new Map([...before, ...after])].flatMap(([id, { path, service }]) => {
     const [was = "none", is = "none"] = [before.get(id)?.value, after.get(id)?.value];
     if (was === is) return [];
@@ -75,10 +82,11 @@ function changedIdentityFindings(previous: ExternalListener, next: ExternalListe
  * text. Unknown keys count too, because a value that differs for each broker may well identify its load balancer.
  */
 function replacedPlaceholderFindings(next: Settings, deployed: DeployedObjects): RuleFinding[] {
-  const { externalAccess, kafka, names, namespace } = next;
-  const planned = listServiceAnnotations(externalAccess, kafka.replicas);
+  const { externalAccess, names, namespace } = next;
+  const pods = new Map(listBrokerPods(next).map(({ id, pod }) => [id, pod]));
+  const planned = listServiceAnnotations(externalAccess, [...pods.keys()]);
   return planned.flatMap(({ service, key, value, source }) => {
-    const name = externalServiceName(service === "bootstrap" ? names.bootstrap : `${names.brokers}-${service}`);
+    const name = externalServiceName(service === "bootstrap" ? names.bootstrap : (pods.get(service) ?? ""));
     const was = deployed.serviceAnnotations.get(objectKey(namespace.name, name))?.[key];
     if (typeof was !== "string" || !was.includes("{id}") || was === value || annotationIdentityKind(key) === "host")
       return [];
@@ -96,14 +104,14 @@ function replacedPlaceholderFindings(next: Settings, deployed: DeployedObjects):
 
 /** Returns at most one finding for each setting. */
 function loadBalancerFindings(previous: AppliedSettings, next: Settings, deployed?: DeployedObjects): RuleFinding[] {
-  const replicas = Math.min(previous.kafka.replicas, next.kafka.replicas);
+  const brokerIds = listBrokerIds(next).filter((id) => listBrokerIds(previous).includes(id));
   const listeners = matchListeners(listExternalListeners(previous), listExternalListeners(next));
   return listeners.flatMap(({ before, after }) => {
     if (before.type !== "loadBalancer" || after?.type !== "loadBalancer") return [];
     // No release that had additional listeners kept `{id}` as text.
     const mayHavePlaceholders = deployed !== undefined && after.name === undefined;
     return firstPerPath([
-      ...changedIdentityFindings(before, after, replicas),
+      ...changedIdentityFindings(before, after, brokerIds),
       ...(mayHavePlaceholders ? replacedPlaceholderFindings(next, deployed) : []),
     ]);
   });

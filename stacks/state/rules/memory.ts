@@ -2,8 +2,13 @@
  * Change rules for broker memory. A deployment restarts the brokers before it updates their dynamic configs, so a new
  * heap size must also be large enough for the old log cleaner buffer.
  */
+import type { Settings } from "../../../components/settings.ts";
+import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
+import { type BrokerPool, listBrokerPools } from "../../../kafka/brokers/pools.ts";
 import { LOG_CLEANER_BUFFER } from "../../../kafka/sizing.ts";
 import { cleanerBufferFindings } from "../../settings/rules/memory.ts";
+import type { AppliedSettings } from "../appliedSettings.ts";
+import { poolSpecifies } from "./poolPairs.ts";
 import {
   ALWAYS_ERROR,
   CHANGE_RULE_DEFAULTS,
@@ -12,7 +17,43 @@ import {
   keepAppliedValueRemedy,
 } from "./rule.ts";
 
-const HEAP = "kafka.heap";
+const bufferFits = ({ kafka: { config } }: AppliedSettings, { heap }: BrokerPool): boolean =>
+  cleanerBufferFindings({ kafka: { config, heap } }).length === 0;
+
+function heapFindings(previous: AppliedSettings, next: Settings): RuleFinding[] {
+  const buffer = previous.kafka.config[LOG_CLEANER_BUFFER.key];
+  if (buffer === undefined) return [];
+  const until = `until ${LOG_CLEANER_BUFFER.key} is no longer ${buffer}`;
+  const running = listBrokerPools(previous).filter(({ replicas }) => replicas > 0);
+  // If the old or the new settings already have a buffer that is too large for their own heap, the order of the changes
+  // is not the problem. The rule `cleaner-buffer-over-heap` reports that case.
+  const tooSmall = listBrokerPools(next).filter(
+    (pool) => pool.replicas > 0 && bufferFits(next, pool) && !bufferFits(previous, pool),
+  );
+  const findings = tooSmall.flatMap((after): RuleFinding[] => {
+    const before = running.find(({ name }) => name === after.name);
+    if (before === undefined) {
+      const path = `${after.path}.replicas`;
+      const found = `${after.replicas}, with a heap of ${after.heap}`;
+      return [
+        { path, found, expected: `0 ${until}`, remedy: `set ${path}=0 now, and raise it in the next deployment` },
+      ];
+    }
+    if (!bufferFits(previous, before)) return [];
+    const hasOwnHeap = (settings: AppliedSettings): boolean =>
+      poolSpecifies(settings, after, "heap") || poolSpecifies(settings, after, "resources", "requests", "memory");
+    const path = `${hasOwnHeap(previous) || hasOwnHeap(next) ? after.path : "kafka"}.heap`;
+    return [
+      {
+        path,
+        found: formatNewAndAppliedValue(after.heap, before.heap),
+        expected: `${before.heap} ${until}`,
+        remedy: `${keepAppliedValueRemedy(path, before.heap)} now, and lower it in the next deployment`,
+      },
+    ];
+  });
+  return [...new Map(findings.map((finding) => [finding.path, finding])).values()];
+}
 
 export const MEMORY_CHANGE_RULES: readonly ChangeRule[] = [
   {
@@ -21,23 +62,6 @@ export const MEMORY_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ALWAYS_ERROR,
     summary:
       "The log cleaner's buffer must be lowered before the heap, because brokers restart with the new heap before the buffer is updated.",
-    check: (previous, next) => {
-      const { config, heap } = previous.kafka;
-      const buffer = config[LOG_CLEANER_BUFFER.key];
-      const fits = (kafka: Parameters<typeof cleanerBufferFindings>[0]["kafka"]) =>
-        cleanerBufferFindings({ kafka }).length === 0;
-      // If the old or the new settings already have a buffer that is too large for their own heap, the order of the
-      // changes is not the problem. The rule `cleaner-buffer-over-heap` reports that case.
-      if (buffer === undefined || !fits(previous.kafka) || !fits(next.kafka)) return [];
-      if (fits({ config, heap: next.kafka.heap })) return [];
-      return [
-        {
-          path: HEAP,
-          found: formatNewAndAppliedValue(next.kafka.heap, heap),
-          expected: `${heap} until ${LOG_CLEANER_BUFFER.key} is no longer ${buffer}`,
-          remedy: `${keepAppliedValueRemedy(HEAP, heap)} now, and lower it in the next deployment`,
-        },
-      ];
-    },
+    check: heapFindings,
   },
 ];

@@ -3,9 +3,11 @@
 import { effectiveReplication } from "../../../components/brokers/config/serverProperties.ts";
 import { listNonAbsentTopics } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { countBrokers, hasPools } from "../../../kafka/brokers/ids.ts";
 import { isDynamicQuorum, majoritySize, QUORUM_KINDS, type QuorumKind } from "../../../kafka/quorum.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
+import { listShrinkingPools } from "./poolPairs.ts";
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
@@ -184,16 +186,21 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ALWAYS_ERROR,
     summary: "After a scale-down, there must be at least as many brokers as the highest replication factor.",
     check: (previous, next) => {
-      const [old, count] = [previous.kafka.replicas, next.kafka.replicas];
+      const [old, count] = [countBrokers(previous), countBrokers(next)];
       const { what, factor } = highestReplicationFactor(previous, next);
-      if (count >= old || count >= factor) return [];
+      // If no pool shrinks, a whole pool is missing, which the rule `pool-removed-with-brokers` reports.
+      const [pool] = listShrinkingPools(previous, next);
+      if (pool === undefined || count >= old || count >= factor) return [];
+      const { before, after } = pool;
+      const path = `${after.path}.replicas`;
+      const needed = after.replicas + factor - count;
       return [
         {
           message: `${pluralize(count, "broker")} cannot hold the ${factor} replicas of ${what}.`,
-          path: "kafka.replicas",
-          found: formatNewAndAppliedValue(count, old),
-          expected: `at least ${factor}`,
-          remedy: `${keepAppliedValueRemedy("kafka.replicas", Math.min(old, factor))}, or first lower replicationFactor in a separate deployment, for which you override ${REPLICATION_CHANGED_RULE_ID}`,
+          path,
+          found: formatNewAndAppliedValue(after.replicas, before.replicas),
+          expected: `at least ${factor}${hasPools(next) ? " brokers in all pools together" : ""}`,
+          remedy: `${keepAppliedValueRemedy(path, Math.min(before.replicas, needed))}, or first lower replicationFactor in a separate deployment, for which you override ${REPLICATION_CHANGED_RULE_ID}`,
         },
       ];
     },

@@ -29,6 +29,11 @@ export interface ChangeRule extends Omit<SettingsRule, "check"> {
    * @param deployed the objects in the state, if they are known
    */
   check(previous: AppliedSettings, next: Settings, deployed?: DeployedObjects): readonly RuleFinding[];
+  /**
+   * Replaces `check` for the settings of an interrupted deployment. Its remedies must work without finishing that
+   * deployment, which may be impossible.
+   */
+  readonly checkInterrupted?: (begun: AppliedSettings, next: Settings) => readonly RuleFinding[];
 }
 
 /**

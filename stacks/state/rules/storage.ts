@@ -2,8 +2,10 @@
 
 import { sizeInBytes } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { hasPools } from "../../../kafka/brokers/ids.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
+import { pairPools, poolSpecifies } from "./poolPairs.ts";
 import {
   ALWAYS_ERROR,
   CHANGE_RULE_DEFAULTS,
@@ -26,27 +28,49 @@ interface StorageChange {
   readonly path: string;
   readonly before: Storage;
   readonly after: Storage;
+  /** How to get volumes that the existing volumes cannot become. */
+  readonly moveHint: string;
 }
 
-/** Returns the old and new storage settings of each node set that exists both before and after the change. */
-function storageChanges(previous: AppliedSettings, next: Settings): StorageChange[] {
+/**
+ * Returns the old and new storage settings of each node set that exists both before and after the change. An empty pool
+ * counts too, because its StatefulSet keeps its claim templates.
+ * @param key the setting that the caller compares
+ */
+function storageChanges(previous: AppliedSettings, next: Settings, key: keyof Storage): StorageChange[] {
   const both = (has: typeof hasDedicatedControllers) => has(previous) && has(next);
-  const changeFor = (set: "kafka" | "controllers" | "zookeeper"): StorageChange => ({
+  const changeFor = (set: "controllers" | "zookeeper"): StorageChange => ({
     path: `${set}.storage`,
     before: previous[set].storage,
     after: next[set].storage,
+    moveHint: "copy the data to new volumes, one node at a time (docs/runbooks/volumes.md)",
   });
   return [
-    changeFor("kafka"),
+    ...brokerStorageChanges(previous, next, key),
     ...(both(hasDedicatedControllers) ? [changeFor("controllers")] : []),
     ...(both(hasZooKeeperEnsemble) ? [changeFor("zookeeper")] : []),
   ];
 }
 
-const moveDataHint = (path: string): string =>
-  path === "kafka.storage"
-    ? `run \`${commandLine("migrate <stack> volumes")}\`, which moves the brokers to new volumes one at a time`
-    : "copy the data to new volumes, one node at a time (docs/runbooks/volumes.md)";
+/** Omits the pools that only inherit the change of the default pool, because one remedy fixes them all. */
+function brokerStorageChanges(previous: AppliedSettings, next: Settings, key: keyof Storage): StorageChange[] {
+  const moveHint = hasPools(next)
+    ? "add a pool with such volumes and move the brokers' data there (docs/broker-pools.md)"
+    : `run \`${commandLine("migrate <stack> volumes")}\`, which moves the brokers to new volumes one at a time`;
+  const pairs = pairPools(previous, next);
+  const inherited = pairs[0]?.before.storage[key];
+  return pairs
+    .filter(
+      ({ before, after }) =>
+        after.name === undefined || poolSpecifies(next, after, "storage", key) || before.storage[key] !== inherited,
+    )
+    .map(({ before, after }) => ({
+      path: `${after.path}.storage`,
+      before: before.storage,
+      after: after.storage,
+      moveHint,
+    }));
+}
 
 export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
   {
@@ -55,8 +79,8 @@ export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ALWAYS_ERROR,
     summary: "A volume must not shrink, because Kubernetes can only expand volumes.",
     check: (previous, next) =>
-      storageChanges(previous, next).flatMap(({ path, before, after }) =>
-        (["data", "logs"] as const).flatMap((volume) => {
+      (["data", "logs"] as const).flatMap((volume) =>
+        storageChanges(previous, next, volume).flatMap(({ path, before, after, moveHint }) => {
           const [old, size] = [before[volume], after[volume]];
           if (!old || !size || sizeInBytes(size) >= sizeInBytes(old)) return [];
           const volumePath = `${path}.${volume}`;
@@ -66,7 +90,7 @@ export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
               path: volumePath,
               found: formatNewAndAppliedValue(size, old),
               expected: `at least ${old}`,
-              remedy: `${keepAppliedValueRemedy(volumePath, old)}; for less disk, ${moveDataHint(path)}`,
+              remedy: `${keepAppliedValueRemedy(volumePath, old)}; for less disk, ${moveHint}`,
             },
           ];
         }),
@@ -79,13 +103,13 @@ export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
     summary:
       "Volumes must keep their StorageClass, because Kubernetes cannot change the class of an existing PersistentVolumeClaim.",
     check: (previous, next) =>
-      storageChanges(previous, next)
+      storageChanges(previous, next, "class")
         .filter(({ before, after }) => before.class !== after.class)
-        .map(({ path, before, after }) => ({
+        .map(({ path, before, after, moveHint }) => ({
           path: `${path}.class`,
           found: formatNewAndAppliedValue(after.class, before.class),
           expected: formatSettingValue(before.class),
-          remedy: `${keepAppliedValueRemedy(`${path}.class`, before.class)}; for another class, ${moveDataHint(path)}`,
+          remedy: `${keepAppliedValueRemedy(`${path}.class`, before.class)}; for another class, ${moveHint}`,
         })),
   },
   {
@@ -94,7 +118,7 @@ export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ALWAYS_ERROR,
     summary: "Nodes must keep their number of volumes, because a StatefulSet's volumeClaimTemplates are immutable.",
     check: (previous, next) =>
-      storageChanges(previous, next)
+      storageChanges(previous, next, "logs")
         .filter(({ before, after }) => Boolean(before.logs) !== Boolean(after.logs))
         .map(({ path, before, after }) => ({
           path: `${path}.logs`,

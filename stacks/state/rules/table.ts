@@ -7,6 +7,7 @@ import { MEMORY_CHANGE_RULES } from "./memory.ts";
 import { MIGRATION_CHANGE_RULES } from "./migration.ts";
 import { NAMESPACE_CHANGE_RULES } from "./namespaces.ts";
 import { OLD_CLIENTS_CHANGE_RULE } from "./oldClients.ts";
+import { POOL_CHANGE_RULES } from "./pools.ts";
 import { QUORUM_CHANGE_RULES } from "./quorum.ts";
 import { ALWAYS_ERROR, CHANGE_RULE_DEFAULTS, type ChangeRule } from "./rule.ts";
 import { SCHEMA_CHANGE_RULES } from "./schemas.ts";
@@ -34,6 +35,7 @@ export const CHANGE_RULES: readonly ChangeRule[] = [
   ...NAMESPACE_CHANGE_RULES,
   ...MEMORY_CHANGE_RULES,
   ...STORAGE_CHANGE_RULES,
+  ...POOL_CHANGE_RULES,
   ...QUORUM_CHANGE_RULES,
   ...VERSION_CHANGE_RULES,
   OLD_CLIENTS_CHANGE_RULE,

@@ -9,6 +9,7 @@ import type { Settings, TopicSettings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { createTeamOwnerLookup } from "../../../components/teams/request/owner.ts";
+import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { enablesCompaction, startsDeletingCompactedRecords } from "../../../kafka/cleanupPolicy.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { formatBytes, formatDuration, parseQuantityBytes } from "../../../kafka/values/units.ts";
@@ -44,10 +45,10 @@ const describeFactorChange = (old: number, factor: number, what: string): string
 
 /** Starts the sentence about a new default factor with its cause, because the user may only have changed the number of brokers. */
 function describeFactorCause(previous: AppliedSettings, next: Settings, isRaised: boolean): string {
-  const { replicas } = next.kafka;
+  const replicas = countBrokers(next);
   const verb = isRaised ? "raise" : "lower";
   const followsBrokers = ({ kafka }: AppliedSettings | Settings): boolean =>
-    kafka.replicationFactor === Math.min(kafka.replicas, 3);
+    kafka.replicationFactor === Math.min(countBrokers({ kafka }), 3);
   if (!followsBrokers(previous) || !followsBrokers(next)) return `The change ${verb}s`;
   return `${NUMBER_WORDS[replicas] ?? replicas} ${replicas === 1 ? `broker ${verb}s` : `brokers ${verb}`}`;
 }

@@ -4,9 +4,12 @@ import type { Settings } from "../../../components/settings.ts";
 import { zoneLimitFor } from "../../../components/shared/scheduling/zoneLimit.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { listStatefulNodeSets, type StatefulNodeSet } from "../../../components/statefulNodes.ts";
+import { countBrokers } from "../../../kafka/brokers/ids.ts";
+import { type BrokerPool, ZONE_LABEL } from "../../../kafka/brokers/pools.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
+import { countRemainingBrokers, type PoolPair, pairPools, poolSpecifies } from "./poolPairs.ts";
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
@@ -25,56 +28,113 @@ const STRICT_PATH = "rackAwareness.strict";
 const EXPECTED = "the brokers' current zones";
 const REASSIGN_HINT = "if a broker has really moved, reassign its replicas afterwards";
 
-/**
- * Reports that rack awareness is turned off, or that the brokers' zones switch between the Kubernetes nodes' labels and
- * the list in the settings. The caller has already checked that rack awareness was on before the change.
- */
+const rackAwarenessOffFinding = (): RuleFinding => ({
+  path: ENABLED_PATH,
+  found: formatNewAndAppliedValue(false, true),
+  expected: EXPECTED,
+  remedy: keepAppliedValueRemedy(ENABLED_PATH, true),
+});
+
+const NODE_LABELS = "the Kubernetes nodes' labels";
+const CHECK_SOURCES_REMEDY = `undo the change, or check that both give every broker the same zone, ${THEN_OVERRIDE}; ${REASSIGN_HINT}`;
+
+/** Reports that the brokers' zones switch between the Kubernetes nodes' labels and the list in the settings. */
 function sourceChanged(before: Zones, after: Zones): RuleFinding | undefined {
-  if (!after.enabled) {
-    const found = formatNewAndAppliedValue(false, true);
-    return {
-      path: ENABLED_PATH,
-      found,
-      expected: EXPECTED,
-      remedy: keepAppliedValueRemedy(ENABLED_PATH, true),
-    };
-  }
-  const [oldSource, newSource] = [before, after].map(({ zones }) =>
-    zones.length === 0 ? "the Kubernetes nodes' labels" : "a list",
-  );
+  const [oldSource, newSource] = [before, after].map(({ zones }) => (zones.length === 0 ? NODE_LABELS : "a list"));
   if (oldSource === newSource) return undefined;
   return {
     path: ZONES_PATH,
     found: formatNewAndAppliedValue(newSource, oldSource),
     expected: EXPECTED,
-    remedy: `undo the change, or check that both give every broker the same zone, ${THEN_OVERRIDE}; ${REASSIGN_HINT}`,
+    remedy: CHECK_SOURCES_REMEDY,
   };
 }
 
-function brokerMoved(brokers: number, before: Zones, after: Zones): RuleFinding | undefined {
-  if (before.zones.length === 0 || after.zones.length === 0) return undefined;
-  const zone = ({ zones }: Zones, broker: number) => zones[broker % zones.length];
-  const moved = Array.from({ length: brokers }, (_, broker) => broker).find(
-    (broker) => zone(before, broker) !== zone(after, broker),
-  );
+/** Returns the zone that the settings give a broker, or undefined if the broker reads the zone from its node. */
+const declaredZone = ({ zones }: Zones, { zone }: BrokerPool, ordinal: number): string | undefined =>
+  zone ?? zones[ordinal % zones.length];
+
+/**
+ * Returns the first broker of a pool whose zone differs. It compares only the brokers that remain. A removed broker is
+ * drained first, so its zone does not matter.
+ */
+const firstMovedBroker = (pair: PoolPair, before: Zones, after: Zones) =>
+  Array.from({ length: countRemainingBrokers(pair) }, (_, ordinal) => ({
+    id: pair.before.firstId + ordinal,
+    from: declaredZone(before, pair.before, ordinal),
+    to: declaredZone(after, pair.after, ordinal),
+  })).find(({ from, to }) => from !== to);
+
+function listedZoneChanged(pairs: readonly PoolPair[], before: Zones, after: Zones): RuleFinding | undefined {
+  const [moved] = pairs.flatMap((pair) => firstMovedBroker(pair, before, after) ?? []);
   if (moved === undefined) return undefined;
+  return (
+    sourceChanged(before, after) ?? {
+      path: ZONES_PATH,
+      found: `${formatNewAndAppliedValue(moved.to, moved.from)} for broker ${moved.id}`,
+      expected: `${EXPECTED}, followed by any new zones`,
+      remedy: `keep the order; ${REASSIGN_HINT}`,
+    }
+  );
+}
+
+function poolZoneChanged(pair: PoolPair, before: Zones, after: Zones): RuleFinding | undefined {
+  const moved = firstMovedBroker(pair, before, after);
+  if (moved === undefined) return undefined;
+  const path = `${pair.after.path}.zone`;
+  const undo = pair.before.zone === undefined ? `remove ${path}` : keepAppliedValueRemedy(path, pair.before.zone);
   return {
-    path: ZONES_PATH,
-    found: `${formatNewAndAppliedValue(zone(after, moved), zone(before, moved))} for broker ${moved}`,
-    expected: `${EXPECTED}, followed by any new zones`,
-    remedy: `keep the order; ${REASSIGN_HINT}`,
+    path,
+    found: `${formatNewAndAppliedValue(moved.to ?? NODE_LABELS, moved.from ?? NODE_LABELS)} for broker ${moved.id}`,
+    expected: EXPECTED,
+    remedy:
+      moved.from === undefined || moved.to === undefined
+        ? CHECK_SOURCES_REMEDY
+        : `${undo}; for another zone, add a pool there and move the brokers' data to it (docs/broker-pools.md)`,
   };
 }
 
-/** Returns the scheduling settings that have become stricter. They may stop a pod from running where its volume is. */
-function stricterSchedulingKeys({ scheduling: before }: AppliedSettings, { scheduling: after }: Settings): string[] {
+function changedZoneFindings(previous: AppliedSettings, next: Settings): RuleFinding[] {
+  const [before, after] = [previous.rackAwareness, next.rackAwareness];
+  if (!before.enabled || countBrokers(previous) === 1) return [];
+  if (!after.enabled) return [rackAwarenessOffFinding()];
+  const pairs = pairPools(previous, next);
+  const isPinned = (pair: PoolPair): boolean => (pair.before.zone ?? pair.after.zone) !== undefined;
+  return [
+    listedZoneChanged(
+      pairs.filter((pair) => !isPinned(pair)),
+      before,
+      after,
+    ),
+    ...pairs.filter(isPinned).map((pair) => poolZoneChanged(pair, before, after)),
+  ].filter((finding) => finding !== undefined);
+}
+
+type NodeSelector = Readonly<Record<string, string>>;
+
+const newSelectorLabels = (before: NodeSelector, after: NodeSelector): string[] =>
+  Object.keys(after).filter((label) => before[label] !== after[label]);
+
+/** Returns the paths of the settings that have become stricter. They may stop a pod from running where its volume is. */
+function stricterSchedulingPaths(previous: AppliedSettings, next: Settings): string[] {
+  const [before, after] = [previous.scheduling, next.scheduling];
   const stricter = (["antiAffinity", "zoneSpread"] as const).filter(
     (key) => after[key] === "required" && before[key] !== "required",
   );
-  const hasNewSelector = Object.entries(after.nodeSelector).some(
-    ([label, value]) => before.nodeSelector[label] !== value,
-  );
-  return [...stricter, ...(hasNewSelector ? ["nodeSelector"] : [])];
+  const hasNewSelector = newSelectorLabels(before.nodeSelector, after.nodeSelector).length > 0;
+  const poolPaths = pairPools(previous, next)
+    .filter((pair) => countRemainingBrokers(pair) > 0)
+    .flatMap(({ before: old, after: pool }) =>
+      newSelectorLabels(old.scheduling.nodeSelector, pool.scheduling.nodeSelector).flatMap((label) => {
+        if (label === ZONE_LABEL && pool.zone !== undefined) return [`${pool.path}.zone`];
+        const hasOwnSelector = [previous, next].some((settings) => poolSpecifies(settings, pool, "nodeSelector"));
+        return hasOwnSelector ? [`${pool.path}.nodeSelector`] : [];
+      }),
+    );
+  return [
+    ...[...stricter, ...(hasNewSelector ? ["nodeSelector"] : [])].map((key) => `scheduling.${key}`),
+    ...new Set(poolPaths),
+  ];
 }
 
 /**
@@ -82,18 +142,18 @@ function stricterSchedulingKeys({ scheduling: before }: AppliedSettings, { sched
  * and when a quorum shrinks, because five voters may have two pods in a zone and three voters may not.
  */
 function narrowedZoneLimits(previous: AppliedSettings, next: Settings): RuleFinding[] {
-  const limitOf = ({ rackAwareness }: AppliedSettings, { votes, replicas }: StatefulNodeSet) =>
-    zoneLimitFor(rackAwareness, votes ? replicas : 0);
+  const limitOf = ({ rackAwareness }: AppliedSettings, { votes, replicas, pool }: StatefulNodeSet) =>
+    pool?.zone === undefined ? zoneLimitFor(rackAwareness, votes ? replicas : 0) : undefined;
   const narrowed = listStatefulNodeSets(next).flatMap((set) => {
     const limit = limitOf(next, set);
-    const old = limit && listStatefulNodeSets(previous).find(({ section }) => section === set.section);
+    const old = limit && listStatefulNodeSets(previous).find(({ path }) => path === set.path);
     if (!limit || !old || Math.min(old.replicas, set.replicas) <= limit.maxPerZone) return [];
     const oldLimit = limitOf(previous, old);
     if (oldLimit && oldLimit.maxPerZone <= limit.maxPerZone) return [];
     const last = Math.min(limit.pods, set.replicas) - 1;
     const expected = `${limit.maxPerZone} of ${set.name}-0 to ${set.name}-${last}`;
     // Brokers that stop voting keep their number, and get the limit of plain brokers.
-    const sizePath = old.votes === set.votes ? `${set.section}.replicas` : "controllers.joining";
+    const sizePath = old.votes === set.votes ? `${set.path}.replicas` : "controllers.joining";
     return [{ path: oldLimit ? sizePath : STRICT_PATH, expected }];
   });
   return [...groupBy(narrowed, ({ path }) => path)].map(([path, sets]) => ({
@@ -112,8 +172,8 @@ export const ZONE_CHANGE_RULES: readonly ChangeRule[] = [
     summary:
       "Stricter scheduling must still allow each pod on a Kubernetes node that can reach its volume. Otherwise the pod stays Pending and blocks the rolling restart.",
     check: (previous, next) =>
-      stricterSchedulingKeys(previous, next).map((key) => ({
-        path: `scheduling.${key}`,
+      stricterSchedulingPaths(previous, next).map((path) => ({
+        path,
         found: "a stricter value than before",
         expected: "a value that allows each pod where it is now",
         remedy: `first check where the pods run, with \`kubectl -n ${next.namespace.name} get pods -o wide\``,
@@ -133,11 +193,6 @@ export const ZONE_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ALWAYS_ERROR,
     summary:
       "A broker must keep its zone, because its replicas were assigned by zone and do not move when the zone changes.",
-    check: ({ kafka, rackAwareness: before }, { kafka: { replicas }, rackAwareness: after }) => {
-      if (!before.enabled || kafka.replicas === 1) return [];
-      // Compare only the brokers that remain. A removed broker is drained first, so its zone does not matter.
-      const finding = sourceChanged(before, after) ?? brokerMoved(Math.min(kafka.replicas, replicas), before, after);
-      return finding ? [finding] : [];
-    },
+    check: changedZoneFindings,
   },
 ];

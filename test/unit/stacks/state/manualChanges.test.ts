@@ -4,6 +4,7 @@ import { formatProblem } from "../../../../components/shared/settings/problem.ts
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { findManualChanges, type LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
+import { poolA } from "../../../support/settings/poolChanges.ts";
 
 const settingsWith = (replicas: number) => loadTestSettings({ preset: "none", kafka: { replicas } }).settings;
 const THREE = settingsWith(3);
@@ -70,6 +71,16 @@ describe("changes made by hand", () => {
     assert.match(lines[0] ?? "", /this deployment drains the extra nodes and then removes them/);
     assert.equal((await find([brokers(5)], settingsWith(5))).hasExtraNodes, false);
     assert.equal((await find([brokers(5)], THREE, settingsWith(5))).hasExtraNodes, false);
+  });
+
+  it("are measured against the size of each pool", async () => {
+    const hasExtraNodes = async (running: number, next: number, previous: number) => {
+      const pool = live("StatefulSet", "kafka-a", "kubectl", REPLICAS, { spec: { replicas: running } });
+      const settings = (replicas: number) => loadTestSettings(poolA(replicas)).settings;
+      return (await find([pool], settings(next), settings(previous))).hasExtraNodes;
+    };
+    assert.equal(await hasExtraNodes(2, 1, 1), true);
+    assert.equal(await hasExtraNodes(4, 1, 4), false);
   });
 
   it("are not passed over silently if the API server does not answer", async () => {

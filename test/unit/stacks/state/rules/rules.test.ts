@@ -18,6 +18,7 @@ import { LISTENERS } from "./cases/listeners.ts";
 import { MEMORY } from "./cases/memory.ts";
 import { MIGRATION } from "./cases/migration.ts";
 import { NAMESPACES } from "./cases/namespaces.ts";
+import { POOLS } from "./cases/pools.ts";
 import { QUORUM } from "./cases/quorum.ts";
 import { SCHEMAS } from "./cases/schemas.ts";
 import { SECURITY } from "./cases/security.ts";
@@ -34,6 +35,7 @@ const CHANGE_CASES: ChangeCases = {
   ...NAMESPACES,
   ...MEMORY,
   ...STORAGE,
+  ...POOLS,
   ...QUORUM,
   ...VERSIONS,
   ...MIGRATION,

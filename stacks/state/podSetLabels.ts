@@ -1,0 +1,24 @@
+/** Gives each pod set the label by which the restart plan refers to it. A role is not enough, because pools share one. */
+
+import { describePodSets, type PodSet } from "../../components/podSets.ts";
+import { listBrokerSets } from "../../kafka/brokers/pools.ts";
+import type { AppliedSettings } from "./appliedSettings.ts";
+
+export interface LabelledPodSet extends PodSet {
+  /** `pool <name>` for an entry of `kafka.pools`, and the role for every other set. */
+  readonly label: string;
+}
+
+export const poolLabel = (name: string): string => `pool ${name}`;
+
+/** Returns the pod sets in the order in which a deployment updates them. */
+export function labelPodSets(settings: AppliedSettings): LabelledPodSet[] {
+  const pools = new Map(listBrokerSets(settings).map(({ statefulSet, name }) => [statefulSet, name]));
+  return describePodSets(settings).map((set) => {
+    const pool = set.role === "brokers" ? pools.get(set.name) : undefined;
+    return { ...set, label: pool === undefined ? set.role : poolLabel(pool) };
+  });
+}
+
+export const findPodSet = (settings: AppliedSettings, label: string): LabelledPodSet | undefined =>
+  labelPodSets(settings).find((set) => set.label === label);

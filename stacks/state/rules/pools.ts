@@ -1,0 +1,171 @@
+/** Change rules for adding, resizing and removing broker pools. */
+
+import type { Settings } from "../../../components/settings.ts";
+import { withValueAtPath } from "../../../components/shared/settings/path.ts";
+import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
+import { hasPools, listPoolRanges, type PoolRange } from "../../../kafka/brokers/ids.ts";
+import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
+import { type AppliedSettings, flattenAppliedSettings } from "../appliedSettings.ts";
+import { labelPodSets } from "../podSetLabels.ts";
+import { findRestartCauses, podTemplateDigest } from "../restartCauses.ts";
+import { listShrinkingPools, pairPools } from "./poolPairs.ts";
+import {
+  ALWAYS_ERROR,
+  ALWAYS_WARNING,
+  CHANGE_RULE_DEFAULTS,
+  type ChangeRule,
+  changedValueFindings,
+  formatNewAndAppliedValue,
+  hasDedicatedControllers,
+  keepAppliedValueRemedy,
+} from "./rule.ts";
+
+const describePool = ({ name }: PoolRange): string => (name === undefined ? "the default pool" : `pool ${name}`);
+
+const findPool = (settings: AppliedSettings, name: string | undefined): PoolRange | undefined =>
+  listPoolRanges(settings).find((pool) => pool.name === name);
+
+const changedIdFindings = (previous: AppliedSettings, next: Settings): RuleFinding[] =>
+  pairPools(previous, next).flatMap(({ before, after }) =>
+    changedValueFindings(
+      {
+        path: ["kafka", "pools", after.name ?? "", "firstId"],
+        why: "the pool's volumes are formatted with the ids of its brokers",
+        remedy: `${keepAppliedValueRemedy(`${after.path}.firstId`, before.firstId)}; for other ids, add a pool with another name`,
+      },
+      before.firstId,
+      after.firstId,
+    ),
+  );
+
+const removedPoolFindings = (previous: AppliedSettings, next: Settings): RuleFinding[] =>
+  listPoolRanges(previous)
+    .filter(({ name, replicas }) => replicas > 0 && findPool(next, name) === undefined)
+    .map(({ name, path, firstId, replicas }) => ({
+      message: `Pool ${name} is no longer in the stack file, but its brokers have not been drained.`,
+      path,
+      found: `no entry (previously ${pluralize(replicas, "broker")})`,
+      expected: "an entry, until a deployment with 0 replicas has finished",
+      remedy: `restore the entry, set ${path}.firstId=${firstId} and ${path}.replicas=0, and deploy; then remove the entry`,
+    }));
+
+/** Returns a finding for each pool that shrinks, if the deployment also does something else. */
+function notAloneFindings(
+  previous: AppliedSettings,
+  next: Settings,
+  describeOtherAction: () => string | undefined,
+): RuleFinding[] {
+  const shrinking = hasPools(next) ? listShrinkingPools(previous, next) : [];
+  const action = shrinking.length === 0 ? undefined : describeOtherAction();
+  if (action === undefined) return [];
+  return shrinking.map(({ before, after }) => {
+    const path = `${after.path}.replicas`;
+    return {
+      message: `The change removes brokers from ${describePool(after)}, and also ${action}.`,
+      path,
+      found: formatNewAndAppliedValue(after.replicas, before.replicas),
+      expected: `${before.replicas} until the other changes are deployed`,
+      remedy: `${keepAppliedValueRemedy(path, before.replicas)} now, and lower it in the next deployment`,
+    };
+  });
+}
+
+function describeGrowth(previous: AppliedSettings, next: Settings): string | undefined {
+  const growing = listPoolRanges(next).filter(
+    ({ name, replicas }) => replicas > (findPool(previous, name)?.replicas ?? 0),
+  );
+  return growing.length === 0 ? undefined : `adds brokers to ${growing.map(describePool).join(", ")}`;
+}
+
+/** Ignores a restart that the new sizes cause by themselves, because no separate deployment could perform it. */
+function describeRestarts(previous: AppliedSettings, next: Settings): string | undefined {
+  const resized = pairPools(previous, next).reduce((settings, { after: { name, replicas } }) => {
+    const path = name === undefined ? ["kafka", "replicas"] : ["kafka", "pools", name, "replicas"];
+    return withValueAtPath(settings, path, replicas) as AppliedSettings;
+  }, previous);
+  const [before, after] = [flattenAppliedSettings(resized), flattenAppliedSettings(next)];
+  const restarting = labelPodSets(next).filter(({ label, replicas, digest }) => {
+    const oldDigest = podTemplateDigest(before, label);
+    return replicas > 0 && oldDigest !== undefined && oldDigest !== digest;
+  });
+  if (restarting.length === 0) return undefined;
+  const causes = [...new Set(restarting.flatMap(({ label }) => findRestartCauses(before, after, label)))];
+  return `restarts the pods of ${restarting.map(({ name }) => name).join(", ")} (${summarizeList(causes)})`;
+}
+
+function addedTooSoonFindings(previous: AppliedSettings, next: Settings): RuleFinding[] {
+  if (hasPools(previous) || !hasPools(next)) return [];
+  const hasVotingBrokers = !hasDedicatedControllers(previous) || previous.controllers.joining === true;
+  if (previous.coordination.mode === "kraft" && !hasVotingBrokers) return [];
+  return [
+    {
+      path: "kafka.pools",
+      found: `pools, in the deployment that ends the move ${previous.coordination.mode === "kraft" ? "to dedicated controllers" : "from ZooKeeper to KRaft"}`,
+      expected: "no pools until that move has finished",
+      remedy: "remove kafka.pools now, and add the pools in the next deployment",
+    },
+  ];
+}
+
+const goneAddressFindings = (previous: AppliedSettings, next: Settings): RuleFinding[] =>
+  listShrinkingPools(previous, next)
+    .filter(({ after }) => after.replicas === 0)
+    .map(({ before, after }) => ({
+      message: `All brokers of ${describePool(after)} are removed, so clients that know only their addresses can no longer connect.`,
+      path: `${after.path}.replicas`,
+      found: formatNewAndAppliedValue(0, before.replicas),
+      expected: `no client that bootstraps only from the pods of ${before.statefulSet}`,
+      remedy: `first give such applications the current list of brokers, or let them use the Service ${next.names.bootstrap}`,
+    }));
+
+export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "pool-id-changed",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary: "A pool must keep its `firstId`, because its volumes are formatted with the ids of its brokers.",
+    check: changedIdFindings,
+    checkInterrupted: changedIdFindings,
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "pool-removed-with-brokers",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary:
+      "A pool must be deployed with 0 replicas before you remove it, because Pulumi deletes a StatefulSet only after the Job that waits for its brokers to leave.",
+    check: removedPoolFindings,
+    checkInterrupted: removedPoolFindings,
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "pool-shrinks-alone",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary:
+      "With pools, a deployment that removes brokers must not add or restart nodes, because brokers are drained before new brokers exist, and can get new replicas during a restart.",
+    check: (previous, next) =>
+      notAloneFindings(previous, next, () => describeGrowth(previous, next) ?? describeRestarts(previous, next)),
+    // Restarts are allowed, because undoing a deployment that added brokers and broke others needs both at once.
+    checkInterrupted: (begun, next) => notAloneFindings(begun, next, () => describeGrowth(begun, next)),
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "pool-added-too-soon",
+    severity: ALWAYS_ERROR,
+    summary:
+      "The move to KRaft or to dedicated controllers must have finished before you add the first pool, because its last step still changes the quorum.",
+    check: addedTooSoonFindings,
+    ignoresInterrupted: true,
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "broker-addresses-gone",
+    severity: ALWAYS_WARNING,
+    summary:
+      "Before the last broker of a pool is removed, applications that copied the list of brokers should read it again or use the bootstrap Service.",
+    check: goneAddressFindings,
+    ignoresInterrupted: true,
+  },
+];
