@@ -59,6 +59,16 @@ describe("a rebalance with pools", () => {
     assert.deepEqual(await percentOverAverage(brokersWith(HALF_FULL)), [0, 0, 0, 0, 0]);
   });
 
+  it("relieves a small broker that holds as much as the large brokers", async () => {
+    const fake = brokersWith([42, 42, 42, 42, 42]);
+    const { after = [] } = (await plan(fake)).report.plan ?? {};
+    assert.deepEqual(
+      after.map(({ id, disk }) => [id, disk <= 0.22]),
+      IDS.map((id) => [id, true]),
+    );
+    assert.deepEqual(await percentOverAverage(fake), [5, 5, 0, 0, 110]);
+  });
+
   it("refers to the setting of each pool that stays nearly full", async () => {
     const { log } = await plan(brokersWith([90, 90, 360, 360, 45]));
     assert.match(log, /broker 1 stays nearly full.* Raise kafka\.storage\.data,/);
