@@ -1,6 +1,8 @@
 /** The rule that compares the throughput target with the throughput of the brokers' volumes. */
 
+import { countBrokers } from "../../kafka/brokers/ids.ts";
 import { formatBytes } from "../../kafka/values/units.ts";
+import { addBrokersRemedy } from "../brokers/rules/poolAdvice.ts";
 import { MAX_BROKERS } from "../brokers/rules/sizeLimits.ts";
 import { ALWAYS_WARNING, type SettingsRule, sizeInBytes } from "../rule.ts";
 import { describeVolumeLoad, requiredVolumeThroughput } from "./volumeLoad.ts";
@@ -12,15 +14,16 @@ export const BENCHMARK_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary:
       "The brokers' volumes should provide the throughput that the benchmark target needs, including all replicas.",
-    check: ({ benchmark, kafka }) => {
-      const { target, recordBytes, volumeThroughput } = benchmark;
+    check: (settings) => {
+      const { target, recordBytes, volumeThroughput } = settings.benchmark;
       if (target === null || volumeThroughput === null) return [];
-      const { replicationFactor, replicas: brokers } = kafka;
+      const { replicationFactor } = settings.kafka;
+      const brokers = countBrokers(settings);
       const load = { rate: target.messagesPerSecond, recordBytes, replicationFactor, brokers };
       const [required, available] = [requiredVolumeThroughput(load), sizeInBytes(volumeThroughput)];
       if (required <= available) return [];
       const enough = Math.ceil((brokers * required) / available);
-      const addBrokers = enough <= MAX_BROKERS ? `set kafka.replicas=${enough}` : "lower the target";
+      const addBrokers = enough <= MAX_BROKERS ? addBrokersRemedy(settings, enough) : "lower the target";
       return [
         {
           path: "benchmark.target.messagesPerSecond",

@@ -1,4 +1,5 @@
 /** Rules that validate failover through a DNS name that two clusters share. */
+import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import { allExternalHosts } from "../externalAccess/listener.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR } from "../shared/rule.ts";
@@ -43,7 +44,7 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
       const [shared, access] = [sharedFailoverHost(stack), stack.externalAccess];
       const ownAccess = { ...access, bootstrapHost: access.bootstrapHost ?? null, sharedHost: null };
       if (
-        !allExternalHosts(ownAccess, stack.kafka.replicas).some((host) => host.toLowerCase() === shared?.toLowerCase())
+        !allExternalHosts(ownAccess, listBrokerIds(stack)).some((host) => host.toLowerCase() === shared?.toLowerCase())
       )
         return [];
       const path = "externalAccess.sharedHost";

@@ -73,7 +73,7 @@ export interface ClusterFacts {
   /** Whether each Secret in `listenerSecrets` exists. */
   readonly secretExists?: Readonly<Record<string, boolean | undefined>> | undefined;
   readonly storage?: StorageFacts | undefined;
-  /** The Kubernetes nodes that `scheduling.nodeSelector` selects. */
+  /** The Kubernetes nodes that have the labels which `scheduling.nodeSelector` and the selectors of all pools share. */
   readonly nodes?: readonly NodeFacts[] | undefined;
   readonly permissions?: PermissionFacts | undefined;
   readonly admission?: AdmissionFacts | undefined;

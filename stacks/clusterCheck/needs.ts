@@ -2,21 +2,16 @@
  * Lists what a deployment needs from its Kubernetes cluster. For a deployed stack the list has only what the change
  * adds, so that a stack that runs today is never refused, and an unchanged stack causes no request.
  */
-import type { V1Toleration } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { filterByKind, listKubernetesObjects, type NamespaceSpec } from "../../components/shared/objects.ts";
-import type { ApiJson } from "../../components/shared/runtime/apiObjects.ts";
 import { listenerSettingPath } from "../../components/shared/settings/listenerPath.ts";
 import { listOwnCertificates } from "../../kafka/security/listenerCertificates.ts";
 import { componentSpecsForSettings } from "../contents.ts";
 import { losesRemoteRecords } from "../state/rules/tieredStorage.ts";
-import { type ComputeAmount, sumPodRequests } from "./quantities.ts";
+import { listChangedPlacements, type Placement } from "./placements.ts";
 import { listRequiredRights, type Right, rightKey } from "./rights.ts";
 import { hasSameTemplate, listStackWorkloads, type Workload, workloadTitle } from "./workloads.ts";
 
-/** A stack survives the loss of a zone only if no zone has a majority, which takes three zones. */
-const ZONES_NEEDED = 3;
-const KAFKA_NODE_SECTIONS = ["kafka", "controllers", "zookeeper"];
 /** Limits the number of requests for a stack with hundreds of teams, whose namespaces are usually set up alike. */
 const MAX_CHECKED_NAMESPACES = 20;
 
@@ -28,21 +23,13 @@ export interface CustomKind {
 /** The claims that a StatefulSet is about to create. */
 export interface ClaimSet {
   readonly section: string;
+  /** The key in `kafka.pools`, unless the claims belong to another StatefulSet. */
+  readonly pool?: string;
   /** Null for the cluster's default class. */
   readonly className: string | null;
   readonly names: readonly string[];
   /** False if the StatefulSet only grows, in which case its class can no longer be chosen. */
   readonly isNewSet: boolean;
-}
-
-/** What the brokers, the controllers or the ZooKeeper servers need from the Kubernetes nodes. */
-export interface Placement {
-  readonly name: string;
-  readonly hosts: number;
-  readonly zones: number;
-  readonly nodeSelector: Readonly<Record<string, string>>;
-  readonly tolerations: readonly ApiJson<V1Toleration>[];
-  readonly requests: ComputeAmount;
 }
 
 export interface WorkloadChange {
@@ -70,6 +57,8 @@ export interface ClusterNeeds {
   readonly listenerSecrets: readonly ListenerSecret[];
   readonly claimSets: readonly ClaimSet[];
   readonly placements: readonly Placement[];
+  /** The pools that stay as they are while another pool changes. They keep the nodes that they have. */
+  readonly otherPools: readonly Placement[];
   readonly rights: readonly Right[];
   readonly workloads: readonly WorkloadChange[];
   /** The teams with requests that must not have tiered topics, because the change loses the remote records. */
@@ -109,7 +98,7 @@ export function listClusterNeeds(settings: Settings, before: Settings | undefine
     namespaces: added(listNamespaces, ({ name }) => name).filter(({ name }) => checkedNamespaces.has(name)),
     listenerSecrets: changes.some(startsBrokers) ? listListenerSecrets(settings) : [],
     claimSets: changes.flatMap(addedClaims),
-    placements: added(listPlacements, (placement) => JSON.stringify(placement)),
+    ...listChangedPlacements(settings, before),
     rights: rights.filter(({ namespace }) => checkedNamespaces.has(namespace)),
     workloads: changes.filter((change) => !change.before || !hasSameTemplate(change.before, change.workload)),
     tieredTeams: before && losesRemoteRecords(before, settings) ? listTeamsWithRequests(before) : [],
@@ -120,6 +109,7 @@ export function listClusterNeeds(settings: Settings, before: Settings | undefine
 const startsBrokers = ({ workload, before }: WorkloadChange): boolean =>
   workload.kind === "StatefulSet" &&
   workload.section === "kafka" &&
+  workload.replicas > 0 &&
   (!before ||
     before.replicas < workload.replicas ||
     JSON.stringify(before.template) !== JSON.stringify(workload.template));
@@ -145,24 +135,20 @@ function addedClaims({ workload, before }: WorkloadChange): ClaimSet[] {
   const known = new Set(before ? claimNames(before) : []);
   const names = claimNames(workload).filter((name) => !known.has(name));
   const className = workload.claimTemplates[0]?.spec?.storageClassName ?? null;
-  return names.length === 0 ? [] : [{ section: workload.section, className, names, isNewSet: before === undefined }];
+  if (names.length === 0) return [];
+  const pool = workload.pool?.name;
+  return [
+    {
+      section: workload.section,
+      ...(pool !== undefined && { pool }),
+      className,
+      names,
+      isNewSet: before === undefined,
+    },
+  ];
 }
 
 const claimNames = ({ name, replicas, claimTemplates }: Workload): string[] =>
   claimTemplates.flatMap(({ metadata }) =>
     Array.from({ length: replicas }, (_, ordinal) => `${metadata?.name ?? ""}-${name}-${ordinal}`),
   );
-
-/** Leaves out the sets that can run on a single node, for which there is nothing to check. */
-const listPlacements = (settings: Settings): Placement[] =>
-  listStackWorkloads(settings)
-    .filter(({ kind, section }) => kind === "StatefulSet" && KAFKA_NODE_SECTIONS.includes(section))
-    .map(({ name, replicas, template: { spec } }) => ({
-      name,
-      hosts: spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ? replicas : 1,
-      zones: settings.rackAwareness.enabled ? Math.min(ZONES_NEEDED, replicas) : 0,
-      nodeSelector: spec.nodeSelector ?? {},
-      tolerations: spec.tolerations ?? [],
-      requests: sumPodRequests([spec]),
-    }))
-    .filter(({ hosts, zones }) => hosts > 1 || zones > 0);

@@ -1,9 +1,11 @@
 /** Describes a stack's workloads as plain manifests, with the pods, claims and placement that each of them needs. */
+
 import type { V1ObjectMeta, V1PersistentVolumeClaim, V1PodSpec } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { NAMESPACE_DEFERRED_KEY, resolveDeferredValues } from "../../components/shared/deferred.ts";
 import { filterByKind } from "../../components/shared/objects.ts";
 import type { ApiJson } from "../../components/shared/runtime/apiObjects.ts";
+import { type BrokerSet, listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { componentSpecsForSettings } from "../contents.ts";
 
 const WORKLOAD_KINDS = ["StatefulSet", "Deployment", "Job", "CronJob"] as const;
@@ -19,6 +21,8 @@ export interface Workload {
   readonly name: string;
   /** The section of the settings that configures the workload, such as `kafka` or `controllers`. */
   readonly section: string;
+  /** Set for the StatefulSets of brokers, including that of the default pool. */
+  readonly pool?: BrokerSet | undefined;
   /** The number of pods that run at a time, which is 0 for a CronJob whose Jobs only a command starts. */
   readonly replicas: number;
   /** The object without `apiVersion`, `kind` and its namespace. */
@@ -43,6 +47,7 @@ const sectionOfComponent = (id: string): string =>
 
 export function listStackWorkloads(settings: Settings): Workload[] {
   const placeholder = (key: string): string => (key === NAMESPACE_DEFERRED_KEY ? settings.namespace.name : "unknown");
+  const pools = listBrokerSets(settings);
   return WORKLOAD_KINDS.flatMap((kind) =>
     componentSpecsForSettings(settings).flatMap((component) =>
       filterByKind([component], kind).map(({ name, labels, annotations, body }): Workload => {
@@ -50,7 +55,17 @@ export function listStackWorkloads(settings: Settings): Workload[] {
         const spec = manifest.spec as unknown as WorkloadSpec;
         const { template, volumeClaimTemplates: claimTemplates = [] } = spec.jobTemplate?.spec ?? spec;
         const replicas = spec.suspend === true ? 0 : (spec.replicas ?? 1);
-        return { kind, name, section: sectionOfComponent(component.id), replicas, manifest, template, claimTemplates };
+        const pool = pools.find(({ statefulSet }) => kind === "StatefulSet" && statefulSet === name);
+        return {
+          kind,
+          name,
+          section: sectionOfComponent(component.id),
+          pool,
+          replicas,
+          manifest,
+          template,
+          claimTemplates,
+        };
       }),
     ),
   );
@@ -61,7 +76,8 @@ const withoutDigests = (text: string): string => text.replaceAll(/-?\b[0-9a-f]{8
 
 /** Returns a name such as `Job kafka-verify`, which stays the same from one deployment to the next. */
 export const workloadTitle = ({ kind, name }: Pick<Workload, "kind" | "name">): string =>
-  `${kind} ${withoutDigests(name)}`;
+  // The name of a pool may look like a digest.
+  `${kind} ${kind === "StatefulSet" ? name : withoutDigests(name)}`;
 
 export const hasSameTemplate = (first: Workload, second: Workload): boolean =>
   withoutDigests(JSON.stringify(first.template)) === withoutDigests(JSON.stringify(second.template));

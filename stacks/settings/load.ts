@@ -1,5 +1,6 @@
 /** Turns a stack file into settings that the program can use, or reports every reason why it cannot. */
 
+import { POOL_LAYOUT_RULES } from "../../components/brokers/rules/pools.ts";
 import { itemCountFindings, itemCountRule, SIZE_LIMIT_RULES } from "../../components/brokers/rules/sizeLimits.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { type Settings, settingsToJsonObject } from "../../components/settings.ts";
@@ -61,8 +62,10 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
   let applied: Settings | undefined;
   const running = () => (applied ??= options.running?.(settings));
   const context = { parsed, today: options.today, running, ...layerLookups(layers) };
-  const overLimits = SIZE_LIMIT_RULES.flatMap((rule) => asErrors(rule, rule.check(settings, context)));
-  if (overLimits.length > 0) throw new SettingsError([...problems.map(withParseSummary), ...overLimits.map(located)]);
+  const blockers = [...SIZE_LIMIT_RULES, ...POOL_LAYOUT_RULES].flatMap((rule) =>
+    asErrors(rule, rule.check(settings, context)),
+  );
+  if (blockers.length > 0) throw new SettingsError([...problems.map(withParseSummary), ...blockers.map(located)]);
   const failures: Error[] = [];
   const isConsequence = ({ rule, path, found }: SettingsProblem): boolean =>
     // A refused topic has already been reported, so don't also report references to it as unknown.

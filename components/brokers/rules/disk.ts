@@ -3,6 +3,7 @@
  * log volumes.
  */
 
+import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { usesSasl } from "../../../kafka/security/modes.ts";
 import { effectiveSegmentBytes, effectiveSegmentMs } from "../../../kafka/segments.ts";
 import { requiredDiskBytes } from "../../../kafka/sizing.ts";
@@ -19,6 +20,7 @@ import {
 import type { Settings } from "../../settings.ts";
 import { maxLogFileBytes } from "../../shared/logging.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
+import { poolsBySection } from "./poolAdvice.ts";
 
 /** Remedies suggest no larger volume than 64 TiB, because storage classes rarely offer one. */
 const LARGEST_VOLUME_GIB = 64 * 1024;
@@ -41,12 +43,14 @@ interface TopicDiskUsage {
 
 /**
  * Estimates the disk usage of topics with the delete policy. Compacted topics are skipped, because their size depends
- * on the unknown number of keys.
+ * on the unknown number of keys. Each broker gets an equal share, because Kafka places new replicas without regard to
+ * the size of its volume.
  */
 function topicDiskUsage(settings: Settings): TopicDiskUsage[] {
   const topics = listNonAbsentTopics(settings).filter(({ config }) => config["cleanup.policy"]?.includes("delete"));
   const partitions = topics.reduce((all, topic) => all + topic.partitions, 0);
-  const { load, retentionBytes, replicas: brokers } = settings.kafka;
+  const { load, retentionBytes } = settings.kafka;
+  const brokers = countBrokers(settings);
   const inherited = retentionBytes === "unlimited" ? -1 : sizeInBytes(retentionBytes);
   return topics.map(({ name, partitions: partitionCount, replicationFactor, config: topic }) => {
     // Retention deletes whole segments, so each partition can hold one extra segment.
@@ -87,16 +91,17 @@ export const DISK_RULES: readonly SettingsRule[] = [
     check: (settings) => {
       const needed = maxLogFileBytes(usesSasl(settings));
       // ZooKeeper is excluded, because it uses this volume for its transaction log.
-      const sets = ["kafka" as const, ...coordinationNodeSets(settings).filter((name) => name !== "zookeeper")];
-      return sets.flatMap((name) => {
-        const { logs } = settings[name].storage;
+      const controllers = coordinationNodeSets(settings)
+        .filter((name) => name !== "zookeeper")
+        .map((path) => ({ path, storage: settings[path].storage }));
+      return [...poolsBySection(settings, "storage.logs"), ...controllers].flatMap(({ path, storage: { logs } }) => {
         if (logs === null || sizeInBytes(logs) >= needed) return [];
         return [
           {
-            path: `${name}.storage.logs`,
+            path: `${path}.storage.logs`,
             found: logs,
             expected: `at least ${formatBytes(needed)}`,
-            remedy: `set ${name}.storage.logs=${Math.ceil(needed / 2 ** 30)}Gi`,
+            remedy: `set ${path}.storage.logs=${Math.ceil(needed / 2 ** 30)}Gi`,
           },
         ];
       });
@@ -109,7 +114,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     summary:
       "The records that the expected load produces during each topic's retention should fit into 80 % of the data volumes, including replicas.",
     check: (settings) => {
-      const { load, replicas, storage } = settings.kafka;
+      const { load } = settings.kafka;
       if (!load) return [];
       // Another rule reports topics without any limit.
       const bytesPerBroker = sum(
@@ -117,18 +122,16 @@ export const DISK_RULES: readonly SettingsRule[] = [
           .map(({ expected }) => expected)
           .filter(Number.isFinite),
       );
-      const disk = sizeInBytes(storage.data);
-      if (bytesPerBroker <= disk * USABLE_DISK_FRACTION) return [];
       const needed = Math.ceil(bytesPerBroker / USABLE_DISK_FRACTION / 2 ** 30);
       const rate = `${load.messagesPerSecond} messages/s of ${load.recordBytes} B`;
-      return [
-        {
-          path: "kafka.storage.data",
-          found: `${storage.data} per broker for ${formatBytes(bytesPerBroker)} of records (${rate}, with each topic's retention, over ${replicas} brokers)`,
+      return poolsBySection(settings, "storage.data")
+        .filter(({ storage }) => bytesPerBroker > sizeInBytes(storage.data) * USABLE_DISK_FRACTION)
+        .map(({ path, storage }) => ({
+          path: `${path}.storage.data`,
+          found: `${storage.data} per broker for ${formatBytes(bytesPerBroker)} of records (${rate}, with each topic's retention, over ${countBrokers(settings)} brokers)`,
           expected: `the records to fit into ${USABLE_DISK_FRACTION * 100} % of the volume`,
-          remedy: `${needed <= LARGEST_VOLUME_GIB ? `set kafka.storage.data=${needed}Gi` : "add brokers"}, shorten retention, or limit the size with kafka.retentionBytes`,
-        },
-      ];
+          remedy: `${needed <= LARGEST_VOLUME_GIB ? `set ${path}.storage.data=${needed}Gi` : "add brokers"}, shorten retention, or limit the size with kafka.retentionBytes`,
+        }));
     },
   },
   {
@@ -138,11 +141,15 @@ export const DISK_RULES: readonly SettingsRule[] = [
     summary:
       "The size limits of all topics together should fit into 80 % of the data volumes, because otherwise they cannot prevent a full disk.",
     check: (settings) => {
-      const { storage, retentionBytes } = settings.kafka;
+      const { retentionBytes } = settings.kafka;
+      const [smallest] = poolsBySection(settings, "storage.data").sort(
+        (a, b) => sizeInBytes(a.storage.data) - sizeInBytes(b.storage.data),
+      );
+      if (smallest === undefined) return [];
       const limited = topicDiskUsage(settings).filter(({ bySize }) => Number.isFinite(bySize));
       const [largest] = limited.toSorted((a, b) => b.bySize - a.bySize);
       const bytesPerBroker = sum(limited.map(({ bySize }) => bySize));
-      const usableBytes = sizeInBytes(storage.data) * USABLE_DISK_FRACTION;
+      const usableBytes = sizeInBytes(smallest.storage.data) * USABLE_DISK_FRACTION;
       if (largest === undefined || bytesPerBroker <= usableBytes) return [];
       const isClusterLimit = retentionBytes !== "unlimited";
       const path = isClusterLimit
@@ -155,8 +162,8 @@ export const DISK_RULES: readonly SettingsRule[] = [
         {
           path,
           found: `${limits}, which is ${formatBytes(bytesPerBroker)} per broker with one extra segment per partition`,
-          expected: `at most ${formatBytes(usableBytes)}, ${USABLE_DISK_FRACTION * 100} % of kafka.storage.data`,
-          remedy: `lower ${path} or kafka.config["log.segment.bytes"], or raise kafka.storage.data`,
+          expected: `at most ${formatBytes(usableBytes)}, ${USABLE_DISK_FRACTION * 100} % of ${smallest.path}.storage.data`,
+          remedy: `lower ${path} or kafka.config["log.segment.bytes"], or raise ${smallest.path}.storage.data`,
         },
       ];
     },
@@ -168,23 +175,22 @@ export const DISK_RULES: readonly SettingsRule[] = [
     summary:
       "The data volumes should have room for Kafka's internal topics. __consumer_offsets alone fills one segment per partition before it is compacted.",
     check: (settings) => {
-      const { config, replicas, replicationFactor, storage } = settings.kafka;
+      const { config, replicationFactor } = settings.kafka;
       const partitions = Number(config["offsets.topic.num.partitions"] ?? 50);
       const segment = Number(config["offsets.topic.segment.bytes"] ?? 100 * 2 ** 20);
-      const needed = (partitions * segment * replicationFactor) / replicas;
-      if (sizeInBytes(storage.data) >= needed) return [];
+      const needed = (partitions * segment * replicationFactor) / countBrokers(settings);
       const gibibytes = Math.ceil(needed / USABLE_DISK_FRACTION / 2 ** 30);
-      return [
-        {
-          path: "kafka.storage.data",
+      return poolsBySection(settings, "storage.data")
+        .filter(({ storage }) => sizeInBytes(storage.data) < needed)
+        .map(({ path, storage }) => ({
+          path: `${path}.storage.data`,
           found: `${storage.data} per broker, while __consumer_offsets needs ${formatBytes(needed)}`,
           expected: "room for the internal topics and for records",
           remedy:
             gibibytes <= LARGEST_VOLUME_GIB
-              ? `set kafka.storage.data=${gibibytes}Gi`
+              ? `set ${path}.storage.data=${gibibytes}Gi`
               : "lower kafka.replicationFactor, or offsets.topic.num.partitions in kafka.config",
-        },
-      ];
+        }));
     },
   },
 ];

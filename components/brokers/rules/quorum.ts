@@ -1,6 +1,8 @@
 /** Rules for the number of brokers and voters, and for where the voters run. */
 
+import { countBrokers, hasPools } from "../../../kafka/brokers/ids.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
@@ -12,6 +14,7 @@ import {
   type SettingsRule,
 } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
+import { addBrokersRemedy } from "./poolAdvice.ts";
 import { MAX_BROKERS, SIZE_LIMIT_RULES } from "./sizeLimits.ts";
 
 const PATHS = { brokers: "kafka.replicas", controllers: "controllers.replicas", zookeeper: "zookeeper.replicas" };
@@ -19,7 +22,7 @@ const PATHS = { brokers: "kafka.replicas", controllers: "controllers.replicas", 
 /** Returns the size of every quorum. During the migration, both ZooKeeper and KRaft have one. */
 function quorums(settings: Settings): { path: string; count: number }[] {
   const others = coordinationNodeSets(settings);
-  if (others.length === 0) return [{ path: PATHS.brokers, count: settings.kafka.replicas }];
+  if (others.length === 0) return [{ path: PATHS.brokers, count: countBrokers(settings) }];
   return others.map((kind) => ({ path: PATHS[kind], count: settings[kind].replicas }));
 }
 
@@ -74,10 +77,14 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary:
       "In production, there must be at least three brokers, because with fewer a rolling restart or a failure stops writes or risks data.",
-    check: ({ kafka: { replicas } }) =>
-      replicas >= 3
-        ? []
-        : [{ path: PATHS.brokers, found: String(replicas), expected: "at least 3", remedy: "set kafka.replicas=3" }],
+    check: (settings) => {
+      const count = countBrokers(settings);
+      if (count >= 3) return [];
+      const subject = hasPools(settings)
+        ? { path: "kafka.pools", found: `${pluralize(count, "broker")} in total` }
+        : { path: PATHS.brokers, found: String(count) };
+      return [{ ...subject, expected: "at least 3", remedy: addBrokersRemedy(settings, 3) }];
+    },
   },
   {
     id: "prod-combined-controllers",
@@ -105,17 +112,18 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
       "A broker should hold at most 4,000 partition replicas, because with more, recovery and failover take minutes.",
     check: (settings) => {
       const total = listNonAbsentTopics(settings).reduce((sum, t) => sum + t.partitions * t.replicationFactor, 0);
-      const perBroker = Math.ceil(total / settings.kafka.replicas);
+      const brokers = countBrokers(settings);
+      const perBroker = Math.ceil(total / brokers);
       if (perBroker <= PARTITIONS_PER_BROKER) return [];
       const enough = Math.ceil(total / PARTITIONS_PER_BROKER);
       return [
         {
           path: "topics.items",
-          found: `${perBroker} replicas per broker (${total} across ${settings.kafka.replicas} brokers)`,
+          found: `${perBroker} replicas per broker (${total} across ${brokers} brokers)`,
           expected: `at most ${PARTITIONS_PER_BROKER}`,
           remedy:
             enough <= MAX_BROKERS
-              ? `set kafka.replicas=${enough}, or use fewer partitions`
+              ? `${addBrokersRemedy(settings, enough)}, or use fewer partitions`
               : "use fewer partitions, or split the topics over several clusters",
         },
       ];

@@ -3,6 +3,7 @@
  * down.
  */
 
+import { countBrokers, hasPools } from "../../../kafka/brokers/ids.ts";
 import { brokerWriteBytesPerSecond } from "../../../kafka/sizing.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 import {
@@ -16,6 +17,7 @@ import {
   topicSettingPath,
 } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
+import { addBrokersRemedy, describeBrokerCount } from "./poolAdvice.ts";
 import { MAX_BROKERS } from "./sizeLimits.ts";
 
 const SETTING_PATHS = { replicationFactor: "kafka.replicationFactor", minInSyncReplicas: "kafka.minInSyncReplicas" };
@@ -38,9 +40,10 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary:
       "The reassignment throttle should be above the write rate, because otherwise moving replicas never catch up.",
-    check: ({ kafka: { load, rebalance, replicas, replicationFactor } }) => {
+    check: (settings) => {
+      const { load, rebalance, replicationFactor } = settings.kafka;
       if (!load || rebalance.throttle === "unlimited") return [];
-      const rate = brokerWriteBytesPerSecond(load, replicationFactor, replicas);
+      const rate = brokerWriteBytesPerSecond(load, replicationFactor, countBrokers(settings));
       if (sizeInBytes(rebalance.throttle) > rate) return [];
       return [
         {
@@ -58,14 +61,16 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     overridable: false,
     summary: "The replication factor must not exceed the number of brokers, because each replica needs its own broker.",
     check: (settings) => {
-      const { replicas } = settings.kafka;
+      const brokers = countBrokers(settings);
+      const orMoreBrokers = (factor: number): string =>
+        hasPools(settings) ? `, or ${addBrokersRemedy(settings, factor)}` : ` or kafka.replicas=${factor}`;
       return replicationFactors(settings)
-        .filter(({ factor }) => factor > replicas)
+        .filter(({ factor }) => factor > brokers)
         .map(({ path, factor }) => ({
           path,
           found: String(factor),
-          expected: `at most ${replicas}, because kafka.replicas is ${replicas}`,
-          remedy: `set ${path}=${replicas}${factor <= MAX_BROKERS ? ` or kafka.replicas=${factor}` : ""}`,
+          expected: `at most ${brokers}, because ${describeBrokerCount(settings)}`,
+          remedy: `set ${path}=${brokers}${factor <= MAX_BROKERS ? orMoreBrokers(factor) : ""}`,
         }));
     },
   },
@@ -117,14 +122,14 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     summary:
       "In production, topics must have a replication factor of at least 2 if there are enough brokers, so that losing one disk loses no records.",
     check: (settings) => {
-      const { replicas } = settings.kafka;
+      const brokers = countBrokers(settings);
       return replicationFactors(settings)
-        .filter(({ factor }) => factor === 1 && replicas > 1)
+        .filter(({ factor }) => factor === 1 && brokers > 1)
         .map(({ path }) => ({
           path,
           found: "1",
           expected: "at least 2, preferably 3",
-          remedy: `set ${path}=${Math.min(3, replicas)}`,
+          remedy: `set ${path}=${Math.min(3, brokers)}`,
         }));
     },
   },

@@ -3,6 +3,7 @@
  * objects and would run out of memory first.
  */
 
+import { listPoolRanges } from "../../../kafka/brokers/ids.ts";
 import {
   ALWAYS_ERROR,
   coordinationNodeSets,
@@ -48,8 +49,13 @@ export const SIZE_LIMIT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A cluster must have at most 100 brokers, because node ids from 100 are reserved for the controllers.",
-    check: ({ kafka }) =>
-      overLimit("kafka.replicas", kafka.replicas, MAX_BROKERS, "split the load over several clusters"),
+    check: (settings) =>
+      listPoolRanges(settings)
+        // The rule `pool-ids` checks the other pools.
+        .filter(({ name }) => name === undefined)
+        .flatMap(({ replicas }) =>
+          overLimit("kafka.replicas", replicas, MAX_BROKERS, "split the load over several clusters"),
+        ),
   },
   {
     id: "too-many-pods",

@@ -3,6 +3,7 @@
  * effect without it.
  */
 
+import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import {
   FULL_LOCAL_RETENTION,
   isTieredTopic,
@@ -21,6 +22,7 @@ import type { Settings } from "../../settings.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
 import { remoteLogMetadataKeys, remoteLogMetadataListeners } from "../config/tieredStorage.ts";
+import { describeBrokerCount } from "./poolAdvice.ts";
 
 const brokerPath = (key: string): string => formatSettingPath(["kafka", "config", key]);
 const configPath = (name: string, key: string): string => formatSettingPath(["topics", "items", name, "config", key]);
@@ -119,7 +121,8 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
       "Brokers with tiered storage must be able to create and reach its metadata topic, because they exit otherwise.",
     check: (settings) => {
       if (!hasRemoteStorage(settings)) return [];
-      const { config, replicas } = settings.kafka;
+      const { config } = settings.kafka;
+      const brokers = countBrokers(settings);
       const names = remoteLogMetadataListeners(settings).map(({ name }) => name);
       const listener = config[TIERED_STORAGE_KEYS.listener];
       const factor = remoteLogMetadataKeys(config)?.factor ?? "";
@@ -134,12 +137,12 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
                 remedy: "remove it, so that brokers use their client listener",
               },
             ]),
-        ...(Number(config[factor] ?? 0) > replicas
+        ...(Number(config[factor] ?? 0) > brokers
           ? [
               {
                 path: brokerPath(factor),
                 found: formatRedacted(config[factor]),
-                expected: `at most ${replicas}, because kafka.replicas is ${replicas}`,
+                expected: `at most ${brokers}, because ${describeBrokerCount(settings)}`,
                 remedy: "remove it, so that it follows the number of brokers, up to 3",
               },
             ]

@@ -1,4 +1,7 @@
 /** Rules for the zones that a stack lists for its brokers. */
+
+import { listBrokers } from "../../../kafka/brokers/brokers.ts";
+import { hasPools } from "../../../kafka/brokers/ids.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import { listStatefulNodeSets } from "../../statefulNodes.ts";
 
@@ -49,17 +52,19 @@ export const ZONE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary: "The listed zones should differ, because replicas are not spread if all brokers have the same zone.",
-    check: ({ kafka: { replicas }, rackAwareness: { enabled, zones } }) => {
-      // Zones are assigned round-robin, so entries beyond the number of brokers are unused.
-      const used = new Set(zones.slice(0, replicas));
-      if (!enabled || replicas === 1 || used.size !== 1) return [];
+    check: (settings) => {
+      const { enabled, zones } = settings.rackAwareness;
+      const brokers = listBrokers(settings);
+      const usesList = enabled && zones.length > 0 && brokers.some(({ pool }) => pool.zone === undefined);
+      // Zones are assigned round-robin within each pool, so entries beyond the size of the pools are unused.
+      const used = new Set(brokers.map(({ pool, ordinal }) => pool.zone ?? zones[ordinal % zones.length]));
+      if (!usesList || brokers.length === 1 || used.size !== 1) return [];
       return [
         {
           path: "rackAwareness.zones",
-          found: `${[...used].join()} for all ${replicas} brokers`,
+          found: `${[...used].join()} for all ${brokers.length} brokers`,
           expected: "at least two zones",
-          remedy:
-            "list the zone of each broker by ordinal, or remove the list to read the zones from the Kubernetes nodes",
+          remedy: `${hasPools(settings) ? "give each pool its zone" : "list the zone of each broker by ordinal"}, or remove the list to read the zones from the Kubernetes nodes`,
         },
       ];
     },

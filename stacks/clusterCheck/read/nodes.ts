@@ -1,9 +1,11 @@
 /** Reads the Kubernetes nodes that a stack selects, and how much room they have. */
+
 import { ZONE_LABEL } from "../../../components/brokers/start/zone.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { listBrokerPools } from "../../../kafka/brokers/pools.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import type { NodeFacts } from "../facts.ts";
-import type { Placement } from "../needs.ts";
+import type { Placement } from "../placements.ts";
 import { parseQuantity, sumPodRequests } from "../quantities.ts";
 import { type ApiClient, mapInParallel } from "./requests.ts";
 
@@ -14,14 +16,18 @@ const NODE_SAMPLE_SIZE = 200;
 
 export async function readNodes(
   { core }: ApiClient,
-  { namespace, scheduling }: Settings,
+  settings: Settings,
   placements: readonly Placement[],
 ): Promise<NodeFacts[]> {
+  const { namespace, scheduling } = settings;
+  const pools = listBrokerPools(settings);
+  // A label selector cannot express alternatives, so the rules apply the rest of each set's selector.
   const labelSelector = Object.entries(scheduling.nodeSelector)
+    .filter(([label, value]) => pools.every((pool) => pool.scheduling.nodeSelector[label] === value))
     .map((label) => label.join("="))
     .join();
   const { items } = await core.listNode({ labelSelector, ...(placements.length === 0 && { limit: NODE_SAMPLE_SIZE }) });
-  const zones = placements.some(({ zones }) => zones > 1)
+  const zones = placements.some(({ zones, pool }) => zones > 1 || pool?.name !== undefined)
     ? [...groupBy(items, ({ metadata }) => metadata?.labels?.[ZONE_LABEL]).values()]
     : [];
   const inspected = new Set(zones.filter(({ length }) => length <= MAX_INSPECTED_NODES_PER_ZONE).flat());

@@ -3,7 +3,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import type { SkippedCheck } from "../facts.ts";
 import { type Access, escalationRights, type Right } from "../rights.ts";
-import { zonesOfNodes } from "./nodes.ts";
+import { zonesOfNodes } from "./eligibleNodes.ts";
 import { type ClusterProblem, type ClusterRuleInput, namespaceSettingsPath } from "./rule.ts";
 
 const ASK_FOR_RIGHTS = "ask for these rights (docs/platforms/permissions.md)";

@@ -3,7 +3,7 @@ import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import type { StorageClassFacts, StorageFacts } from "../facts.ts";
 import type { ClaimSet } from "../needs.ts";
-import { zonesOfNodes } from "./nodes.ts";
+import { zonesOfNodes } from "./eligibleNodes.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
 
 /** The provisioners of NFS, Amazon EFS, Azure Files, Google Filestore and SMB. */
@@ -12,7 +12,7 @@ const STATIC_PROVISIONER = "kubernetes.io/no-provisioner";
 const MAX_LISTED_CLASSES = 12;
 
 /** The claims whose class one setting decides. */
-interface ClaimGroup extends Omit<ClaimSet, "section"> {
+interface ClaimGroup extends Omit<ClaimSet, "section" | "pool"> {
   readonly path: string;
 }
 
@@ -53,7 +53,12 @@ function groupClaimsBySetting(
 ): ClaimGroup[] {
   const isFresh =
     before === undefined && !needs.claimSets.some(({ names }) => names.some((name) => existing.has(name)));
-  const pathOf = ({ section, className }: ClaimSet): string => {
+  const pathOf = ({ section, pool, className }: ClaimSet): string => {
+    if (pool !== undefined) {
+      // Once volumes exist, `kafka.storage.class` cannot change, but a new pool can still get its own class.
+      const inherits = isFresh && settings.kafka.pools?.[pool]?.storage?.class === undefined;
+      return inherits ? "kafka.storage.class" : `kafka.pools.${pool}.storage.class`;
+    }
     const path = `${section}.storage.class`;
     const inheritsNull = isFresh && className === null && settings.kafka.storage.class === null;
     return path in chosen || inheritsNull ? "kafka.storage.class" : path;

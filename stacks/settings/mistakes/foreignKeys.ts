@@ -22,6 +22,7 @@ import {
 } from "./foreignKeyHint.ts";
 import { LISTENER_HINTS } from "./listenerKeys.ts";
 import { POD_HINTS } from "./podKeys.ts";
+import { POOL_HINTS } from "./poolKeys.ts";
 
 function remedyForRetention({ key, value }: ForeignKey): string {
   if (key.endsWith("Days")) return remedyForBrokerProperty("log.retention.hours", Number(value) * 24);
@@ -107,6 +108,7 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
   },
   { at: TOP_OR_KAFKA, key: /^(?:rack|zones|brokerRackAssignment)$/, remedy: "use rackAwareness.enabled instead" },
   { at: TOP_OR_KAFKA, key: /^(?:service|ingress|nodeport|loadBalancer)$/i, remedy: "use externalAccess instead" },
+  ...POOL_HINTS,
   ...CLIENT_CERTIFICATE_HINTS,
   ...CHART_HINTS,
   ...LISTENER_HINTS,

@@ -97,7 +97,15 @@ export const CLUSTER_RULES = [
     id: "hosts-too-few",
     severity: "warning",
     overridable: true,
-    summary: "With required anti-affinity, each pod of a StatefulSet needs its own Kubernetes node.",
+    summary:
+      "With required anti-affinity, each pod of a StatefulSet needs its own Kubernetes node. The brokers of all pools count together.",
+  },
+  {
+    id: "pool-without-nodes",
+    severity: "warning",
+    overridable: true,
+    summary:
+      "A pool needs a Kubernetes node that matches its zone, node selector and tolerations, and has room for a broker.",
   },
   {
     id: "host-spread-ignored",

@@ -41,7 +41,19 @@ const TOLERATION_CHECKS: readonly {
   },
 ];
 
+const listTolerations = ({ scheduling, kafka }: Settings): { path: string; toleration: Toleration }[] =>
+  [
+    { section: "scheduling", tolerations: scheduling.tolerations },
+    ...Object.entries(kafka.pools ?? {}).map(([name, { tolerations }]) => ({
+      section: `kafka.pools.${name}`,
+      tolerations,
+    })),
+  ].flatMap(({ section, tolerations = [] }) =>
+    tolerations.map((toleration, index) => ({ path: `${section}.tolerations[${index}]`, toleration })),
+  );
+
 function labelMaps({
+  kafka,
   labels,
   scheduling,
   clients,
@@ -51,6 +63,11 @@ function labelMaps({
   return [
     { path: ["labels"], map: labels },
     { path: ["scheduling", "nodeSelector"], map: scheduling.nodeSelector },
+    ...Object.entries(kafka.pools ?? {}).flatMap(([name, { nodeSelector = {}, zone }]) => [
+      { path: ["kafka", "pools", name, "nodeSelector"], map: nodeSelector },
+      // The zone becomes a value of the pods' node selector.
+      { path: ["kafka", "pools", name], map: zone === undefined ? {} : { zone } },
+    ]),
     { path: ["monitoring", "prometheus", "labels"], map: monitoring.prometheus.labels },
     { path: ["monitoring", "labels"], map: monitoring.labels },
     ...Object.entries(clients.namespaces).map(([name, client]) => ({
@@ -156,10 +173,10 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary: "A toleration must be valid, because Kubernetes rejects the pods otherwise.",
-    check: ({ scheduling: { tolerations } }) =>
-      tolerations.flatMap((toleration, index) =>
+    check: (settings) =>
+      listTolerations(settings).flatMap(({ path, toleration }) =>
         TOLERATION_CHECKS.filter(({ broken }) => broken(toleration)).map(({ expected, remedy }) => ({
-          path: formatSettingPath(["scheduling", "tolerations", index]),
+          path,
           found: formatRedacted(toleration),
           expected,
           remedy,

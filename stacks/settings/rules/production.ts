@@ -1,6 +1,7 @@
 /** Rules for what a stack with `profile: production` must not or should not do. */
 
 import { PRODUCTION_ONLY_ERROR, PRODUCTION_ONLY_WARNING, type SettingsRule } from "../../../components/rule.ts";
+import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { enabledSecurityModes } from "../../../kafka/security/modes.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { formatDuration } from "../../../kafka/values/units.ts";
@@ -92,13 +93,13 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary:
       "In production, each broker needs its own Kubernetes node, so that one failure cannot take down two replicas.",
-    check: ({ scheduling: { antiAffinity }, kafka: { replicas } }) =>
-      antiAffinity === "required" || replicas === 1
+    check: (settings) =>
+      settings.scheduling.antiAffinity === "required" || countBrokers(settings) === 1
         ? []
         : [
             {
               path: "scheduling.antiAffinity",
-              found: antiAffinity,
+              found: settings.scheduling.antiAffinity,
               expected: "required",
               remedy: "set scheduling.antiAffinity=required, and provide a Kubernetes node for each broker",
             },

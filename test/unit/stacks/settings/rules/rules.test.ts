@@ -24,6 +24,7 @@ import { KUBERNETES } from "./cases/kubernetes.ts";
 import { LOG_LEVELS } from "./cases/logLevels.ts";
 import { MAGNITUDES } from "./cases/magnitudes.ts";
 import { NAME_LISTS } from "./cases/nameLists.ts";
+import { POOLS } from "./cases/pools.ts";
 import { PRODUCTION } from "./cases/production.ts";
 import { READING } from "./cases/reading.ts";
 import { REPLICATION } from "./cases/replication.ts";
@@ -38,6 +39,7 @@ const CASES: CasesByRule = {
   ...CLUSTER,
   ...REPLICATION,
   ...CAPACITY,
+  ...POOLS,
   ...MAGNITUDES,
   ...KAFKA_KEYS,
   ...TOPICS,
