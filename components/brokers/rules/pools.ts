@@ -3,7 +3,7 @@
 import { hasPools, listPoolRanges, type PoolRange } from "../../../kafka/brokers/ids.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { listExternalListeners } from "../../externalAccess/externalListeners.ts";
-import { ALWAYS_ERROR, type SettingsRule } from "../../rule.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
@@ -175,5 +175,25 @@ export const POOL_RULES: readonly SettingsRule[] = [
         },
       ];
     },
+  },
+  {
+    id: "pools-restart-together",
+    severity: ALWAYS_WARNING,
+    overridable: true,
+    summary:
+      "`kafka.restartTogether` should be removed after the recovery, because a change can otherwise stop brokers of several pools at once.",
+    check: (settings) =>
+      settings.kafka.restartTogether === true
+        ? [
+            {
+              path: "kafka.restartTogether",
+              found: "true",
+              expected: hasPools(settings)
+                ? "nothing, once the brokers are Ready again"
+                : "nothing, because the stack has no pools",
+              remedy: `remove kafka.restartTogether${hasPools(settings) ? " in the next deployment" : ""}`,
+            },
+          ]
+        : [],
   },
 ];

@@ -34,12 +34,14 @@ export const ZONE_RULES: readonly SettingsRule[] = [
     summary:
       "With more than three pods in a set, the zone spread should be preferred rather than required, because each pod must be able to return to the zone of its volume.",
     check: (settings) => {
-      const large = listStatefulNodeSets(settings).find(({ replicas }) => replicas > USUAL_ZONES);
+      const large = listStatefulNodeSets(settings).find(
+        ({ replicas, pool }) => replicas > USUAL_ZONES && pool?.zone === undefined,
+      );
       if (settings.scheduling.zoneSpread !== "required" || !large) return [];
       return [
         {
           path: "scheduling.zoneSpread",
-          found: `required, with ${large.section}.replicas=${large.replicas}`,
+          found: `required, with ${large.path}.replicas=${large.replicas}`,
           expected:
             "preferred, because a required spread blocks restarts once the cluster has another zone, and rackAwareness.strict replaces it",
           remedy: "set scheduling.zoneSpread=preferred; docs/platforms/zones.md describes the hard limit per zone",

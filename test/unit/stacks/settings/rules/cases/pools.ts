@@ -133,6 +133,15 @@ export const POOLS: CasesByRule = {
       says: "externalAccess.brokerAnnotations",
     },
   ],
+  "pools-restart-together": [
+    {
+      what: "pools that restart at once",
+      bad: withPools({ a: THREE }, { restartTogether: true }),
+      good: withPools({ a: THREE }, { restartTogether: false }),
+      at: "kafka.restartTogether",
+      says: "in the next deployment",
+    },
+  ],
   "restart-first-unknown": [
     {
       what: "a pool that does not exist",
