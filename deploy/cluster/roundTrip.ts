@@ -13,7 +13,7 @@ import { readJobPodSpec, runOneOffJob } from "./cluster.ts";
 /** The names that are needed to run a copy of the verification Job's pod. */
 export interface VerifyJobLocation {
   readonly namespace: string;
-  /** The name of the brokers' StatefulSet. Its pods are `<name>-0`, `<name>-1` and so on. */
+  /** The value of `names.brokers`. */
   readonly brokerSet: string;
   /** The name of the verification Job, without its hash suffix. */
   readonly verifyJob: string;

@@ -90,9 +90,10 @@ export async function verify(stack: string, options: VerifyOptions = {}): Promis
   const namespace = settings.namespace.name;
   const pod = await readJobPodSpec(access, namespace, settings.names.verifyJob);
   const expected = readHealthExpectations(pod);
+  const deployedBrokers = expected?.dataClaims.map((claim) => claim.replace(/^data-/, ""));
   // If the pods cannot be listed, the diagnosis reports that, and the Job still finds a broker that is down.
   const inspectServers = (): Promise<ServerPodChecks> =>
-    checkServerPods({ stack, access, settings, flags: options.flags }, expected?.dataClaims.length).catch(() => ({
+    checkServerPods({ stack, access, settings, flags: options.flags }, deployedBrokers).catch(() => ({
       failures: [],
       allBrokersDown: false,
     }));

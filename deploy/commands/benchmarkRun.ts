@@ -2,6 +2,7 @@
 
 import type { Settings } from "../../components/settings.ts";
 import { containerResources } from "../../components/shared/pod.ts";
+import { listBrokers } from "../../kafka/brokers/brokers.ts";
 import { formatBytes, parseQuantityBytes } from "../../kafka/values/units.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { replaceAgentCommand } from "../cluster/agentCommand.ts";
@@ -48,12 +49,17 @@ export function planBenchmarkJob(settings: Settings, flags: BenchmarkFlags): Ben
     throw new Error("The stack declares no topic whose settings the benchmark could have: name one by --like <topic>.");
   const codec: string | undefined = benchmark.compression ?? clients.producer["compression.type"];
 
-  const usableBytes = (parseQuantityBytes(kafka.storage.data) ?? 0) * MAX_DISK_SHARE * kafka.replicas;
+  // Kafka spreads a new topic without regard to the size of volumes, so the smallest volume is the limit.
+  const volumes = listBrokers(settings).map(({ pool }) => pool.storage.data);
+  const [smallest = ""] = volumes.toSorted((a, b) => (parseQuantityBytes(a) ?? 0) - (parseQuantityBytes(b) ?? 0));
+  const bytesPerBroker = (parseQuantityBytes(smallest) ?? 0) * MAX_DISK_SHARE;
+  const usableBytes = bytesPerBroker * volumes.length;
   const maxRecords = Math.max(1, Math.floor(usableBytes / (size * kafka.replicationFactor)));
   const wanted = Math.max(1, Math.round((rate * (flags.duration ?? benchmark.duration)) / 1_000));
   if (flags.records !== undefined && flags.records > maxRecords) {
+    const whose = new Set(volumes).size > 1 ? "the smallest broker's" : "each broker's";
     throw new Error(
-      `--records ${flags.records}: expected at most ${maxRecords}, which take a tenth of each broker's ${kafka.storage.data} (${formatBytes(usableBytes / kafka.replicas)}).`,
+      `--records ${flags.records}: expected at most ${maxRecords}, which take a tenth of ${whose} ${smallest} (${formatBytes(bytesPerBroker)}).`,
     );
   }
   const records = flags.records ?? Math.min(wanted, maxRecords);

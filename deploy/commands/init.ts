@@ -2,9 +2,11 @@
  * Implements `init`, which writes a first stack file. Outside a checkout, it also turns the folder into a Pulumi project
  * that runs the package, with GitHub workflows.
  */
+
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { parseDocument } from "yaml";
+import { countBrokers } from "../../kafka/brokers/ids.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import { buildSettingsLayers } from "../../stacks/settings/layers.ts";
 import { parseSettingsLayers } from "../../stacks/settings/parse.ts";
@@ -81,9 +83,9 @@ function formatStackFile({ stack, preset }: InitInput, environment: Environment)
   return `# yaml-language-server: $schema=${schema}\nconfig:\n${settings.map((line) => `  ${line}\n`).join("")}`;
 }
 
-function countBrokers(preset: string, environment: Environment): number {
+function countStarterBrokers(preset: string, environment: Environment): number {
   if (preset === "none" && environment === "dev") return STARTER_DEV_BROKERS;
-  return parseSettingsLayers(buildSettingsLayers({ preset, environment })).parsed.kafka.replicas;
+  return countBrokers(parseSettingsLayers(buildSettingsLayers({ preset, environment })).parsed);
 }
 
 function describeEnvironment(input: InitInput, brokers: number): string {
@@ -146,7 +148,7 @@ export function runInit(input: InitInput): void {
   // Only a new project gets workflows by default, so that workflows which the user has deleted do not come back.
   const wantsWorkflows = input.workflows ?? (!input.isReleasedForm && !existsSync("Pulumi.yaml"));
   const environment = environmentOf(input);
-  const brokers = countBrokers(preset, environment);
+  const brokers = countStarterBrokers(preset, environment);
   const existing = isCheckout ? undefined : inspectProjectFolder(process.cwd());
   const { project, stackFile, workflows } = createAllOrNothing((create) => ({
     project: existing ? writeProject(create, existing.usesEntryFile) : [],

@@ -12,6 +12,7 @@ import {
 import { sizeInBytes } from "../../components/rule.ts";
 import type { Settings } from "../../components/settings.ts";
 import { listVolumeSizes } from "../../components/shared/statefulSets.ts";
+import { hasPools } from "../../kafka/brokers/ids.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
 import { DAY_MS, formatBytes } from "../../kafka/values/units.ts";
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
@@ -41,9 +42,13 @@ export interface VolumeReplacementContext extends UserPrompts {
 }
 
 const RUNBOOK_HINT = "docs/runbooks/volumes.md has the steps by hand";
+const POOLS_REASON =
+  "the stack has kafka.pools; add a pool with the new storage and then empty the old pool, as docs/broker-pools.md describes";
 
 /** Returns the reasons against replacing the volumes that follow from the settings alone. */
-function findBlockers(applied: AppliedSettings, { kafka: { storage } }: Settings): string[] {
+function findBlockers(applied: AppliedSettings, settings: Settings): string[] {
+  if (hasPools(applied) || hasPools(settings)) return [POOLS_REASON];
+  const { storage } = settings.kafka;
   const { coordination, controllers, kafka } = applied;
   const areVoters = controllers.mode === "combined";
   const before = new Map(listVolumeSizes(kafka.storage));

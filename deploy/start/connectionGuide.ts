@@ -6,6 +6,7 @@ import { additionalClientConfigs } from "../../components/clients/additionalList
 import { type ExternalClientConfig, externalClientConfig } from "../../components/externalAccess/clientSettings.ts";
 import { SHARED_SERVICES } from "../../components/shared/services.ts";
 import { PLATFORM_CLIENT_CA } from "../../kafka/access/certificatePrincipals.ts";
+import { countBrokers, listBrokerIds } from "../../kafka/brokers/ids.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
@@ -15,7 +16,7 @@ import type { DeployedPlatform } from "../cluster/roundTrip.ts";
 import { localhostPortMappings } from "./localhost.ts";
 
 export function formatConnectionGuide(
-  { namespace, bootstrap, brokerSet, ui, uiPath = "", settings }: DeployedPlatform,
+  { namespace, bootstrap, ui, uiPath = "", settings }: DeployedPlatform,
   access: KubeconfigSource,
   { stack, topic = settings.topics.items[0]?.name ?? "events" }: { readonly stack: string; readonly topic?: string },
   isLocal: boolean,
@@ -24,7 +25,7 @@ export function formatConnectionGuide(
   const { kubeconfig, context } = access;
   const kubectl = `${context === undefined ? "kubectl" : `kubectl --context ${context}`} -n ${namespace}`;
   const tool = `  ${commandLine(`exec ${stack} ${target} --`)}`;
-  const ports = localhostPortMappings(settings.externalAccess, settings.kafka.replicas);
+  const ports = localhostPortMappings(settings);
   const lines = [
     `Kafka is up. Clients in the cluster connect to ${bootstrap}.`,
     "",
@@ -35,16 +36,16 @@ export function formatConnectionGuide(
     isLocal ? `  eval "$(${commandLine("local env")})"` : `  export KUBECONFIG=${kubeconfig}`,
     ...(ports.length > 0
       ? [
-          `To connect programs on this machine to ${ports.map(([port]) => `localhost:${port}`).join(",")}:`,
+          `To connect programs on this machine to ${ports.map(({ port }) => `localhost:${port}`).join(",")}:`,
           ...ports.map(
-            ([port, listener], ordinal) =>
-              `  ${kubectl} port-forward ${brokerSet}-${ordinal} ${port}:${listener}${ordinal < ports.length - 1 ? " &" : ""}`,
+            ({ pod, port }, index) =>
+              `  ${kubectl} port-forward ${pod} ${port}:${settings.externalAccess.port}${index < ports.length - 1 ? " &" : ""}`,
           ),
         ]
       : clientConfigLines(
           "external clients",
           "external",
-          externalClientConfig(settings.externalAccess, settings.kafka.replicas),
+          externalClientConfig(settings.externalAccess, listBrokerIds(settings)),
           settings,
         )),
     ...additionalClientConfigs(settings).flatMap((config) =>
@@ -96,7 +97,7 @@ function clientConfigLines(
 /** Warns that the number of Kafka nodes cannot be changed later, so that the user knows this before storing records. */
 function fixedSizeWarning(settings: DeployedPlatform["settings"]): string[] {
   if (!hasKraftVoters(settings) || hasDedicatedControllers(settings) || isDynamicQuorum(settings)) return [];
-  const { replicas } = settings.kafka;
+  const replicas = countBrokers(settings);
   return [
     `The stack has ${replicas === 1 ? "one combined node" : `${replicas} combined nodes`} (broker and controller) and cannot grow yet. To let a new stack grow, start it with:`,
     "  kafka-platform:controllers: { mode: dedicated, replicas: 3 }",

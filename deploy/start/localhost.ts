@@ -3,9 +3,11 @@
  * brokers advertise, which normally only pods can resolve. This listener advertises localhost, and `kubectl
  * port-forward` connects that to the broker.
  */
+
 import { isSeq } from "yaml";
 import { type ExternalAccessSettings, externalBrokerPort } from "../../components/externalAccess/listener.ts";
 import { getAtPath, isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
+import { type BrokerPodsView, listBrokerPods, poolBrokerIds } from "../../kafka/brokers/ids.ts";
 import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { buildSettingsLayers } from "../../stacks/settings/layers.ts";
 import { mergeSettingsLayers } from "../../stacks/settings/merge.ts";
@@ -15,8 +17,8 @@ const HOST = "localhost";
 const EXTERNAL_ACCESS_KEY = "kafka-platform:externalAccess";
 /** Kubernetes never assigns the first 86 node ports automatically. */
 const FIRST_PORT = 30_000;
-/** This is more than the number of brokers that a stack runs on one machine. */
-const PORTS_PER_STACK = 10;
+/** This is more than the number of brokers that a pool runs on one machine. */
+const PORTS_PER_POOL = 10;
 
 /**
  * Returns the `externalAccess` settings of the localhost listener.
@@ -41,7 +43,7 @@ export function addLocalhostListener(
   const settings = mergeSettingsLayers(buildSettingsLayers(stackFile));
   const externalAccess = stackFile["externalAccess"];
   const hasExternalAccess = isJsonObject(externalAccess) && Object.keys(externalAccess).length > 0;
-  const first = previous === "" ? findFreePort(others.map(readFirstPort)) : readFirstPort(previous);
+  const first = previous === "" ? findFreePort(text, others) : readFirstPort(previous);
   if (hasExternalAccess || getAtPath(settings, ["externalAccess", "enabled"]) === true || first === undefined)
     return text;
   const copy = parsePulumiYaml(text);
@@ -56,29 +58,45 @@ export function addLocalhostListener(
   return copy.toString();
 }
 
+const readConfig = (workingCopy: string): JsonObject =>
+  (parsePulumiYaml(workingCopy).toJS() as { readonly config?: JsonObject } | null)?.config ?? {};
+
 /** Returns the first port of a working copy's localhost listener, or undefined if it has no such listener. */
 function readFirstPort(workingCopy: string): number | undefined {
-  const config = (parsePulumiYaml(workingCopy).toJS() as { readonly config?: JsonObject } | null)?.config ?? {};
+  const config = readConfig(workingCopy);
   const port = getAtPath(config, [EXTERNAL_ACCESS_KEY, "nodePorts", "first"]);
   return getAtPath(config, [EXTERNAL_ACCESS_KEY, "hostTemplate"]) === HOST && typeof port === "number"
     ? port
     : undefined;
 }
 
-function findFreePort(taken: readonly (number | undefined)[]): number {
+/** Returns the broker ids for which a working copy needs ports. Its settings have not been validated yet. */
+function listReservedIds(workingCopy: string): number[] {
+  const config = readConfig(workingCopy);
+  const pools = getAtPath(config["kafka-platform:kafka"] ?? config["kafka"], ["pools"]);
+  const firstIds = Object.values(isJsonObject(pools) ? pools : {}).map((pool) => getAtPath(pool, ["firstId"]));
+  return [0, ...firstIds.filter((id) => typeof id === "number")].flatMap((firstId) =>
+    poolBrokerIds({ firstId, replicas: PORTS_PER_POOL }),
+  );
+}
+
+function findFreePort(workingCopy: string, others: readonly string[]): number {
+  const taken = others.flatMap((other) => {
+    const first = readFirstPort(other);
+    return first === undefined ? [] : listReservedIds(other).map((id) => first + id);
+  });
+  const ids = listReservedIds(workingCopy);
+  const isTaken = (first: number): boolean => ids.some((id) => taken.includes(first + id));
   let port = FIRST_PORT;
-  while (taken.includes(port)) port += PORTS_PER_STACK;
+  while (isTaken(port)) port += PORTS_PER_POOL;
   return port;
 }
 
-/**
- * Returns each broker's advertised localhost port and its listener port, by ordinal. The list is empty without the
- * localhost listener.
- */
+/** Returns each broker's pod and the localhost port that it advertises. The list is empty without the localhost listener. */
 export function localhostPortMappings(
-  access: ExternalAccessSettings,
-  brokers: number,
-): readonly (readonly [number, number])[] {
+  settings: BrokerPodsView & { readonly externalAccess: ExternalAccessSettings },
+): { readonly pod: string; readonly port: number }[] {
+  const { externalAccess: access } = settings;
   if (!access.enabled || access.hostTemplate !== HOST) return [];
-  return Array.from({ length: brokers }, (_, ordinal) => [externalBrokerPort(access, ordinal), access.port] as const);
+  return listBrokerPods(settings).map(({ id, pod }) => ({ pod, port: externalBrokerPort(access, id) }));
 }

@@ -1,4 +1,5 @@
 /** What all readers of `status` share. */
+
 import type { Settings } from "../../components/settings.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { describeError } from "../../kafka/client/retry.ts";
@@ -6,6 +7,7 @@ import { firstNodeId } from "../../kafka/quorum.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiServer/client.ts";
 import { defaultKubeconfigPath, type KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { podOfBrokerHost, podOfBrokerId } from "../cluster/brokerPods.ts";
 import { withBrokerClient } from "../cluster/direct/brokerClient.ts";
 import type { UnseenPart } from "./report.ts";
 
@@ -35,8 +37,11 @@ export interface StatusContext extends StatusTarget {
   readonly kubectl: (words: string) => string;
   /** Returns a command of this program, with the stack as the first argument. */
   readonly command: (name: string, words?: string) => string;
-  /** Returns the name of the pod of a broker or controller. */
-  readonly podOf: (nodeId: number) => string;
+  /**
+   * Returns the name of the pod of a broker or controller.
+   * @param host the host that a broker advertises, which is also right if its pool is missing from the stack file
+   */
+  readonly podOf: (nodeId: number, host?: string) => string;
 }
 
 export function createStatusContext(target: StatusTarget): StatusContext {
@@ -60,9 +65,9 @@ export function createStatusContext(target: StatusTarget): StatusContext {
     },
     kubectl: (words) => ["kubectl", ...kubectlFlags(access, flags), "-n", namespace, words].join(" "),
     command: (name, words) => commandLine([name, stack, words, flags].filter(Boolean).join(" ")),
-    podOf: (id) =>
+    podOf: (id, host = "") =>
       id < firstController
-        ? `${settings.names.brokers}-${id}`
+        ? (podOfBrokerHost(settings, host) ?? podOfBrokerId(settings, id))
         : `${settings.names.controllers}-${id - firstController}`,
   };
 }

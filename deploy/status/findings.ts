@@ -38,9 +38,12 @@ export function findProblems(facts: StatusFacts, { kubectl }: Commands): StatusF
   reportPartitions(partitions?.underMinIsr, "below min.insync.replicas, so writes with acks=all fail");
   if (partitions?.underReplicated.count !== partitions?.underMinIsr?.count)
     reportPartitions(partitions?.underReplicated, "under-replicated");
-  const full = nodes.filter(({ disk }) => disk?.level === "full").map(({ pod }) => pod);
-  if (full.length > 0)
-    report(`The disk of ${summarizeList(full)} is nearly full. Raise kafka.storage.data or lower the retention.`);
+  const full = nodes.filter(({ disk }) => disk?.level === "full");
+  for (const [pool, alike] of groupBy(full, (node) => node.pool)) {
+    const setting = `${pool === undefined ? "kafka" : `kafka.pools.${pool}`}.storage.data`;
+    const pods = summarizeList(alike.map(({ pod }) => pod));
+    report(`The disk of ${pods} is nearly full. Raise ${setting} or lower the retention.`);
+  }
   if (throttling?.producerBytesPerSecond)
     report(
       `The disk guard limits producers to ${formatBytes(throttling.producerBytesPerSecond)}/s until space is free.`,

@@ -67,7 +67,7 @@ function formatNodes({ nodes, checkedAt }: PlatformStatus, colors: Colors): stri
   const isFine = ({ ready, disk }: NodeStatus): boolean => ready && (disk?.level ?? "ok") === "ok";
   const groups = [
     ...groupBy(nodes, (node) =>
-      nodes.length > MAX_SINGLE_NODES && isFine(node) ? `${roleOf(node)}/${node.zone}` : node.pod,
+      nodes.length > MAX_SINGLE_NODES && isFine(node) ? `${roleOf(node)}/${node.pool}/${node.zone}` : node.pod,
     ).values(),
   ];
   const allColumns: readonly (readonly [
@@ -76,6 +76,8 @@ function formatNodes({ nodes, checkedAt }: PlatformStatus, colors: Colors): stri
   ])[] = [
     ["NODE", (group) => (group.length === 1 ? group[0]?.pod : `${group.length} pods`)],
     ["ROLE", ([node]) => node && roleOf(node)],
+    ["POOL", ([node]) => node?.pool],
+    ["ID", formatIds],
     ["ZONE", ([node]) => node?.zone],
     ["STATUS", ([node]) => node?.state],
     ["RESTARTS", (group) => sumOf(group, "restarts")],
@@ -97,6 +99,16 @@ function formatNodes({ nodes, checkedAt }: PlatformStatus, colors: Colors): stri
       return disk?.level === "low" ? colors.warning(row) : row;
     }),
   ];
+}
+
+/** Abbreviates consecutive ids, as in `10-12,14`. */
+function formatIds(nodes: readonly NodeStatus[]): string | undefined {
+  const ids = nodes.flatMap(({ id }) => id ?? []);
+  const lasts = ids.filter((id) => !ids.includes(id + 1));
+  const ranges = ids
+    .filter((id) => !ids.includes(id - 1))
+    .map((first, index) => (first === lasts[index] ? String(first) : `${first}-${lasts[index]}`));
+  return ranges.join() || undefined;
 }
 
 function sumOf(nodes: readonly NodeStatus[], key: "restarts" | "leaders" | "replicas"): number | undefined {

@@ -98,7 +98,7 @@ async function askBroker(
     return { totalBytes: usage.total, freeBytes: usage.free, level };
   };
   return {
-    disk: await readDisk().catch(skip(`the disk of ${podOf(broker.id)}`)),
+    disk: await readDisk().catch(skip(`the disk of ${podOf(broker.id, broker.host)}`)),
     replicationThrottle: rates.length > 0 ? Math.min(...rates) : undefined,
   };
 }

@@ -23,7 +23,7 @@ export async function readLag(
   const isHidden = (group: string): boolean => group === VERIFY_CONSUMER_GROUP || isExcluded(group);
   const lists = await Promise.all(
     metadata.brokers.map((broker) =>
-      fetchGroups(client, broker, isHidden).catch(skip(`the consumer groups of ${podOf(broker.nodeId)}`)),
+      fetchGroups(client, broker, isHidden).catch(skip(`the consumer groups of ${podOf(broker.nodeId, broker.host)}`)),
     ),
   );
   const listed = lists.flatMap((list) => list ?? []);

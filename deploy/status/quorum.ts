@@ -32,7 +32,7 @@ export async function readKraftQuorum(
     kind: "kraft",
     leader: quorum && quorum.leaderId >= 0 ? podOf(quorum.leaderId) : null,
     members: voters.map(({ replicaId }) => podOf(replicaId)),
-    behind: findLaggingVoterIds(voters, MAX_VOTER_LAG_MS).map(podOf),
+    behind: findLaggingVoterIds(voters, MAX_VOTER_LAG_MS).map((id) => podOf(id)),
   };
 }
 

@@ -30,6 +30,10 @@ export interface ContainerExit {
 export interface NodeStatus {
   readonly pod: string;
   readonly role: NodeRole;
+  /** A broker's id. It is set only in a stack with pools, where the pod's name does not show it. */
+  readonly id?: number | undefined;
+  /** A broker's key in `kafka.pools`. Brokers of the default pool have none. */
+  readonly pool?: string | undefined;
   /** Whether a broker also has the role of a controller. */
   readonly combined?: boolean | undefined;
   readonly ready: boolean;

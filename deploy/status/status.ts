@@ -1,7 +1,9 @@
 /** Collects the status of a stack from Kubernetes, Kafka and the Pulumi state at the same time. It changes nothing. */
+
 import type { V1Pod } from "@kubernetes/client-node";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import { brokerIdOfPod, podOfBrokerHost, poolOfPod } from "../cluster/brokerPods.ts";
 import { readCertificateCopies } from "../cluster/clientCertificates/copies.ts";
 import { describeCertificateCopies, findExpiringCompanyCas } from "../cluster/clientCertificates/findings.ts";
 import { BrokerUnreachableError, isAccessError } from "../cluster/direct/errors.ts";
@@ -71,7 +73,13 @@ export async function collectStatus(
     const isUnknown = state.reason instanceof StackNotFoundError;
     skip("multi-step changes")(isUnknown ? new Error(`The Pulumi backend has no stack "${stack}".`) : state.reason);
   }
-  const nodes = known.map((node) => (node.role === "broker" ? withBrokerView(node, kafka, context) : node));
+  const pools = known.map(({ role, pod }) => (role === "broker" ? poolOfPod(context.settings, pod) : undefined));
+  const nodes = known.map((node, index) => {
+    if (node.role !== "broker") return node;
+    const id = findBrokerId(node.pod, kafka, deployment, context);
+    const identified = pools.some(Boolean) ? { ...node, id, pool: pools[index] } : node;
+    return withBrokerView(identified, id, kafka, context);
+  });
   const facts: StatusFacts = {
     stack,
     namespace,
@@ -143,8 +151,24 @@ const sortNodes = (nodes: readonly NodeStatus[]): NodeStatus[] =>
 
 const isBrokerDown = (error: unknown): boolean => error instanceof BrokerUnreachableError && !isAccessError(error);
 
+/** The stack file comes last, because it may have been edited since the deployment. */
+function findBrokerId(
+  pod: string,
+  { metadata }: KafkaView,
+  deployment: Deployment | undefined,
+  { settings }: StatusContext,
+): number | undefined {
+  const alive = metadata?.brokers.find(({ host }) => podOfBrokerHost(settings, host) === pod);
+  return alive?.nodeId ?? (deployment && brokerIdOfPod(deployment.applied, pod)) ?? brokerIdOfPod(settings, pod);
+}
+
 /** Adds what Kafka knows about a broker. Kubernetes takes about 20 seconds to notice a broker that hangs. */
-function withBrokerView(node: NodeStatus, kafka: KafkaView, context: StatusContext): NodeStatus {
+function withBrokerView(
+  node: NodeStatus,
+  id: number | undefined,
+  kafka: KafkaView,
+  context: StatusContext,
+): NodeStatus {
   const { pod, ready, zone } = node;
   const { metadata, brokers } = kafka;
   const unready = (state: string, reason: StatusFinding) => ({
@@ -157,10 +181,10 @@ function withBrokerView(node: NodeStatus, kafka: KafkaView, context: StatusConte
     detail: "Kubernetes still reports the pod as ready. If your connection is slow, raise --timeout.",
   });
   if (!metadata) return ready && isBrokerDown(kafka.error) ? { ...node, ...hanging } : node;
-  const id = Number(/\d+$/.exec(pod)?.[0]);
   const registered = metadata.brokers.find(({ nodeId }) => nodeId === id);
-  const { error, disk } = brokers.get(id) ?? {};
-  const detailed = { ...node, zone: zone ?? registered?.rack ?? undefined, disk, ...countReplicas(metadata, id) };
+  const { error, disk } = (registered && brokers.get(registered.nodeId)) ?? {};
+  const counts = id === undefined ? {} : countReplicas(metadata, id);
+  const detailed = { ...node, zone: zone ?? registered?.rack ?? undefined, disk, ...counts };
   if (ready && !registered)
     return { ...detailed, ...unready("fenced", { message: "the controllers do not list the broker as alive" }) };
   if (error === undefined) return detailed;
@@ -188,14 +212,15 @@ function explainKafkaFailures(
 }
 
 function summarizeThrottling(
-  { producerRate, brokers }: KafkaView,
+  { producerRate, brokers, metadata }: KafkaView,
   { podOf }: StatusContext,
 ): ThrottlingStatus | undefined {
   if (producerRate === undefined) return undefined;
+  const hostOf = (id: number): string | undefined => metadata?.brokers.find(({ nodeId }) => nodeId === id)?.host;
   const replication = [...brokers]
     .sort(([a], [b]) => a - b)
     .flatMap(([id, { replicationThrottle: bytesPerSecond }]) =>
-      bytesPerSecond === undefined ? [] : [{ pod: podOf(id), bytesPerSecond }],
+      bytesPerSecond === undefined ? [] : [{ pod: podOf(id, hostOf(id)), bytesPerSecond }],
     );
   return { producerBytesPerSecond: producerRate, replication };
 }

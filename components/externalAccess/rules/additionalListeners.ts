@@ -1,5 +1,7 @@
 /** Rules for what additional listeners require of a stack, and for what two listeners must not share. */
+
 import { listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
+import { listBrokerIds, listBrokerPods } from "../../../kafka/brokers/ids.ts";
 import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
 import { ipVersion } from "../../../kafka/values/ipVersion.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
@@ -31,10 +33,10 @@ function unsupportedClusterFindings(settings: Settings): RuleFinding[] {
 }
 
 /** Returns the names of a listener's Services, each with the setting from which the name starts. */
-export const listListenerServices = (listener: ExternalListener, { names, kafka }: Settings) => [
-  { name: listenerServiceName(listener, names.bootstrap), setting: "names.bootstrap" },
-  ...Array.from({ length: kafka.replicas }, (_, ordinal) => ({
-    name: listenerServiceName(listener, `${names.brokers}-${ordinal}`),
+export const listListenerServices = (listener: ExternalListener, settings: Settings) => [
+  { name: listenerServiceName(listener, settings.names.bootstrap), setting: "names.bootstrap" },
+  ...listBrokerPods(settings).map(({ pod }) => ({
+    name: listenerServiceName(listener, pod),
     setting: "names.brokers",
   })),
 ];
@@ -59,10 +61,10 @@ function longNameFindings(listener: ExternalListener, settings: Settings): RuleF
   ];
 }
 
-function listHosts(listener: ExternalListener, replicas: number) {
-  const brokers = Array.from({ length: replicas }, (_, ordinal) => ({
+function listHosts(listener: ExternalListener, brokerIds: readonly number[]) {
+  const brokers = brokerIds.map((id) => ({
     key: "hostTemplate" as const,
-    host: externalBrokerHost(listener, ordinal),
+    host: externalBrokerHost(listener, id),
   }));
   const others = (["bootstrapHost", "sharedHost"] as const).map((key) => ({ key, host: listener[key] ?? "" }));
   // The rule `external-host-invalid` reports a value that is not a host at all.
@@ -72,7 +74,7 @@ function listHosts(listener: ExternalListener, replicas: number) {
 function sharedHostFindings(settings: Settings): RuleFinding[] {
   const repeats = findRepeatsAcrossListeners(
     settings,
-    (listener) => listHosts(listener, settings.kafka.replicas),
+    (listener) => listHosts(listener, listBrokerIds(settings)),
     ({ host }) => host.toLowerCase(),
   );
   return repeats.map(({ listener, earlier, item: { key, host } }) => ({

@@ -1,5 +1,6 @@
 /** Rules for the annotations of the external Services and routes. */
 
+import { listBrokerIds } from "../../../kafka/brokers/ids.ts";
 import { ALWAYS_WARNING, findDuplicateGroups, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
@@ -15,6 +16,7 @@ import {
   annotationIdentityKind,
   enablesProxyProtocol,
 } from "../providerAnnotations.ts";
+import { extraEntryFindings, missingEntryFindings } from "./brokerAnnotations.ts";
 import { findRepeatsAcrossListeners, firstPerPath, forEachExternalListener, setTextRemedy } from "./helpers.ts";
 import { correctPlaceholders, findForeignPlaceholder } from "./placeholders.ts";
 import { describeService, listServiceAnnotations, type ServiceAnnotation } from "./serviceAnnotations.ts";
@@ -53,7 +55,7 @@ const configuredText = (settings: Settings, { source, key }: ServiceAnnotation):
 function identifyingAnnotations(listener: ExternalListener, settings: Settings): ServiceAnnotation[] {
   // Node ports and a gateway have no load balancer per Service, and their hosts may all resolve to the same address.
   if (listener.type !== "loadBalancer") return [];
-  return listServiceAnnotations(listener, settings.kafka.replicas).filter(
+  return listServiceAnnotations(listener, listBrokerIds(settings)).filter(
     (annotation) =>
       annotationIdentityKind(annotation.key) !== undefined &&
       findForeignPlaceholder(configuredText(settings, annotation)) === undefined,
@@ -219,18 +221,7 @@ export const EXTERNAL_ANNOTATION_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary:
       "If brokers have individual annotations, every broker should have an entry, so that a new broker is not forgotten.",
-    check: forEachExternalListener((listener, { kafka: { replicas } }) =>
-      listener.brokerAnnotations.length > 0 && listener.brokerAnnotations.length < replicas
-        ? [
-            {
-              path: listenerSettingPath(listener, "brokerAnnotations"),
-              found: `${listener.brokerAnnotations.length} for ${replicas} brokers`,
-              expected: "an entry for each broker",
-              remedy: "add the missing entries, with {} for a broker that needs no annotations",
-            },
-          ]
-        : [],
-    ),
+    check: forEachExternalListener(missingEntryFindings),
   },
   {
     id: "external-broker-annotations-extra",
@@ -239,18 +230,7 @@ export const EXTERNAL_ANNOTATION_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary:
       "The annotations of individual brokers should not have more entries than there are brokers, because the extra entries have no effect.",
-    check: forEachExternalListener((listener, { kafka: { replicas } }) =>
-      listener.brokerAnnotations.length > replicas
-        ? [
-            {
-              path: listenerSettingPath(listener, "brokerAnnotations"),
-              found: `${listener.brokerAnnotations.length} for ${replicas} brokers`,
-              expected: "one entry for each broker",
-              remedy: `keep only the first ${replicas} once any other brokers are removed; the annotations of the bootstrap address belong in ${listenerSettingPath(listener, "bootstrapAnnotations")}`,
-            },
-          ]
-        : [],
-    ),
+    check: forEachExternalListener(extraEntryFindings),
   },
   {
     id: "external-dns-annotation-old",

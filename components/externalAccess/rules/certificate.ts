@@ -1,4 +1,5 @@
 /** Rules for a listener's own certificate. It needs TLS, one source, and hosts that a certificate can cover. */
+import { listBrokerIds } from "../../../kafka/brokers/ids.ts";
 import { ipVersion } from "../../../kafka/values/ipVersion.ts";
 import { ALWAYS_ERROR, type SettingsRule } from "../../rule.ts";
 import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
@@ -75,11 +76,11 @@ export const EXTERNAL_CERTIFICATE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary: "An external certificate must be for DNS names, and a wildcard must cover every broker.",
-    check: forEachExternalListener((listener, { kafka }) => {
+    check: forEachExternalListener((listener, settings) => {
       // An existing Secret may cover any host. Each broker checks that it covers its own.
       if (listener.certificate?.issuer === undefined) return [];
       const path = listenerSettingPath(listener, "certificate");
-      const address = allExternalHosts(listener, kafka.replicas).find((host) => ipVersion(host) !== 0);
+      const address = allExternalHosts(listener, listBrokerIds(settings)).find((host) => ipVersion(host) !== 0);
       if (address !== undefined) {
         const remedy = `give every external host a DNS name, or remove ${path} to use the nodes' certificate, which can contain IP addresses`;
         return [{ path, found: `set, with the address ${address} as a host`, expected: "DNS names", remedy }];

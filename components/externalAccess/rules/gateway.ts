@@ -2,7 +2,9 @@
  * Rules for access through a gateway, which routes by the host name in the TLS handshake and connects to brokers from
  * its own addresses.
  */
+
 import { isIP } from "node:net";
+import { listBrokerIds } from "../../../kafka/brokers/ids.ts";
 import { ALWAYS_ERROR, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
@@ -13,8 +15,9 @@ import { accessPath } from "./helpers.ts";
 const withGateway = (check: (settings: Settings) => RuleFinding[]) => (settings: Settings) =>
   usesGateway(settings.externalAccess) ? check(settings) : [];
 
-function hostProblems({ externalAccess, kafka }: Settings): RuleFinding[] {
-  const all = allExternalHosts(externalAccess, kafka.replicas).map((host) => host.toLowerCase());
+function hostProblems(settings: Settings): RuleFinding[] {
+  const { externalAccess } = settings;
+  const all = allExternalHosts(externalAccess, listBrokerIds(settings)).map((host) => host.toLowerCase());
   const examples = { hostTemplate: "b{id}.kafka", bootstrapHost: "bootstrap.kafka", sharedHost: "kafka" };
   return HOST_KEYS.flatMap((key) => {
     const host = externalAccess[key];

@@ -1,5 +1,6 @@
 /** Rules for the hosts that brokers advertise, and for the addresses of their load balancers. */
 
+import { hasPools } from "../../../kafka/brokers/ids.ts";
 import { ipVersion } from "../../../kafka/values/ipVersion.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
@@ -126,7 +127,7 @@ function invalidAddressFindings(listener: ExternalListener): RuleFinding[] {
   });
 }
 
-function missingHostFindings(listener: ExternalListener): RuleFinding[] {
+function missingHostFindings(listener: ExternalListener, settings: Settings): RuleFinding[] {
   // The start script fills in a broker's address only for `externalAccess`.
   const canAdvertiseAddresses = listener.name === undefined;
   if (listener.hostTemplate !== null || (canAdvertiseAddresses && listener.addresses.brokers.length > 0)) return [];
@@ -137,7 +138,7 @@ function missingHostFindings(listener: ExternalListener): RuleFinding[] {
       path,
       found: canAdvertiseAddresses ? "null" : "none",
       expected: "a host with {id} for the broker's id",
-      remedy: `set ${path}=kafka-{id}.<domain>${canAdvertiseAddresses ? orAddresses : ""}`,
+      remedy: `set ${path}=kafka-{id}.<domain>${canAdvertiseAddresses && !hasPools(settings) ? orAddresses : ""}`,
     },
   ];
 }

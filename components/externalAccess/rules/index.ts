@@ -1,6 +1,7 @@
 /** Rules for external access, which requires a distinct, reachable address for every broker. */
 
 import { isIP } from "node:net";
+import { countBrokers, hasPools, listBrokerIds } from "../../../kafka/brokers/ids.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
@@ -65,25 +66,28 @@ function sharedBootstrapAddressFindings(listener: ExternalListener): RuleFinding
   ];
 }
 
-function nodePortProblems({ externalAccess, kafka }: Settings): RuleFinding[] {
+function nodePortProblems(settings: Settings): RuleFinding[] {
+  const { externalAccess } = settings;
   const { type, nodePorts } = externalAccess;
   if (type !== "nodePort") return [];
   const { first, bootstrap } = nodePorts;
   const remedy = `set ${accessPath("nodePorts.first")}=${NODE_PORT_RANGE.first + 92}`;
   const expected = `one port per broker, from ${NODE_PORT_RANGE.first} to ${NODE_PORT_RANGE.last}`;
   if (first === null) return [{ path: accessPath("nodePorts.first"), found: "null", expected, remedy }];
-  const last = externalBrokerPort(externalAccess, kafka.replicas - 1);
+  const ports = listBrokerIds(settings).map((id) => externalBrokerPort(externalAccess, id));
+  const used = hasPools(settings)
+    ? `${ports.join(", ")} (${first} plus each broker's id)`
+    : `${first} to ${ports.at(-1)}`;
   const isOutOfRange = (port: number) => port < NODE_PORT_RANGE.first || port > NODE_PORT_RANGE.last;
-  const range: RuleFinding[] =
-    isOutOfRange(first) || isOutOfRange(last)
-      ? [{ path: accessPath("nodePorts.first"), found: `${first} to ${last}`, expected, remedy }]
-      : [];
-  if (bootstrap === null || (!isOutOfRange(bootstrap) && (bootstrap < first || bootstrap > last))) return range;
+  const range: RuleFinding[] = ports.some(isOutOfRange)
+    ? [{ path: accessPath("nodePorts.first"), found: used, expected, remedy }]
+    : [];
+  if (bootstrap === null || (!isOutOfRange(bootstrap) && !ports.includes(bootstrap))) return range;
   return [
     ...range,
     {
       path: accessPath("nodePorts.bootstrap"),
-      found: `${bootstrap}, with brokers at ${first} to ${last}`,
+      found: `${bootstrap}, with brokers at ${used}`,
       expected: `a port from ${NODE_PORT_RANGE.first} to ${NODE_PORT_RANGE.last} that no broker uses`,
       remedy: "choose another port, or remove it to let Kubernetes choose",
     },
@@ -105,7 +109,10 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary: "Load balancer addresses must be set for all brokers or for none.",
-    check: forEachExternalListener((listener, { kafka: { replicas } }) => {
+    check: forEachExternalListener((listener, settings) => {
+      // The rule `pool-unsupported` reports the addresses of brokers in a stack with pools.
+      if (hasPools(settings)) return [];
+      const replicas = countBrokers(settings);
       const { addresses, type } = listener;
       const found = addresses.brokers.length;
       const different = new Set(addresses.brokers).size;

@@ -1,6 +1,7 @@
 /** Rules for settings that the type of external access in use does not read, and for defaults that rarely suit it. */
 
 import { listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
+import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule, type SettingsRuleContext } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
@@ -131,7 +132,7 @@ export const EXTERNAL_TYPE_RULES: readonly SettingsRule[] = [
       return [
         {
           path,
-          found: `none, which means ${kafka.replicas + 1} load balancers in addition to the gateway's routes`,
+          found: `none, which means ${countBrokers({ kafka }) + 1} load balancers in addition to the gateway's routes`,
           expected: "gateway, or loadBalancer while clients move to the gateway",
           remedy: hasLoadBalancers
             ? `set ${path}=loadBalancer, and change it to gateway once DNS points to the gateway`

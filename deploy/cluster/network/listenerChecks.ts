@@ -57,7 +57,7 @@ function judgeCertificates(served: readonly ServedCertificate[], listener: TlsLi
 
 function findProblem(served: ServedCertificate, { hostsOf, secret }: TlsListener): string | undefined {
   if ("error" in served) return getErrorMessage(served.error);
-  const { certificate, ordinal } = served;
+  const { certificate, pod } = served;
   const remedy =
     secret === undefined
       ? "Run `up` if the stack file has changed, and check that `kubectl get certificates` shows each as ready"
@@ -65,6 +65,6 @@ function findProblem(served: ServedCertificate, { hostsOf, secret }: TlsListener
   const expiry = new Date(certificate.validTo);
   if (expiry.getTime() <= Date.now()) return `the certificate expired at ${expiry.toISOString()}. ${remedy}`;
   const covers = (host: string) => (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host));
-  const missing = hostsOf(ordinal).filter((host) => covers(host) === undefined);
+  const missing = hostsOf(pod).filter((host) => covers(host) === undefined);
   return missing.length === 0 ? undefined : `the certificate does not cover ${missing.join(", ")}. ${remedy}`;
 }

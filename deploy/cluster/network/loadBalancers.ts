@@ -2,6 +2,7 @@
  * Finds load balancers without an address. Pulumi does not wait for them, because its wait fails the deployment on a
  * cluster that never reports addresses.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import type { CoreV1Api, CoreV1Event, V1Service } from "@kubernetes/client-node";
 import { type ExternalListener, listExternalListeners } from "../../../components/externalAccess/externalListeners.ts";
@@ -12,6 +13,7 @@ import {
 } from "../../../components/externalAccess/loadBalancerStatus.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
+import { listBrokerPods } from "../../../kafka/brokers/ids.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { ignoreStatus } from "../../../stacks/apiServer/retry.ts";
 
@@ -86,7 +88,7 @@ export async function readLoadBalancerStatus(
 ): Promise<LoadBalancerStatus | undefined> {
   const list = await core.listNamespacedService({ namespace }).catch(ignoreStatus(403));
   if (!list) return undefined;
-  const pods = Array.from({ length: kafka.replicas }, (_, ordinal) => `${names.brokers}-${ordinal}`);
+  const pods = listBrokerPods({ names, kafka }).map(({ pod }) => pod);
   const own = new Set([names.bootstrap, ...pods].map((name) => listenerServiceName(listener, name)));
   const services = list.items.filter(
     ({ metadata, spec }) => spec?.type === "LoadBalancer" && own.has(metadata?.name ?? ""),

@@ -2,6 +2,7 @@
  * Reads the certificates that brokers present on a listener, with a TLS handshake through a port-forward. This needs
  * neither the Secret that contains the key, nor a network policy that admits the platform to the listener.
  */
+
 import type { X509Certificate } from "node:crypto";
 import { once } from "node:events";
 import { connect } from "node:tls";
@@ -11,6 +12,7 @@ import { externalBrokerHost } from "../../../components/externalAccess/listener.
 import type { Settings } from "../../../components/settings.ts";
 import { additionalListenerPortName, listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
 import { listenerPortName, podHostname } from "../../../kafka/listeners.ts";
+import { brokerIdOfPod } from "../brokerPods.ts";
 import { isPodReadyOrDone } from "../cluster.ts";
 import { openPortForward, type PodPort } from "../direct/portForward.ts";
 
@@ -20,11 +22,11 @@ export interface TlsListener {
   readonly portName: string;
   /** The existing Secret that the certificate comes from, if the platform does not request the certificate itself. */
   readonly secret: string | undefined;
-  /** Returns the hosts under which clients reach the broker with this ordinal. */
-  readonly hostsOf: (ordinal: number) => string[];
+  /** Returns the hosts under which clients reach the broker in this pod. */
+  readonly hostsOf: (pod: string) => string[];
 }
 
-export type ServedCertificate = { readonly pod: string; readonly ordinal: number } & (
+export type ServedCertificate = { readonly pod: string } & (
   | { readonly certificate: X509Certificate }
   | { readonly error: unknown }
 );
@@ -40,10 +42,11 @@ export function listTlsListeners(settings: Settings): TlsListener[] {
           ? listenerPortName({ purpose: "EXTERNAL", used: true })
           : additionalListenerPortName(listener.name),
       secret: listener.certificate?.secret,
-      hostsOf: (ordinal) =>
-        [externalBrokerHost(listener, ordinal), listener.bootstrapHost, listener.sharedHost].filter(
-          (host) => host !== null,
-        ),
+      hostsOf: (pod) => {
+        const id = brokerIdOfPod(settings, pod);
+        const own = id === undefined ? null : externalBrokerHost(listener, id);
+        return [own, listener.bootstrapHost, listener.sharedHost].filter((host) => host !== null);
+      },
     }),
   );
   const internal = listAdditionalListeners(listeners)
@@ -53,7 +56,7 @@ export function listTlsListeners(settings: Settings): TlsListener[] {
         name,
         portName: additionalListenerPortName(name),
         secret: certificate?.secret,
-        hostsOf: (ordinal) => [podHostname(`${names.brokers}-${ordinal}`, names.headless, namespace)],
+        hostsOf: (pod) => [podHostname(pod, names.headless, namespace)],
       }),
     );
   return [...external, ...internal].filter(({ name, secret }) => name !== undefined || secret !== undefined);
@@ -72,10 +75,9 @@ export function readServedCertificates(
     const port = ports.find(({ name }) => name === portName)?.containerPort;
     if (port === undefined || metadata?.deletionTimestamp) return [];
     const pod = metadata?.name ?? "";
-    const broker = { pod, ordinal: Number(/\d+$/.exec(pod)?.[0]) };
     return readPeerCertificate(kubeconfig, { namespace, pod, port }, timeoutMs).then(
-      (certificate): ServedCertificate => ({ ...broker, certificate }),
-      (error: unknown): ServedCertificate => ({ ...broker, error }),
+      (certificate): ServedCertificate => ({ pod, certificate }),
+      (error: unknown): ServedCertificate => ({ pod, error }),
     );
   });
   return Promise.all(reads);
