@@ -46,13 +46,9 @@ export function externalBrokerPort(access: ExternalAccessSettings, id: number): 
 }
 
 /** Returns the comma-separated external `host:port` addresses of the brokers. */
-export function externalBrokerAddresses(
-  access: ExternalAccessSettings,
-  brokers: BrokerIdsOrCount,
-  nodeIdBase = 0,
-): string {
+export function externalBrokerAddresses(access: ExternalAccessSettings, brokers: BrokerIdsOrCount): string {
   return toBrokerIds(brokers)
-    .map((id) => `${externalBrokerHost(access, nodeIdBase + id)}:${externalBrokerPort(access, id)}`)
+    .map((id) => `${externalBrokerHost(access, id)}:${externalBrokerPort(access, id)}`)
     .join(",");
 }
 

@@ -74,16 +74,7 @@ interface ServiceTarget {
   readonly whenReadyOnly: boolean;
 }
 
-type ArgsByOrdinal = Omit<ExternalServiceArgs, "brokers"> & {
-  readonly pods: readonly string[];
-  readonly nodeIdBase: number;
-};
-
-export function externalAccessObjects(
-  access: ExternalAccessConfig,
-  args: ExternalServiceArgs | ArgsByOrdinal,
-): PlatformObject[] {
-  const brokers = "brokers" in args ? args.brokers : args.pods.map((pod, id) => ({ id, pod }));
+export function externalAccessObjects(access: ExternalAccessConfig, args: ExternalServiceArgs): PlatformObject[] {
   const { gateway } = access;
   const idPrefix = access.name === undefined ? "external" : `external-${access.name}`;
   const bootstrap: ServiceTarget = {
@@ -98,7 +89,7 @@ export function externalAccessObjects(
   };
   const targets: ServiceTarget[] = [
     bootstrap,
-    ...brokers.map(({ id, pod }) => {
+    ...args.brokers.map(({ id, pod }) => {
       const host = externalBrokerHost(access, id);
       return {
         suffix: `${idPrefix}-broker-${id}`,

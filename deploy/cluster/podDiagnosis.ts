@@ -3,10 +3,12 @@
  * dead. The Kubernetes provider waits silently for their Job or StatefulSet, because it forwards only pod warnings and
  * errors, and treats these states as neither.
  */
+
 import type { V1ContainerStatus } from "@kubernetes/client-node";
 import { SETTINGS_SECTION_BY_APP } from "../../components/rollout/job/preflight/containerState.ts";
 import { IMAGE_CHECK_LABEL, platformPodSelector } from "../../components/shared/labels.ts";
 import { SHARED_SERVICES } from "../../components/shared/services.ts";
+import { POOL_LABEL } from "../../kafka/brokers/ids.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { findRemediesForError } from "../engine/remedies.ts";
@@ -91,7 +93,9 @@ export function describeUnscheduledPod(pod: Pod): string[] {
   // Only the first sentence is kept, because the rest is about claims and preemption.
   const [why = ""] = scheduled.message.split(/(?<=\.)\s/);
   const app = pod.metadata?.labels?.["app"] ?? "";
-  const section = app === SHARED_SERVICES.ksqldb.app ? "ksqldb" : SETTINGS_SECTION_BY_APP[app];
+  const pool = pod.metadata?.labels?.[POOL_LABEL];
+  const ofApp = app === SHARED_SERVICES.ksqldb.app ? "ksqldb" : SETTINGS_SECTION_BY_APP[app];
+  const section = pool === undefined ? ofApp : `kafka.pools.${pool}`;
   return [[`No node for pod ${qualifiedName(pod)}: ${why}`, ...findRemediesForError(why, section)].join(" ")];
 }
 

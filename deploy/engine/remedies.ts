@@ -106,6 +106,12 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
       "they restart, so during a first deployment you must delete them while it waits.",
   ],
   [
+    // If some nodes fail for another reason, the selector has matched them, and that reason is the cause.
+    /available: (?=.*node affinity\/selector)(?:\d+ node\(s\) (?:didn't match Pod's node affinity\/selector|had untolerated taint(?:\(s\)| \{[^}]*\}))(?:, )?)+\./,
+    "No Kubernetes node that the pod tolerates has the labels that it selects. Compare `kubectl get nodes --show-labels` with the node " +
+      "selector and tolerations in scheduling. For a broker in a pool, also check the pool's zone, nodeSelector and tolerations.",
+  ],
+  [
     // The scheduler appends "(missing required label)" for nodes without a zone, which the next remedy covers.
     /didn't match pod topology spread constraints(?! \(missing)/,
     "Every zone with room already has the maximum number of these pods. Add a Kubernetes node in another zone. If the cluster has fewer " +
@@ -130,7 +136,7 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
     /OOMKilled/,
     "The container needed more than its memory limit. For a broker, raise kafka.resources.limits.memory or lower kafka.heap, and deploy again. " +
-      "Controllers and ZooKeeper have the same settings under controllers and zookeeper.",
+      "Controllers and ZooKeeper have the same settings under controllers and zookeeper, and a pool of brokers can have its own in kafka.pools.",
   ],
   [
     /apply conflict|field conflict/,

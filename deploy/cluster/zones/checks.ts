@@ -2,12 +2,14 @@
  * The zone checks of `deploy verify`. They warn and never fail, because a cluster that would not survive the loss of a
  * zone is still healthy.
  */
+
 import type { Settings } from "../../../components/settings.ts";
 import type { UntimedCheckResult } from "../../../components/verify/job/results.ts";
 import type { BrokerZones, ReplicaZoneOutcome, TopicSample } from "../../../components/verify/zoneReport.ts";
 import { majoritySize } from "../../../kafka/quorum.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
+import { podOfBrokerId } from "../brokerPods.ts";
 import { brokerZonesOf, type PlacedNodeSet, type PlacedPod, type PodZones } from "./podZones.ts";
 
 const TOPICS_TITLE = "topics survive the loss of a zone";
@@ -44,7 +46,8 @@ export function checkZones(
   const overview = allZones.length > 0 ? describeSets(sets, allZones) : [describeUnknownZones(unreadable, racks)];
   if (!isExpectedToSurvive) return overview;
   // While dedicated controllers take over from combined nodes, the brokers have already left the quorum.
-  const quorums = sets.length > 1 ? sets.slice(1) : sets.filter(({ votes }) => votes);
+  const dedicated = sets.filter(({ pool }) => pool === undefined);
+  const quorums = dedicated.length > 0 ? dedicated : sets.filter(({ votes }) => votes);
   return [
     ...overview,
     ...quorums.flatMap((set) => checkQuorum(allZones.length === 0 && set.app === "kafka" ? byRack(set, racks) : set)),
@@ -57,13 +60,14 @@ export function checkZones(
 function describeSets(sets: readonly PlacedNodeSet[], allZones: readonly string[]): UntimedCheckResult[] {
   if (allZones.length === 1 && sets.every(({ pods }) => pods.every(({ zone }) => zone !== undefined)))
     return [result("zones", "zones", "ok", `all pods are in ${allZones.join()}`)];
-  return sets.map(({ name, section, pods }) => {
+  const used = sets.filter(({ replicas, pods }) => replicas + pods.length > 0);
+  return used.map(({ name, path, pods }) => {
     const byZone = groupBy(pods, ({ zone }) => zone);
     const groups = [...zonesOf(pods), undefined].flatMap((zone) => {
       const inZone = byZone.get(zone);
       return inZone ? [`${zone ?? "no zone"} (${formatNames(inZone)})`] : [];
     });
-    return result(`zones ${section}`, `zones of ${name}`, "ok", groups.join(", ") || "it has no pods");
+    return result(`zones ${path}`, `zones of ${name}`, "ok", groups.join(", ") || "it has no pods");
   });
 }
 
@@ -75,7 +79,7 @@ function describeUnknownZones(unreadable: string | undefined, racks: BrokerZones
   return unreadable === undefined && names.length === 0 ? { ...skipped, isInapplicable: true } : skipped;
 }
 
-/** Returns the brokers with their racks in place of the unknown zones. */
+/** Returns combined nodes, whose ids are their ordinals, with their racks in place of the unknown zones. */
 function byRack(set: PlacedNodeSet, racks: BrokerZones): PlacedNodeSet {
   const pods = Array.from({ length: set.replicas }, (_, ordinal) => ({
     name: `${set.name}-${ordinal}`,
@@ -135,20 +139,16 @@ function checkTopics(outcome: ReplicaZoneOutcome | undefined): UntimedCheckResul
 const formatTopics = ({ count, examples }: TopicSample): string =>
   `${pluralize(count, "topic")} (${count > examples.length ? "such as " : ""}${examples.join(", ")})`;
 
-function checkRacks(
-  { names, rackAwareness }: Settings,
-  nodeZones: BrokerZones,
-  racks: BrokerZones,
-): UntimedCheckResult[] {
+function checkRacks(settings: Settings, nodeZones: BrokerZones, racks: BrokerZones): UntimedCheckResult[] {
   const compared = Object.entries(racks).filter(([id]) => id in nodeZones);
   if (compared.length === 0) return [];
   const title = "racks match the zones of the nodes";
   const wrong = compared
     .filter(([id, rack]) => nodeZones[id] !== rack)
-    .map(([id, rack]) => `${names.brokers}-${id} has rack ${rack} in zone ${nodeZones[id]}`);
+    .map(([id, rack]) => `${podOfBrokerId(settings, Number(id))} has rack ${rack} in zone ${nodeZones[id]}`);
   if (wrong.length === 0) return [result("racks", title, "ok", `${compared.length}/${compared.length}`)];
   const cause =
-    rackAwareness.zones.length > 0
+    settings.rackAwareness.zones.length > 0
       ? "rackAwareness.zones assigns racks, but does not place pods"
       : "A broker reads its zone when its pod starts";
   return [

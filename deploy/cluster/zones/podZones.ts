@@ -1,10 +1,12 @@
 /** Reads the zone of each broker, controller and ZooKeeper member from the labels of its Kubernetes node. */
+
 import type { CoreV1Api, V1Pod } from "@kubernetes/client-node";
 import type { Settings } from "../../../components/settings.ts";
 import { ZONE_LABEL } from "../../../components/shared/pod.ts";
 import { listStatefulNodeSets, type StatefulNodeSet } from "../../../components/statefulNodes.ts";
 import type { BrokerZones } from "../../../components/verify/zoneReport.ts";
 import { describeApiError, ignoreStatus } from "../../../stacks/apiServer/retry.ts";
+import { ordinalOfPod, statefulSetOfPod } from "../brokerPods.ts";
 import { listPodsByApp } from "../cluster.ts";
 
 export interface PlacedPod {
@@ -33,14 +35,15 @@ export async function readPodZones(core: CoreV1Api, settings: Settings): Promise
     unreadable,
   });
   try {
-    const lists = await Promise.all(sets.map(({ app }) => listPodsByApp(core, settings.namespace.name, app)));
-    const nodeZones = await readNodeZones(core, lists.flat());
+    const apps = [...new Set(sets.map(({ app }) => app))];
+    const pods = (await Promise.all(apps.map((app) => listPodsByApp(core, settings.namespace.name, app)))).flat();
+    const nodeZones = await readNodeZones(core, pods);
     // Kubernetes 1.35 copies the node's label to each pod that it schedules.
     const zoneOf = ({ metadata, spec }: V1Pod): string | undefined =>
       nodeZones ? nodeZones.get(spec?.nodeName ?? "") : metadata?.labels?.[ZONE_LABEL];
-    if (!nodeZones && lists.flat().some((pod) => pod.spec?.nodeName !== undefined && zoneOf(pod) === undefined))
+    if (!nodeZones && pods.some((pod) => pod.spec?.nodeName !== undefined && zoneOf(pod) === undefined))
       return withoutZones("this account may not get nodes");
-    return { sets: sets.map((set, index) => ({ ...set, pods: placePods(set, lists[index] ?? [], zoneOf) })) };
+    return { sets: sets.map((set) => ({ ...set, pods: placePods(set, pods, zoneOf) })) };
   } catch (error) {
     return withoutZones(describeApiError(error));
   }
@@ -66,13 +69,16 @@ function placePods(
   return pods
     .flatMap((pod) => {
       const name = pod.metadata?.name ?? "";
-      const [, owner, ordinal] = /^(.+)-(\d+)$/.exec(name) ?? [];
-      return owner === set.name ? [{ name, ordinal: Number(ordinal), zone: zoneOf(pod) }] : [];
+      return statefulSetOfPod(name) === set.name ? [{ name, ordinal: ordinalOfPod(name), zone: zoneOf(pod) }] : [];
     })
     .sort((left, right) => left.ordinal - right.ordinal);
 }
 
-/** Returns the known zones of the brokers. A broker's id is its ordinal. */
-export function brokerZonesOf({ sets: [brokers] }: PodZones): BrokerZones {
-  return Object.fromEntries((brokers?.pods ?? []).flatMap(({ ordinal, zone }) => (zone ? [[ordinal, zone]] : [])));
+/** Returns the known zones of the brokers of all pools, by id. */
+export function brokerZonesOf({ sets }: PodZones): BrokerZones {
+  return Object.fromEntries(
+    sets.flatMap(({ pool, pods }) =>
+      pods.flatMap(({ ordinal, zone }) => (pool && zone ? [[pool.firstId + ordinal, zone] as const] : [])),
+    ),
+  );
 }

@@ -97,6 +97,14 @@ describe("the certificates that listeners present", function () {
     assert.match(await verify(), /^FAIL .*certificate: kafka-1: the certificate does not cover b1\.corp\.test\./);
   });
 
+  it("must cover the host of a broker's id, which differs from its ordinal in a pool", async () => {
+    api.objects["pods"] = [brokerPod("kafka-a-1", "tcp-x-office")];
+    Object.assign(api.objects["pods"][0]?.metadata?.labels ?? {}, { app: "kafka" });
+    await present(["b1.corp.test", "kafka.corp.test"], undefined, ["kafka-a-1"]);
+    const kafka = { replicas: 0, pools: { a: { firstId: 10, replicas: 2 } } };
+    assert.match(await verify({ ...OFFICE, kafka }), /^FAIL .*: kafka-a-1: .* does not cover b11\.corp\.test\./);
+  });
+
   it("can be read from a listener that requires a client certificate", async () => {
     const server = { ...serverCertificate(ca, "broker", ["*.corp.test"]), ca: ca.cert };
     await listen(createServer({ ...server, requestCert: true, rejectUnauthorized: true }), ["kafka-0", "kafka-1"]);

@@ -261,6 +261,17 @@ describe("deploy: verify", () => {
       );
     });
 
+    it("checks the pools that run, even if the stack file lacks them, and starts the Job while one has a ready broker", async () => {
+      brokers([CRASHED, CRASHED, CRASHED]);
+      const pool = { metadata: { name: "kafka-a" }, spec: { replicas: 2 } };
+      api.objects.set("statefulsets", [...(api.objects.get("statefulsets") ?? []), pool]);
+      const metadata = { name: "kafka-a-0", namespace: "kafka", labels: { app: "kafka" } };
+      api.others.push({ metadata, spec: { nodeName: "b" }, status: READY });
+      const { text } = await run();
+      assert.match(text, /^FAIL {2}kafka-a-1 is not ready: the pod does not exist\. .* statefulset kafka-a$/m);
+      assert.equal(api.jobs.length, 2);
+    });
+
     it("starts no Job if no broker is ready", async () => {
       brokers([CRASHED, CRASHED, CRASHED]);
       const { shown, text } = await run();

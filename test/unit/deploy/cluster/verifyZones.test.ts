@@ -32,9 +32,9 @@ describe("deploy: the zones in verify", () => {
   });
 
   /** Adds a ready pod for each letter of `zones`. The pod of a `-` has no Kubernetes node. */
-  function place(app: string, zones: string, copiesLabel = false): void {
+  function place(app: string, zones: string, copiesLabel = false, statefulSet = app): void {
     for (const [ordinal, zone] of zones.split("").entries()) {
-      const name = `${app}-${ordinal}`;
+      const name = `${statefulSet}-${ordinal}`;
       api.nodes.set(`node-${zone}`, { metadata: { labels: { [ZONE_LABEL]: zone } } });
       api.others.push({
         metadata: { name, namespace: "kafka", labels: { app, ...(copiesLabel ? { [ZONE_LABEL]: zone } : {}) } },
@@ -72,6 +72,25 @@ describe("deploy: the zones in verify", () => {
     ]);
     const input = JSON.parse(api.jobs.at(-1)?.spec.template.spec.containers[0]?.command[1] ?? "") as VerifyInput;
     assert.deepEqual(input, { spec: "spec.json", brokerZones: { 0: "a", 1: "b", 2: "c" } });
+  });
+
+  it("shows each pool that has brokers, and identifies its brokers by id", async () => {
+    place("kafka", "aa", false, "kafka-a");
+    place("kafka", "b", false, "kafka-b");
+    place("kafka-controller", "cab");
+    const pools = { a: { firstId: 10, replicas: 2 }, b: { firstId: 30, replicas: 1 } };
+    const racks = { 10: "a", 11: "c", 30: "b" };
+    const lines = (await run({ ...DEDICATED, kafka: { replicas: 0, pools } }, { ...SPREAD, racks })).split("\n");
+    assert.deepEqual(lines.slice(0, 5), [
+      "ok    zones of kafka-a: a (kafka-a-0, kafka-a-1)",
+      "ok    zones of kafka-b: b (kafka-b-0)",
+      "ok    zones of kafka-controller: a (kafka-controller-1), b (kafka-controller-2), c (kafka-controller-0)",
+      "ok    quorum survives the loss of a zone: at least 2 of 3 voters remain",
+      "ok    topics survive the loss of a zone: 7/7",
+    ]);
+    assert.match(lines[5] ?? "", /^warn {2}racks .*: kafka-a-1 has rack c in zone a\. /);
+    const input = JSON.parse(api.jobs.at(-1)?.spec.template.spec.containers[0]?.command[1] ?? "") as VerifyInput;
+    assert.deepEqual(input.brokerZones, { 10: "a", 11: "a", 30: "b" });
   });
 
   it("warns of the quorum, topics and racks without failing", async () => {

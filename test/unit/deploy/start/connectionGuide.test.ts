@@ -52,6 +52,15 @@ describe("what npm start says at its end", () => {
     assert.match(said, / port-forward kafka-0 30000:9094 &\n.* port-forward kafka-1 30001:9094$/m);
   });
 
+  it("forwards the port of each broker's id to its pod in a stack with pools", () => {
+    const said = guide(false, {
+      controllers: { mode: "dedicated" },
+      kafka: { replicas: 3, pools: { a: { firstId: 10, replicas: 2 } } },
+      externalAccess: { enabled: true, type: "nodePort", hostTemplate: "localhost", nodePorts: { first: 30_000 } },
+    });
+    assert.match(said, / kafka-2 30002:9094 &\n.* kafka-a-0 30010:9094 &\n.* kafka-a-1 30011:9094$/m);
+  });
+
   it("gives clients outside their address and settings", () => {
     const access = { enabled: true, hostTemplate: "b{id}.main.corp.test", sharedHost: "kafka.corp.test" };
     const said = guide(false, { security: { mode: "scram-tls" }, externalAccess: access });

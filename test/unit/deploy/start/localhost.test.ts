@@ -24,6 +24,14 @@ describe("deploy: a way for programs on this machine", () => {
     );
   });
 
+  it("keeps the ports of pools apart from those of other stacks", () => {
+    const source = `${SOURCE}  kafka-platform:kafka: { pools: { a: { firstId: 10, replicas: 2 } } }\n`;
+    const add = (text: string, ...others: string[]) => addLocalhostListener(text, {}, "", others);
+    assert.match(add(SOURCE, add(source)), /first: 30020/);
+    // The ports from 30000 are free for the default pool, but those from 30010 are taken.
+    assert.match(add(source, add(SOURCE, first)), /first: 30020/);
+  });
+
   it("comes to a stack file that says nothing, or nothing of it", () => {
     for (const source of ["", "config: {}\n", "config:\n  externalAccess: {}\n"]) {
       assert.deepEqual(Object.keys(read(addLocalhostListener(source, {}, "", []))).sort(), [
