@@ -2,11 +2,13 @@
  * The checks of `deploy verify` that query the API server. They run in the CLI, because the verification pod has no
  * ServiceAccount token.
  */
+
 import type { CoreV1Api } from "@kubernetes/client-node";
 import type { ExternalListener } from "../../components/externalAccess/externalListeners.ts";
 import { nextClaimExpansionStep, type VolumeClaim } from "../../components/rollout/job/volumes/claims.ts";
-import type { HealthCheckExpectations } from "../../components/verify/health.ts";
+import { type HealthCheckExpectations, listExpectedClaims } from "../../components/verify/health.ts";
 import type { VerifyCheckResult } from "../../components/verify/job/results.ts";
+import { groupBy } from "../../kafka/values/lists.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { describeApiError, ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import {
@@ -102,21 +104,25 @@ async function checkServicesExist(
 async function checkClaimSizes(
   core: CoreV1Api,
   namespace: string,
-  { dataClaims, dataSize }: HealthCheckExpectations,
+  expectations: HealthCheckExpectations,
 ): Promise<CheckOutcome> {
   const list = await core.listNamespacedPersistentVolumeClaim({ namespace }).catch(ignoreStatus(403));
   if (!list) return skipForbidden("persistentvolumeclaims");
   const claims = new Map(
     list.items.map(({ metadata, spec, status }) => [metadata?.name, { spec, status } as VolumeClaim]),
   );
-  const patch = JSON.stringify({ spec: { resources: { requests: { storage: dataSize } } } });
-  const problems = dataClaims.flatMap((name) => {
-    const step = nextClaimExpansionStep({ name, size: dataSize }, claims.get(name));
+  const expected = listExpectedClaims(expectations);
+  const problems = expected.flatMap(({ name, size, setting }) => {
+    const step = nextClaimExpansionStep({ name, size }, claims.get(name));
     if (step.kind === "done") return [];
     if (step.kind === "wait") return [`${name}: ${step.why}`];
+    const patch = JSON.stringify({ spec: { resources: { requests: { storage: size } } } });
     const remedy = `kubectl -n ${namespace} patch pvc ${name} -p '${patch}'`;
-    return [`${name}: found ${step.from}, expected ${dataSize} (kafka.storage.data). Expand it with: ${remedy}`];
+    return [`${name}: found ${step.from}, expected ${size} (${setting}). Expand it with: ${remedy}`];
   });
   if (problems.length > 0) return { state: "FAIL", detail: problems.join("; ") };
-  return { state: "ok", detail: `${pluralize(dataClaims.length, "claim")} of at least ${dataSize}` };
+  const counts = [...groupBy(expected, ({ size }) => size)].map(
+    ([size, alike]) => `${pluralize(alike.length, "claim")} of at least ${size}`,
+  );
+  return { state: "ok", detail: counts.join(", ") };
 }

@@ -1,8 +1,10 @@
 /** `verify` of a stack, against an API server on loopback. */
+
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Settings } from "../../../../components/settings.ts";
 import { listWorkloads } from "../../../../components/shared/objects.ts";
 import { NO_COLORS } from "../../../../deploy/cli/colors.ts";
 import { formatVerification } from "../../../../deploy/cluster/verification/format.ts";
@@ -13,14 +15,16 @@ import { loadTestSettings } from "../../../support/settings/load.ts";
 
 const SERVICES = ["kafka-headless", "kafka-0", "kafka-1", "kafka-2"];
 
-/** The command of the Job that a deployment runs. */
-const { settings } = loadTestSettings({ preset: "none", kafka: { storage: { data: "500Gi" } } });
-const job = listWorkloads(componentSpecsForSettings(settings), "Job").find(({ name }) =>
-  name.startsWith("kafka-verify-"),
-);
-const COMMAND = (job?.template.spec.containers[0] as { command?: string[] } | undefined)?.command ?? [];
+/** Returns the command of the Job that a deployment runs. */
+function commandFor(settings: Settings): string[] {
+  const job = listWorkloads(componentSpecsForSettings(settings), "Job").find(({ name }) =>
+    name.startsWith("kafka-verify-"),
+  );
+  return (job?.template.spec.containers[0] as { command?: string[] } | undefined)?.command ?? [];
+}
+const COMMAND = commandFor(loadTestSettings({ preset: "none", kafka: { storage: { data: "500Gi" } } }).settings);
 
-const claim = (broker: number, requested: string, capacity = requested) => ({
+const claim = (broker: number | string, requested: string, capacity = requested) => ({
   metadata: { name: `data-kafka-${broker}` },
   spec: { resources: { requests: { storage: requested } } },
   status: { phase: "Bound", capacity: { storage: capacity } },
@@ -190,6 +194,21 @@ describe("deploy: verify", () => {
     api.pod = () => ({ phase: "Failed" });
     const { healthy, shown } = await run();
     assert.deepEqual([healthy, shown[3]], [false, "FAIL  verification Job: failed: out of memory"]);
+  });
+
+  it("expects the claims of each pool to have that pool's size", async () => {
+    const pools = { a: { firstId: 10, replicas: 1, storage: { data: "1Ti" } } };
+    const kafka = { replicas: 3, storage: { data: "500Gi" }, pools };
+    deployed(commandFor(loadTestSettings({ preset: "none", controllers: { mode: "dedicated" }, kafka }).settings));
+    const withPoolClaim = (size: string) => {
+      api.objects.set("persistentvolumeclaims", [...[0, 1, 2].map((id) => claim(id, "500Gi")), claim("a-0", size)]);
+      return run();
+    };
+    assert.match((await withPoolClaim("1Ti")).text, /: 3 claims of at least 500Gi, 1 claim of at least 1Ti/);
+    assert.match(
+      (await withPoolClaim("500Gi")).text,
+      /size: data-kafka-a-0: found 500Gi, expected 1Ti \(kafka\.pools\.a\.storage\.data\)\. .*"storage":"1Ti"/,
+    );
   });
 
   describe("with a broker down", () => {

@@ -24,7 +24,8 @@ const settingsWith = (kafka: NonNullable<SettingsInput["kafka"]>): Settings =>
 
 const POOLS = { a: { firstId: 10, replicas: 2 }, b: { firstId: 30, replicas: 1 } };
 const DEPLOYED = settingsWith({ replicas: 1, pools: POOLS });
-const brokerPod = (name: string): V1Pod => Object.assign(kafkaPod(name), { metadata: { name, labels: labelsOf("kafka") } });
+const brokerPod = (name: string): V1Pod =>
+  Object.assign(kafkaPod(name), { metadata: { name, labels: labelsOf("kafka") } });
 const messages = ({ problems }: PlatformStatus): string[] => problems.map(({ message }) => message);
 
 describe("status with pools", () => {
