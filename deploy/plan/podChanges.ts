@@ -4,7 +4,7 @@
  * new code of the agent.
  */
 import { pluralize } from "../../kafka/values/messageText.ts";
-import { poolLabel } from "../../stacks/state/podSetLabels.ts";
+import { poolLabel } from "../../stacks/state/pools/podSetLabels.ts";
 import type { OperationResult, Step, StepPods } from "../engine/results.ts";
 import { poolOfStep } from "./dataLoss.ts";
 import { changedResources, formatObjectLabel } from "./objectChanges.ts";

@@ -12,8 +12,8 @@ import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import { isSharedByNodes } from "../settings/schemaKeys.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, readAppliedValue } from "./appliedSettings.ts";
-import { defaultPoolSize, findBrokerChanges } from "./brokerChanges.ts";
 import { withDeploymentHistory } from "./history.ts";
+import { defaultPoolSize, findBrokerChanges } from "./pools/brokerChanges.ts";
 import type { PreviousUpdate, RolloutRecord } from "./read.ts";
 import { formatPodSetLines } from "./restartPlan.ts";
 

@@ -9,7 +9,7 @@ import {
   toAppliedSettings,
 } from "./appliedSettings.ts";
 import { interruptedDeploymentSettings } from "./history.ts";
-import { findPodSet, type LabelledPodSet } from "./podSetLabels.ts";
+import { findPodSet, type LabelledPodSet } from "./pools/podSetLabels.ts";
 import { type PlatformLocation, type PreviousUpdate, resourceNamePrefix, type StackState } from "./read.ts";
 import { findRestartCauses, podTemplateDigest } from "./restartCauses.ts";
 import { type PodSetChange, planPodChanges } from "./restartPlan.ts";

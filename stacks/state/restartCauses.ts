@@ -2,7 +2,7 @@
 
 import { parseSettingPath } from "../../components/shared/settings/path.ts";
 import { type AppliedSettingsByPath, formatSettingChange, toAppliedSettings } from "./appliedSettings.ts";
-import { findPodSet } from "./podSetLabels.ts";
+import { findPodSet } from "./pools/podSetLabels.ts";
 
 const SECTIONS_WITHOUT_PODS: readonly string[] = ["topics", "users", "allowUnsafe"];
 

@@ -16,7 +16,7 @@ import {
   formatSettingChange,
   toAppliedSettings,
 } from "./appliedSettings.ts";
-import { type LabelledPodSet, labelPodSets } from "./podSetLabels.ts";
+import { type LabelledPodSet, labelPodSets } from "./pools/podSetLabels.ts";
 import type { PodTemplateDigests } from "./read.ts";
 import { findRestartCauses } from "./restartCauses.ts";
 

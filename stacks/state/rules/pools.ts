@@ -6,7 +6,7 @@ import type { RuleFinding } from "../../../components/shared/settings/problem.ts
 import { hasPools, listPoolRanges, type PoolRange } from "../../../kafka/brokers/ids.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { type AppliedSettings, flattenAppliedSettings } from "../appliedSettings.ts";
-import { labelPodSets } from "../podSetLabels.ts";
+import { labelPodSets } from "../pools/podSetLabels.ts";
 import { findRestartCauses, podTemplateDigest } from "../restartCauses.ts";
 import { listShrinkingPools, pairPools } from "./poolPairs.ts";
 import {
@@ -148,7 +148,11 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
     check: (previous, next) =>
       notAloneFindings(previous, next, () => describeGrowth(previous, next) ?? describeRestarts(previous, next)),
     // Restarts are allowed, because undoing a deployment that added brokers and broke others needs both at once.
-    checkInterrupted: (begun, next) => notAloneFindings(begun, next, () => describeGrowth(begun, next)),
+    checkInterrupted: (begun, next) =>
+      notAloneFindings(begun, next, () => describeGrowth(begun, next)).map((finding) => ({
+        ...finding,
+        remedy: `${finding.remedy}; if these brokers cannot start, lower it first, and add the other brokers afterwards`,
+      })),
   },
   {
     ...CHANGE_RULE_DEFAULTS,

@@ -1,13 +1,13 @@
 /** What the rollout record and the rules know about broker pools, after finished and interrupted deployments. */
 import assert from "node:assert/strict";
-import type { SettingsInput } from "../../../../components/schema.ts";
-import { SettingsError, type SettingsProblem } from "../../../../components/shared/settings/problem.ts";
-import { flattenAppliedSettings, settingsDigest } from "../../../../stacks/state/appliedSettings.ts";
-import { createRolloutRecord, unfinishedNodeSettings } from "../../../../stacks/state/interrupted.ts";
-import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
-import { enforceChangeRules } from "../../../../stacks/state/rules/check.ts";
-import { uncheckedSettings } from "../../../support/settings/changes.ts";
-import { poolA, withPools } from "../../../support/settings/poolChanges.ts";
+import type { SettingsInput } from "../../../../../components/schema.ts";
+import { SettingsError, type SettingsProblem } from "../../../../../components/shared/settings/problem.ts";
+import { flattenAppliedSettings, settingsDigest } from "../../../../../stacks/state/appliedSettings.ts";
+import { createRolloutRecord, unfinishedNodeSettings } from "../../../../../stacks/state/interrupted.ts";
+import type { PreviousUpdate } from "../../../../../stacks/state/read.ts";
+import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
+import { uncheckedSettings } from "../../../../support/settings/changes.ts";
+import { poolA, withPools } from "../../../../support/settings/poolChanges.ts";
 
 /** @throws SettingsError if the rules refuse the deployment */
 function interrupt(previous: PreviousUpdate, input: SettingsInput): PreviousUpdate {
@@ -105,6 +105,17 @@ describe("the rules for pools after an interrupted deployment", () => {
       refusals(draining, poolA(0)).map(({ rule, path }) => `${rule} ${path}`),
       ["pool-shrinks-alone kafka.pools.a.replicas"],
     );
+  });
+
+  it("let another pool replace a pool that never started, in two deployments", () => {
+    const stuck = interrupt(deploy({}, {}), poolA(2, { storage: { class: "typo" } }));
+    const a = { firstId: 10, replicas: 0, storage: { class: "typo" } };
+    const b = { firstId: 30, replicas: 2 };
+    assert.match(
+      refusals(stuck, withPools({ a, b }))[0]?.remedy ?? "",
+      /if these brokers cannot start, lower it first/,
+    );
+    assert.deepEqual(refusals(deploy(stuck, withPools({ a })), withPools({ b })), []);
   });
 
   it("allow a return to the applied settings, even if that removes a broker and restarts others", () => {

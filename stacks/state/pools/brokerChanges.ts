@@ -2,16 +2,16 @@
  * Works out which brokers a deployment adds and removes, for its rollout record. A stack with pools records lists of
  * brokers. A stack without pools records numbers, because other values would run its Jobs again.
  */
-import { type BrokerPod, hasPools, listBrokerPods } from "../../kafka/brokers/ids.ts";
-import { listBrokerSets } from "../../kafka/brokers/pools.ts";
+import { type BrokerPod, hasPools, listBrokerPods } from "../../../kafka/brokers/ids.ts";
+import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
 import {
   type AppliedSettings,
   type AppliedSettingsByPath,
   readAppliedValue,
   restoreAppliedSettings,
   toAppliedSettings,
-} from "./appliedSettings.ts";
-import type { RolloutRecord } from "./read.ts";
+} from "../appliedSettings.ts";
+import type { RolloutRecord } from "../read.ts";
 
 type BrokerChanges = Pick<RolloutRecord, "formerBrokers" | "joinedFrom" | "leavingBrokers" | "joiningBrokers">;
 

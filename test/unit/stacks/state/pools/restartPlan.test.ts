@@ -1,12 +1,12 @@
 import assert from "node:assert/strict";
-import type { SettingsInput } from "../../../../components/schema.ts";
-import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
-import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
-import { planPodChangesWithHistory } from "../../../../stacks/state/interruptedPods.ts";
-import { findDataAndAccessLosses } from "../../../../stacks/state/notices.ts";
-import { formatRestartPlan, planPodChanges } from "../../../../stacks/state/restartPlan.ts";
-import { uncheckedSettings } from "../../../support/settings/changes.ts";
-import { poolA, withPools } from "../../../support/settings/poolChanges.ts";
+import type { SettingsInput } from "../../../../../components/schema.ts";
+import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
+import { createRolloutRecord } from "../../../../../stacks/state/interrupted.ts";
+import { planPodChangesWithHistory } from "../../../../../stacks/state/interruptedPods.ts";
+import { findDataAndAccessLosses } from "../../../../../stacks/state/notices.ts";
+import { formatRestartPlan, planPodChanges } from "../../../../../stacks/state/restartPlan.ts";
+import { uncheckedSettings } from "../../../../support/settings/changes.ts";
+import { poolA, withPools } from "../../../../support/settings/poolChanges.ts";
 
 const plan = (from: SettingsInput, to: SettingsInput): string[] =>
   formatRestartPlan(planPodChanges(flattenAppliedSettings(uncheckedSettings(from)), uncheckedSettings(to)));

@@ -1,8 +1,8 @@
 /** Gives each pod set the label by which the restart plan refers to it. A role is not enough, because pools share one. */
 
-import { describePodSets, type PodSet } from "../../components/podSets.ts";
-import { listBrokerSets } from "../../kafka/brokers/pools.ts";
-import type { AppliedSettings } from "./appliedSettings.ts";
+import { describePodSets, type PodSet } from "../../../components/podSets.ts";
+import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
+import type { AppliedSettings } from "../appliedSettings.ts";
 
 export interface LabelledPodSet extends PodSet {
   /** `pool <name>` for an entry of `kafka.pools`, and the role for every other set. */
