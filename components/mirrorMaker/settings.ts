@@ -1,6 +1,7 @@
 /** The settings schema for replication to and from other clusters. */
 
 import * as z from "zod";
+import type { BrokerIdsView } from "../../kafka/brokers/ids.ts";
 import { CONNECTOR_STATES } from "../connect/config/connector.ts";
 import { CONNECT_SASL_MECHANISMS } from "../connect/config/workers.ts";
 import type { BaseSettings } from "../shared/componentContext.ts";
@@ -108,7 +109,8 @@ export type MirrorMakerSettings = SectionSettings<typeof mirrorMakerSettings>;
 export type RemoteClusterSettings = MirrorMakerSettings["clusters"][string];
 
 export interface MirrorMakerSettingsView extends BaseSettings {
-  readonly kafka: BaseSettings["kafka"] & { readonly config: Readonly<Record<string, string>> };
+  readonly kafka: BaseSettings["kafka"] &
+    BrokerIdsView["kafka"] & { readonly config: Readonly<Record<string, string>> };
   readonly externalAccess: BaseSettings["externalAccess"] & {
     readonly bootstrapHost?: string | null;
     readonly sharedHost?: string | null;

@@ -15,7 +15,7 @@ import { type RuleFinding, SettingsError, type SettingsProblem } from "../../com
 import { NO_TEAM_DECLARATIONS } from "../../components/teams/resolve.ts";
 import { buildSettingsLayers, isUserWrittenLayer, type SettingOverrides } from "./layers.ts";
 import { layerNamesByPath, mergeSettingsLayers, type SettingsLayer } from "./merge.ts";
-import { type ParsedLayers, parseSettingsLayers } from "./parse.ts";
+import { hasRejectedPool, type ParsedLayers, parseSettingsLayers } from "./parse.ts";
 import { resolveSettings } from "./resolve.ts";
 import { downgradeExistingErrors } from "./rules/existingErrors.ts";
 import { checkSettingsRules, type SettingsRule, type SettingsRuleContext, withParseSummary } from "./rules/index.ts";
@@ -46,6 +46,15 @@ export interface LoadedSettings {
   readonly provenance: ReadonlyMap<string, string>;
 }
 
+/** These rules would mislead if the schema has rejected a pool, because they would not count its brokers. */
+const RULES_THAT_NEED_ALL_POOLS = new Set([
+  "replication-factor-over-brokers",
+  "prod-under-three-brokers",
+  "pool-zones-too-few",
+  "pool-zones-uneven",
+  "restart-first-unknown",
+]);
+
 /**
  * Merges, parses, resolves and checks the settings of a stack.
  * @param stackFile plain data that has not been validated yet
@@ -70,6 +79,7 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
   const isConsequence = ({ rule, path, found }: SettingsProblem): boolean =>
     // A refused topic has already been reported, so don't also report references to it as unknown.
     (/unknown/.test(rule) && refused.has(found.replace(/^"|"$/g, ""))) ||
+    (RULES_THAT_NEED_ALL_POOLS.has(rule) && hasRejectedPool(problems, tree)) ||
     // A certificate may lack its source only because the schema rejected that source.
     (rule === "listener-certificate-source" &&
       problems.some((problem) => problem.severity === "error" && problem.path.startsWith(`${path}.`)));

@@ -11,6 +11,7 @@ import {
   type JsonObject,
   listLeafValues,
   omitAtPath,
+  parseSettingPath,
   type SettingPathSegment,
   withValueAtPath,
 } from "../../components/shared/settings/path.ts";
@@ -49,7 +50,10 @@ export function parseSettingsLayers(layers: readonly SettingsLayer[]): ParsedLay
         const value = getAtPath(tree, path);
         const problem = schemaIssueToProblem(issue, path, tree);
         // Don't report a value again if it is missing only because an earlier round removed it.
-        if (value !== undefined || !problems.some((reported) => reported.path === problem.path)) problems.push(problem);
+        const isRepeated = value === undefined && problems.some((reported) => reported.path === problem.path);
+        // The stack may be left without brokers only because an earlier round removed its pools.
+        const lostItsPools = problem.path === "kafka.replicas" && value === 0 && hasRejectedPool(problems, tree);
+        if (!isRepeated && !lostItsPools) problems.push(problem);
         const { index, keys } = findDefiningLayer(attempt, path);
         const source = JSON.stringify([index, keys]);
         const mayGuess = keys.length === path.length && !guessedEarlier.has(source);
@@ -62,6 +66,15 @@ export function parseSettingsLayers(layers: readonly SettingsLayer[]): ParsedLay
     }
   }
 }
+
+/** Whether the schema has rejected a pool as a whole, so that its brokers are missing from `settings`. */
+export const hasRejectedPool = (problems: readonly SettingsProblem[], settings: JsonObject): boolean =>
+  problems.some(({ severity, path }) => {
+    const pool = parseSettingPath(path).slice(0, 3);
+    return (
+      severity === "error" && pool[0] === "kafka" && pool[1] === "pools" && getAtPath(settings, pool) === undefined
+    );
+  });
 
 /**
  * Removes and reports scalars that appear where a mapping belongs. Otherwise a mapping from a higher layer would

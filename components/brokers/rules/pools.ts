@@ -63,7 +63,7 @@ function idFindings(settings: Settings): RuleFinding[] {
     const firstId = findFreeFirstId(pool.replicas, [...pools.toSpliced(index, 1), ...suggested]);
     if (firstId !== undefined) suggested.push({ firstId, replicas: pool.replicas });
     const path = `${pool.path}.firstId`;
-    const addPool = "keep its ids and size, and add another pool for more brokers";
+    const addPool = "restore its size and add another pool";
     return [
       {
         path,

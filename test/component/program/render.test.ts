@@ -272,6 +272,16 @@ spec:
       assert.doesNotMatch(readFileSync(join(path, "configmap-other-kafka-config.yaml"), "utf8"), /is a placeholder/);
     });
 
+    it("refuses a stack with pools, and writes nothing", async () => {
+      const parent = folder();
+      const sets = ["controllers.mode=dedicated", "kafka.pools.a.firstId=10", "kafka.pools.a.replicas=1"];
+      const flags = sets.flatMap((set) => ["--set", set]);
+      const { status, stderr } = await command("--stack", "dev", ...flags, "--out", join(parent, "out"));
+      assert.notEqual(status, 0);
+      assert.match(stderr, /pool-unsupported.*every pool at the same time/s);
+      assert.deepEqual(readdirSync(parent), []);
+    });
+
     it("suggests the settings that a first deployment would choose, until the stack has them", async () => {
       const render = async (...sets: string[]) =>
         (await command("--stack", "dev", ...sets.flatMap((set) => ["--set", set]), "--out", join(folder(), "out")))
