@@ -119,7 +119,7 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
     wait: 300_000,
     grace: 20_000,
     ...coordinationInput(cluster),
-    ...(nodes && { nodes: nodes.planned }),
+    ...(nodes && { nodes: { ...nodes.planned, restartTogether: cluster.kafka.restartTogether } }),
   };
   return [
     ...(nodes?.before ?? []),

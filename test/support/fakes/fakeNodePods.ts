@@ -60,6 +60,14 @@ const STATES = {
 export type FakePod = `${Revision} ${keyof typeof STATES}`;
 export type FakeStatefulSets = Partial<Record<PlannedStatefulSet["role"], readonly FakePod[]>>;
 
+export interface FakePool {
+  readonly name: string;
+  readonly firstId: number;
+  readonly pods: readonly FakePod[];
+  /** The revision that the StatefulSet has now. Defaults to that of its last pod. */
+  readonly applied?: Revision;
+}
+
 export interface FakeNodePods {
   readonly api: ApiServerClient;
   readonly planned: PlannedStatefulSet[];
@@ -76,11 +84,24 @@ export interface FakeNodePods {
   rejection: string | undefined;
 }
 
-/** Each StatefulSet is named after its role. */
-export function fakeNodePods(sets: FakeStatefulSets): FakeNodePods {
+/**
+ * Each StatefulSet is named after its role, and that of a pool `brokers-<name>`.
+ * @param pools the pools, which are updated after the other StatefulSets
+ */
+export function fakeNodePods(sets: FakeStatefulSets, pools: readonly FakePool[] = []): FakeNodePods {
   const roles = (["zookeeper", "controllers", "brokers"] as const).filter((role) => sets[role] !== undefined);
+  const all = [
+    ...roles.map((role) => ({ name: role, role, pods: sets[role] ?? [], pool: undefined, applied: undefined })),
+    ...pools.map(({ name, firstId, pods: own, applied = own.at(-1)?.split(" ")[0] as Revision | undefined }) => ({
+      name: `brokers-${name}`,
+      role: "brokers" as const,
+      pods: own,
+      pool: { name, firstId },
+      applied,
+    })),
+  ];
   const pods = new Map<string, FakePod>(
-    roles.flatMap((role) => (sets[role] ?? []).map((pod, index) => [`${role}-${index}`, pod] as const)),
+    all.flatMap((set) => set.pods.map((pod, index) => [`${set.name}-${index}`, pod] as const)),
   );
 
   function podOf(name: string): object | undefined {
@@ -107,9 +128,10 @@ export function fakeNodePods(sets: FakeStatefulSets): FakeNodePods {
       return { spec: { replicas: fake.scaled.at(-1) ?? 0, template: { metadata } }, status: { conditions } };
     }
     if (plural === "statefulsets") {
-      const replicas = sets[name as PlannedStatefulSet["role"]]?.length;
-      const status = { observedGeneration: 1, updateRevision: fake.applied };
-      return { metadata: { generation: 1 }, spec: { replicas, template: REVISIONS[fake.applied] }, status };
+      const set = all.find((one) => one.name === name);
+      const [replicas, applied] = [set?.pods.length, set?.applied ?? fake.applied];
+      const status = { observedGeneration: 1, updateRevision: applied };
+      return { metadata: { generation: 1 }, spec: { replicas, template: REVISIONS[applied] }, status };
     }
     if (name !== "") return podOf(name);
     const status = fake.scaled.at(-1) === 1 ? fake.checkStatus() : undefined;
@@ -134,10 +156,11 @@ export function fakeNodePods(sets: FakeStatefulSets): FakeNodePods {
         return Promise.resolve({ code: found ? 200 : 404, body: found ?? {} } as ApiServerResponse<T>);
       },
     },
-    planned: roles.map((role) => ({
-      name: role,
+    planned: all.map(({ name, role, pool, pods: { length } }) => ({
+      name,
       role,
-      replicas: sets[role]?.length ?? 0,
+      pool,
+      replicas: length,
       votes: role !== "brokers" || roles.length === 1,
       template: podTemplateFingerprint(REVISIONS.good),
       metadataKeys: { labels: [], annotations: [] },

@@ -10,6 +10,8 @@ export interface KubernetesPreflightPlan {
   /** The StatefulSets, in the order in which the deployment updates them. */
   readonly sets: readonly PlannedStatefulSet[];
   readonly imageCheck: ImageCheckSpec;
+  /** The value of `kafka.restartTogether`. */
+  readonly restartTogether?: boolean | undefined;
 }
 
 export interface KubernetesNodeChecks {
@@ -26,7 +28,7 @@ const API_WAIT_MS = 10_000;
  */
 export function createNodeChecks(
   api: ApiServerClient,
-  { sets, imageCheck }: KubernetesPreflightPlan,
+  { sets, imageCheck, restartTogether }: KubernetesPreflightPlan,
   out: Reporter,
   wait: number = API_WAIT_MS,
 ): KubernetesNodeChecks {
@@ -56,6 +58,6 @@ export function createNodeChecks(
         return [];
       });
     },
-    repairPlan: async () => planPodRepair((await observe()) ?? []),
+    repairPlan: async () => planPodRepair((await observe()) ?? [], restartTogether),
   };
 }

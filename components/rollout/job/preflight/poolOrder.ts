@@ -21,18 +21,22 @@ const stopsRunningBroker = (pool: ObservedStatefulSet): boolean =>
 
 /**
  * @param sets the StatefulSets, in the order in which the deployment updates them
+ * @param restartTogether the value of `kafka.restartTogether`
  * @returns undefined if the stack has no pools
  */
-export function checkPoolRestartOrder(sets: readonly ObservedStatefulSet[]): PoolRestartOrder | undefined {
+export function checkPoolRestartOrder(
+  sets: readonly ObservedStatefulSet[],
+  restartTogether: boolean,
+): PoolRestartOrder | undefined {
   const pools = sets.filter(({ role }) => role === "brokers");
   if (pools.length < 2) return undefined;
-  const conflicts = pools.map((pool) => findConflict(pool, pools));
+  const conflicts = pools.map((pool) => findConflict(pool, pools, restartTogether));
   return {
     lastBrokerIds: pools
-      .filter(({ replicas }, index) => replicas > 0 && conflicts[index] === undefined)
+      .filter(({ replicas, pods }, index) => replicas > 0 && pods.length >= replicas && conflicts[index] === undefined)
       .map(({ pool, replicas }) => (pool?.firstId ?? 0) + replicas - 1),
     conflicts: conflicts.filter((conflict) => conflict !== undefined),
-    overlaps: pools.flatMap((pool) => findOverlap(pool, pools) ?? []),
+    overlaps: restartTogether ? [] : pools.flatMap((pool) => findOverlap(pool, pools) ?? []),
   };
 }
 
@@ -49,17 +53,29 @@ function findConcurrentPool(
   return others.find(stopsRunningBroker);
 }
 
-function findConflict(pool: ObservedStatefulSet, pools: readonly ObservedStatefulSet[]): string | undefined {
+function findConflict(
+  pool: ObservedStatefulSet,
+  pools: readonly ObservedStatefulSet[],
+  restartTogether: boolean,
+): string | undefined {
   const down = unreadyPods(pool);
   if (down.length === 0) return undefined;
   const unchanged = down.filter(({ outdated }) => !outdated);
+  if (restartTogether && unchanged.length === 0) {
+    // A pool with a pod that is down begins with that pod, but a healthy pool begins with a running broker.
+    const healthy = pools.find((other) => unreadyPods(other).length === 0 && stopsRunningBroker(other));
+    return (
+      healthy &&
+      `kafka.restartTogether would restart StatefulSet ${healthy.name} while ${formatPodNames(down)} is down; change only the settings of the pools that are down`
+    );
+  }
   const other = findConcurrentPool(pool, pools, unchanged.length === 0);
   if (other === undefined) return undefined;
   if (unchanged.length > 0)
     return `the deployment does not change ${formatPodNames(unchanged)}, and would restart StatefulSet ${other.name} while that is down`;
   const found = `the deployment would restart StatefulSet ${other.name} before it replaces ${formatPodNames(down)}, which is down`;
   // With the opposite order, the pods of the other pool would be the problem.
-  if (unreadyPods(other).length > 0) return `${found}; repair one pool at a time, with the settings of that pool`;
+  if (unreadyPods(other).length > 0) return `${found}; to repair both pools at once, set kafka.restartTogether=true`;
   const remedy = pool.pool === undefined ? "remove kafka.restartFirst" : `set kafka.restartFirst=${pool.pool.name}`;
   return `${found}; to replace it first, ${remedy}`;
 }

@@ -45,9 +45,12 @@ function podsToReplace(set: ObservedStatefulSet, sets: readonly ObservedStateful
   return unreadyPods(set).filter((pod) => pod.outdated && (isBroken(pod) || waitsForVoters));
 }
 
-/** @param sets the StatefulSets, in the order in which the deployment updates them */
-export function planPodRepair(sets: readonly ObservedStatefulSet[]): PodRepairPlan {
-  const poolOrder = checkPoolRestartOrder(sets);
+/**
+ * @param sets the StatefulSets, in the order in which the deployment updates them
+ * @param restartTogether the value of `kafka.restartTogether`
+ */
+export function planPodRepair(sets: readonly ObservedStatefulSet[], restartTogether = false): PodRepairPlan {
+  const poolOrder = checkPoolRestartOrder(sets, restartTogether);
   const obstacles = [
     ...sets.flatMap((set, index) => findObstacles(set, sets.slice(index + 1))),
     ...(poolOrder?.conflicts ?? []),

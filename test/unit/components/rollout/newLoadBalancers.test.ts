@@ -6,6 +6,7 @@ import {
 } from "../../../../components/rollout/job/settle/loadBalancers.ts";
 import { runPostRolloutTasks } from "../../../../components/rollout/job/settle/settle.ts";
 import type { ApiServerClient } from "../../../../components/shared/runtime/apiServer.ts";
+import { testRetryOptions } from "../../../support/agent/replicaCommands.ts";
 import { replicaLayout, runAgentCommand } from "../../../support/agent/runCommand.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 
@@ -15,6 +16,14 @@ const ON_THREE_BROKERS = Object.fromEntries(
   Array.from({ length: 8 }, (_, n) => [`a-${n}`, [n % 3, (n + 1) % 3, (n + 2) % 3]]),
 );
 
+function apiWithAddresses(hasAddress: (service: string) => boolean): ApiServerClient {
+  const send = (_: string, { name = "" }: { name?: string }) => {
+    const ingress = hasAddress(name) ? [{ hostname: `${name}.invalid` }] : [];
+    return Promise.resolve({ code: 200, body: { status: { loadBalancer: { ingress } } } });
+  };
+  return { namespace: "kafka", send } as ApiServerClient;
+}
+
 function settle(
   fake: FakeBrokers,
   hasAddress: (service: string) => boolean,
@@ -22,11 +31,7 @@ function settle(
   joinedFrom = 3,
   additional: readonly BrokerLoadBalancers[] = [],
 ) {
-  const send = (_: string, { name = "" }: { name?: string }) => {
-    const ingress = hasAddress(name) ? [{ hostname: `${name}.invalid` }] : [];
-    return Promise.resolve({ code: 200, body: { status: { loadBalancer: { ingress } } } });
-  };
-  const api = { namespace: "kafka", send } as ApiServerClient;
+  const api = apiWithAddresses(hasAddress);
   return runAgentCommand((out) =>
     runPostRolloutTasks(
       fake.cluster,
@@ -62,6 +67,15 @@ describe("settle: the load balancer of a new broker", () => {
       /for Service kafka-3-external, .*`kubectl -n kafka describe service kafka-3-external`.*addressTimeout=null/,
     );
     assert.equal(countOnNewBroker(fake), 0);
+  });
+
+  it("finds the Service of a new broker in a pool by its id", async () => {
+    const api = apiWithAddresses((name) => name !== "kafka-a-0-external");
+    const listener = { services: ["kafka-0-external", "kafka-a-0-external"], brokerIds: [0, 10], timeout: 1 };
+    await assert.rejects(
+      waitForNewLoadBalancers(api, [listener], [10], testRetryOptions()),
+      /for Service kafka-a-0-external,/,
+    );
   });
 
   it("does not wait on a cluster that reports no addresses", async () => {

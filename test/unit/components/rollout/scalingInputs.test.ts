@@ -1,6 +1,10 @@
 /** What a deployment that changes the number of brokers passes to its preflight and settle Jobs. */
 import assert from "node:assert/strict";
-import { postRolloutCommand, preflightCommand } from "../../../../components/rollout/job/index.ts";
+import {
+  expandVolumesCommand,
+  postRolloutCommand,
+  preflightCommand,
+} from "../../../../components/rollout/job/index.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { platformComponentSpecs } from "../../../../stacks/contents.ts";
 import { createPlatformContext } from "../../../../stacks/context.ts";
@@ -56,5 +60,67 @@ describe("a deployment that changes the number of brokers", () => {
 
   it("tells the preflight of a scale-down how much room the disk guard needs", () => {
     assert.equal(orders(deployed(5), 3).preflight.keepFree, 0.3);
+  });
+});
+
+describe("a deployment that changes pools", () => {
+  type Pools = NonNullable<NonNullable<SettingsInput["kafka"]>["pools"]>;
+  const A = { firstId: 10, replicas: 3, storage: { data: "2Gi" } };
+  const withPools = (replicas: number, pools: Pools) =>
+    loadTestSettings({
+      preset: "none",
+      controllers: { mode: "dedicated", replicas: 3 },
+      externalAccess: { enabled: true, hostTemplate: "kafka-{id}.corp.test" },
+      kafka: { replicas, pools, storage: { data: "1Gi" } },
+    }).settings;
+
+  function inputsOf(before: ReturnType<typeof withPools>, after: ReturnType<typeof withPools>) {
+    const record = createRolloutRecord(after, { applied: flattenAppliedSettings(before) });
+    const inputs = platformComponentSpecs(createPlatformContext(after, PROGRAMS, record));
+    return {
+      preflight: readCommandInput(preflightCommand, { inputs }),
+      settle: readCommandInput(postRolloutCommand, { inputs }),
+      volumes: readCommandInput(expandVolumesCommand, { inputs }),
+    };
+  }
+
+  it("passes the brokers of all pools to the Jobs, and the new ones to the settle Job", () => {
+    const { preflight, settle, volumes } = inputsOf(withPools(3, {}), withPools(3, { a: A }));
+    const ids = [0, 1, 2, 10, 11, 12];
+    for (const { replicas, brokers } of [preflight, settle])
+      assert.deepEqual([replicas, brokers?.map(({ id }) => id)], [6, ids]);
+    const { joining, loadBalancers } = settle;
+    assert.deepEqual(
+      [joining, loadBalancers?.brokerIds, loadBalancers?.services[3]],
+      [[10, 11, 12], ids, "kafka-a-0-external"],
+    );
+    assert.deepEqual(volumes.claims.find(({ name }) => name === "data-kafka-a-2")?.size, "2Gi");
+    assert.deepEqual(
+      preflight.nodes?.sets.map(({ name, pool, votes }) => [name, pool?.firstId, votes]),
+      [
+        ["kafka-controller", undefined, true],
+        ["kafka", undefined, false],
+        ["kafka-a", 10, false],
+      ],
+    );
+  });
+
+  it("tells the preflight which pods leave, and how large the remaining volumes are", () => {
+    const { preflight } = inputsOf(withPools(3, { a: A }), withPools(0, { a: A }));
+    const pods = [preflight.leaving].flat().map((host) => host?.split(".")[0]);
+    assert.deepEqual(
+      [preflight.leavingIds, pods],
+      [
+        [0, 1, 2],
+        ["kafka-0", "kafka-a-3"],
+      ],
+    );
+    assert.equal(preflight.brokers?.[0]?.bytes, 2 * 2 ** 30);
+  });
+
+  it("does not run the preflight again for a larger volume, which may be the fix for a full disk", () => {
+    const before = withPools(3, { a: A });
+    const larger = withPools(3, { a: { ...A, storage: { data: "4Gi" } } });
+    assert.deepEqual(inputsOf(before, larger).preflight, inputsOf(before, before).preflight);
   });
 });

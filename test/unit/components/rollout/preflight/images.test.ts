@@ -62,6 +62,19 @@ describe("the image check", () => {
     assert.deepEqual([problems, scaled], ["", [0]]);
   });
 
+  it("starts no pod for an image that only a pool with its own node selector uses", async () => {
+    const fake = fakeNodePods({ controllers: ["bad ready"] }, [{ name: "a", firstId: 10, pods: ["bad ready"] }]);
+    const sets = (await readStatefulSets(fake.api, fake.planned)).map((set) => ({
+      ...set,
+      pods: set.pods.map((pod) => (set.pool ? { ...pod, images: ["tool:1"], nodeSelector: { disk: "fast" } } : pod)),
+    }));
+    await runAgentCommand(async (out) => {
+      out.document({ problems: await findImagePullProblems(fake.api, checkOf("tool:1"), sets, out, TIMES) });
+      return 0;
+    });
+    assert.deepEqual(fake.scaled, [0]);
+  });
+
   it("does not let running nodes stop for an unfinished download, but does not delay a first deployment", async () => {
     const slow = { checkStatus: () => waiting("ContainerCreating") };
     assert.match((await check(slow)).problems, /the download of "kafka:2" has not finished/);
