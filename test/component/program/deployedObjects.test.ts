@@ -88,6 +88,23 @@ describe("the objects in the state", function () {
     assert.doesNotMatch(plan.join("\n"), /CronJob/);
   });
 
+  it("announce no later restart for a pool that is emptied, whose names stay in the certificate", async () => {
+    const pools = { a: { firstId: 10, replicas: 3 } };
+    const last = await run({ ...STACK, kafka: { replicas: 2, pools } });
+    const emptied = { kafka: { replicas: 0, pools } };
+    assert.deepEqual(await restartPlan(emptied, last), [
+      "controllers: no restart",
+      "brokers: kafka-0 to kafka-1 are removed, but their volumes stay",
+      "  claims that stay: data-kafka-0, data-kafka-1",
+      "pool a: no restart",
+    ]);
+    const renewed = await restartPlan({ ...emptied, certificates: { duration: "100d" } }, last);
+    assert.deepEqual(
+      [renewed.includes(laterRestart("kafka")), renewed.includes(laterRestart("kafka-a"))],
+      [false, true],
+    );
+  });
+
   it("announce no later restart if the stack has no renewal CronJob", async () => {
     const security = { mode: "scram-tls", betweenNodes: "scram" } as const;
     const last = await run({ ...STACK, security });
