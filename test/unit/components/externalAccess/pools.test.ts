@@ -1,9 +1,14 @@
 /** External access for brokers whose ids have gaps. */
+
 import assert from "node:assert/strict";
+import type { RolloutState } from "../../../../components/context.ts";
 import { externalAccessObjects } from "../../../../components/externalAccess/objects.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
+import { filterByKind, type PlatformObject } from "../../../../components/shared/objects.ts";
 import { getAtPath } from "../../../../components/shared/settings/path.ts";
 import { listBrokerPods } from "../../../../kafka/brokers/ids.ts";
+import { platformComponentSpecs } from "../../../../stacks/contents.ts";
+import { createPlatformContext } from "../../../../stacks/context.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";
 import { settingsProblems } from "../../../support/settings/load.ts";
 
@@ -32,6 +37,16 @@ const nodePorts = (first: number, bootstrap: number | null = null): Access => ({
   nodePorts: { first, bootstrap },
 });
 
+function objectsOf(input: SettingsInput, rollout: RolloutState = { number: 2 }): PlatformObject[] {
+  const programs = {
+    agent: { code: "", digest: "0".repeat(64) },
+    sidecar: { code: "" },
+    fetcher: { code: "" },
+    reporter: "",
+  };
+  return platformComponentSpecs(createPlatformContext(uncheckedSettings(input), programs, rollout));
+}
+
 describe("external access with pools", () => {
   it("gives a broker the Service, port, host and annotations of its id, whether or not the default pool is empty", () => {
     for (const replicas of [2, 0]) {
@@ -47,6 +62,26 @@ describe("external access with pools", () => {
       assert.equal(read("body", "spec", "ports", 0, "nodePort"), 30_111);
       assert.deepEqual([read("annotations", "host"), read("annotations", "address")], ["b11.corp.test", "eip-11"]);
     }
+  });
+
+  it("makes a pool's brokers advertise the node ports of their Services", () => {
+    const objects = objectsOf(stackWith(nodePorts(30_100)));
+    const service = filterByKind(objects, "Service").find(({ name }) => name === "kafka-a-1-external");
+    const config = filterByKind(objects, "ConfigMap").find(({ name }) => name === "kafka-a-config");
+    assert.equal(getAtPath(service, ["body", "spec", "ports", 0, "nodePort"]), 30_111);
+    assert.match(JSON.stringify(config), /\$\(\(30110 \+ ordinal\)\)/);
+  });
+
+  it("keeps the route of a broker that leaves, and its host in both certificates", () => {
+    const certificate = { issuer: { name: "public", kind: "ClusterIssuer" } } as const;
+    const input = stackWith({ type: "gateway", gateway: { name: "edge" }, certificate });
+    const kindsWithHost = (rollout?: RolloutState): unknown[] =>
+      filterByKind(objectsOf(input, rollout), "CustomResource")
+        .filter(({ body }) => JSON.stringify(body).includes('"b31.corp.test"'))
+        .map(({ body }) => body.kind);
+    assert.deepEqual(kindsWithHost(), []);
+    const leavingBrokers = [{ id: 31, pod: "kafka-b-1" }];
+    assert.deepEqual(kindsWithHost({ number: 2, leavingBrokers }), ["Certificate", "Certificate", "TLSRoute"]);
   });
 
   it("checks the node port of the highest id against the range", () => {
