@@ -6,6 +6,7 @@ import { externalAccessSettings } from "../../components/externalAccess/settings
 import type { JsonObject } from "../../components/shared/settings/path.ts";
 import { ADDITIONAL_LISTENER_NAME_PATTERN, RESERVED_LISTENER_NAMES } from "../../kafka/additionalListeners.ts";
 import { LISTENER_SETTING_KEYS } from "../../kafka/listeners.ts";
+import { assignUnique } from "./assignUnique.ts";
 import type { OptionalSetting } from "./source.ts";
 
 /** A listener of the source that uses TLS, with either SCRAM or client certificates. */
@@ -72,21 +73,6 @@ export function importAdditionalListeners(
       changes: [`${source}: ${differences.join("; ")}`],
     };
   });
-}
-
-/** Keeps every value that can stay, and only then replaces the others, so that a replacement displaces nothing. */
-function assignUnique<T>(
-  wanted: readonly T[],
-  choose: (value: T, taken: ReadonlySet<T>) => T,
-  reserved: readonly T[],
-): T[] {
-  const taken = new Set(reserved);
-  const take = (value: T): T => {
-    taken.add(value);
-    return value;
-  };
-  const kept = wanted.map((value) => (choose(value, taken) === value ? take(value) : undefined));
-  return wanted.map((value, index) => kept[index] ?? take(choose(value, taken)));
 }
 
 function findFreeName(name: string, taken: ReadonlySet<string>): string {

@@ -11,14 +11,19 @@ export interface ImportedNodeSizes {
   readonly changes: readonly string[];
 }
 
-/** The size of one set of Kafka nodes. */
-export interface NodeSetSize {
-  readonly name: string;
-  readonly count: number;
+/** The size of one Kafka node. */
+export interface NodeSize {
+  /** This is 0 if the size is unknown. */
   readonly volumeBytes: number;
   readonly class: string | undefined;
   readonly resources: Resources | undefined;
   readonly heap: string | undefined;
+}
+
+/** The size of one set of Kafka nodes. */
+export interface NodeSetSize extends NodeSize {
+  readonly name: string;
+  readonly count: number;
   /** The ways in which the stack differs from the source, as sentence fragments. */
   readonly changes: readonly string[];
 }
@@ -35,8 +40,19 @@ export interface NodeSet {
   readonly roles: readonly string[];
 }
 
-/** Returns the node counts and sizes for the stack. At least one node set must have the broker role. */
-export function convertNodeSets(sets: readonly NodeSet[]): ImportedNodeSizes {
+/** Checks whether the stack's brokers are also its controllers, which needs an odd number of nodes with both roles. */
+export const staysCombined = (sets: readonly NodeSet[]): boolean =>
+  sets.every(({ roles }) => roles.includes("broker") && roles.includes("controller")) &&
+  sum(sets.map(({ size }) => size.count)) % 2 === 1;
+
+/**
+ * Returns the node counts and sizes for the stack. At least one node set must have the broker role.
+ * @param pooledBrokers the settings of the brokers if they keep their pools; otherwise all get the largest size
+ */
+export function convertNodeSets(
+  sets: readonly NodeSet[],
+  pooledBrokers?: SourceNodeSettings["kafka"],
+): ImportedNodeSizes {
   const brokerPools = sets.filter(({ roles }) => roles.includes("broker"));
   const brokers = brokerPools.map(({ size }) => size);
   const controllers = sets.filter(({ roles }) => !roles.includes("broker")).map(({ size }) => size);
@@ -47,16 +63,12 @@ export function convertNodeSets(sets: readonly NodeSet[]): ImportedNodeSizes {
   const voters = sum(controllers.map((size) => size.count));
   // An even number of voters tolerates no more failures than the odd number below it.
   const oddVoters = voters % 2 === 1 ? voters : Math.max(3, voters - 1);
-  const isCombined =
-    combinedPools.length > 0 &&
-    controllers.length === 0 &&
-    combinedPools.length === brokerPools.length &&
-    count % 2 === 1;
+  const isCombined = staysCombined(sets);
   return {
     brokers: count,
-    volumeBytes: largest.volumeBytes || undefined,
+    volumeBytes: pooledBrokers ? undefined : largest.volumeBytes || undefined,
     settings: {
-      kafka: toNodeSettings(largest),
+      kafka: pooledBrokers ?? toNodeSettings(largest),
       controllers: {
         mode: isCombined ? "combined" : "dedicated",
         ...(controllerPool ? { replicas: oddVoters, ...toSettingsWithVolume(largestSize(controllers)) } : {}),
@@ -65,7 +77,7 @@ export function convertNodeSets(sets: readonly NodeSet[]): ImportedNodeSizes {
     changes: [
       ...brokers.flatMap(describeChanges),
       ...controllers.flatMap(describeChanges),
-      ...describeMixedSizes(brokers),
+      ...(pooledBrokers ? [] : describeMixedSizes(brokers)),
       ...describeMixedSizes(controllers),
       ...(combinedPools.length > 0 && !isCombined
         ? [
@@ -91,13 +103,13 @@ function largestSize(sizes: readonly [NodeSetSize, ...NodeSetSize[]] | readonly 
   return { ...first, volumeBytes: Math.max(first.volumeBytes, ...others.map((size) => size.volumeBytes)) };
 }
 
-const toNodeSettings = ({ class: name, resources, heap }: NodeSetSize) => ({
+const toNodeSettings = ({ class: name, resources, heap }: NodeSize) => ({
   ...(heap === undefined ? {} : { heap }),
   ...(resources === undefined ? {} : { resources }),
   ...(name === undefined ? {} : { storage: { class: name } }),
 });
 
-const toSettingsWithVolume = (size: NodeSetSize) => ({
+export const toSettingsWithVolume = (size: NodeSize) => ({
   ...toNodeSettings(size),
   storage: {
     ...(size.class === undefined ? {} : { class: size.class }),
@@ -107,10 +119,11 @@ const toSettingsWithVolume = (size: NodeSetSize) => ({
 
 const describeChanges = ({ name, changes }: NodeSetSize): string[] => changes.map((change) => `${name}: ${change}`);
 
-function describeMixedSizes(sizes: readonly NodeSetSize[]): string[] {
-  const kinds = new Set(sizes.map((size) => JSON.stringify([size.volumeBytes, size.class, size.resources, size.heap])));
-  return kinds.size > 1 ? [`${sizes.map(({ name }) => name).join(" and ")}: all nodes get the largest size`] : [];
-}
+export const haveMixedSizes = (sizes: readonly NodeSetSize[]): boolean =>
+  new Set(sizes.map((size) => JSON.stringify([size.volumeBytes, size.class, size.resources, size.heap]))).size > 1;
+
+const describeMixedSizes = (sizes: readonly NodeSetSize[]): string[] =>
+  haveMixedSizes(sizes) ? [`${sizes.map(({ name }) => name).join(" and ")}: all nodes get the largest size`] : [];
 
 /** As in Kubernetes, a limit without a request also serves as the request. */
 export function readResources(fields: FieldReader): {

@@ -1,5 +1,6 @@
 /** Reads a Strimzi cluster from its Kafka, KafkaNodePool, KafkaTopic and KafkaUser resources. */
 import { MAX_BROKERS } from "../../../components/brokers/rules/sizeLimits.ts";
+import { ZONE_LABEL } from "../../../components/shared/pod.ts";
 import { defaultKafkaVersion } from "../../../kafka/versions.ts";
 import { KAFKA_3_DEFAULT_PROPERTIES, KAFKA_DEFAULT_PROPERTIES } from "../brokerProperties.ts";
 import { assertNoFieldProblems, type FieldProblems, FieldReader } from "../fields.ts";
@@ -18,8 +19,6 @@ import { convertStrimziUsers } from "./users.ts";
 const VERSION = defaultKafkaVersion("kraft");
 /** Every pool may inherit the cluster's template, and a stack has far fewer nodes than this. */
 const MAX_NODE_POOLS = 200;
-/** The label that holds a Kubernetes node's zone. */
-const ZONE_LABEL = "topology.kubernetes.io/zone";
 
 /**
  * Returns the cluster that the Strimzi resources describe.
@@ -46,11 +45,13 @@ export function readClusterFromStrimzi(path: string, clusterName?: string): Sour
     );
   const kafka = clusterSpec.at("kafka");
   const config = kafka.properties("config");
-  const nodes = convertStrimziNodes(kafka, pools);
+  const isSpread = usesZoneAwareness(kafka);
+  const nodes = convertStrimziNodes(kafka, pools, isSpread);
   const loadBalancers = {
     // A rule reports a higher number, and each broker gets an entry before that.
-    brokers: Math.min(nodes.brokers, MAX_BROKERS),
-    ...findServiceTemplates(kafka, pools),
+    brokerIds: nodes.brokerIds ?? Array.from({ length: Math.min(nodes.brokers, MAX_BROKERS) }, (_, id) => id),
+    sourceIds: nodes.sourceIds,
+    ...findServiceTemplates(kafka, nodes.usedPools),
   };
   const listeners = convertStrimziListeners(kafka, users.length > 0, loadBalancers, () =>
     convertClientsCa(cluster, clusterSpec, users, clientsCaSecrets),
@@ -61,10 +62,9 @@ export function readClusterFromStrimzi(path: string, clusterName?: string): Sour
   const importedTopics = all.filter(
     ({ name }, index) => !isSourceInternalTopic(name) && firstIndexes.get(name) === index,
   );
-  const templates = convertStrimziTemplates(kafka, pools);
+  const templates = convertStrimziTemplates(kafka, nodes.usedPools, nodes.poolNames);
   const logging = convertStrimziLogging(kafka);
   const release = readKafkaVersion(kafka);
-  const isSpread = usesZoneAwareness(kafka);
   const unreadFields = [
     { kind: "Kafka" as const, name: cluster.name, paths: clusterSpec.unreadPaths() },
     ...collectUnreadFields(pools, topics, users),
@@ -82,6 +82,7 @@ export function readClusterFromStrimzi(path: string, clusterName?: string): Sour
     topics: importedTopics,
     users: userImport.users,
     notes: [
+      ...nodes.notes,
       ...userImport.notes,
       ...listeners.notes,
       ...templates.notes,

@@ -14,7 +14,10 @@ type Annotations = Readonly<Record<string, string>>;
 
 /** The parts of the cluster that apply to the load balancers of all listeners. */
 export interface LoadBalancerContext {
-  readonly brokers: number;
+  /** The ids of the stack's brokers, in ascending order. */
+  readonly brokerIds: readonly number[];
+  /** The id that each of these brokers has in the source, if that is known. */
+  readonly sourceIds: readonly number[] | undefined;
   /** The templates of the Services. Their annotations override those of a listener. */
   readonly bootstrapTemplate: FieldReader;
   readonly brokerTemplate: FieldReader;
@@ -68,22 +71,27 @@ export function convertLoadBalancers(
       ...groupAnnotations(
         brokers.map((broker) => renameIdentities(broker)),
         bootstrap && renameIdentities(bootstrap),
+        context.brokerIds,
       ),
     },
     changes,
   };
 }
 
-/** Returns one entry for each of the stack's brokers, by ordinal. */
+/** Returns one entry for each of the stack's brokers, in the order of their ids. */
 function readBrokers(configuration: FieldReader, context: LoadBalancerContext, changes: string[]): Broker[] {
+  const { brokerIds, sourceIds } = context;
   const entries = new Map(configuration.list("brokers").map((entry) => [entry.count("broker") ?? -1, entry]));
   const listed = [...entries.keys()].filter((id) => id >= 0).sort((a, b) => a - b);
-  // Node pools can give brokers any ids, but a stack counts from 0.
-  const isRenumbered = listed.length >= context.brokers || listed.some((id) => id >= context.brokers);
-  const ids = Array.from({ length: context.brokers }, (_, ordinal) => (isRenumbered ? listed[ordinal] : ordinal));
-  if (ids.some((id, ordinal) => id !== undefined && id !== ordinal))
+  // Node pools can give brokers any ids. Without the pools' status, the entries are the only sign of them.
+  const isRenumbered = listed.length >= brokerIds.length || listed.some((id) => id >= brokerIds.length);
+  const ids = sourceIds ?? brokerIds.map((_, index) => (isRenumbered ? listed[index] : index));
+  const used = ids.flatMap((id, index) =>
+    id !== undefined && entries.has(id) ? [{ from: id, to: brokerIds[index] }] : [],
+  );
+  if (used.some(({ from, to }) => from !== to))
     changes.push(
-      `the entries of brokers ${ids.filter((id) => id !== undefined).join(", ")} apply to brokers from 0 on`,
+      `the entries of brokers ${used.map(({ from }) => from).join(", ")} apply to brokers ${used.map(({ to }) => to).join(", ")}`,
     );
   const host = configuration.text("advertisedHostTemplate");
   const port = configuration.text("advertisedPortTemplate");
@@ -151,7 +159,11 @@ function renameIdentities({ id, host, annotations }: Omit<Broker, "id" | "port">
  * Moves what all Services have in common to `annotations`, so that it also applies to a broker that is added later. If
  * the source has no bootstrap Service, the stack's follows the brokers', for example by being internal too.
  */
-function groupAnnotations(brokers: readonly Annotations[], bootstrap: Annotations | undefined): JsonObject {
+function groupAnnotations(
+  brokers: readonly Annotations[],
+  bootstrap: Annotations | undefined,
+  brokerIds: readonly number[],
+): JsonObject {
   const filter = (annotations: Annotations, keep: (key: string, value: string) => boolean): Annotations =>
     Object.fromEntries(Object.entries(annotations).filter(([key, value]) => keep(key, value)));
   const shared = filter(
@@ -160,7 +172,10 @@ function groupAnnotations(brokers: readonly Annotations[], bootstrap: Annotation
   );
   const own = (annotations: Annotations) => filter(annotations, (key, value) => shared[key] !== value);
   const unlessEmpty = (annotations: Annotations) => (Object.keys(annotations).length > 0 ? annotations : undefined);
-  const perBroker = brokers.map(own);
+  // The list is indexed by broker id, so it has empty entries between the pools.
+  const perBroker = Array.from({ length: Math.max(-1, ...brokerIds) + 1 }, (_, id) =>
+    own(brokers[brokerIds.indexOf(id)] ?? {}),
+  );
   return {
     annotations: unlessEmpty(shared),
     bootstrapAnnotations: unlessEmpty(own(bootstrap ?? {})),

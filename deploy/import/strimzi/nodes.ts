@@ -1,30 +1,56 @@
-/** Reads the sizes of Strimzi's brokers and controllers. */
+/** Reads the sizes and pools of Strimzi's brokers and controllers. */
 import { sum } from "../../../kafka/values/lists.ts";
 import type { FieldReader } from "../fields.ts";
 import {
   convertNodeSets,
   type ImportedNodeSizes,
+  type NodeSet,
   type NodeSetSize,
   normalizeHeap,
   readResources,
 } from "../nodeSizes.ts";
+import { convertBrokerPools, type ImportedBrokerPools } from "./brokerPools.ts";
+import { readRoles, type StrimziNodePool } from "./nodePool.ts";
 
-export interface StrimziNodePool {
-  readonly name: string;
-  readonly spec: FieldReader;
+export interface ImportedStrimziNodes extends ImportedNodeSizes, Omit<ImportedBrokerPools, "settings" | "changes"> {
+  /** The KafkaNodePools that have nodes, whose templates therefore apply. */
+  readonly usedPools: readonly StrimziNodePool[];
+  readonly notes: readonly string[];
 }
 
 /**
  * Returns the node counts and sizes for the stack.
  * @param kafka the Kafka resource's `spec.kafka`, whose sizes apply to pools that specify none
+ * @param hasZones whether the stack has rack awareness
  */
-export function convertStrimziNodes(kafka: FieldReader, pools: readonly StrimziNodePool[]): ImportedNodeSizes {
-  const sets = pools.map(({ name, spec }) => {
-    const roles = spec.texts("roles");
-    return { size: readSize(`pool ${name}`, spec, kafka), roles: roles.length === 0 ? ["broker"] : roles };
-  });
-  const hasBrokers = sets.some(({ roles }) => roles.includes("broker"));
-  return convertNodeSets(hasBrokers ? sets : [{ size: readSize("brokers", kafka, kafka), roles: ["broker"] }, ...sets]);
+export function convertStrimziNodes(
+  kafka: FieldReader,
+  pools: readonly StrimziNodePool[],
+  hasZones: boolean,
+): ImportedStrimziNodes {
+  const all = pools.map((pool) => ({
+    pool,
+    size: readSize(`pool ${pool.name}`, pool.spec, kafka),
+    roles: readRoles(pool),
+  }));
+  const isBrokerSet = ({ roles }: NodeSet): boolean => roles.includes("broker");
+  // If no pool has brokers, the empty pools are all that is known about their size.
+  const hasBrokers = all.some((set) => isBrokerSet(set) && set.size.count > 0);
+  const empty = hasBrokers ? all.filter(({ size }) => size.count === 0) : [];
+  for (const { pool } of empty) pool.spec.markAsRead();
+  const sets = all.filter((set) => !empty.includes(set));
+  const { settings, changes, ...brokerPools } = convertBrokerPools(kafka, sets, hasZones);
+  const sizes = convertNodeSets(
+    sets.some(isBrokerSet) ? sets : [{ size: readSize("brokers", kafka, kafka), roles: ["broker"] }, ...sets],
+    settings,
+  );
+  return {
+    ...sizes,
+    ...brokerPools,
+    usedPools: sets.map(({ pool }) => pool),
+    notes: empty.map(({ pool }) => `KafkaNodePool ${pool.name}: it has no nodes`),
+    changes: [...changes, ...sizes.changes],
+  };
 }
 
 function readSize(name: string, spec: FieldReader, kafka: FieldReader): NodeSetSize {

@@ -15,6 +15,8 @@ export interface StrimziResource {
   readonly labels: Readonly<Record<string, unknown>>;
   readonly annotations: Readonly<Record<string, unknown>>;
   readonly spec: unknown;
+  /** The ids in the status of a KafkaNodePool. */
+  readonly nodeIds?: readonly number[];
 }
 
 /** The Secret with the certificate of a cluster's clients CA. Strimzi keeps the CA's key in another Secret. */
@@ -114,12 +116,13 @@ function toClientsCaSecret({ kind, metadata, data, stringData }: YamlMapping): C
   return { name, namespace: typeof namespace === "string" ? namespace : undefined, pem };
 }
 
-function toResource({ kind, metadata, spec }: YamlMapping, file: string): StrimziResource {
+function toResource({ kind, metadata, spec, status }: YamlMapping, file: string): StrimziResource {
   const { name, namespace, labels, annotations } = asMapping(metadata);
   if (typeof kind !== "string" || (typeof name !== "string" && typeof name !== "bigint"))
     throw new Error(
       `${file}: found a Strimzi resource without kind or metadata.name, expected both. Add the missing field.`,
     );
+  const { nodeIds } = asMapping(status);
   return {
     file,
     kind,
@@ -128,5 +131,8 @@ function toResource({ kind, metadata, spec }: YamlMapping, file: string): Strimz
     annotations: asMapping(annotations),
     spec,
     ...(typeof namespace === "string" ? { namespace } : {}),
+    ...(Array.isArray(nodeIds) && nodeIds.every((id) => typeof id === "bigint")
+      ? { nodeIds: nodeIds.map(Number) }
+      : {}),
   };
 }

@@ -2,11 +2,18 @@
 import { posix } from "node:path";
 import { getAtPath, type JsonObject } from "../../../components/shared/settings/path.ts";
 import { TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
 import type { FieldReader } from "../fields.ts";
 import { importEntries, importTerminationGrace, importValue, mergePodSettings, NODE_APPS } from "../podSettings.ts";
 import type { OptionalSetting } from "../source.ts";
 import { PLUGIN_PROPERTY_PREFIX } from "../tieredStorage.ts";
-import type { StrimziNodePool } from "./nodes.ts";
+import {
+  findTemplateSection,
+  haveMixedTolerations,
+  readRoles,
+  type StrimziNodePool,
+  type TemplateSection,
+} from "./nodePool.ts";
 
 export interface ImportedTemplates {
   readonly optionalSettings: readonly OptionalSetting[];
@@ -16,19 +23,40 @@ export interface ImportedTemplates {
   readonly notes: readonly string[];
 }
 
-/** @param kafka the Kafka resource's `spec.kafka`, whose template applies to pools that have none */
-export function convertStrimziTemplates(kafka: FieldReader, pools: readonly StrimziNodePool[]): ImportedTemplates {
+/**
+ * @param kafka the Kafka resource's `spec.kafka`, whose template the pools inherit
+ * @param poolNames the stack's name for each KafkaNodePool that becomes a broker pool
+ */
+export function convertStrimziTemplates(
+  kafka: FieldReader,
+  pools: readonly StrimziNodePool[],
+  poolNames: ReadonlyMap<string, string>,
+): ImportedTemplates {
   const notes: string[] = [];
-  const nodeSets = pools.length > 0 ? pools : [{ name: "", spec: kafka }];
-  const appsWithClusterTemplate = new Set<string>();
-  const all = nodeSets.flatMap(({ name, spec }) => {
-    const roles = spec.texts("roles");
-    const app = roles.length === 0 || roles.includes("broker") ? NODE_APPS.brokers : NODE_APPS.controllers;
-    const inherits = spec === kafka || spec.field("template").isEmpty;
-    if (inherits && appsWithClusterTemplate.has(app)) return [];
-    if (inherits) appsWithClusterTemplate.add(app);
-    return readTemplate((inherits ? kafka : spec).field("template"), app, inherits ? "" : `KafkaNodePool ${name} `);
-  });
+  const nodeSets = (pools.length > 0 ? pools : [{ name: "", spec: kafka }]).map((pool) => ({
+    app: readRoles(pool).includes("broker") ? NODE_APPS.brokers : NODE_APPS.controllers,
+    poolName: poolNames.get(pool.name),
+    pod: findTemplateSection(kafka, pool, "pod"),
+    container: findTemplateSection(kafka, pool, "kafkaContainer"),
+  }));
+  // A section that many pools inherit is read once for brokers and once for controllers.
+  const distinct = (section: "pod" | "container") =>
+    [...groupBy(nodeSets, (set) => `${set.app} ${set[section].owner}`).values()].flatMap((sets) => sets.slice(0, 1));
+  const pooled = nodeSets.filter(({ poolName }) => poolName !== undefined);
+  const hasOwnTolerations = haveMixedTolerations(pooled.map(({ pod }) => pod));
+  const all = [
+    ...distinct("pod").flatMap(({ pod, app }) => readPodSection(pod, app)),
+    ...distinct("container").flatMap(({ container, app }) => readContainerSection(container, app)),
+    ...(hasOwnTolerations ? nodeSets : distinct("pod")).flatMap(({ pod, poolName }) =>
+      sectionReader(pod).entries(
+        "tolerations",
+        "list",
+        hasOwnTolerations && poolName !== undefined
+          ? ["kafka", "pools", poolName, "tolerations"]
+          : ["scheduling", "tolerations"],
+      ),
+    ),
+  ];
   const settings = mergePodSettings(all, notes);
   const manager = kafka.field("tieredStorage.remoteStorageManager");
   if (manager.isEmpty) return { optionalSettings: settings, config: {}, tieredStorage: {}, notes };
@@ -64,27 +92,32 @@ export function findServiceTemplates(kafka: FieldReader, pools: readonly Strimzi
   };
 }
 
-function readTemplate(template: FieldReader, app: string, owner: string): OptionalSetting[] {
-  const label = (field: FieldReader) => `${owner}${field.path}`;
-  const entries = (key: string, shape: "list" | "mapping", path: readonly string[]) =>
-    importEntries(template.field(key), shape, path, label(template.field(key)));
-  const value = (key: string, path: readonly string[]) =>
-    importValue(template.field(key), path, label(template.field(key)));
-  const grace = template.field("pod.terminationGracePeriodSeconds");
+function sectionReader({ fields, owner }: TemplateSection) {
+  const label = (key: string): string => `${owner}${fields.field(key).path}`;
+  return {
+    label,
+    entries: (key: string, shape: "list" | "mapping", path: readonly string[]): OptionalSetting[] =>
+      importEntries(fields.field(key), shape, path, label(key)),
+    value: (key: string, path: readonly string[]): OptionalSetting[] =>
+      importValue(fields.field(key), path, label(key)),
+  };
+}
+
+function readPodSection(pod: TemplateSection, app: string): OptionalSetting[] {
+  const { label, entries, value } = sectionReader(pod);
+  const grace = "terminationGracePeriodSeconds";
   return [
-    ...entries("pod.metadata.labels", "mapping", ["additions", app, "labels"]),
-    ...entries("pod.metadata.annotations", "mapping", ["additions", app, "annotations"]),
-    ...entries("kafkaContainer.env", "list", ["additions", app, "env"]),
-    ...entries("pod.volumes", "list", ["additions", app, "volumes"]),
-    ...entries("kafkaContainer.volumeMounts", "list", ["additions", app, "volumeMounts"]),
-    ...["hostAliases", "dnsPolicy", "dnsConfig", "schedulerName"].flatMap((key) =>
-      value(`pod.${key}`, ["additions", app, key]),
-    ),
-    ...entries("pod.tolerations", "list", ["scheduling", "tolerations"]),
-    ...value("pod.priorityClassName", ["scheduling", "priorityClass"]),
-    ...(app === NODE_APPS.brokers ? importTerminationGrace(grace, label(grace)) : []),
+    ...entries("metadata.labels", "mapping", ["additions", app, "labels"]),
+    ...entries("metadata.annotations", "mapping", ["additions", app, "annotations"]),
+    ...entries("volumes", "list", ["additions", app, "volumes"]),
+    ...["hostAliases", "dnsPolicy", "dnsConfig", "schedulerName"].flatMap((key) => value(key, ["additions", app, key])),
+    ...value("priorityClassName", ["scheduling", "priorityClass"]),
+    ...(app === NODE_APPS.brokers ? importTerminationGrace(pod.fields.field(grace), label(grace)) : []),
   ];
 }
+
+const readContainerSection = (container: TemplateSection, app: string): OptionalSetting[] =>
+  ["env", "volumeMounts"].flatMap((key) => sectionReader(container).entries(key, "list", ["additions", app, key]));
 
 /** Finds the claim that is mounted at or above the folder of the plugin's file system backend. */
 function findStoreVolume(settings: readonly OptionalSetting[], root: string | undefined) {

@@ -50,12 +50,15 @@ describe("import: sizes", () => {
     assert.deepEqual(file["rackAwareness"], { enabled: true });
   });
 
-  it("of brokers that differ are the largest, and that is said", () => {
-    const small = { ...specs().KafkaNodePool, resources: { limits: { memory: "2Gi" } } };
-    const { config, changes } = imported(documents(cluster(), resource("KafkaNodePool", small, { name: "small" })));
+  it("of combined nodes that differ are the largest, and that is said", () => {
+    const large = { ...specs().KafkaNodePool, roles: ["broker", "controller"] };
+    const small = { ...large, replicas: 2, resources: { limits: { memory: "2Gi" } } };
+    const { config, changes } = imported(
+      documents(cluster({ KafkaNodePool: large }), resource("KafkaNodePool", small, { name: "small" })),
+    );
     assert.deepEqual(
       [config["kafka"]?.["replicas"], (config["kafka"]?.["resources"] as Config)["limits"]],
-      [6, { memory: "8Gi" }],
+      [5, { memory: "8Gi" }],
     );
     assert.match(changes.join("\n"), /pool main and pool small: all nodes get the largest size/);
   });

@@ -107,7 +107,7 @@ describe("import --strimzi: additional listeners", () => {
       listener["brokerAnnotations"],
       ["10", "11", "12"].map((was) => ({ [DNS]: "{host}", was })),
     );
-    assert.match(report, /the entries of brokers 10, 11, 12 apply to brokers from 0 on/);
+    assert.match(report, /the entries of brokers 10, 11, 12 apply to brokers 0, 1, 2/);
     assert.match(report, /configuration\.brokers\[2\]\.annotations of listener office/);
   });
 

@@ -37,9 +37,9 @@ describe("import --strimzi: templates", () => {
     assert.match(report, /kafka.template.perPodService: /);
   });
 
-  it("of a pool replace the cluster's template", () => {
+  it("of a pool replace only the same section of the cluster's template", () => {
     const { at } = imported({ template }, { template: { pod: { metadata: { labels: { tier: "hot" } } } } });
-    assert.deepEqual(at("additions"), { kafka: { labels: { tier: "hot" } } });
+    assert.deepEqual(at("additions"), { kafka: { labels: { tier: "hot" }, env: [{ name: "TZ", value: "UTC" }] } });
   });
 });
 
