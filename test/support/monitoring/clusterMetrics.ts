@@ -42,6 +42,7 @@ export async function startClusterMetrics(kubeconfig: KubeConfig, namespace: str
       const revision = (of: string | undefined) => ({ statefulset, revision: of ?? "" });
       return [
         ["kube_statefulset_status_replicas_updated", { statefulset }, status?.updatedReplicas ?? 0],
+        ["kube_statefulset_status_observed_generation", { statefulset }, status?.observedGeneration],
         ["kube_statefulset_status_current_revision", revision(status?.currentRevision), 1],
         ["kube_statefulset_status_update_revision", revision(status?.updateRevision), 1],
       ];

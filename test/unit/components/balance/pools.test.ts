@@ -28,10 +28,9 @@ function inputOf<Input>(command: JsonAgentCommand<Input>): Input {
 function brokersWith(gibibytes: readonly number[]): FakeBrokers {
   const owners = IDS.flatMap((id, at) => Array<number>(gibibytes[at] ?? 0).fill(id));
   const fake = fakeBrokers(
-    0,
+    IDS,
     topicLayout("t", owners.length, (partition) => owners.slice(partition, partition + 1)),
   );
-  for (const id of IDS) fake.up.add(id);
   const call = async (target: never, name: string, ...args: never) => {
     if (name === "DescribeClientQuotas") return { errorCode: 0, entries: [] };
     const answer: object = await fake.cluster.call(target, name as never, ...args);
@@ -67,6 +66,15 @@ describe("a rebalance with pools", () => {
       IDS.map((id) => [id, true]),
     );
     assert.deepEqual(await percentOverAverage(fake), [5, 5, 0, 0, 110]);
+  });
+
+  it("accepts that brokers with larger volumes get more of the writes", async () => {
+    const fake = brokersWith(HALF_FULL);
+    for (const name of fake.partitions.keys()) fake.writes.set(name, 100_000);
+    const { outcome, plan: figures } = (await plan(fake)).report;
+    assert.deepEqual([outcome, figures?.unbalanced], ["even", []]);
+    assert.ok(figures?.before.every(({ write }) => write > 2 ** 20));
+    assert.deepEqual(await percentOverAverage(fake), [0, 0, 0, 0, 0]);
   });
 
   it("refers to the setting of each pool that stays nearly full", async () => {
