@@ -1,4 +1,5 @@
 /** The alerts for failing copies to, reads from and deletions in the remote store. */
+import { type BrokerSetsView, listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { parseQuantityBytes } from "../../kafka/values/units.ts";
 import type { AlertDefinition, AlertQueryContext } from "../shared/alert.ts";
 import type { BaseSettings } from "../shared/componentContext.ts";
@@ -6,14 +7,25 @@ import type { TieredStorageSettings } from "./settings.ts";
 
 export type TieredAlertSettingsView = BaseSettings & {
   readonly tieredStorage: TieredStorageSettings;
-  readonly kafka: { readonly storage: { readonly data: string } };
+  readonly kafka: Pick<BrokerSetsView["kafka"], "pools"> & { readonly storage: { readonly data: string } };
 };
 
 const RUNBOOK = "../tiered-storage.md#when-the-store-fails";
 
 /** Selects the per-topic series, because brokers also report a total across all topics. */
-const perTopicMetric = ({ of }: AlertQueryContext, name: string): string =>
-  of(`kafka_server_brokertopicmetrics_remote${name}`, 'topic!=""');
+const perTopicMetric = ({ of }: AlertQueryContext, name: string, ...matchers: readonly string[]): string =>
+  of(`kafka_server_brokertopicmetrics_remote${name}`, 'topic!=""', ...matchers);
+
+/** Compares each broker's backlog with the volume of its own pool. An empty pool counts, because it may be draining. */
+function copyLagQuery(query: AlertQueryContext<TieredAlertSettingsView>, threshold: number): string {
+  
+  const pools = listBrokerSets(query.stack);
+  const comparisons = pools.map(({ statefulSet, storage }) => {
+    const lag = perTopicMetric(query, "copylagbytes", ...(pools.length > 1 ? [`pod=~"${statefulSet}-[0-9]+"`] : []));
+    return `100 * sum by (pod) (${lag}) / ${Math.floor(parseQuantityBytes(storage.data) ?? 0)} > ${threshold}`;
+  });
+  return comparisons.join(" or ");
+}
 
 function errorRateAlert(what: string, action: "copy" | "fetch" | "delete") {
   return {
@@ -36,10 +48,7 @@ export const TIERED_STORAGE_ALERTS = {
     unit: "percent",
     for: "15m",
     severity: "critical",
-    expr: (query, threshold) => {
-      const volume = Math.floor(parseQuantityBytes(query.stack.kafka.storage.data) ?? 0);
-      return `100 * sum by (pod) (${perTopicMetric(query, "copylagbytes")}) / ${volume} > ${threshold}`;
-    },
+    expr: copyLagQuery,
   },
   // This is critical, because consumers hang instead of getting an error.
   KafkaTieredReadsFailing: { ...errorRateAlert("read remote segments", "fetch"), for: "5m", severity: "critical" },

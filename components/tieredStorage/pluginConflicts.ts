@@ -1,4 +1,5 @@
 /** Finds properties of the plugin that have the right type, but cannot work with the other settings. */
+import { listBrokerHeaps } from "../../kafka/brokers/pools.ts";
 import { S3_ARCHIVE_STORAGE_CLASSES, S3_STORAGE_CLASSES } from "../../kafka/catalogue/tieredPluginKeys.ts";
 import { parseKafkaBoolean } from "../../kafka/tieredStorage.ts";
 import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
@@ -44,7 +45,7 @@ function segmentFormatFindings(plugin: PluginConfig): RuleFinding[] {
   return [replaceValue(plugin, "segment.format", "kafka or iceberg", /iceberg/i.test(format) ? "iceberg" : "kafka")];
 }
 
-function cacheFindings({ kafka: { heap } }: Settings, plugin: PluginConfig): RuleFinding[] {
+function cacheFindings(settings: Settings, plugin: PluginConfig): RuleFinding[] {
   const key = CACHE_CLASS_KEY;
   if (Object.keys(plugin.values).some((other) => isUnreadCacheKey(plugin, other))) {
     const expected = "a class, because the cache's other properties have no effect without one";
@@ -53,8 +54,9 @@ function cacheFindings({ kafka: { heap } }: Settings, plugin: PluginConfig): Rul
   const name = plugin.values[key] ?? DISK_CACHE;
   if (name === MEMORY_CACHE) {
     const size = Number(plugin.values["fetch.chunk.cache.size"]);
-    if (!(size > sizeInBytes(heap) / 2)) return [];
-    const expected = `a cache on disk, because ${formatBytes(size)} is more than half of kafka.heap`;
+    const tooSmall = listBrokerHeaps(settings).find(({ heap }) => size > sizeInBytes(heap) / 2);
+    if (tooSmall === undefined) return [];
+    const expected = `a cache on disk, because ${formatBytes(size)} is more than half of ${tooSmall.path}`;
     return [{ ...replaceValue(plugin, key, expected, DISK_CACHE), severity: "warning" }];
   }
   const isCustom = name.includes(".") && !name.startsWith(`${PLUGIN_PACKAGE}.`);

@@ -3,6 +3,7 @@
  * components/brokers/rules/tieredStorage.ts.
  */
 
+import { listBrokerHeaps } from "../../kafka/brokers/pools.ts";
 import { findKafkaVersionInfo } from "../../kafka/versions.ts";
 import {
   ALWAYS_ERROR,
@@ -162,13 +163,15 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary:
       "The brokers' heap must have room for the buffers of tiered storage, because a broker that runs out of heap exits.",
-    check: withStore(({ kafka: { heap } }) =>
-      when(sizeInBytes(heap) < sizeInBytes(MIN_HEAP), {
-        path: "kafka.heap",
-        found: heap,
-        expected: `at least ${MIN_HEAP} with tieredStorage`,
-        remedy: `set kafka.heap=${MIN_HEAP}`,
-      }),
+    check: withStore((settings) =>
+      listBrokerHeaps(settings).flatMap(({ path, heap }) =>
+        when(sizeInBytes(heap) < sizeInBytes(MIN_HEAP), {
+          path,
+          found: heap,
+          expected: `at least ${MIN_HEAP} with tieredStorage`,
+          remedy: `set ${path}=${MIN_HEAP}`,
+        }),
+      ),
     ),
   },
   {

@@ -40,7 +40,7 @@ export interface PoolOverrides<Scheduling extends NodeSelection = NodeSelection>
 export interface BrokerSetsView {
   readonly names: { readonly brokers: string };
   readonly kafka: BrokerIdsView<PoolOverrides>["kafka"] & {
-    readonly storage: Pick<BrokerStorage, "class" | "data"> & Overrides<Pick<BrokerStorage, "logs" | "max">>;
+    readonly storage: Pick<BrokerStorage, "data"> & Overrides<Omit<BrokerStorage, "data">>;
     readonly restartFirst?: string | undefined;
   };
 }
@@ -67,7 +67,7 @@ export interface BrokerPool<Scheduling extends NodeSelection = NodeSelection> ex
 
 /** Returns the default pool, followed by the other pools in the order of their ids. Empty pools are included. */
 export function listBrokerSets(settings: BrokerSetsView): BrokerSet[] {
-  const { class: className, data, logs = null, max = null } = settings.kafka.storage;
+  const { class: className = null, data, logs = null, max = null } = settings.kafka.storage;
   return listPoolRanges(settings).map((range) => {
     const { zone, storage } = overridesOf(settings, range);
     return {
@@ -124,3 +124,15 @@ const withOverrides = <T extends object>(inherited: T, own: Overrides<T> = {}): 
   ...inherited,
   ...Object.fromEntries(Object.entries(own).filter(([, value]) => value !== undefined)),
 });
+
+/** Returns each heap that brokers run with, and the setting that changes it. Pools that inherit `kafka.heap` count once. */
+export function listBrokerHeaps(settings: BrokerPoolsView): { readonly path: string; readonly heap: string }[] {
+  const heaps = listBrokerPools(settings)
+    .filter(({ replicas }) => replicas > 0)
+    .map((pool) => {
+      const { heap, resources } = overridesOf(settings, pool);
+      const isInherited = heap === undefined && resources?.requests?.memory === undefined;
+      return [isInherited ? "kafka.heap" : `${pool.path}.heap`, pool.heap] as const;
+    });
+  return [...new Map(heaps)].map(([path, heap]) => ({ path, heap }));
+}

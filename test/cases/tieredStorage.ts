@@ -84,7 +84,15 @@ export const cases: ComponentCases = {
       ),
     ],
     "tiered-release": [refused("Kafka 4.3.1", stack({ kafka: { version: "4.3.1" } }), "kafka.version", "4.3.2")],
-    "tiered-heap-too-small": [refused("a small heap", stack({ kafka: { heap: "400m" } }), "kafka.heap", "heap=512m")],
+    "tiered-heap-too-small": [
+      refused("a small heap", stack({ kafka: { heap: "400m" } }), "kafka.heap", "heap=512m"),
+      refused(
+        "a small heap in one pool",
+        stack({ kafka: { pools: { a: { firstId: 10, replicas: 1, heap: "400m" } } } }),
+        "kafka.pools.a.heap",
+        "kafka.pools.a.heap=512m",
+      ),
+    ],
     "tiered-plugin-fetched": [
       refused(
         "archives in production",

@@ -9,6 +9,7 @@ import { createProviders } from "../../../stacks/provider.ts";
 import { readStackFileSettings } from "../../../stacks/settings/files/stackFile.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import { ALL_COMPONENTS_ENABLED } from "../settings/allComponents.ts";
+import { BROKER_POOLS } from "../settings/brokerPools.ts";
 import { SEVERAL_LISTENERS } from "../settings/severalListeners.ts";
 import { type Recording, type RecordOptions, recordProgram } from "./record.ts";
 import { recordedManifests } from "./recordedManifests.ts";
@@ -80,12 +81,19 @@ export const SEVERAL_LISTENERS_STACK: GoldenStack = {
   settings: once(() => loadSettings(SEVERAL_LISTENERS, { today: TODAY }).settings),
 };
 
+const BROKER_POOLS_STACK: GoldenStack = {
+  title: "a stack with broker pools",
+  file: "broker-pools.yaml",
+  settings: once(() => loadSettings(BROKER_POOLS, { today: TODAY }).settings),
+};
+
 export const GOLDEN_STACKS: readonly GoldenStack[] = [
   ...ofProject,
   ...presets.map((preset) => ofPreset(preset, "prod")),
   onKraft,
   NEW_ON_OPENSHIFT,
   SEVERAL_LISTENERS_STACK,
+  BROKER_POOLS_STACK,
 ];
 
 /** Every stack file, and every preset in every environment. */
