@@ -1,5 +1,6 @@
 /** What must hold for every stack file and every preset in every environment. */
 
+import { countBrokers, POOL_LABEL } from "../../../kafka/brokers/ids.ts";
 import assert from "node:assert/strict";
 import { enabledComponentPods } from "../../../components/enabled.ts";
 import { type Labels, platformPodSelector } from "../../../components/shared/labels.ts";
@@ -94,12 +95,12 @@ describe("every stack", function () {
   });
 
   itHoldsForEveryStack(
-    "has one StatefulSet a role, each with the headless Service and the budget that belong to it",
+    "has one StatefulSet for each role or pool, each with the headless Service and the budget that belong to it",
     (resources) => {
       const sets = resourcesOfKinds(resources, "StatefulSet");
-      assert.equal(new Set(sets.map((set) => inputAt(set, "metadata.labels.app"))).size, sets.length);
+      assert.equal(new Set(sets.map((set) => JSON.stringify(inputAt(set, "spec.selector")))).size, sets.length);
       for (const set of sets) {
-        const selector = inputAt(set, "spec.selector.matchLabels") as Labels;
+        const { [POOL_LABEL]: _, ...selector } = inputAt(set, "spec.selector.matchLabels") as Labels;
         const headless = resourcesOfKinds(resources, "Service").filter(
           (service) => recordedName(service) === inputAt(set, "spec.serviceName"),
         );
@@ -136,7 +137,8 @@ describe("every stack", function () {
       // A Service of one broker finds it by its name.
       if (app === undefined) continue;
       const own = templates.filter((labels) => labels["app"] === app);
-      assert.ok(own.length === 1 && own.every((labels) => matchesSelector({ matchLabels }, labels)), resource.urn);
+      assert.equal(own.filter((labels) => !(POOL_LABEL in labels)).length, 1, resource.urn);
+      assert.ok(own.every((labels) => matchesSelector({ matchLabels }, labels)), resource.urn);
       assert.ok(!matchesSelector({ matchLabels }, { app, "app.kubernetes.io/name": app }), resource.urn);
       checked++;
     }
@@ -144,7 +146,7 @@ describe("every stack", function () {
   });
 
   itHoldsForEveryStack("R-BRK-29 asks for no more replicas than there are brokers", (resources, stack) => {
-    const { replicas } = stack.settings().kafka;
+    const replicas = countBrokers(stack.settings());
     const texts = resourcesOfKinds(resources, "ConfigMap").flatMap((map) =>
       Object.entries((inputAt(map, "data") ?? {}) as Record<string, string>),
     );
