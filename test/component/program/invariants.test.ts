@@ -1,9 +1,9 @@
 /** What must hold for every stack file and every preset in every environment. */
 
-import { countBrokers, POOL_LABEL } from "../../../kafka/brokers/ids.ts";
 import assert from "node:assert/strict";
 import { enabledComponentPods } from "../../../components/enabled.ts";
 import { type Labels, platformPodSelector } from "../../../components/shared/labels.ts";
+import { countBrokers, POOL_LABEL } from "../../../kafka/brokers/ids.ts";
 import { itHoldsForEveryStack, recordedName, resourcesOfKinds } from "../../support/mocks/invariants.ts";
 import type { Recording } from "../../support/mocks/record.ts";
 import { ALL_STACKS, GOLDEN_STACKS, recordedStack } from "../../support/mocks/stacks.ts";
@@ -138,7 +138,10 @@ describe("every stack", function () {
       if (app === undefined) continue;
       const own = templates.filter((labels) => labels["app"] === app);
       assert.equal(own.filter((labels) => !(POOL_LABEL in labels)).length, 1, resource.urn);
-      assert.ok(own.every((labels) => matchesSelector({ matchLabels }, labels)), resource.urn);
+      assert.ok(
+        own.every((labels) => matchesSelector({ matchLabels }, labels)),
+        resource.urn,
+      );
       assert.ok(!matchesSelector({ matchLabels }, { app, "app.kubernetes.io/name": app }), resource.urn);
       checked++;
     }

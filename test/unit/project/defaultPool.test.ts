@@ -18,12 +18,29 @@ const READS = [
 /** Messages mention these settings too, so comments, types and the text of strings are removed first. */
 function readsDefaultPool(source: string): boolean {
   const options = { loader: "ts", supported: { "template-literal": false }, legalComments: "none" } as const;
-  const code = transformSync(source, options).code.replaceAll(/^\s*\/[/*].*$|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/gm, "");
+  const code = transformSync(source, options).code.replaceAll(
+    /^\s*\/[/*].*$|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/gm,
+    "",
+  );
   return READS.some((pattern) => pattern.test(code));
 }
 
 /** The files that mean the default pool, each with its reason. */
 const ALLOWED: Readonly<Record<string, string>> = {
+  "components/brokers/config/propertyGroups.ts": "thread counts are cluster-wide, and follow kafka.resources",
+  "components/brokers/nodeSets.ts": "builds the default pool",
+  "components/brokers/poolNodeSets.ts": "passes on the values that pools inherit",
+  "components/brokers/settings.ts": "checks that some pool has brokers",
+  "components/brokers/votingPods.ts": "brokers vote only in stacks without pools",
+  "components/monitoring/objects.ts": "checks whether a released program passed any storage",
+  "components/nodeSets.ts": "builds the default pool",
+  "deploy/import/stackFile.ts": "writes the default pool's settings",
+  "deploy/next/volumes.ts": "refuses stacks with pools",
+  "kafka/quorum.ts": "brokers vote only in stacks without pools",
+  "stacks/clusterCheck/rules/storage.ts": "other components inherit kafka.storage.class",
+  "stacks/settings/resolve.ts": "derives kafka.heap",
+  "stacks/settings/rules/memory.ts": "receives each pool's heap in this form",
+  "stacks/state/automaticSettings.ts": "other components inherit kafka.storage.class",
 };
 
 describe("the settings of the default pool", () => {
