@@ -16,6 +16,7 @@ import type { PlatformProviders } from "../provider.ts";
 import { automaticSettingMarkers } from "./automaticSettings.ts";
 import { isOutputKnown } from "./engineCalls.ts";
 import { type ExistingVolumes, findVolumesInCluster, type VolumeLookup } from "./existingVolumes.ts";
+import { findUnusedPoolVolumes } from "./pools/unusedVolumes.ts";
 import { IDENTITY_RESOURCE_NAME, type PreviousUpdate, type RolloutRecord } from "./read.ts";
 
 const CLUSTER_ID_KEY = clusterIdResourceName(CLUSTER_ID_COMPONENT);
@@ -93,7 +94,7 @@ export async function findClusterIdentity(
   const warnings =
     knownValues[CLUSTER_ID_KEY] === undefined
       ? [unknownClusterWarning(claims)]
-      : missingVoterWarnings(settings, claims);
+      : [...missingVoterWarnings(settings, claims), ...findUnusedPoolVolumes(settings, existing.claims)];
   return { ...fromState, former: knownValues, volumePlan, claims, quorum, warnings };
 }
 

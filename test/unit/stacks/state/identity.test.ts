@@ -10,4 +10,19 @@ describe("the volumes of a destroyed stack", () => {
     const identity = await findClusterIdentity({}, uncheckedSettings(poolA(1)), () => Promise.resolve({ claims }));
     assert.deepEqual([identity.claims, identity.isGone], [["data-kafka-a-0", "logs-kafka-a-0"], undefined]);
   });
+
+  it("get a warning if a renamed pool would start empty beside them", async () => {
+    const warnings = async (...pods: string[]): Promise<string[]> => {
+      const claims = ["controller-0", "controller-1", "controller-2", ...pods].map((pod) => `data-kafka-${pod}`);
+      const settings = uncheckedSettings({ ...poolA(2, {}, { replicas: 0 }), controllers: { mode: "dedicated" } });
+      const lookup = () => Promise.resolve({ claims, drawn: { "cluster-id": "id" } });
+      return (await findClusterIdentity({}, settings, lookup)).warnings.map(({ found }) => found);
+    };
+    assert.deepEqual(await warnings("old-0", "old-1"), [
+      "no claims of kafka-a-0, kafka-a-1, but the unused claims data-kafka-old-0, data-kafka-old-1",
+    ]);
+    assert.equal((await warnings("0", "1")).length, 1);
+    assert.deepEqual(await warnings("a-0", "a-1", "old-0"), []);
+    assert.deepEqual(await warnings("a-0"), []);
+  });
 });
