@@ -30,13 +30,15 @@ export const markAsUnfinished = (previous: PreviousUpdate): PreviousUpdate => ({
 const filterShared = (values: AppliedSettingsByPath, shared: boolean): AppliedSettingsByPath =>
   Object.fromEntries(Object.entries(values).filter(([path, value]) => isSharedByNodes(path, value) === shared));
 
+const includesPools = (values: AppliedSettingsByPath): boolean =>
+  Object.keys(values).some((path) => /^kafka\.pools[.[]/.test(path));
+
 /**
  * Returns the values that a rollout record stores. With pools they include the size of the default pool, because the
  * rules compare the sizes of all pools with each other.
  */
 function recordedValues(values: AppliedSettingsByPath): AppliedSettingsByPath {
-  const hasPools = Object.keys(values).some((path) => /^kafka\.pools[.[]/.test(path));
-  const size = hasPools ? values["kafka.replicas"] : undefined;
+  const size = includesPools(values) ? values["kafka.replicas"] : undefined;
   return { ...filterShared(values, true), ...(size === undefined ? {} : { "kafka.replicas": size }) };
 }
 
@@ -54,6 +56,18 @@ export function unfinishedNodeSettings(previous: PreviousUpdate): AppliedSetting
   const { applied, record } = previous;
   if (applied === undefined || record === undefined || !isUnfinished(previous)) return [];
   return record.begun.map((begun) => ({ ...filterShared(applied, false), ...begun }));
+}
+
+/**
+ * Returns the settings of the deployments with pools that were interrupted before any deployment finished. Their
+ * records have only the settings that nodes share, so `next` provides the rest.
+ */
+export function unfinishedFirstPoolSettings(
+  { applied, record }: PreviousUpdate,
+  next: AppliedSettingsByPath,
+): AppliedSettingsByPath[] {
+  if (applied !== undefined || record?.isNew !== true) return [];
+  return record.begun.filter(includesPools).map((begun) => ({ ...filterShared(next, false), ...begun }));
 }
 
 const joinIds = (voters: readonly number[] = []): string => voters.join();

@@ -7,7 +7,7 @@ import { teamProblemRelocator } from "../../settings/teams/problemLocation.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, restoreAppliedSettings } from "../appliedSettings.ts";
 import type { DeployedObjects } from "../deployedObjects.ts";
 import type { PlatformIdentity } from "../identity.ts";
-import { unfinishedNodeSettings } from "../interrupted.ts";
+import { unfinishedFirstPoolSettings, unfinishedNodeSettings } from "../interrupted.ts";
 import { assertUnchangedSincePreview } from "../previewGuard.ts";
 import type { PreviousUpdate } from "../read.ts";
 import { firstDeploymentWarnings } from "./firstDeployment.ts";
@@ -25,6 +25,7 @@ export function assertSafeChange(
   next: Settings,
   { warnings }: PlatformIdentity,
 ): readonly SettingsProblem[] {
+  assertPoolsOfFirstDeploymentKept(previous, next);
   const changeWarnings = enforceChangeRules(
     previous.applied,
     next,
@@ -34,6 +35,17 @@ export function assertSafeChange(
   );
   assertUnchangedSincePreview(previous, flattenAppliedSettings(next));
   return [...changeWarnings, ...warnings, ...firstDeploymentWarnings(previous.applied !== undefined, next)];
+}
+
+/** A first deployment that did not finish may have started brokers, which run and keep their ids until they are drained. */
+function assertPoolsOfFirstDeploymentKept(previous: PreviousUpdate, next: Settings): void {
+  const rules = RULES_AFTER_INTERRUPTION.filter(({ appliesBeforeFirstSuccess }) => appliesBeforeFirstSuccess);
+  const begun = unfinishedFirstPoolSettings(previous, flattenAppliedSettings(next));
+  const problems = problemsFromUnfinished(begun, next, [], rules).map((problem) => ({
+    ...problem,
+    remedy: `${problem.remedy}; if the cluster has no records yet, you can instead destroy the stack and delete its claims`,
+  }));
+  if (problems.length > 0) throw new SettingsError(problems, "with the change");
 }
 
 /**
@@ -74,6 +86,7 @@ function problemsFromUnfinished(
   settings: readonly AppliedSettingsByPath[],
   next: Settings,
   known: readonly SettingsProblem[],
+  rules = RULES_AFTER_INTERRUPTION,
 ): SettingsProblem[] {
   const seen = new Set(known.map(formatProblem));
   const hasOwnRemedy = ({ rule }: SettingsProblem): boolean =>
@@ -82,7 +95,7 @@ function problemsFromUnfinished(
   const isReported = (problem: SettingsProblem, earlier: readonly SettingsProblem[]): boolean =>
     hasOwnRemedy(problem) && earlier.some(({ rule, path }) => rule === problem.rule && path === problem.path);
   return settings
-    .flatMap((begun) => changeProblems(RULES_AFTER_INTERRUPTION, begun, next))
+    .flatMap((begun) => changeProblems(rules, begun, next))
     .filter((problem) => !seen.has(formatProblem(problem)))
     .filter((problem, index, all) => !isReported(problem, [...known, ...all.slice(0, index)]))
     .map((problem) => ({

@@ -127,6 +127,7 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
     summary: "A pool must keep its `firstId`, because its volumes are formatted with the ids of its brokers.",
     check: changedIdFindings,
     checkInterrupted: changedIdFindings,
+    appliesBeforeFirstSuccess: true,
   },
   {
     ...CHANGE_RULE_DEFAULTS,
@@ -137,6 +138,7 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
       "A pool must be deployed with 0 replicas before you remove it, because Pulumi deletes a StatefulSet only after the Job that waits for its brokers to leave.",
     check: removedPoolFindings,
     checkInterrupted: removedPoolFindings,
+    appliesBeforeFirstSuccess: true,
   },
   {
     ...CHANGE_RULE_DEFAULTS,

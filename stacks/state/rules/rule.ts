@@ -24,6 +24,8 @@ export interface ChangeRule extends Omit<SettingsRule, "check"> {
    * so a rule that combines them with other settings would see a state that never existed.
    */
   readonly ignoresInterrupted?: true;
+  /** Set if the rule is also checked against an interrupted first deployment. Such a rule must not be overridable. */
+  readonly appliesBeforeFirstSuccess?: true;
   /**
    * @param previous the settings of the previous deployment, without any setting that was introduced since then
    * @param deployed the objects in the state, if they are known

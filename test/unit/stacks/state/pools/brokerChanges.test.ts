@@ -3,16 +3,16 @@ import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { SettingsError, type SettingsProblem } from "../../../../../components/shared/settings/problem.ts";
 import { flattenAppliedSettings, settingsDigest } from "../../../../../stacks/state/appliedSettings.ts";
-import { createRolloutRecord, unfinishedNodeSettings } from "../../../../../stacks/state/interrupted.ts";
+import { createRolloutRecord } from "../../../../../stacks/state/interrupted.ts";
 import type { PreviousUpdate } from "../../../../../stacks/state/read.ts";
-import { enforceChangeRules } from "../../../../../stacks/state/rules/check.ts";
+import { assertSafeChange } from "../../../../../stacks/state/rules/check.ts";
 import { uncheckedSettings } from "../../../../support/settings/changes.ts";
 import { poolA, withPools } from "../../../../support/settings/poolChanges.ts";
 
 /** @throws SettingsError if the rules refuse the deployment */
 function interrupt(previous: PreviousUpdate, input: SettingsInput): PreviousUpdate {
   const settings = uncheckedSettings(input);
-  enforceChangeRules(previous.applied, settings, unfinishedNodeSettings(previous));
+  assertSafeChange(previous, settings, { former: {}, isStale: false, volumePlan: [], claims: [], warnings: [] });
   return { ...previous, record: { ...createRolloutRecord(settings, previous), settings: settingsDigest(settings) } };
 }
 
@@ -97,6 +97,20 @@ describe("the rules for pools after an interrupted deployment", () => {
   it("refuse other ids for a pool that it began to add", () => {
     const [problem] = refusals(interrupt(deploy({}, {}), poolA(2)), poolA(2, { firstId: 30 }));
     assert.match(problem?.remedy ?? "", /^keep kafka\.pools\.a\.firstId=10/);
+  });
+
+  it("refuse to rename or renumber a pool of a first deployment, whose brokers may be running", () => {
+    const begun = interrupt({}, poolA(2));
+    const rules = (input: SettingsInput) => refusals(begun, input).map(({ rule }) => rule);
+    assert.deepEqual(rules(withPools({ b: { firstId: 10, replicas: 2 } })), ["pool-removed-with-brokers"]);
+    assert.deepEqual(rules(poolA(2, { firstId: 30 })), ["pool-id-changed"]);
+    assert.deepEqual(refusals(deploy(begun, poolA(0)), {}), []);
+  });
+
+  it("allow any other correction of a first deployment", () => {
+    const pools = { a: { firstId: 10, replicas: 0, storage: { class: "fast" } }, b: { firstId: 30, replicas: 2 } };
+    assert.deepEqual(refusals(interrupt({}, poolA(2)), withPools(pools)), []);
+    assert.deepEqual(refusals(interrupt({}, {}), poolA(2)), []);
   });
 
   it("refuse to drain a pool onto brokers that it may have removed", () => {
