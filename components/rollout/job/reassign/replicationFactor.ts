@@ -15,7 +15,7 @@ import { ReplicationThrottleBudget } from "./throttledWrites.ts";
 import { findDiskSpaceShortages } from "./volumes.ts";
 
 const DISK_SPACE_REMEDY =
-  "raise kafka.storage.data in a separate deployment first, or shorten retention; if the disk is shared with other data, allow the rule preflight";
+  "raise kafka.storage.data (or storage.data in the pools of these brokers) in a separate deployment first, or shorten retention; if the disk is shared with other data, allow the rule preflight";
 
 export type ReplicationFactorByTopic = ReadonlyMap<string, number>;
 
