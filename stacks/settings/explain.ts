@@ -1,7 +1,13 @@
 /** Lists every resolved setting with the layer that it came from, as data and as aligned text. */
 
-import { settingsToJsonObject } from "../../components/settings.ts";
-import { formatSettingPath, listLeafValues } from "../../components/shared/settings/path.ts";
+import { type Settings, settingsToJsonObject } from "../../components/settings.ts";
+import {
+  formatSettingPath,
+  getAtPath,
+  type JsonObject,
+  listLeafValues,
+} from "../../components/shared/settings/path.ts";
+import { type BrokerPool, listBrokerPools } from "../../kafka/brokers/pools.ts";
 import { alignTableRows } from "../../kafka/values/messageText.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import type { LoadedSettings } from "./load.ts";
@@ -19,7 +25,34 @@ export function explainSettings({ settings, provenance }: LoadedSettings, prefix
     const text = formatSettingPath(path);
     return { path: text, value: redactSettingValue(path, value), layer: provenance.get(text) ?? "derived" };
   });
+  for (const pool of listBrokerPools(settings)) {
+    if (pool.name === undefined) continue;
+    const last = all.findLastIndex(({ path }) => path.startsWith(`${pool.path}.`));
+    all.splice(last + 1, 0, ...explainInheritedValues(settings, pool, pool.name));
+  }
   return all.filter(({ path }) => path.startsWith(prefix));
+}
+
+/** Returns the values that a pool does not set. The settings lack them, because they keep each pool as it was written. */
+function explainInheritedValues(settings: Settings, pool: BrokerPool, name: string): ExplainedSetting[] {
+  const own = settings.kafka.pools?.[name];
+  const { resources, heap, storage } = pool;
+  const { nodeSelector, tolerations } = settings.scheduling;
+  const values = {
+    resources,
+    heap,
+    storage,
+    ...(!own?.nodeSelector && { nodeSelector }),
+    ...(!own?.tolerations && { tolerations }),
+  };
+  const hasOwnMemory = own?.resources?.requests?.memory !== undefined;
+  return listLeafValues(JSON.parse(JSON.stringify(values)) as JsonObject)
+    .filter(([path]) => getAtPath(own, path) === undefined)
+    .map(([path, value]) => ({
+      path: formatSettingPath(["kafka", "pools", name, ...path]),
+      value,
+      layer: path[0] === "heap" && hasOwnMemory ? "derived" : "inherited",
+    }));
 }
 
 const DURATION_PATHS = /(?:^|\.)(?:retention|terminationGrace|startupBudget|rebalance\.timeout)$|\["retention\.ms"\]$/;
