@@ -1,5 +1,6 @@
 /** Reports the rights that the deployer lacks, grouped by the setting that would make them unnecessary. */
 import type { Settings } from "../../../components/settings.ts";
+import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import type { SkippedCheck } from "../facts.ts";
 import { type Access, escalationRights, type Right } from "../rights.ts";
@@ -80,15 +81,18 @@ function findCause(
   }
   if (namespace === "") {
     const zones = zonesOfNodes(facts.nodes ?? []);
+    const subject = "the ClusterRole with which brokers read the zone of their node";
+    const unpinned = listBrokerSets(settings).filter(({ replicas, zone }) => replicas > 0 && zone === undefined);
+    // The list starts anew in each pool, so it would give all pools of one broker the same rack.
+    if (unpinned.length > 0 && unpinned.every(({ name }) => name !== undefined)) {
+      const keys = unpinned.map(({ path }) => `${path}.zone`).join(", ");
+      return { path: "kafka.pools", subject, alternative: `give each pool a zone in ${keys}` };
+    }
     const alternative =
       zones.length > 0
         ? `set rackAwareness.zones=[${zones.join(",")}]`
         : "set rackAwareness.zones=[zone-a,zone-b,zone-c] with the names of your zones";
-    return {
-      path: "rackAwareness.zones",
-      subject: "the ClusterRole with which brokers read the zone of their node",
-      alternative,
-    };
+    return { path: "rackAwareness.zones", subject, alternative };
   }
   const path = namespaceSettingsPath(settings, namespace);
   const isCreated = createsNamespace(settings, namespace);

@@ -7,6 +7,7 @@ import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
 import { yamlBlocksOfPage } from "../../../support/clouds/cloudStack.ts";
 import { ALL_COMPONENTS_ENABLED } from "../../../support/settings/allComponents.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
+import { poolsInZones, withPools } from "../settings/poolStacks.ts";
 import { check, PRODUCTION } from "./support.ts";
 
 const denying =
@@ -30,6 +31,16 @@ describe("the check of permissions", () => {
     assert.match(zones, /^error .*clusterroles.*get nodes.*the ClusterRole.* — set rackAwareness\.zones=\[/);
     assert.match(client, /^error \S+ clients\.namespaces\.billing: .*get namespaces.*configmaps, secrets/);
     assert.deepEqual(others, []);
+  });
+
+  it("suggests zones for pools, which then need no ClusterRole", async () => {
+    const facts = denying(({ namespace }) => namespace === "");
+    const pools = { a: { firstId: 10, replicas: 2, zone: "zone-a" }, b: { firstId: 30, replicas: 1 } };
+    assert.match(
+      await check({ ...PRODUCTION, ...withPools(pools) }, facts),
+      /^error .*the ClusterRole.* — give each pool a zone in kafka\.pools\.b\.zone\b/,
+    );
+    assert.equal(await check({ ...PRODUCTION, ...poolsInZones() }, facts), "");
   });
 
   it("includes the rights that the stack's Roles grant", async () => {

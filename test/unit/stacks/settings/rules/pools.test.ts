@@ -26,6 +26,16 @@ const THREE = { firstId: 10, replicas: 3 };
 const LOAD = { messagesPerSecond: 1000, recordBytes: 1000 };
 
 describe("settings rules with pools", () => {
+  it("suggest one limit for a pool whose request exceeds the limit that it inherits", () => {
+    const pool = { ...THREE, resources: { requests: { memory: "16Gi" } } };
+    const stack = withPools({ a: pool }, { resources: memory("2Gi", "2Gi") });
+    const assignment = "kafka.pools.a.resources.limits.memory=16Gi";
+    for (const rule of ["heap-over-limit", "limit-below-request"]) {
+      assert.ok(textOf(rule, stack).includes(`set ${assignment}`), textOf(rule, stack));
+      assert.deepEqual(problemsOf(rule, stack, assignment), []);
+    }
+  });
+
   it("accept a pool per zone and an empty default pool, as they accept one set of brokers", () => {
     const single = {
       controllers: { mode: "dedicated" },
