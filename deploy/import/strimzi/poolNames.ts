@@ -3,8 +3,8 @@ import { assignUnique } from "../assignUnique.ts";
 
 /** This leaves room for the prefix of the pods and for the suffixes of their Services. */
 const MAX_LENGTH = 24;
-/** A pool with this name would have the StatefulSet of the controllers. */
-const RESERVED_NAMES = ["controller"];
+/** These names would refer to the controllers' StatefulSet and to the default pool. */
+const RESERVED_NAMES = ["controller", "default"];
 
 /** Returns the stack's name for each of the source's names. */
 export function choosePoolNames(names: readonly string[]): Map<string, string> {

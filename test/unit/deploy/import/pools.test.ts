@@ -146,7 +146,15 @@ describe("import --strimzi: node pools", () => {
     });
 
   it("get other names where the stack cannot use theirs", () => {
-    const names = ["controller", "0", "eu.west", "eu-west", `${"long-".repeat(10)}a`, `${"long-".repeat(10)}b`];
+    const names = [
+      "controller",
+      "0",
+      "eu.west",
+      "eu-west",
+      `${"long-".repeat(10)}a`,
+      `${"long-".repeat(10)}b`,
+      "default",
+    ];
     const { at, errors } = imported(Object.fromEntries(names.map((name, index) => [name, withDisk(`${index + 1}Ti`)])));
     assert.deepEqual(errors, []);
     assert.equal(Object.keys(at("kafka.pools") as Tree).length, names.length);
