@@ -1,9 +1,11 @@
 /** Rules for what additional listeners require of a stack, and for what two listeners must not share. */
 
 import { listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
+import { listBrokers } from "../../../kafka/brokers/brokers.ts";
 import { listBrokerIds, listBrokerPods } from "../../../kafka/brokers/ids.ts";
 import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
 import { ipVersion } from "../../../kafka/values/ipVersion.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerPathSegments, listenerSettingPath } from "../../shared/settings/listenerPath.ts";
@@ -48,15 +50,22 @@ function longNameFindings(listener: ExternalListener, settings: Settings): RuleF
   const excess = longest.name.length - MAX_SERVICE_NAME_LENGTH;
   if (excess <= 0) return [];
   const room = listener.name.length - excess;
+  const remedy =
+    room > 0
+      ? `give the listener a shorter name, such as ${listener.name.slice(0, room)}`
+      : `remove the listener; in a new stack, you can shorten ${longest.setting} instead`;
+  // A pool that is being added is easier to rename than a listener that has clients.
+  const pool = listBrokers(settings).find(({ pod }) => listenerServiceName(listener, pod) === longest.name)?.pool.name;
+  const renamePool =
+    pool !== undefined && pool.length > excess
+      ? `if pool ${pool} is new, shorten its name to ${pluralize(pool.length - excess, "character")}; otherwise `
+      : "";
   return [
     {
       path: listenerSettingPath(listener),
       found: `the Service name ${longest.name}, which has ${longest.name.length} characters`,
       expected: `at most ${MAX_SERVICE_NAME_LENGTH} characters`,
-      remedy:
-        room > 0
-          ? `give the listener a shorter name, such as ${listener.name.slice(0, room)}`
-          : `remove the listener; in a new stack, you can shorten ${longest.setting} instead`,
+      remedy: renamePool + remedy,
     },
   ];
 }

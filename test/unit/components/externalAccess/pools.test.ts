@@ -120,4 +120,18 @@ describe("external access with pools", () => {
       "externalAccess.brokerAnnotations: annotations for ids 0, 1, 2, which no broker has",
     ]);
   });
+
+  it("suggests a shorter name for a pool whose Services on an additional listener get too long a name", () => {
+    const problemsWith = (pool: string) =>
+      settingsProblems({
+        ...stackWith({}),
+        kafka: { replicas: 2, pools: { [pool]: { firstId: 10, replicas: 2 } } },
+        listeners: { additional: { office: { type: "loadBalancer", port: 9095, hostTemplate: "b{id}.office.test" } } },
+      }).filter(({ severity }) => severity === "error");
+    assert.match(
+      problemsWith("p".repeat(40))[0]?.remedy ?? "",
+      /^if pool p+ is new, shorten its name to 39 characters/,
+    );
+    assert.deepEqual(problemsWith("p".repeat(39)), []);
+  });
 });
