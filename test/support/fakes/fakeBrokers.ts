@@ -19,6 +19,8 @@ export interface FakeBrokers {
   readonly up: Set<number>;
   readonly registered: Set<number>;
   readonly racks: Map<number, string>;
+  /** The advertised host of each broker. Defaults to "broker". */
+  readonly hosts: Map<number, string>;
   /** Dynamic configs by `topic:<name>` and `broker:<id>`. */
   readonly configs: Map<string, Map<string, string>>;
   readonly calls: string[];
@@ -65,6 +67,7 @@ export function fakeBrokers(
     up: new Set(ids),
     registered: new Set(ids),
     racks: new Map(),
+    hosts: new Map(),
     configs: new Map(),
     calls: [],
     onZooKeeper: new Map(),
@@ -131,7 +134,7 @@ const HANDLERS: Record<string, (fake: FakeBrokers, args: readonly unknown[], tar
   Metadata: (fake, [names]) => ({
     brokers: [...fake.up].map((nodeId) => ({
       nodeId,
-      host: "broker",
+      host: fake.hosts.get(nodeId) ?? "broker",
       port: 9092 + nodeId,
       rack: fake.racks.get(nodeId) ?? null,
     })),

@@ -18,6 +18,7 @@ import { findEnsembleGrowthBlocker } from "./ensemble.ts";
 import { cordonLeavingBrokers, describeScaleDown, findLeavingHost, uncordonLeavingBrokers } from "./leaving.ts";
 import type { PreflightOptions } from "./options.ts";
 import { findReleaseIncompatibility } from "./release.ts";
+import { findReusedBrokerId } from "./reusedIds.ts";
 import {
   findPersistentProblems,
   readRepairPlan,
@@ -140,6 +141,7 @@ export async function runPreflight(
       withProblemDeadline(options, retry),
       async () =>
         (await findClusterMismatch(cluster, controllerProblem === undefined ? options : { ...options, voters: [] })) ??
+        (await findReusedBrokerId(cluster, options)) ??
         (await findMigrationPhaseBlocker(cluster, options.phase)) ??
         (await findReleaseIncompatibility(cluster, options.reads)) ??
         (await findEnsembleGrowthBlocker(options.members)),
