@@ -10,7 +10,7 @@ export interface PoolRestartOrder {
   readonly lastBrokerIds: readonly number[];
   /** The pods that would still be down when a broker of another pool stops, each with a remedy. */
   readonly conflicts: readonly string[];
-  /** The rolling restarts that are still running and would overlap with the restart of another pool. */
+  /** The unfinished rolling restarts and unscheduled pods that would overlap with the restart of another pool. */
   readonly overlaps: readonly string[];
 }
 
@@ -36,7 +36,9 @@ export function checkPoolRestartOrder(
       .filter(({ replicas, pods }, index) => replicas > 0 && pods.length >= replicas && conflicts[index] === undefined)
       .map(({ pool, replicas }) => (pool?.firstId ?? 0) + replicas - 1),
     conflicts: conflicts.filter((conflict) => conflict !== undefined),
-    overlaps: restartTogether ? [] : pools.flatMap((pool) => findOverlap(pool, pools) ?? []),
+    overlaps: restartTogether
+      ? []
+      : pools.flatMap((pool) => findOverlap(pool, pools) ?? findUnscheduled(pool, pools) ?? []),
   };
 }
 
@@ -52,6 +54,9 @@ function findConcurrentPool(
   const others = isAwaited ? pools.slice(0, pools.indexOf(pool)) : pools.filter((other) => other !== pool);
   return others.find(stopsRunningBroker);
 }
+
+const restartFirstRemedy = ({ pool }: ObservedStatefulSet): string =>
+  pool === undefined ? "remove kafka.restartFirst" : `set kafka.restartFirst=${pool.name}`;
 
 function findConflict(
   pool: ObservedStatefulSet,
@@ -76,8 +81,7 @@ function findConflict(
   const found = `the deployment would restart StatefulSet ${other.name} before it replaces ${formatPodNames(down)}, which is down`;
   // With the opposite order, the pods of the other pool would be the problem.
   if (unreadyPods(other).length > 0) return `${found}; to repair both pools at once, set kafka.restartTogether=true`;
-  const remedy = pool.pool === undefined ? "remove kafka.restartFirst" : `set kafka.restartFirst=${pool.pool.name}`;
-  return `${found}; to replace it first, ${remedy}`;
+  return `${found}; to replace it first, ${restartFirstRemedy(pool)}`;
 }
 
 /** Between two pods of a rolling restart, Kafka looks healthy, so only the revisions of the pods show that more will stop. */
@@ -89,5 +93,21 @@ function findOverlap(pool: ObservedStatefulSet, pools: readonly ObservedStateful
   return (
     other &&
     `StatefulSet ${pool.name} has not finished an earlier rolling restart, and StatefulSet ${other.name} would restart at the same time`
+  );
+}
+
+/**
+ * Kafka looks healthy if a pod has never run. While that pod waits for room, however, the scheduler can give it the
+ * Kubernetes node of a broker that restarts, and that broker then stays down.
+ */
+function findUnscheduled(pool: ObservedStatefulSet, pools: readonly ObservedStatefulSet[]): string | undefined {
+  const waiting = pool.pods.filter(({ unschedulable }) => unschedulable);
+  if (waiting.length === 0) return undefined;
+  const isAwaited = waiting.every(({ outdated, ordinal }) => outdated || ordinal >= pool.replicas);
+  const other = findConcurrentPool(pool, pools, isAwaited);
+  return (
+    other &&
+    `${formatPodNames(waiting)} cannot be scheduled, and could take the Kubernetes node of a broker that StatefulSet ${other.name} restarts; ` +
+      `add Kubernetes nodes, or correct or shrink the pool and ${restartFirstRemedy(pool)}`
   );
 }
