@@ -142,9 +142,10 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
   },
   {
     ...CHANGE_RULE_DEFAULTS,
+    // It can be overridden, because a pool whose machines are gone cannot keep its size for another deployment. The
+    // preflight still drains first, and refuses to give the id of a running broker to another pool.
     id: "pool-shrinks-alone",
     severity: ALWAYS_ERROR,
-    overridable: false,
     summary:
       "With pools, a deployment that removes brokers must not add or restart nodes, because brokers are drained before new brokers exist, and can get new replicas during a restart.",
     check: (previous, next) =>
