@@ -3,13 +3,13 @@ import { hasPools, listPoolRanges } from "../../kafka/brokers/ids.ts";
 import { type BrokerSet, listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { parseQuantityBytes } from "../../kafka/values/units.ts";
 import type { DiskGuardInput, GuardedPool } from "./job/input.ts";
-import { asBrokerSetsView, type BalanceSettingsView } from "./settingsView.ts";
+import type { BalanceSettingsView } from "./settingsView.ts";
 
 const MIN_SPARE_CLAIMS = 6;
 
 /** Returns the default pool, followed by the other pools. */
 export function listGuardedPools(stack: BalanceSettingsView): GuardedPool[] {
-  return listBrokerSets(asBrokerSetsView(stack)).map((pool) => {
+  return listBrokerSets(stack).map((pool) => {
     const { path, firstId, replicas, statefulSet, storage } = pool;
     const length = replicas + countSpareClaims(stack, pool);
     return {

@@ -19,13 +19,7 @@ import { describeDeclaredVolumes } from "./declaredVolumes.ts";
 import { guardedClaimsInput, listGuardedPools } from "./guardedClaims.ts";
 import { computeThrottlePacing } from "./job/guard/pacing.ts";
 import { balanceCommand, diskGuardCommand, removeDiskGuardCommand } from "./job/index.ts";
-import {
-  asBrokerSetsView,
-  BALANCE_CRONJOB_NAME,
-  type BalanceSettingsView,
-  DISK_GUARD_APP,
-  isDiskGuardEnabled,
-} from "./settingsView.ts";
+import { BALANCE_CRONJOB_NAME, type BalanceSettingsView, DISK_GUARD_APP, isDiskGuardEnabled } from "./settingsView.ts";
 
 type BalanceContext = ComponentContext<BalanceSettingsView>;
 
@@ -36,7 +30,7 @@ const READINESS_PORT = 8080;
 
 /** Returns the names of all possible StatefulSets, whether or not they exist. */
 const statefulSetNames = (stack: BalanceSettingsView): string[] => [
-  ...listBrokerSets(asBrokerSetsView(stack)).map(({ statefulSet }) => statefulSet),
+  ...listBrokerSets(stack).map(({ statefulSet }) => statefulSet),
   stack.names.controllers,
   stack.names.zookeeper,
 ];
@@ -77,7 +71,7 @@ function balanceCronJob({ stack, agent, brokers, labels }: BalanceContext, after
     {
       action: "scheduled",
       replicas: countBrokers(stack),
-      ...describeDeclaredVolumes(asBrokerSetsView(stack)),
+      ...describeDeclaredVolumes(stack),
       within: rebalance.within,
       throttle: throttleBytesPerSecond(rebalance),
       // This reserve keeps a copy from filling a disk so far that the guard throttles producers.

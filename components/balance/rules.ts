@@ -2,7 +2,7 @@
 import { type BrokerSet, listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { parseQuantityBytes } from "../../kafka/values/units.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
-import { asBrokerSetsView, type BalanceSettingsView } from "./settingsView.ts";
+import type { BalanceSettingsView } from "./settingsView.ts";
 
 export const BALANCE_RULES: readonly ComponentRule<BalanceSettingsView>[] = [
   {
@@ -11,7 +11,7 @@ export const BALANCE_RULES: readonly ComponentRule<BalanceSettingsView>[] = [
     overridable: false,
     summary: "The maximum size of the data volumes must not be less than their initial size.",
     check: (stack) => {
-      const pools = listBrokerSets(asBrokerSetsView(stack));
+      const pools = listBrokerSets(stack);
       // A pool that inherits both sizes is fixed together with the default pool.
       const inheritsSizes = ({ name, storage }: BrokerSet): boolean =>
         name !== undefined && storage.data === pools[0]?.storage.data && storage.max === pools[0].storage.max;

@@ -26,7 +26,7 @@ export const hasBalanceSettings = ({ kafka }: BalanceSettingsView): boolean => "
 
 /** The disk guard runs if it may throttle producers or expand the volumes of any pool. */
 export const isDiskGuardEnabled = (stack: BalanceSettingsView): boolean =>
-  stack.kafka.diskGuard !== null || listBrokerSets(asBrokerSetsView(stack)).some(({ storage }) => storage.max !== null);
+  stack.kafka.diskGuard !== null || listBrokerSets(stack).some(({ storage }) => storage.max !== null);
 
 /**
  * The name of the CronJob and its ServiceAccount. These names are not derived from `names.brokers`, which may be too
@@ -35,7 +35,3 @@ export const isDiskGuardEnabled = (stack: BalanceSettingsView): boolean =>
 export const BALANCE_CRONJOB_NAME = "kafka-balance";
 /** The name of the disk guard's Deployment, and the value of its `app` label. */
 export const DISK_GUARD_APP = "kafka-disk-guard";
-
-/** The released view has no `storage.class`, which this component never reads. */
-export const asBrokerSetsView = (stack: BalanceSettingsView): BrokerSetsView =>
-  stack as BalanceSettingsView & BrokerSetsView;

@@ -2,7 +2,9 @@
  * Defines what all platform pods have in common. They run as non-root, with a read-only root file system and no API
  * token.
  */
+
 import type { types } from "@pulumi/kubernetes";
+import { ZONE_LABEL } from "../../kafka/brokers/pools.ts";
 
 type PodSpec = types.input.core.v1.PodSpec;
 type Container = types.input.core.v1.Container;
@@ -117,7 +119,7 @@ export function emptyDirVolume(name: string, sizeLimit?: string): Volume {
 export const AUTOPILOT_ANTI_AFFINITY_CPU = "500m";
 
 export const HOSTNAME_LABEL = "kubernetes.io/hostname";
-export const ZONE_LABEL = "topology.kubernetes.io/zone";
+export { ZONE_LABEL };
 
 /** The labels that give the operating system and CPU architecture of a Kubernetes node. */
 const OS_AND_ARCH_LABELS = ["kubernetes.io/os", "kubernetes.io/arch"].flatMap((label) => [label, `beta.${label}`]);

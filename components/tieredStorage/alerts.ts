@@ -18,7 +18,7 @@ const perTopicMetric = ({ of }: AlertQueryContext, name: string, ...matchers: re
 
 /** Compares each broker's backlog with the volume of its own pool. An empty pool counts, because it may be draining. */
 function copyLagQuery(query: AlertQueryContext<TieredAlertSettingsView>, threshold: number): string {
-  const pools = listBrokerSets(query.stack as TieredAlertSettingsView & BrokerSetsView);
+  const pools = listBrokerSets(query.stack);
   const comparisons = pools.map(({ statefulSet, storage }) => {
     const lag = perTopicMetric(query, "copylagbytes", ...(pools.length > 1 ? [`pod=~"${statefulSet}-[0-9]+"`] : []));
     return `100 * sum by (pod) (${lag}) / ${Math.floor(parseQuantityBytes(storage.data) ?? 0)} > ${threshold}`;

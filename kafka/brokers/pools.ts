@@ -40,7 +40,7 @@ export interface PoolOverrides<Scheduling extends NodeSelection = NodeSelection>
 export interface BrokerSetsView {
   readonly names: { readonly brokers: string };
   readonly kafka: BrokerIdsView<PoolOverrides>["kafka"] & {
-    readonly storage: Pick<BrokerStorage, "class" | "data"> & Overrides<Pick<BrokerStorage, "logs" | "max">>;
+    readonly storage: Pick<BrokerStorage, "data"> & Overrides<Omit<BrokerStorage, "data">>;
     readonly restartFirst?: string | undefined;
   };
 }
@@ -67,7 +67,7 @@ export interface BrokerPool<Scheduling extends NodeSelection = NodeSelection> ex
 
 /** Returns the default pool, followed by the other pools in the order of their ids. Empty pools are included. */
 export function listBrokerSets(settings: BrokerSetsView): BrokerSet[] {
-  const { class: className, data, logs = null, max = null } = settings.kafka.storage;
+  const { class: className = null, data, logs = null, max = null } = settings.kafka.storage;
   return listPoolRanges(settings).map((range) => {
     const { zone, storage } = overridesOf(settings, range);
     return {

@@ -2,10 +2,10 @@
  * Looks up a broker's zone for `broker.rack`. A pod cannot read the labels of its Kubernetes node, so an init container
  * queries the API server. Only that container has the token, which may read nodes and expires within minutes.
  */
+import { ZONE_LABEL } from "../../../kafka/brokers/pools.ts";
 import { KAFKA_NODE_PATHS, type KafkaNodePaths, NODE_CONFIG_FILES } from "../../../kafka/paths.ts";
 
-/** The Kubernetes node label that contains the zone. */
-export const ZONE_LABEL = "topology.kubernetes.io/zone";
+export { ZONE_LABEL };
 
 /** Where the container finds the token and the certificate of the API server. */
 export const ZONE_TOKEN_DIR = "/run/secrets/kafka-platform/node";
