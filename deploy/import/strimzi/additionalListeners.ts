@@ -33,7 +33,10 @@ const REASONS: readonly (readonly [pattern: RegExp, why: string])[] = [
     /^networkPolicyPeers\.\d+/,
     "an internal listener admits whole namespaces by name, and a load balancer admits sourceRanges, or everybody if it has none",
   ],
-  [/^.*\.loadBalancerIP$/, "the old cluster still uses these addresses; reserve others, and list them in addresses"],
+  [
+    /^.*\.loadBalancerIP$/,
+    "the old cluster still uses these addresses; reserve others, and list them in addresses, or request them in brokerAnnotations if the stack has pools",
+  ],
   [/^configuration\.bootstrap\.alternativeNames/, "a listener has one bootstrapHost"],
   [/^configuration\.(?:(?:bootstrap|brokers\.\d+)\.)?\w+/, "the stack has no such setting for this listener or broker"],
 ];

@@ -24,6 +24,8 @@ export interface ImportedBrokerPools {
   /** The stack's name for each KafkaNodePool that becomes a pool. */
   readonly poolNames: ReadonlyMap<string, string>;
   readonly brokerIds?: readonly number[];
+  /** The KafkaNodePool of each broker in `brokerIds`. */
+  readonly sourcePools?: readonly StrimziNodePool[];
   /** The source's id for each of the stack's brokers, if every pool has them in its status. */
   readonly sourceIds: readonly number[] | undefined;
   readonly changes: readonly string[];
@@ -89,6 +91,7 @@ export function convertBrokerPools(
     },
     poolNames,
     brokerIds: pools.flatMap(({ settings }) => poolBrokerIds(settings)),
+    sourcePools: brokers.flatMap(({ pool, size }) => Array.from({ length: size.count }, () => pool)),
     sourceIds,
     changes: pools.map(
       ({ source, name, settings }) => `${source} becomes kafka.pools.${name}, with broker ids from ${settings.firstId}`,

@@ -51,7 +51,7 @@ export function readClusterFromStrimzi(path: string, clusterName?: string): Sour
     // A rule reports a higher number, and each broker gets an entry before that.
     brokerIds: nodes.brokerIds ?? Array.from({ length: Math.min(nodes.brokers, MAX_BROKERS) }, (_, id) => id),
     sourceIds: nodes.sourceIds,
-    ...findServiceTemplates(kafka, nodes.usedPools),
+    ...findServiceTemplates(kafka, nodes.usedPools, nodes.sourcePools),
   };
   const listeners = convertStrimziListeners(kafka, users.length > 0, loadBalancers, () =>
     convertClientsCa(cluster, clusterSpec, users, clientsCaSecrets),

@@ -20,7 +20,8 @@ export interface LoadBalancerContext {
   readonly sourceIds: readonly number[] | undefined;
   /** The templates of the Services. Their annotations override those of a listener. */
   readonly bootstrapTemplate: FieldReader;
-  readonly brokerTemplate: FieldReader;
+  /** @param index the broker's position in `brokerIds` */
+  readonly brokerTemplate: (index: number) => FieldReader;
 }
 
 interface Broker {
@@ -97,14 +98,14 @@ function readBrokers(configuration: FieldReader, context: LoadBalancerContext, c
   const port = configuration.text("advertisedPortTemplate");
   const perBroker = Object.entries(configuration.properties("perBrokerAnnotationsTemplate"));
   const byTemplate = Object.fromEntries(perBroker.map(([key, value]) => [key, translatePlaceholders(value)]));
-  const overrides = context.brokerTemplate.at("metadata").properties("annotations");
-  return ids.map((id, ordinal) => {
+  return ids.map((id, index) => {
+    const overrides = context.brokerTemplate(index).at("metadata").properties("annotations");
     const entry = id === undefined ? undefined : entries.get(id);
     const own = entry?.properties("annotations") ?? {};
     // In Strimzi, a broker's own annotations replace the whole template.
     const annotations = { ...(Object.keys(own).length > 0 ? own : byTemplate), ...overrides };
     return {
-      id: id ?? ordinal,
+      id: id ?? index,
       host: entry?.text("advertisedHost") ?? (host ? translatePlaceholders(host) : findAnnotatedHost(annotations)),
       port: entry?.text("advertisedPort") ?? port,
       annotations,

@@ -81,14 +81,22 @@ export function convertStrimziTemplates(
   };
 }
 
-/** Returns the templates of the listeners' Services. The template of a pool with brokers replaces the cluster's. */
-export function findServiceTemplates(kafka: FieldReader, pools: readonly StrimziNodePool[]) {
-  const ofPools = pools
-    .filter(({ spec }) => spec.texts("roles").join() !== "controller")
-    .map(({ spec }) => spec.field("template.perPodService"));
+/**
+ * Returns the templates of the listeners' Services. The template of a pool with brokers replaces the cluster's.
+ * @param sourcePools the pool of each broker. If the pools are merged instead, the first template applies to all brokers.
+ */
+export function findServiceTemplates(
+  kafka: FieldReader,
+  pools: readonly StrimziNodePool[],
+  sourcePools: readonly StrimziNodePool[] | undefined,
+) {
+  const brokerPools = pools.filter((pool) => readRoles(pool).includes("broker"));
   return {
     bootstrapTemplate: kafka.field("template.externalBootstrapService"),
-    brokerTemplate: ofPools.find(({ isPresent }) => isPresent) ?? kafka.field("template.perPodService"),
+    brokerTemplate: (index: number): FieldReader =>
+      (sourcePools?.slice(index, index + 1) ?? brokerPools)
+        .map(({ spec }) => spec.field("template.perPodService"))
+        .find(({ isPresent }) => isPresent) ?? kafka.field("template.perPodService"),
   };
 }
 

@@ -181,4 +181,23 @@ describe("import --strimzi: node pools", () => {
     );
     assert.match(report, /the entries of brokers 2, 1, 0 apply to brokers 10, 20, 30/);
   });
+
+  it("annotate the Services of each broker from the template of its own pool", () => {
+    const service = (subnet: string): Tree => ({ perPodService: { metadata: { annotations: { subnet } } } });
+    const authentication = { type: "scram-sha-512" };
+    const office = { name: "office", port: 9096, type: "loadbalancer", tls: true, authentication };
+    const { at, report } = imported(
+      {
+        a: { ...withDisk("1Ti"), replicas: 2, template: service("of-a") },
+        b: { ...withDisk("2Ti"), replicas: 1, template: service("of-b") },
+        c: { ...withDisk("3Ti"), replicas: 1 },
+      },
+      { listeners: [...(specs().Kafka.kafka["listeners"] as Tree[]), office], template: service("of-cluster") },
+    );
+    assert.deepEqual(
+      [10, 11, 20, 30].map((id) => at(`listeners.additional.office.brokerAnnotations[${id}].subnet`)),
+      ["of-a", "of-a", "of-b", "of-cluster"],
+    );
+    assert.doesNotMatch(report, /perPodService/);
+  });
 });
