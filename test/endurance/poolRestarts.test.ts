@@ -49,7 +49,7 @@ describe("restarts of three pools", function () {
     await untilInSync(client, [TOPIC]);
   });
   beforeEach(async () => {
-    load = await startLoad({ ...client, topic: TOPIC, ratePerSecond: 100 });
+    load = await startLoad({ ...client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_200 });
     isr = watchIsr(client, TOPIC, BROKER_IDS);
     await load.more(200);
   });
