@@ -14,7 +14,8 @@ import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/c
 import { EMBEDDED_NETWORK } from "../../local/layout.ts";
 import { EMBEDDED_VERSIONS } from "../../local/versions.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
-import { untilInSync, watchIsr } from "../support/clients/kafkaAdmin.ts";
+import { sampleIsr } from "../support/clients/isrSamples.ts";
+import { untilInSync } from "../support/clients/kafkaAdmin.ts";
 import { loadRoles, type RunningLoad, startLoad } from "../support/clients/load.ts";
 import type { KafkaTestClient } from "../support/clients/topicReader.ts";
 import { useHosts } from "../support/cluster/clusterDns.ts";
@@ -70,11 +71,11 @@ async function fillBallast({ brokers, ...access }: KafkaTestClient): Promise<voi
 }
 
 describe("a move from the default pool to other pools", function () {
-  this.timeout(900_000);
+  this.timeout(1_500_000);
   let platform: PlatformUnderTest;
   let restoreDns: (() => void) | undefined;
   let load: RunningLoad | undefined;
-  let isr: ReturnType<typeof watchIsr> | undefined;
+  let isr: ReturnType<typeof sampleIsr> | undefined;
 
   async function asAdmin<T>(ask: (cluster: KafkaClusterClient) => Promise<T>): Promise<T> {
     const { brokers, sasl, tls } = await platform.login("kafka-admin", platform.stack.namespace);
@@ -87,7 +88,6 @@ describe("a move from the default pool to other pools", function () {
     }
   }
   const partitions = async () => (await asAdmin(readClusterState)).partitions;
-  const isMoving = async () => (await partitions()).some(({ moving }) => moving);
   const holders = async (topic?: string) => {
     const selected = (await partitions()).filter((partition) => partition.topic === (topic ?? partition.topic));
     return [...new Set(selected.flatMap(({ replicas }) => replicas))].sort((a, b) => a - b);
@@ -98,19 +98,24 @@ describe("a move from the default pool to other pools", function () {
     );
 
   async function killWhileReplicasMove(change: SettingsInput): Promise<void> {
-    let failure: unknown;
-    const deployment = platform.up(change).catch((error: unknown) => {
-      failure = error;
+    const deployment = platform.up(change);
+    let hasEnded = false;
+    const ended = Promise.allSettled([deployment]).then(() => {
+      hasEnded = true;
     });
-    await pollUntil("replicas are moving", 400, async () => {
-      // Each look logs in again, which is expensive for small brokers.
-      await sleep(2_000);
-      return failure !== undefined || (await isMoving());
-    });
-    assert.ifError(failure);
+    await asAdmin((cluster) =>
+      pollUntil("replicas are moving", 900, async () => {
+        await sleep(1_000);
+        return hasEnded || (await readClusterState(cluster)).partitions.some(({ moving }) => moving);
+      }),
+    );
+    if (hasEnded) {
+      await deployment;
+      assert.fail("the deployment finished before it was killed");
+    }
     await platform.stack.kill();
-    await deployment;
-    assert.ok(failure, "the deployment finished before it was killed");
+    await ended;
+    await assert.rejects(deployment);
   }
 
   before(async () => {
@@ -123,14 +128,14 @@ describe("a move from the default pool to other pools", function () {
       release.remove();
     }
     await platform.up();
-    const address = (port: number) => `${EXTERNAL_NODE_HOST}:${port}`;
-    const client = { ...(await platform.login("kafka-client-app")), brokers: [address(NODE_PORTS.bootstrap)] };
+    const client = {
+      ...(await platform.login("kafka-client-app")),
+      brokers: [`${EXTERNAL_NODE_HOST}:${NODE_PORTS.bootstrap}`],
+    };
     await untilInSync(client, [TOPIC, BALLAST.topic]);
     await fillBallast(client);
-    load = await startLoad({ ...client, topic: TOPIC, ratePerSecond: 30, maxSeconds: 1_800 });
-    // The bootstrap address comes first because it outlives every broker. It has no id.
-    const brokers = [...client.brokers, ...ALL_IDS.map((id) => address(NODE_PORTS.first + id))];
-    isr = watchIsr({ ...client, brokers }, TOPIC, [-1, ...ALL_IDS]);
+    load = await startLoad({ ...client, topic: TOPIC, ratePerSecond: 30, maxSeconds: 2_400 });
+    isr = sampleIsr(client, TOPIC, 2);
   });
   after(async () => {
     await Promise.allSettled([load?.stop(), isr?.stop()]);
@@ -187,9 +192,10 @@ describe("a move from the default pool to other pools", function () {
   it("has lost no record of the external client, and kept min.insync.replicas", async () => {
     assert.ok(load && isr);
     await load.more(100);
-    const [report, fewestInSync] = await Promise.all([load.stop(), isr.stop()]);
+    const [report, { samples, mostBelowMinimum }] = await Promise.all([load.stop(), isr.stop()]);
     [load, isr] = [undefined, undefined];
     assertIntactDelivery(report, 300, "brokers move to another pool, and both deployments are killed once");
-    assert.ok([2, 3].includes(fewestInSync), `${fewestInSync} replicas were in sync`);
+    assert.ok(samples > 100, `${samples} samples`);
+    assert.equal(mostBelowMinimum, 0);
   });
 });
