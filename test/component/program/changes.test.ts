@@ -189,12 +189,13 @@ describe("changes of settings", function () {
   it("are planned for the very pods that the platform makes, in every stack", async () => {
     for (const stack of ALL_STACKS) {
       const { resources, outputs } = await recordedStack(stack);
-      // Of what stands around the brokers the plan says nothing.
-      const made = new Map([...sets(resources)].filter(([name]) => name.endsWith("-nodes")));
+      // The restart plan covers only the StatefulSets of nodes.
+      const nodeSets = [...sets(resources).values()].filter(({ name }) => /-nodes(-|$)/.test(name));
+      const made = new Map(nodeSets.map((set) => [String(inputAt(set, "metadata.name")), set]));
       const planned = describePodSets(stack.settings());
-      assert.deepEqual(planned.map(({ role }) => `${role}-nodes`).sort(), [...made.keys()].sort(), stack.title);
-      for (const { role, template: expected } of planned) {
-        const set = made.get(`${role}-nodes`);
+      assert.deepEqual(planned.map(({ name }) => name).sort(), [...made.keys()].sort(), stack.title);
+      for (const { name, template: expected } of planned) {
+        const set = made.get(name);
         assert.ok(set);
         assert.deepEqual(
           JSON.parse(template(set, String(outputs["clusterId"]))),

@@ -1,5 +1,6 @@
 /** What must hold for every pod of every stack file and every preset in every environment. */
 import assert from "node:assert/strict";
+import { POOL_LABEL, poolStatefulSetName } from "../../../kafka/brokers/ids.ts";
 import { parseHeapBytes, parseQuantityBytes } from "../../../kafka/values/units.ts";
 import {
   findPodSpec,
@@ -49,8 +50,11 @@ describe("every stack's pods", function () {
       for (const { pod, resource } of workloadsWithPods(resources)) {
         const { serviceAccountName: account = "", volumes = [] } = pod;
         assert.ok(accounts.includes(account), `${resource.urn}: account ${account}`);
-        if (resourceKind(resource) === "StatefulSet")
-          assert.equal(account, inputAt(resource, "metadata.name"), resource.urn);
+        if (resourceKind(resource) === "StatefulSet") {
+          // All pools of brokers use the account of the default pool.
+          const pool = (inputAt(resource, "metadata.labels") as Record<string, string>)[POOL_LABEL];
+          assert.equal(poolStatefulSetName(account, pool), inputAt(resource, "metadata.name"), resource.urn);
+        }
         if (JSON.stringify(volumes).includes("serviceAccountToken")) {
           assert.ok(
             roles.some((role) => role.startsWith(account)),
