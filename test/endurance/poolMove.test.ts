@@ -99,17 +99,17 @@ describe("a move from the default pool to other pools", function () {
 
   async function killWhileReplicasMove(change: SettingsInput): Promise<void> {
     const deployment = platform.up(change);
-    let hasEnded = false;
+    const progress = { hasEnded: false };
     const ended = Promise.allSettled([deployment]).then(() => {
-      hasEnded = true;
+      progress.hasEnded = true;
     });
     await asAdmin((cluster) =>
       pollUntil("replicas are moving", 900, async () => {
         await sleep(1_000);
-        return hasEnded || (await readClusterState(cluster)).partitions.some(({ moving }) => moving);
+        return progress.hasEnded || (await readClusterState(cluster)).partitions.some(({ moving }) => moving);
       }),
     );
-    if (hasEnded) {
+    if (progress.hasEnded) {
       await deployment;
       assert.fail("the deployment finished before it was killed");
     }
