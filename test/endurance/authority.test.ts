@@ -1,6 +1,8 @@
 /** Another authority takes over from the first on real pods under `scram-tls`, a roll a step, with writes all along. */
+
 import assert from "node:assert/strict";
 import type { CaRotationPhase } from "../../components/certificates/caRotation.ts";
+import type { EventName } from "../../tools/docs/reliabilityEvents.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { loadRoles, startLoad } from "../support/clients/load.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
@@ -38,19 +40,19 @@ describe("another authority takes over", function () {
 
   it("R-TLS-03 R-OPS-01 by its steps, a roll each, under load: nothing is lost, and the first one is trusted no more", async () => {
     const first = await trusted();
-    const underLoad = async (what: string, ...steps: (() => Promise<unknown>)[]) => {
+    const underLoad = async (event: EventName, ...steps: (() => Promise<unknown>)[]) => {
       // Two rolls of six nodes take a while, and a load has an end.
       const bounds = { ratePerSecond: 40, maxSeconds: 1_500 };
       const load = await startLoad({ ...(await platform.login("kafka-client-app")), topic: TOPIC, ...bounds });
       await load.more(300);
       for (const one of steps) await one();
       await load.more(300, 120);
-      assertIntactDelivery(await load.stop(), 600, what);
+      assertIntactDelivery(await load.stop(), 600, event);
     };
-    await underLoad("trust in another authority", () => step(2, "trust"));
+    await underLoad("A CA rotation adds trust in the new CA", () => step(2, "trust"));
     // Applications take what their Secrets hold now.
     await underLoad(
-      "another authority that signs, and the end of the first",
+      "A CA rotation signs with the new CA and removes the old CA",
       () => step(2, "sign"),
       () => step(2, "done"),
     );

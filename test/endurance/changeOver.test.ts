@@ -19,6 +19,7 @@ import { generateImportedStackFile } from "../../deploy/import/stackFile.ts";
 import { allowAcls } from "../../kafka/access/acl.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { EMBEDDED_NETWORK, embeddedClusterPaths } from "../../local/layout.ts";
+import type { EventName } from "../../tools/docs/reliabilityEvents.ts";
 import { checkDelivery } from "../support/clients/deliveryCheck.ts";
 import {
   type FailoverClientTarget,
@@ -81,7 +82,7 @@ describe("applications change over between a Kafka of old and a stack", function
     if (/consumer groups? can continue/.test(line)) for (const topic of topics) reads[topic].at = client;
   };
   /** What a log says of everything that was acknowledged so far. */
-  const judged = async (client: KafkaTestClient, event?: string) => {
+  const judged = async (client: KafkaTestClient, event?: EventName) => {
     const found = { acknowledged: 0, lost: [] as string[], duplicates: [] as string[], outOfOrder: [] as string[] };
     let longestGapMs = 0;
     for (const topic of TOPICS) {
@@ -203,7 +204,7 @@ describe("applications change over between a Kafka of old and a stack", function
     const { lines: rest } = await dr(["switch", "--yes"], move(shop, ["orders"]));
     assert.match(rest, /0 records lost/);
     await writers.orders.more(50);
-    assert.deepEqual(await judged(shop, "applications move in from another Kafka"), CLEAN);
+    assert.deepEqual(await judged(shop, "Applications switch over from another Kafka cluster"), CLEAN);
     for (const [group, missed, twice] of await groupsSaw()) {
       assert.equal(missed, 0, `${group} missed records`);
       // A record whose commit was refused comes again.
@@ -215,7 +216,7 @@ describe("applications change over between a Kafka of old and a stack", function
     const { code } = await dr(["back", "--yes"], move(old.login("shop"), TOPICS));
     assert.equal(code, 0);
     for (const writer of Object.values(writers)) await writer.more(50);
-    assert.deepEqual(await judged(old.login("shop"), "applications return to the cluster that they came from"), CLEAN);
+    assert.deepEqual(await judged(old.login("shop"), "Applications fail back to their original cluster"), CLEAN);
     for (const [group, missed] of await groupsSaw()) assert.equal(missed, 0, `${group} missed records`);
     await pollUntil("the copy is whole again", 120, async () => (await dr(["status"])).code === 0);
     assert.deepEqual(await judged(shop), CLEAN);

@@ -62,7 +62,7 @@ describe("brokers beside dedicated controllers", function () {
     await platform.pods.untilReady("kafka", 3, 120);
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     await load.more(300);
-    assertIntactDelivery(await load.stop(), 600, "a broker cut off from the others, beside dedicated controllers");
+    assertIntactDelivery(await load.stop(), 600, "A broker is cut off from the other Kafka nodes");
   });
 
   it("R-BRK-22 all stay in service while the quorum has no leader, for longer than a probe is patient", async () => {

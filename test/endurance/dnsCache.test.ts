@@ -1,8 +1,10 @@
 /** Rolling restarts under load while DNS answers are cached, so that a restarted broker's name leads to its old address. */
+
 import assert from "node:assert/strict";
 import { readJobPodSpec } from "../../deploy/cluster/cluster.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";
+import type { EventName } from "../../tools/docs/reliabilityEvents.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { sampleIsr } from "../support/clients/isrSamples.ts";
 import { untilInSync } from "../support/clients/kafkaAdmin.ts";
@@ -46,7 +48,7 @@ describe("a rolling restart of three brokers while DNS answers are cached", func
     Number((await platform.pods.get(pod)).metadata?.creationTimestamp);
 
   /** Runs `event` under load, prints the measurements, and checks the delivery. */
-  async function measure(title: string, event: () => Promise<string>): Promise<void> {
+  async function measure(title: EventName, event: () => Promise<string>): Promise<void> {
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const { namespace } = platform.stack;
     const service = await platform.pods.core.readNamespacedService({ namespace, name: "kafka" });
@@ -65,10 +67,10 @@ describe("a rolling restart of three brokers while DNS answers are cached", func
     assertIntactDelivery(report, 600, title);
   }
 
-  async function restartAllBrokers(dnsSeconds: number, heap: string): Promise<void> {
+  async function restartAllBrokers(dnsSeconds: 5 | 30, heap: string): Promise<void> {
     const addresses = async () => (await platform.pods.list("kafka")).map(({ status }) => status?.podIP);
     const oldAddresses = await addresses();
-    await measure(`rolling restart with DNS answers cached for ${dnsSeconds} s`, async () => {
+    await measure(`Three brokers restart while DNS answers are cached for ${dnsSeconds} s`, async () => {
       await platform.up({ kafka: { heap } });
       assert.equal(await dnsAnswerLifetime(), dnsSeconds, "the lifetime of DNS answers has changed during the test");
       return `${((await startOf("kafka-0")) - (await startOf("kafka-2"))) / 2_000} s for each broker`;
@@ -104,7 +106,7 @@ describe("a rolling restart of three brokers while DNS answers are cached", func
   // On a slow machine a restart outlasts a cache of 30 seconds, which would hide the harm that a fast machine suffers.
   describe("if the cache outlasts the restart", () => {
     it("stops the next broker only once it can reach the restarted broker", async () => {
-      await measure("a broker stopped while the previous broker's name is outdated", async () => {
+      await measure("A broker is asked to stop while DNS still returns the old address of another broker", async () => {
         const expiry = await restartWithOutdatedName("kafka-2");
         const [ready, oldStart] = [Date.now(), await startOf("kafka-1")];
         await platform.pods.remove("kafka-1");
@@ -121,7 +123,7 @@ describe("a rolling restart of three brokers while DNS answers are cached", func
       const { namespace } = platform.stack;
       const { kubeconfig } = embeddedClusterPaths(cacheFolder());
       const settle = await readJobPodSpec({ kubeconfig }, namespace, "kafka-settle");
-      await measure("preferred leaders elected while a broker's name is outdated", async () => {
+      await measure("The settle Job runs while DNS still returns the old address of a broker", async () => {
         const expiry = await restartWithOutdatedName("kafka-2");
         const ready = Date.now();
         const { succeeded, log } = await platform.runPod("settle", settle, namespace, 400);

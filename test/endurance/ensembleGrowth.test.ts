@@ -58,6 +58,6 @@ describe("an ensemble of three members", function () {
     assert.match(await fourLetterWordInPod(platform.pods, lead, "mntr"), /zk_quorum_size\t5(\.0)?/);
     await load.more(300, 120);
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
-    assertIntactDelivery(await load.stop(), 600, "ZooKeeper grown from three members to five");
+    assertIntactDelivery(await load.stop(), 600, "ZooKeeper grows from three members to five");
   });
 });

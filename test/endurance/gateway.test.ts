@@ -228,7 +228,7 @@ describe("clients outside, through a gateway", function () {
     assertUnharmed(reports);
     for (const report of reports)
       recordEvent(
-        `${report.client.replace("load-", "")} outside: to a gateway, a broker more and less, a renewal, a roll`,
+        `A ${report.client === "load-java" ? "Java" : "librdkafka"} client moves to a gateway, followed by scaling, a certificate renewal and a rolling restart`,
         report,
       );
   });

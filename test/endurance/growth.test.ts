@@ -32,7 +32,11 @@ describe("one broker that becomes three", function () {
       ...allowUntilTomorrow("two brokers more", "replication-factor-changed"),
     });
     await load.more(600);
-    assertIntactDelivery(await load.stop(), 900, "one broker becomes three, replication factor 1 becomes 3");
+    assertIntactDelivery(
+      await load.stop(),
+      900,
+      "The cluster grows from one broker to three, and the replication factor from 1 to 3",
+    );
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     assert.deepEqual(await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     await platform.preview({ kafka: THREE });

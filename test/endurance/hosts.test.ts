@@ -1,4 +1,5 @@
 /** Breaks the hosts of a stack under load. Each of the three hosts is in its own zone, and has a broker and a controller. */
+
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,6 +10,7 @@ import { extractKafkaFromImage } from "../../bench/tools.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { defaultKafkaVersion } from "../../kafka/versions.ts";
 import { STANDARD_HOST_NAMES } from "../../local/layout.ts";
+import type { EventName } from "../../tools/docs/reliabilityEvents.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { startJavaProducer } from "../support/clients/javaLoadProducer.ts";
 import { brokerSettings, untilInSync } from "../support/clients/kafkaAdmin.ts";
@@ -79,7 +81,7 @@ describe("a stack on three hosts in three zones", function () {
   }
 
   /** Runs the load before, during and after an event, and checks that every acknowledged record is in the log. */
-  async function underLoad(event: string, happen: (load: RunningLoad) => Promise<void>): Promise<LoadReport> {
+  async function underLoad(event: EventName, happen: (load: RunningLoad) => Promise<void>): Promise<LoadReport> {
     await untilHealthy();
     // Without this, a broker that an earlier test restarted would lead nothing, and its loss would cause no pause.
     await runTool("kafka-leader-election.sh", "--election-type", "preferred", "--all-topic-partitions");
@@ -153,13 +155,13 @@ describe("a stack on three hosts in three zones", function () {
   });
 
   const survivors = new Set<string>(STANDARD_HOST_NAMES);
-  for (const which of ["the active controller's host", "the second of three hosts", "the third of three hosts"]) {
-    it(`keeps accepting writes and loses none when ${which} dies and returns`, async () => {
+  for (const which of ["active controller's host", "second of three hosts", "third of three hosts"] as const) {
+    it(`keeps accepting writes and loses none when the ${which} dies and returns`, async () => {
       const { activeHost } = await readQuorum();
       const others = [...survivors].filter((name) => name !== activeHost);
       const host = which.includes("active") ? activeHost : (others[0] ?? activeHost);
       survivors.delete(host);
-      const report = await underLoad(`${which} dies, and returns`, async () => {
+      const report = await underLoad(`The ${which} dies and returns`, async () => {
         await loseHost("kill", host);
         await runLocal(`host start ${host}`);
       });
@@ -169,17 +171,20 @@ describe("a stack on three hosts in three zones", function () {
 
   it("keeps accepting writes and loses none when the active controller's host falls silent while its pods run", async () => {
     const { activeHost } = await readQuorum();
-    const report = await underLoad("the active controller's host falls silent, and is heard again", async () => {
-      await loseHost("cut", activeHost);
-      await runLocal(`host heal ${activeHost}`);
-    });
+    const report = await underLoad(
+      "The active controller's host loses its network while its pods keep running",
+      async () => {
+        await loseHost("cut", activeHost);
+        await runLocal(`host heal ${activeHost}`);
+      },
+    );
     assertShortPause(report);
   });
 
   it("takes a broker out of service that clients can reach but its peers cannot, and loses no write", async () => {
     // The load's consumer always asks the first broker for metadata, so it would never learn of new leaders from kafka-0.
     const host = await hostOf("kafka-1");
-    const report = await underLoad("a host is cut off from the other hosts, but not from clients", async () => {
+    const report = await underLoad("A host is cut off from the other hosts, but not from clients", async () => {
       await runLocal(`host cut ${host} --from peers`);
       await Promise.all([
         pollUntil("kafka-1 is not Ready", 90, async () => !isPodReady(await platform.pods.get("kafka-1"))),
@@ -203,7 +208,7 @@ describe("a stack on three hosts in three zones", function () {
       fewestReady = Math.min(fewestReady, ...counts);
       return counts;
     };
-    const report = await underLoad("two hosts are drained at once", async () => {
+    const report = await underLoad("Two hosts are drained at the same time", async () => {
       let finished = 0;
       const drains = Promise.all(hosts.map((host) => runLocal(`host drain ${host}`).finally(() => (finished += 1))));
       drains.catch(() => undefined);
@@ -237,7 +242,7 @@ describe("a stack on three hosts in three zones", function () {
     const uids = await Promise.all(brokers.map(uidOf));
     const change = { kafka: { heap: "264m" } };
     // The pause has no limit here, because two of three brokers are away until kafka-2 has restarted.
-    await underLoad("a host dies while another host's broker restarts in a roll", async (load) => {
+    await underLoad("A host dies while a rolling restart has stopped the broker of another host", async (load) => {
       const deployment = platform.up(change);
       deployment.catch(() => undefined);
       await pollUntil("kafka-2 has stopped", 400, async () => (await uidOf("kafka-2")) !== uids[2]);
@@ -267,7 +272,7 @@ describe("a stack on three hosts in three zones", function () {
         .filter(({ spec }) => JSON.stringify(spec?.nodeAffinity ?? {}).includes(`["${host}"]`))
         .map(({ metadata }) => metadata?.name ?? "");
     assert.equal((await volumesOnHost()).length, 2);
-    const report = await underLoad("a host is lost with its disk, and the runbook is followed", async () => {
+    const report = await underLoad("A host is lost with its disk, and is replaced with the runbook", async () => {
       await loseHost("kill", host);
       await typeRecipe(release, { b: host });
       await runLocal(`host start ${spare}`);

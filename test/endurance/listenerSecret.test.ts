@@ -151,7 +151,7 @@ describe("listeners with certificates from existing Secrets", function () {
       );
       await load.more(50);
     } finally {
-      assertIntactDelivery(await load.stop(), 50, "an existing Secret renewed");
+      assertIntactDelivery(await load.stop(), 50, "A listener's certificate is replaced in an existing Secret");
     }
     assert.deepEqual(await starts(), running);
   });

@@ -149,7 +149,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
       [],
     );
     await load.more(300, 120);
-    assertIntactDelivery(await load.stop(), 600, "members of ZooKeeper restarted over a renewed certificate");
+    assertIntactDelivery(await load.stop(), 600, "ZooKeeper members restart to load a renewed certificate");
   });
 
   it("R-OPS-01 rolls all brokers under load, with passwords among them that ZooKeeper holds: nothing is lost", async () => {
@@ -157,6 +157,10 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     await load.more(300);
     await platform.up({ kafka: { heap: "400m" } });
     await load.more(300, 120);
-    assertIntactDelivery(await load.stop(), 600, "LLM Analytics Hub's production");
+    assertIntactDelivery(
+      await load.stop(),
+      600,
+      "A deployment restarts three brokers that use ZooKeeper, SCRAM and TLS",
+    );
   });
 });

@@ -58,7 +58,7 @@ describe("a quorum of three controllers", function () {
     assertIntactDelivery(
       await load.stop(),
       400,
-      "two of three controllers lose their volumes, and the runbook is followed",
+      "Two of three controllers lose their volumes, and are restored with the runbook",
     );
     assert.deepEqual(await topicNames(platform.client), topics);
     const metadata = await startMetadataWrites(platform.client);

@@ -117,7 +117,7 @@ for (const mode of AUTH_MODES)
       assertIntactDelivery(
         await load.stop(),
         300,
-        `\`up\` interrupted after the copy of the metadata, and run again${mode.suffix}`,
+        `The migration to KRaft is interrupted after the metadata is copied, and resumed${mode.suffix}`,
       );
     });
 
@@ -147,7 +147,7 @@ for (const mode of AUTH_MODES)
         names.map(() => 2),
         "what was made on the way is still there",
       );
-      assertIntactDelivery(await load.stop(), 900, `migration from ZooKeeper rolled back${mode.suffix}`);
+      assertIntactDelivery(await load.stop(), 900, `The migration to KRaft is rolled back${mode.suffix}`);
     });
 
     it("R-CRD-30 R-CRD-31 the whole way, ZooKeeper taken away: nothing lost, nothing twice", async () => {
@@ -165,7 +165,7 @@ for (const mode of AUTH_MODES)
       assert.deepEqual(await listAclsAndCredentials(platform, mode), rights, "rights and logins came along");
       await makeTopic("made.without.zookeeper");
       assert.equal((await platform.pods.jobLog("kafka-verify")).succeeded, true);
-      assertIntactDelivery(await load.stop(), 900, `migration from ZooKeeper to KRaft${mode.suffix}`);
+      assertIntactDelivery(await load.stop(), 900, `A cluster migrates from ZooKeeper to KRaft${mode.suffix}`);
     });
 
     it("R-CRD-33 nothing leads back from there", async () => {

@@ -31,9 +31,17 @@ describe("a running stack goes from plaintext to logins over TLS by its next ste
     await former.more(300, 120);
     const moved = await start(await platform.login("kafka-client-app"));
     await moved.more(300);
-    assertIntactDelivery(await former.stop(), 600, "`next` from plaintext to TLS and logins: clients in plaintext");
+    assertIntactDelivery(
+      await former.stop(),
+      600,
+      "`migrate security` adds and uses SCRAM over TLS, while the client uses plaintext",
+    );
     await step();
     await moved.more(300, 120);
-    assertIntactDelivery(await moved.stop(), 600, "`next` closes plaintext: clients with TLS and logins");
+    assertIntactDelivery(
+      await moved.stop(),
+      600,
+      "`migrate security` closes the plaintext listeners, while the client uses SCRAM over TLS",
+    );
   });
 });

@@ -61,7 +61,7 @@ describe("one broker: SelfMonitor's development case", function () {
       assert.equal(platform.outputs["externalBrokers"], `localhost:${NODE_PORT}`);
       const load = await startLoad({ brokers: [`localhost:${NODE_PORT}`], topic: "user.events" });
       await load.more(100);
-      assertIntactDelivery(await load.stop(), 100, "through a port-forward");
+      assertIntactDelivery(await load.stop(), 100);
     } finally {
       forward.kill();
     }
@@ -77,7 +77,7 @@ describe("one broker: SelfMonitor's development case", function () {
       return (container?.restartCount ?? 0) > before;
     });
     await load.more(300, 120);
-    assertIntactDelivery(await load.stop(), 600, "kill -9 of the only broker");
+    assertIntactDelivery(await load.stop(), 600, "The only broker's process is killed");
   });
 
   it("R-BRK-27 a broker pod that is lost under load is made again on its volume, with everything it acknowledged", async () => {
@@ -90,6 +90,6 @@ describe("one broker: SelfMonitor's development case", function () {
       return pod?.metadata?.uid !== before;
     });
     await load.more(300, 120);
-    assertIntactDelivery(await load.stop(), 600, "the only broker's pod lost");
+    assertIntactDelivery(await load.stop(), 600, "The only broker's pod is killed");
   });
 });

@@ -56,7 +56,7 @@ describe("other passwords for the nodes", function () {
     assert.ok((await listing(first)).includes(TOPIC), "the first ones open for as long as they are trusted");
     await step(2, "done");
     await load.more(300, 120);
-    assertIntactDelivery(await load.stop(), 600, "other passwords for the nodes");
+    assertIntactDelivery(await load.stop(), 600, "The platform's own passwords are rotated");
     await assert.rejects(listing(first));
     assert.deepEqual(await topicFacts(next, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     await untilInSync(next, SELFMONITOR_TOPIC_NAMES);

@@ -125,7 +125,7 @@ describe("the disk guard with pools", function () {
     await load.more(100);
     const [{ samples, mostBelowMinimum }, report] = [await isr.stop(), await load.stop()];
     load = undefined;
-    assertIntactDelivery(report, 200, "a volume fills in one pool");
+    assertIntactDelivery(report, 200, "A broker's volume fills up in one pool");
     assert.ok(samples > 0);
     assert.equal(mostBelowMinimum, 0);
     for (const pod of BROKER_PODS)

@@ -194,7 +194,11 @@ describe("a move from the default pool to other pools", function () {
     await load.more(100);
     const [report, { samples, mostBelowMinimum }] = await Promise.all([load.stop(), isr.stop()]);
     [load, isr] = [undefined, undefined];
-    assertIntactDelivery(report, 300, "brokers move to another pool, and both deployments are killed once");
+    assertIntactDelivery(
+      report,
+      300,
+      "The brokers move to another pool, and each of the two deployments is killed once",
+    );
     assert.ok(samples > 100, `${samples} samples`);
     assert.equal(mostBelowMinimum, 0);
   });

@@ -1,7 +1,9 @@
 /** Three pools of one broker each restart in turn under load, and a restart that breaks in the second pool is undone. */
+
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { CancelledError } from "../../deploy/index.ts";
+import type { EventName } from "../../tools/docs/reliabilityEvents.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { untilInSync, watchIsr } from "../support/clients/kafkaAdmin.ts";
 import { loadRoles, type RunningLoad, startLoad } from "../support/clients/load.ts";
@@ -70,7 +72,7 @@ describe("restarts of three pools", function () {
       return PODS.filter((pod) => now.has(pod) && now.get(pod) !== before.get(pod));
     };
   };
-  const assertNothingLost = async (scenario: string) => {
+  const assertNothingLost = async (event: EventName) => {
     assert.ok(load && isr);
     await platform.pods.untilReady("kafka", PODS.length);
     await untilInSync(client, [TOPIC]);
@@ -78,7 +80,7 @@ describe("restarts of three pools", function () {
     assert.equal(await isr.stop(), 2, "the fewest in-sync replicas");
     const report = await load.stop();
     load = undefined;
-    assertIntactDelivery(report, 400, scenario);
+    assertIntactDelivery(report, 400, event);
   };
 
   it("refuses to evict a broker while a broker of another pool is down", async () => {
@@ -87,7 +89,7 @@ describe("restarts of three pools", function () {
     assert.equal(await platform.pods.evict("kafka-c-0"), false, "two evictions at once");
     await pollUntil("kafka-a-0 is replaced", 120, async () => (await replaced()).includes("kafka-a-0"));
     assert.equal(await platform.pods.evict("kafka-c-0"), false, "an eviction while the first broker starts");
-    await assertNothingLost("evictions in two pools");
+    await assertNothingLost("A broker is evicted, and an eviction in another pool is refused");
   });
 
   it("waits for each pool, even if its broker needs longer to catch up than the stop gate waits", async () => {
@@ -107,7 +109,7 @@ describe("restarts of three pools", function () {
     platform.keep({ kafka: { jvmOptions: ["-Drestart=1"] } });
     await Promise.all([platform.up(), delayPoolB()]);
     assert.deepEqual(await replaced(), PODS);
-    await assertNothingLost("three pools restarted, with a slow broker in the second");
+    await assertNothingLost("A deployment restarts three pools, and a broker of the second pool is slow to catch up");
   });
 
   it("takes back a change that broke the second pool only if that pool restarts first", async () => {
@@ -133,7 +135,7 @@ describe("restarts of three pools", function () {
 
     await platform.up({ kafka: { restartFirst: "b" } });
     assert.deepEqual(await replacedSince(), ["kafka-a-0", "kafka-b-0"]);
-    await assertNothingLost("a change that broke the second pool, and taking it back");
+    await assertNothingLost("A setting prevents the second pool from starting, and is reverted");
 
     const replacedAtLast = await trackReplacedPods();
     await platform.up();

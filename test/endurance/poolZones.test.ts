@@ -151,7 +151,7 @@ describe("one pool per zone on three hosts", function () {
       new Set([sorted(survivors), "10,20,30"]),
       `in-sync replicas after the loss of broker ${lost.id}, with ${report.lost.length} lost records:\n${records.join("\n")}`,
     );
-    assertIntactDelivery(report, 1800, "the host of a zone's pool dies, and returns");
+    assertIntactDelivery(report, 1800, "The host of one zone's pool dies and returns");
     assert.equal((await platform.pods.get(`kafka-${lost.host}-0`)).spec?.nodeName, lost.host);
   });
 });

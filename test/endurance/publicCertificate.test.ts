@@ -141,7 +141,7 @@ describe("a certificate for clients outside", function () {
       api.patchNamespacedCustomObject({ ...certificates, name: OUTSIDE, body }, MERGE),
     );
     await load.more(100);
-    assertIntactDelivery(await load.stop(), 200, "a public certificate renewed");
+    assertIntactDelivery(await load.stop(), 200, "The public certificate of the external listener is renewed");
     assert.deepEqual(await starts(), running);
   });
 

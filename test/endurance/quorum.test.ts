@@ -1,9 +1,11 @@
 /** A dynamic quorum on real pods, with records and metadata written all along: it grows, shrinks and replaces a lost voter by itself. */
+
 import assert from "node:assert/strict";
 import { registerControllerRequest } from "../../components/brokers/job/sidecar/protocol/featureRequests.ts";
 import { sendSidecarRequest } from "../../components/brokers/job/sidecar/sendRequest.ts";
 import { defaultMetadataVersion, METADATA_VERSION_FEATURE, metadataVersionLevel } from "../../kafka/features.ts";
 import { defaultKafkaVersion } from "../../kafka/versions.ts";
+import type { EventName } from "../../tools/docs/reliabilityEvents.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { topicFacts } from "../support/clients/kafkaAdmin.ts";
 import { startLoad } from "../support/clients/load.ts";
@@ -28,7 +30,7 @@ const controllers = (replicas: number) => ({ controllers: { ...SELFMONITOR_STAGI
  */
 async function under(
   platform: PlatformUnderTest,
-  event: string,
+  event: EventName,
   work: () => Promise<unknown>,
   longest = PROMPT,
 ): Promise<void> {
@@ -66,14 +68,14 @@ describe("a dynamic quorum", function () {
     const restarts = () => platform.pods.list("kafka").then((pods) => pods.map(({ metadata }) => metadata?.uid));
     const before = await restarts();
     platform.keep(controllers(3));
-    await under(platform, "one controller becomes three", () => platform.up());
+    await under(platform, "The quorum grows from one controller to three", () => platform.up());
     await assertVoters(3);
     assert.deepEqual(await restarts(), before);
   });
 
   it("R-CRD-34 has a controller back that has lost its volume, without an up", async () => {
     const lost = "kafka-controller-1";
-    await under(platform, "a controller loses its volume", async () => {
+    await under(platform, "A controller loses its volume", async () => {
       const { namespace } = platform.stack;
       await platform.pods.core.deleteNamespacedPersistentVolumeClaim({ namespace, name: `data-${lost}` });
       await platform.pods.remove(lost);
@@ -83,9 +85,9 @@ describe("a dynamic quorum", function () {
   });
 
   it("grows to five and shrinks to three, the leader among those that go or not", async () => {
-    await under(platform, "three controllers become five", () => platform.up(controllers(5)));
+    await under(platform, "The quorum grows from three controllers to five", () => platform.up(controllers(5)));
     await assertVoters(5);
-    await under(platform, "five controllers become three", () => platform.up());
+    await under(platform, "The quorum shrinks from five controllers to three", () => platform.up());
     await assertVoters(3);
     await pollUntil("the controllers that left are gone", 120, async () => {
       return (await platform.pods.list("kafka-controller")).length === 3;
@@ -115,9 +117,9 @@ describe("a static quorum", function () {
       await platform.next("quorum");
       await platform.next("quorum");
     };
-    await under(platform, "a static quorum becomes dynamic", bothSteps, ELECTIONS);
+    await under(platform, "A static quorum becomes dynamic", bothSteps, ELECTIONS);
     platform.keep({ coordination: { quorum: "dynamic" } });
-    await under(platform, "a quorum that was static grows", () => platform.up(controllers(5)));
+    await under(platform, "A quorum that used to be static grows", () => platform.up(controllers(5)));
     assert.deepEqual(await readVoterIds(platform.client), CONTROLLERS);
   });
 });
@@ -144,7 +146,12 @@ describe("a node that is broker and controller", function () {
       ...nodes(3),
       ...allowUntilTomorrow("two more nodes hold them, too", "replication-factor-changed"),
     };
-    await under(platform, "one combined node becomes three", () => platform.up(change), Number.POSITIVE_INFINITY);
+    await under(
+      platform,
+      "The cluster grows from one combined node to three",
+      () => platform.up(change),
+      Number.POSITIVE_INFINITY,
+    );
     assert.deepEqual(await readVoterIds(platform.client), [0, 1, 2]);
     const { [TOPIC]: topic } = await topicFacts(platform.client, [TOPIC]);
     assert.equal(topic?.replicationFactor, 3);
@@ -152,7 +159,7 @@ describe("a node that is broker and controller", function () {
   });
 
   it("hands the quorum over to dedicated controllers, in two steps", async () => {
-    await under(platform, "dedicated controllers take over from brokers", async () => {
+    await under(platform, "Dedicated controllers take over from combined nodes", async () => {
       await platform.next("controllers");
       assert.deepEqual(await readVoterIds(platform.client), CONTROLLERS.slice(0, 3));
       await platform.next("controllers");

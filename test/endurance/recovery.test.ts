@@ -124,7 +124,7 @@ describe("a platform whose cluster and state are lost", function () {
       outOfOrder: log.filter((key, index) => index > 0 && Number(key) < Number(log[index - 1])),
       longestGapMs,
     };
-    recordEvent("a whole cluster and its state lost, then `backup -- recover`", report);
+    recordEvent("A whole cluster and its state are lost, and recovered with `backup recover`", report);
     assert.deepEqual([report.lost, report.duplicates, report.outOfOrder], [[], [], []]);
 
     const facts = await topicFacts(await admin(), [TOPIC, OTHER]);

@@ -68,7 +68,7 @@ describe("restarts over renewed certificates", function () {
     });
     await watcher;
     await load.more(300);
-    assertIntactDelivery(await load.stop(), 600, "restarts over renewed certificates");
+    assertIntactDelivery(await load.stop(), 600, "Kafka nodes restart to load renewed certificates");
     const after = await uids();
     assert.deepEqual([...log.matchAll(/^~ restart (\S+)/gm)].map(([, name]) => name).sort(), all);
     assert.equal(after.filter((uid) => before.includes(uid)).length, 0, "every node was replaced");

@@ -63,7 +63,11 @@ describe("three combined nodes that are told to stop", function () {
     await replaced([one, two]);
     await load.more(300);
     assert.equal(await isr.stop(), 2, "in-sync replicas");
-    assertIntactDelivery(await load.stop(), 600, "two brokers evicted, the second as soon as it may");
+    assertIntactDelivery(
+      await load.stop(),
+      600,
+      "Two brokers are evicted, the second as soon as the disruption budget allows",
+    );
   });
 
   it("R-BRK-28 two nodes that are deleted at once leave one after the other", async () => {
@@ -75,7 +79,7 @@ describe("three combined nodes that are told to stop", function () {
     await replaced([zero, one]);
     await load.more(300);
     assert.equal(await isr.stop(), 2, "in-sync replicas");
-    assertIntactDelivery(await load.stop(), 600, "two brokers deleted at once");
+    assertIntactDelivery(await load.stop(), 600, "The pods of two brokers are deleted at the same time");
   });
 
   it("R-PRG-15 R-BRK-27 an `up` that is interrupted in mid-roll is taken up again by the next one", async () => {
@@ -101,7 +105,7 @@ describe("three combined nodes that are told to stop", function () {
     await replaced(before);
     await load.more(300);
     assert.equal(await isr.stop(), 2, "in-sync replicas");
-    assertIntactDelivery(await load.stop(), 600, "`up` interrupted in mid-roll and run again");
+    assertIntactDelivery(await load.stop(), 600, "A deployment is interrupted during a rolling restart and run again");
   });
 
   it("R-PRG-15 R-OPS-01 a change with which no node starts stops at the first one, and the next `up` mends it", async () => {
@@ -124,7 +128,11 @@ describe("three combined nodes that are told to stop", function () {
     await replaced(before);
     await load.more(300);
     assert.equal(await isr.stop(), 2, "in-sync replicas");
-    assertIntactDelivery(await load.stop(), 600, "a change with which no broker starts, and the `up` that mends it");
+    assertIntactDelivery(
+      await load.stop(),
+      600,
+      "A setting prevents a broker from starting, and the next deployment corrects it",
+    );
   });
 
   it("R-BRK-28 nodes that are all told to stop do so without waiting for each other to come back: nothing lost", async () => {
@@ -136,7 +144,7 @@ describe("three combined nodes that are told to stop", function () {
     await pollUntil("every pod has left", 100, async () => !(await uids()).some((uid) => before.includes(uid)));
     await replaced(before);
     await load.more(300, 180);
-    assertIntactDelivery(await load.stop(), 600, "all brokers stopped at once, and back");
+    assertIntactDelivery(await load.stop(), 600, "All brokers stop at the same time and return");
   });
 
   it("shows that it can fail: without the gate, two nodes that are deleted at once take partitions under minISR", async () => {

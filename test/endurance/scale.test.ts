@@ -132,7 +132,7 @@ describe("three brokers, five, and three again", function () {
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const report = await load.stop();
     load = undefined;
-    assertIntactDelivery(report, 600, "three brokers become five");
+    assertIntactDelivery(report, 600, "The cluster grows from three brokers to five");
     const { log } = await platform.pods.jobLog("kafka-settle");
     assert.match(log, /settled: 5 brokers, every replica in sync; \d+ partitions moved onto brokers 3, 4/);
   });
@@ -176,7 +176,7 @@ describe("three brokers, five, and three again", function () {
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const report = await load.stop();
     load = undefined;
-    assertIntactDelivery(report, 600, "five brokers become three");
+    assertIntactDelivery(report, 600, "The cluster shrinks from five brokers to three");
     const preflight = await platform.pods.jobLog("kafka-preflight");
     assert.match(
       preflight.log,
@@ -212,7 +212,7 @@ describe("three brokers, five, and three again", function () {
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const report = await load.stop();
     load = undefined;
-    assertIntactDelivery(report, 600, "`up` interrupted in mid-drain and run again");
+    assertIntactDelivery(report, 600, "A deployment is interrupted while it drains a broker, and run again");
     assert.deepEqual(
       await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES),
       selfMonitorTopics(3),

@@ -48,10 +48,14 @@ describe("a running stack goes from logins without TLS to logins over TLS", func
     await former.more(300, 120);
     const moved = await start();
     await moved.more(300);
-    assertIntactDelivery(await former.stop(), 600, "TLS beside logins without it, then in use: clients without TLS");
+    assertIntactDelivery(
+      await former.stop(),
+      600,
+      "TLS is added to SCRAM and used, while the client uses SCRAM without TLS",
+    );
     await platform.up(ALONE);
     await moved.more(300, 120);
-    assertIntactDelivery(await moved.stop(), 600, "logins without TLS closed: clients with TLS");
+    assertIntactDelivery(await moved.stop(), 600, "The listeners without TLS are closed, while the client uses TLS");
   });
 });
 
@@ -126,7 +130,7 @@ describe("a running stack goes from plaintext to TLS", function () {
     await platform.up(IN_USE);
     await load.more(300, 120);
     assert.ok((await connections(9092)) > 0, "the load is seen");
-    assertIntactDelivery(await load.stop(), 900, "TLS and logins beside plaintext, then in use: clients in plaintext");
+    assertIntactDelivery(await load.stop(), 900, "SCRAM over TLS is added and used, while the client uses plaintext");
   });
 
   it("R-LSN-02 R-OPS-01 goes back and over again, and closes what was there before: clients that log in lose nothing", async () => {
@@ -140,7 +144,7 @@ describe("a running stack goes from plaintext to TLS", function () {
     assertIntactDelivery(
       await load.stop(),
       600,
-      "back to plaintext, TLS in use again, plaintext closed: clients with TLS and logins",
+      "The move to SCRAM over TLS is reverted, repeated and completed, while the client uses SCRAM over TLS",
     );
     await assert.rejects(start(former), "nobody listens there any more");
     for (const { status } of await platform.pods.list("kafka")) {

@@ -57,7 +57,7 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
     await load.more(300);
     await platform.up(SETTINGS);
     await load.more(300);
-    assertIntactDelivery(await load.stop(), 600, "tokens switched on");
+    assertIntactDelivery(await load.stop(), 600, "Token authentication is enabled");
     await createServiceAccount(platform.pods.core, ACCOUNT);
   });
 
@@ -104,7 +104,7 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
       assert.equal(succeeded, true, log);
       // The last line counts all that were acknowledged.
       assert.match(log, new RegExp(`^${records} records sent`, "m"), log);
-      assertIntactDelivery(await load.stop(), 600, "tokens that end, another key, a roll");
+      assertIntactDelivery(await load.stop(), 600, "Tokens expire, the signing key changes and the brokers restart");
     } finally {
       clearInterval(renewal);
     }
@@ -123,6 +123,6 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
     assert.match((await platform.preview(BY_PASSWORD)).restartPlan.join("\n"), /security\.tokens/);
     await platform.up(BY_PASSWORD);
     await load.more(300);
-    assertIntactDelivery(await load.stop(), 600, "tokens switched off");
+    assertIntactDelivery(await load.stop(), 600, "Token authentication is disabled");
   });
 });

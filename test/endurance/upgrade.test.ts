@@ -66,7 +66,7 @@ for (const mode of AUTH_MODES)
       );
       await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
       await load.more(300);
-      assertIntactDelivery(await load.stop(), 900, `upgrade from ${OLD.kafka.version} to ${NEW}${mode.suffix}`);
+      assertIntactDelivery(await load.stop(), 900, `Kafka is upgraded from 3.9 to 4.x${mode.suffix}`);
       for (const pod of await platform.pods.list("kafka")) {
         const image = pod.spec?.containers[0]?.image ?? "";
         assert.ok(image.endsWith(`:${NEW}`), image);
@@ -90,7 +90,7 @@ for (const mode of AUTH_MODES)
       assertIntactDelivery(
         await load.stop(),
         900,
-        `from ${NEW} back to ${OLD.kafka.version}, and up again${mode.suffix}`,
+        `Kafka is downgraded from 4.x to 3.9 and upgraded again${mode.suffix}`,
       );
     });
 
@@ -118,7 +118,7 @@ for (const mode of AUTH_MODES)
       assert.deepEqual(await uids("kafka"), before);
       assert.equal(await finalised(), findKafkaVersionInfo(NEW)?.metadataVersion);
       await load.more(300);
-      assertIntactDelivery(await load.stop(), 600, `metadata version raised to that of ${NEW}${mode.suffix}`);
+      assertIntactDelivery(await load.stop(), 600, `The metadata version is raised after the upgrade${mode.suffix}`);
       assert.equal((await platform.pods.jobLog("kafka-verify")).succeeded, true);
       assert.deepEqual(await listAclsAndCredentials(platform, mode), rights, "rights and logins came along");
     });

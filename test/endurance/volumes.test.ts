@@ -55,7 +55,7 @@ describe("three brokers whose volumes are to be smaller", function () {
       assert.equal(claim.spec?.resources?.requests?.["storage"], "1Gi");
     }
     await load.more(300, 120);
-    assertIntactDelivery(await load.stop(), 600, "brokers moved to smaller volumes");
+    assertIntactDelivery(await load.stop(), 600, "The brokers move to smaller volumes");
   });
 
   it("get the current size for a replaced volume, not that of the StatefulSet's claim template", async () => {

@@ -26,7 +26,7 @@ describe("three brokers under load", function () {
     await platform().pods.untilReady("kafka", 3);
     await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
     const report = await load.stop();
-    assertIntactDelivery(report, 1800, "a broker lost and away, then back");
+    assertIntactDelivery(report, 1800, "A broker's pod is killed, stays away and returns");
     assert.ok(report.longestGapMs < 45_000, `a partition took no records for ${report.longestGapMs} ms`);
     assert.equal(problems[0]?.message, "kafka-2 is not ready: StatefulSet kafka is scaled to 2 pods.");
     assert.ok(partitions && partitions.underReplicated.count > 0, "`status` shows no under-replicated partition");
@@ -39,7 +39,7 @@ describe("three brokers under load", function () {
     await load.more(1200, 120);
     await platform().pods.untilReady("kafka", 3);
     await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
-    assertIntactDelivery(await load.stop(), 1800, "kill -9 of a broker");
+    assertIntactDelivery(await load.stop(), 1800, "A broker's process is killed");
   });
 
   it("R-CRD-12 the quorum's leader lost under load: another one takes over and nothing is lost", async () => {
@@ -52,7 +52,7 @@ describe("three brokers under load", function () {
     );
     await load.more(600, 120);
     assert.notEqual(await quorumLeader(platform()), before);
-    assertIntactDelivery(await load.stop(), 900, "the active controller killed");
+    assertIntactDelivery(await load.stop(), 900, "The active controller is killed");
     await platform().pods.untilReady("kafka-controller", 3);
   });
 
@@ -77,7 +77,7 @@ describe("three brokers under load", function () {
     assert.equal(after.filter((uid) => before.includes(uid)).length, 0, "every broker was replaced");
     assert.equal(fewest, 2, "one broker at a time");
     await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
-    assertIntactDelivery(await load.stop(), 900, "roll of three brokers by `up`");
+    assertIntactDelivery(await load.stop(), 900, "A deployment restarts three brokers");
   });
 });
 

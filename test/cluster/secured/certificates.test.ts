@@ -62,7 +62,7 @@ describe("three brokers whose every connection is encrypted", function () {
     assert.equal((await platform().pods.jobLog("kafka-verify")).succeeded, true);
     const load = await startLoad({ ...(await platform().login("kafka-client-app")), topic: TOPIC });
     await load.more(300);
-    assertIntactDelivery(await load.stop(), 300, "TLS and SCRAM");
+    assertIntactDelivery(await load.stop(), 300);
     assert.equal(platform().outputs["ca"], ca, "for clients that no Secret reaches");
   });
 
@@ -215,7 +215,7 @@ describe("three brokers whose every connection is encrypted", function () {
     await load.more(300);
     await connection.ask();
     await connection.close();
-    assertIntactDelivery(await load.stop(), 600, "certificates renewed");
+    assertIntactDelivery(await load.stop(), 600, "Kafka nodes reload renewed certificates without a restart");
     assert.deepEqual(await restarts(), running);
   });
 

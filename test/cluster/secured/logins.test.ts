@@ -104,11 +104,19 @@ describe("three brokers where everybody logs in", function () {
     assert.deepEqual([old.sasl?.username, next.sasl?.username], ["app", "app.2"]);
     const nextLoad = await startLoad({ ...next, topic: TOPIC });
     await nextLoad.more(300);
-    assertIntactDelivery(await oldLoad.stop(), 600, "while the next password opens beside it");
+    assertIntactDelivery(
+      await oldLoad.stop(),
+      600,
+      "A user gets a second password, while the client uses the old password",
+    );
     await platform().up(app({ generation: 2 }));
     platform().keep(app({ generation: 2 }));
     await nextLoad.more(300);
-    assertIntactDelivery(await nextLoad.stop(), 600, "while the former password is taken away");
+    assertIntactDelivery(
+      await nextLoad.stop(),
+      600,
+      "A user's old password is revoked, while the client uses the new password",
+    );
     await assert.rejects(listing(old));
     assert.deepEqual(await uids(), before);
   });

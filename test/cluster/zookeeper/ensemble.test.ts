@@ -115,7 +115,7 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     await platform().pods.untilReady("zookeeper", 3);
     await load.more(300, 120);
     await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
-    assertIntactDelivery(await load.stop(), 900, "the leader of ZooKeeper killed");
+    assertIntactDelivery(await load.stop(), 900, "The ZooKeeper leader is killed");
   });
 
   it("R-BRK-26 the broker that is the controller lost under load: another one takes over and nothing is lost", async () => {
@@ -128,6 +128,6 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     await load.more(600, 180);
     await platform().pods.untilReady("kafka", 3);
     await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
-    assertIntactDelivery(await load.stop(), 900, "kill -9 of the controller on ZooKeeper");
+    assertIntactDelivery(await load.stop(), 900, "The broker that is the controller of a ZooKeeper cluster is killed");
   });
 });

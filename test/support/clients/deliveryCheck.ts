@@ -1,5 +1,6 @@
 /** What a log says about what was acknowledged: nothing lost, nothing twice, in order per key. */
 import assert from "node:assert/strict";
+import type { EventName } from "../../../tools/docs/reliabilityEvents.ts";
 import { recordEvent } from "../reporting/reliability.ts";
 import type { LoadReport } from "./load.ts";
 import type { LogRecord } from "./topicReader.ts";
@@ -41,7 +42,7 @@ export function checkDelivery(acknowledged: readonly SentRecord[], log: readonly
  * Asserts that a load went through unharmed: at least so many records, none lost, doubled, out of order or unseen.
  * @param event what the load went through, as test/reliability.md lists it
  */
-export function assertIntactDelivery(report: LoadReport, atLeast: number, event?: string): void {
+export function assertIntactDelivery(report: LoadReport, atLeast: number, event?: EventName): void {
   if (event !== undefined) recordEvent(event, report);
   const { acknowledged, lost, duplicates, outOfOrder, missed, sendErrors, producerResets = 0 } = report;
   const few = (names: readonly string[]) => names.slice(0, 5);

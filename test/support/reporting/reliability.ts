@@ -1,9 +1,10 @@
 /**
- * What clients saw of each event that the cluster tier puts a running platform through. Tests leave one file an event in
- * dist/reliability; `npm run reliability` writes them into test/reliability.md, where events that were not run keep theirs.
+ * Records what clients saw during the events that the pod tests cause. Each event leaves one file in dist/reliability.
+ * `npm run reliability` writes these files into test/reliability.md, and keeps the rows of the events that did not run.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { type EventName, isKnownEvent } from "../../../tools/docs/reliabilityEvents.ts";
 import { upsertMarkedTableRows } from "../../../tools/docs/table.ts";
 import type { LoadReport } from "../clients/load.ts";
 import { projectPath } from "../paths.ts";
@@ -21,9 +22,9 @@ export interface ReliabilityEvent {
   readonly longestGapMs: number;
 }
 
-/** Leaves what the load saw for the page. */
+/** Saves the result of an event for `npm run reliability`. */
 export function recordEvent(
-  event: string,
+  event: EventName,
   report: Pick<LoadReport, "acknowledged" | "lost" | "duplicates" | "outOfOrder" | "longestGapMs">,
 ): void {
   const { acknowledged, lost, duplicates, outOfOrder, longestGapMs } = report;
@@ -56,7 +57,7 @@ export function pageWithEvents(text: string, events: readonly ReliabilityEvent[]
     `${(longestGapMs / 1000).toFixed(1)} s`,
   ]);
   const head = [
-    "| event | acknowledged | lost | twice | out of order | longest gap |",
+    "| Event | Acknowledged | Lost | Duplicated | Out of order | Longest gap |",
     "|---|---|---|---|---|---|",
   ] as const;
   return upsertMarkedTableRows(text, "events", head, rows);
@@ -64,7 +65,10 @@ export function pageWithEvents(text: string, events: readonly ReliabilityEvent[]
 
 if (import.meta.main) {
   const files = existsSync(folder) ? readdirSync(folder) : [];
-  const events = files.map((file) => JSON.parse(readFileSync(join(folder, file), "utf8")) as ReliabilityEvent);
+  const recorded = files.map((file) => JSON.parse(readFileSync(join(folder, file), "utf8")) as ReliabilityEvent);
+  const events = recorded.filter(({ event }) => isKnownEvent(event));
+  for (const { event } of recorded.filter((row) => !events.includes(row)))
+    console.log(`Skipped "${event}", because no test records that event any more.`);
   writeFileSync(page, pageWithEvents(readFileSync(page, "utf8"), events));
   console.log(`test/reliability.md: ${events.length} events.`);
 }

@@ -8,7 +8,7 @@ import type { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
 export interface AuthMode {
   readonly title: string;
   /** What the name of an event gets, so that each mode has a row of its own in test/reliability.md. */
-  readonly suffix: string;
+  readonly suffix: "" | " (SCRAM over TLS)";
   /** Laid over the settings of the test; under logins with a user, `app`, who may run a load on the topic. */
   settings(topic: string): SettingsInput;
   /** How an application connects. */
@@ -26,7 +26,7 @@ export const AUTH_MODES: readonly AuthMode[] = [
   },
   {
     title: "logins and TLS",
-    suffix: ", logins and TLS",
+    suffix: " (SCRAM over TLS)",
     settings: (topic) => ({
       security: { mode: "scram-tls" },
       users: { items: { app: { roles: loadRoles(topic) } } },
