@@ -28,7 +28,7 @@ export const BACKUP_ALERTS = {
       `${hoursSinceCronJobSuccessQuery(query, backupObjectNames(query.stack.names.brokers).backup)} > ${threshold}`,
   },
   KafkaArchiveJobFailed: {
-    summary: "Records of the last {{ $value | humanize }} hours are not archived yet",
+    summary: "No records have been archived for {{ $value | humanize }} hours",
     runbook: "alerts.md#backups",
     // Allow three intervals, because a single failed run is no cause for alarm.
     threshold: ({ backup }) => (3 * (parseDurationMs(backup.archiveEvery) ?? 0)) / 3_600_000,
@@ -40,7 +40,7 @@ export const BACKUP_ALERTS = {
       `${hoursSinceCronJobSuccessQuery(query, backupObjectNames(query.stack.names.brokers).archive)} > ${threshold}`,
   },
   KafkaRestoreNotProven: {
-    summary: "The last successful restore drill of {{ $labels.topic }} was {{ $value | humanize }} hours ago",
+    summary: "The last successful restore drill for {{ $labels.topic }} was {{ $value | humanize }} hours ago",
     runbook: "alerts.md#restores-that-are-not-proven",
     threshold: ({ backup }) => maxHoursBetweenRuns(backup.drill.schedule),
     unit: "hours",

@@ -8,10 +8,11 @@ import { type BalanceSettingsView, DISK_GUARD_APP, hasBalanceSettings, isDiskGua
 
 export const BALANCE_ALERTS = {
   KafkaProducersThrottled: {
-    summary: "A broker's disk is nearly full: the disk guard throttles producers to {{ $value | humanize1024 }}B/s",
+    summary:
+      "A broker's disk is nearly full, so the disk guard is throttling producers to {{ $value | humanize1024 }}B/s",
     runbook: "alerts.md#disks",
     threshold: 0,
-    unit: "bytes a second",
+    unit: "bytes per second",
     for: "0s",
     severity: "critical",
     expr: ({ of }, threshold) => `max(${of("kafka_disk_guard_producer_byte_rate")}) > ${threshold}`,
@@ -41,7 +42,7 @@ export const BALANCE_ALERTS = {
       `max(${of("kube_deployment_status_replicas_available", `deployment="${DISK_GUARD_APP}"`)}) < ${threshold}`,
   },
   KafkaBrokersUneven: {
-    summary: `Broker {{ $labels.broker }} is {{ $value }} % above the average load. Run \`${commandLine("rebalance <stack>")}\` to see what to move`,
+    summary: `Broker {{ $labels.broker }} is {{ $value }}% above the average load. Run \`${commandLine("rebalance <stack>")}\` to see which replicas would move`,
     runbook: "alerts.md#disks",
     // A scheduled rebalance starts at the same threshold.
     threshold: ({ kafka }) => 1.5 * kafka.rebalance.within,

@@ -73,7 +73,7 @@ const autoRestartVariant =
 
 export const CONNECT_ALERTS = {
   KafkaConnectorFailed: {
-    summary: `${FAILED_SUMMARY} and are not restarted`,
+    summary: `${FAILED_SUMMARY} and will not restart automatically`,
     variant: autoRestartVariant(FAILED_SUMMARY),
     runbook: "alerts.md#connectors",
     threshold: 0,
@@ -115,10 +115,10 @@ export const CONNECT_ALERTS = {
     },
   },
   KafkaConnectDown: {
-    summary: "No worker of {{ $labels.job }} is up: its connectors have stopped",
+    summary: "All workers of {{ $labels.job }} are down, so its connectors have stopped",
     runbook: "alerts.md#connectors",
     threshold: 1,
-    unit: "workers that are up",
+    unit: "workers",
     below: true,
     for: "5m",
     severity: "critical",
@@ -128,10 +128,10 @@ export const CONNECT_ALERTS = {
   },
   KafkaConnectWorkerDown: {
     summary:
-      "{{ $labels.job }} is missing {{ $value }} of its workers; the remaining workers have taken over their tasks",
+      "{{ $value }} workers of {{ $labels.job }} are down, and any remaining workers have taken over their tasks",
     runbook: "alerts.md#connectors",
     threshold: 0,
-    unit: "workers that are missing",
+    unit: "missing workers",
     for: "15m",
     severity: "warning",
     when: hasWorkers,
@@ -140,7 +140,7 @@ export const CONNECT_ALERTS = {
   },
   KafkaSinkLate: {
     summary:
-      "{{ $labels.consumergroup }} has not yet stored records of {{ $labels.topic }} that are {{ $value | humanizeDuration }} old",
+      "The sink {{ $labels.consumergroup }} is {{ $value | humanizeDuration }} behind on topic {{ $labels.topic }}",
     runbook: "alerts.md#connectors",
     // Allow one hour more than the sinks keep their files open.
     threshold: (stack) => 1 + Math.ceil(longestSinkRotationMs(stack) / HOUR_MS),

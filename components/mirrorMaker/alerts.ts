@@ -8,7 +8,7 @@ import type { MirrorMakerSettingsView } from "./settings.ts";
 export const MIRROR_MAKER_ALERTS = {
   KafkaMirrorMakerLagHigh: {
     summary:
-      "Records of {{ $labels.topic }} reach {{ $labels.target }} {{ $value | humanize }} seconds after they were written",
+      "Records of topic {{ $labels.topic }} take {{ $value | humanize }} seconds to reach cluster {{ $labels.target }}",
     runbook: "alerts.md#connectors",
     threshold: 60,
     unit: "seconds",

@@ -28,10 +28,10 @@ function copyLagQuery(query: AlertQueryContext<TieredAlertSettingsView>, thresho
 
 function errorRateAlert(what: string, action: "copy" | "fetch" | "delete") {
   return {
-    summary: `{{ $labels.pod }} fails to ${what} of {{ $labels.topic }}`,
+    summary: `{{ $labels.pod }} is failing to ${what} of topic {{ $labels.topic }}`,
     runbook: RUNBOOK,
     threshold: 0,
-    unit: "errors a second",
+    unit: "errors per second",
     expr: (query: AlertQueryContext, threshold: number) =>
       `sum by (pod, topic) (rate(${perTopicMetric(query, `${action}errorspersec_total`)}[${query.range}s])) > ${threshold}`,
   };
@@ -41,7 +41,7 @@ export const TIERED_STORAGE_ALERTS = {
   KafkaTieredCopyFailing: { ...errorRateAlert("copy segments", "copy"), for: "15m", severity: "warning" },
   KafkaTieredCopyLagHigh: {
     summary:
-      "Segments that {{ $labels.pod }} has not copied to remote storage yet use {{ $value | humanize }} % of its volume",
+      "Segments that are waiting to be copied to remote storage take up {{ $value | humanize }}% of the volume of {{ $labels.pod }}",
     runbook: RUNBOOK,
     threshold: 10,
     unit: "percent",

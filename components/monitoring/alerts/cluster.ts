@@ -45,7 +45,7 @@ export const CLUSTER_HEALTH_ALERTS = {
     summary: "Only {{ $value }} brokers are up",
     runbook: "alerts.md#nodes-that-are-down",
     threshold: countBrokers,
-    unit: "brokers that are up",
+    unit: "brokers",
     below: true,
     for: "5m",
     severity: "critical",
@@ -62,7 +62,7 @@ export const CLUSTER_HEALTH_ALERTS = {
     summary: "Only {{ $value }} controllers are up",
     runbook: "alerts.md#nodes-that-are-down",
     threshold: ({ controllers: { replicas } }) => replicas,
-    unit: "controllers that are up",
+    unit: "controllers",
     below: true,
     for: "5m",
     severity: "critical",
@@ -93,7 +93,7 @@ export const CLUSTER_HEALTH_ALERTS = {
     expr: (query, threshold) => `${activeControllersExpr(query)} < ${threshold} ${onlyAfterFirstScrapePromql(query)}`,
   },
   KafkaMultipleActiveControllers: {
-    summary: "{{ $value }} controllers report that they are the active one",
+    summary: "{{ $value }} controllers each report that they are the active controller",
     runbook: "coordination.md#split-brain",
     threshold: 1,
     unit: "active controllers",
@@ -102,7 +102,7 @@ export const CLUSTER_HEALTH_ALERTS = {
     expr: (query, threshold) => `${activeControllersExpr(query)} > ${threshold}`,
   },
   KafkaOfflinePartitions: {
-    summary: "{{ $value }} partitions are offline: they have no leader, so nobody can read or write them",
+    summary: "{{ $value }} partitions have no leader, so clients cannot read or write them",
     runbook: "alerts.md#offline-partitions",
     threshold: 0,
     unit: "partitions",
@@ -112,7 +112,7 @@ export const CLUSTER_HEALTH_ALERTS = {
     expr: ({ of }, threshold) => `max(${of("kafka_controller_kafkacontroller_offlinepartitionscount")}) > ${threshold}`,
   },
   KafkaAvailabilityLow: {
-    summary: "Over the last 30 days, all partitions were available for only {{ $value | humanize }} % of the time",
+    summary: "Availability over the last 30 days is only {{ $value | humanize }}%",
     runbook: "alerts.md#availability",
     threshold: 99.9,
     unit: "percent",
@@ -128,7 +128,7 @@ export const CLUSTER_HEALTH_ALERTS = {
     },
   },
   KafkaUncleanLeaderElection: {
-    summary: "Unclean leader election: an out-of-sync replica became leader, and records are lost",
+    summary: "An out-of-sync replica became leader in an unclean election, so acknowledged records may be lost",
     runbook: "alerts.md#unclean-elections",
     threshold: 0,
     unit: "elections",
@@ -138,10 +138,10 @@ export const CLUSTER_HEALTH_ALERTS = {
       `sum(increase(${of("kafka_controller_controllerstats_uncleanleaderelectionspersec_total")}[${range}s])) > ${threshold}`,
   },
   KafkaLeaderElectionRateHigh: {
-    summary: "{{ $value | humanize }} leader elections per second",
+    summary: "Partition leaders change {{ $value | humanize }} times per second",
     runbook: "alerts.md#leaders-that-move",
     threshold: 0.1,
-    unit: "elections a second",
+    unit: "elections per second",
     for: "10m",
     severity: "warning",
     // KRaft has no election metric, so count the increases in each broker's number of leaders.
@@ -153,10 +153,10 @@ export const CLUSTER_HEALTH_ALERTS = {
     },
   },
   KafkaUnderReplicatedPartitions: {
-    summary: "{{ $value }} partitions that {{ $labels.pod }} leads are under-replicated",
+    summary: "{{ $value }} partitions led by {{ $labels.pod }} are under-replicated",
     runbook: "kafka-operations.md#under-replicated-partitions",
     threshold: 0,
-    unit: "partitions of a broker",
+    unit: "partitions per broker",
     for: "10m",
     severity: "critical",
     expr: (query, threshold) =>
@@ -164,20 +164,20 @@ export const CLUSTER_HEALTH_ALERTS = {
   },
   KafkaUnderMinIsrPartitions: {
     summary:
-      "{{ $value }} partitions that {{ $labels.pod }} leads have fewer in-sync replicas than min.insync.replicas, so they reject writes with acks=all",
+      "{{ $value }} partitions led by {{ $labels.pod }} have fewer in-sync replicas than min.insync.replicas, so they reject writes with acks=all",
     runbook: "kafka-operations.md#under-replicated-partitions",
     threshold: 0,
-    unit: "partitions of a broker",
+    unit: "partitions per broker",
     for: "1m",
     severity: "critical",
     expr: ({ of }, threshold) =>
       `sum by (pod) (${of("kafka_server_replicamanager_underminisrpartitioncount")}) > ${threshold}`,
   },
   KafkaISRShrink: {
-    summary: "Replicas of partitions that {{ $labels.pod }} leads keep leaving the ISR",
+    summary: "Replicas keep dropping out of the ISR of partitions led by {{ $labels.pod }}",
     runbook: "kafka-operations.md#under-replicated-partitions",
     threshold: 0,
-    unit: "replicas a second",
+    unit: "replicas per second",
     // This is longer than the query range, so that a single broker restart does not fire the alert.
     for: "10m",
     severity: "warning",

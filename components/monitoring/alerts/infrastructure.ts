@@ -54,7 +54,7 @@ const usedPercent = ({ of, stack }: MonitoringQueryContext): string => {
 
 export const INFRASTRUCTURE_ALERTS = {
   KafkaDiskUsageHigh: {
-    summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full",
+    summary: "Volume {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }}% full",
     runbook: "alerts.md#disks",
     threshold: 80,
     unit: "percent",
@@ -64,7 +64,7 @@ export const INFRASTRUCTURE_ALERTS = {
   },
   KafkaDiskUsageCritical: {
     summary:
-      "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full, and the node stops when it runs out of space",
+      "Volume {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }}% full, and its server will stop if it runs out of space",
     runbook: "alerts.md#disks",
     threshold: 90,
     unit: "percent",
@@ -73,7 +73,7 @@ export const INFRASTRUCTURE_ALERTS = {
     expr: (query, threshold) => `${usedPercent(query)} > ${threshold}`,
   },
   KafkaDiskFillPredicted: {
-    summary: "{{ $labels.persistentvolumeclaim }} will be full within a day at the present rate",
+    summary: "Volume {{ $labels.persistentvolumeclaim }} will be full within a day at the current rate",
     runbook: "alerts.md#disks",
     threshold: 24,
     unit: "hours",
@@ -86,7 +86,7 @@ export const INFRASTRUCTURE_ALERTS = {
     },
   },
   KafkaOfflineLogDirectory: {
-    summary: "{{ $labels.pod }} has an offline log directory: its disk failed",
+    summary: "{{ $labels.pod }} has taken a log directory offline after a disk error",
     runbook: "alerts.md#disks",
     threshold: 0,
     unit: "log directories",
@@ -98,7 +98,7 @@ export const INFRASTRUCTURE_ALERTS = {
     summary: "Only {{ $value }} ZooKeeper servers are up",
     runbook: "alerts.md#nodes-that-are-down",
     threshold: ({ zookeeper }) => zookeeper.replicas,
-    unit: "servers that are up",
+    unit: "servers",
     below: true,
     for: "5m",
     severity: "critical",
@@ -107,7 +107,7 @@ export const INFRASTRUCTURE_ALERTS = {
       tooFewNodesExpr(query, query.stack.names.zookeeper, runningPodsQuery(query, "zookeeper"), threshold),
   },
   ZookeeperNoLeader: {
-    summary: "ZooKeeper has no leader: the cluster's metadata cannot change",
+    summary: "ZooKeeper has no leader, so the cluster's metadata cannot change",
     runbook: "coordination.md#controller-election-failure",
     threshold: 1,
     unit: "leaders",
@@ -120,7 +120,7 @@ export const INFRASTRUCTURE_ALERTS = {
       `(count(${query.of("zookeeper_synced_followers")}) or vector(0)) < ${threshold} ${onlyAfterFirstScrapePromql(query)}`,
   },
   ZookeeperLatencyHigh: {
-    summary: "Requests to {{ $labels.pod }} take {{ $value | humanize }} ms",
+    summary: "Writes to {{ $labels.pod }} take {{ $value | humanize }} ms on average",
     runbook: "alerts.md#zookeeper",
     threshold: 100,
     unit: "ms",
@@ -139,7 +139,7 @@ export const INFRASTRUCTURE_ALERTS = {
     // This is 80 % of the connections that a server allows per address (`maxClientCnxns` in
     // components/zookeeper/zookeeper.ts).
     threshold: 48,
-    unit: "connections of a server",
+    unit: "connections per server",
     for: "5m",
     severity: "warning",
     when: runsZooKeeper,
@@ -166,7 +166,7 @@ export const INFRASTRUCTURE_ALERTS = {
   },
   KafkaServedCertificateExpiring: {
     summary:
-      "Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }} % of its lifetime left",
+      "Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }}% of its lifetime left",
     runbook: "alerts.md#certificates",
     // A percentage suits any lifetime. It is half of the share at which certificates are renewed, which is a third for
     // the external listener.
@@ -212,20 +212,20 @@ export const INFRASTRUCTURE_ALERTS = {
     },
   },
   KafkaExporterDown: {
-    summary: "No exporter reports the lag of consumer groups",
+    summary: "The exporter is down, so consumer lag is not monitored",
     runbook: "alerts.md#metrics-that-are-missing",
     threshold: 1,
-    unit: "exporters that answer",
+    unit: "pods",
     below: true,
     for: "5m",
     severity: "warning",
     expr: (query, threshold) => `${runningPodsQuery(query, "kafka-exporter")} < ${threshold}`,
   },
   KafkaMetricsMissing: {
-    summary: "{{ $labels.pod }} exposes no metrics",
+    summary: "Prometheus cannot scrape the metrics of {{ $labels.pod }}",
     runbook: "alerts.md#metrics-that-are-missing",
     threshold: 1,
-    unit: "answers",
+    unit: "successful scrapes",
     below: true,
     for: "15m",
     severity: "warning",

@@ -29,7 +29,7 @@ const lagAboveThreshold = (query: MonitoringQueryContext, threshold: number): st
 
 export const KAFKA_LOAD_ALERTS = {
   KafkaProducerLatencyHigh: {
-    summary: "{{ $labels.pod }} takes {{ $value | humanize }} ms on average for a produce request",
+    summary: "Produce requests to {{ $labels.pod }} take {{ $value | humanize }} ms on average",
     runbook: "alerts.md#slow-requests",
     threshold: 1000,
     unit: "ms",
@@ -48,7 +48,7 @@ export const KAFKA_LOAD_ALERTS = {
   },
   KafkaFetchLatencyHigh: {
     summary:
-      "{{ $labels.pod }} takes {{ $value | humanize }} ms to look up the records of a fetch at the 99th percentile",
+      "{{ $labels.pod }} takes {{ $value | humanize }} ms to read the records for a fetch request, at the 99th percentile",
     runbook: "alerts.md#slow-requests",
     threshold: 1000,
     unit: "ms",
@@ -78,10 +78,10 @@ export const KAFKA_LOAD_ALERTS = {
       `max by (pod) (${of("kafka_network_requestchannel_responsequeuesize", 'processor=""')}) > ${threshold}`,
   },
   KafkaNetworkProcessorIdleLow: {
-    summary: "Network threads of {{ $labels.pod }} are idle for only {{ $value | humanize }} % of their time",
+    summary: "The network threads of {{ $labels.pod }} are idle only {{ $value | humanize }}% of the time",
     runbook: "alerts.md#slow-requests",
     threshold: 30,
-    unit: "percent idle",
+    unit: "percent",
     below: true,
     for: "10m",
     severity: "warning",
@@ -89,10 +89,10 @@ export const KAFKA_LOAD_ALERTS = {
       `100 * min by (pod) (${of("kafka_network_socketserver_networkprocessoravgidlepercent", 'job="kafka"')}) < ${threshold}`,
   },
   KafkaRequestHandlerIdleLow: {
-    summary: "Request threads of {{ $labels.pod }} are idle for only {{ $value | humanize }} % of their time",
+    summary: "The request handler threads of {{ $labels.pod }} are idle only {{ $value | humanize }}% of the time",
     runbook: "alerts.md#slow-requests",
     threshold: 30,
-    unit: "percent idle",
+    unit: "percent",
     below: true,
     for: "10m",
     severity: "warning",
@@ -101,7 +101,7 @@ export const KAFKA_LOAD_ALERTS = {
       `100 * min by (pod) (rate(${of("kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent_total", 'job="kafka"')}[${range}s])) / 1e9 < ${threshold}`,
   },
   KafkaConsumerLagHigh: {
-    summary: "{{ $labels.consumergroup }} is {{ $value }} records behind on {{ $labels.topic }}",
+    summary: "Consumer group {{ $labels.consumergroup }} is {{ $value }} records behind on topic {{ $labels.topic }}",
     runbook: "kafka-operations.md#lag-that-grows",
     threshold: 1000,
     unit: "records",
@@ -110,7 +110,7 @@ export const KAFKA_LOAD_ALERTS = {
     expr: lagAboveThreshold,
   },
   KafkaConsumerLagCritical: {
-    summary: "{{ $labels.consumergroup }} is {{ $value }} records behind on {{ $labels.topic }}",
+    summary: "Consumer group {{ $labels.consumergroup }} is {{ $value }} records behind on topic {{ $labels.topic }}",
     runbook: "kafka-operations.md#lag-that-grows",
     threshold: 10_000,
     unit: "records",
@@ -120,10 +120,10 @@ export const KAFKA_LOAD_ALERTS = {
   },
   KafkaConsumerGroupStalled: {
     summary:
-      "{{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in {{ $labels.topic }}",
+      "Consumer group {{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in topic {{ $labels.topic }}",
     runbook: "kafka-operations.md#lag-that-grows",
     threshold: 0,
-    unit: "records of lag above the topic's number of partitions",
+    unit: "records beyond one per partition",
     for: "15m",
     severity: "warning",
     expr: (query, threshold) => {
@@ -135,7 +135,7 @@ export const KAFKA_LOAD_ALERTS = {
     },
   },
   KafkaHeapUsageHigh: {
-    summary: "The heap of {{ $labels.pod }} stays {{ $value | humanize }} % full",
+    summary: "The heap of {{ $labels.pod }} stays {{ $value | humanize }}% full",
     runbook: "alerts.md#memory-and-threads",
     threshold: 85,
     unit: "percent",
@@ -149,7 +149,7 @@ export const KAFKA_LOAD_ALERTS = {
     },
   },
   KafkaGcTimeHigh: {
-    summary: "{{ $labels.pod }} spends {{ $value | humanize }} % of its time on garbage collection",
+    summary: "{{ $labels.pod }} spends {{ $value | humanize }}% of its time on garbage collection",
     runbook: "alerts.md#memory-and-threads",
     threshold: 10,
     unit: "percent",

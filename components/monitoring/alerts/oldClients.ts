@@ -18,7 +18,7 @@ export const OLD_CLIENT_ALERTS = {
     summary: "Clients sent {{ $labels.request }} requests of version {{ $labels.version }}, which Kafka 4 rejects",
     runbook: "alerts.md#old-clients",
     threshold: 0,
-    unit: "requests in a day",
+    unit: "requests per day",
     for: "0s",
     severity: "info",
     when: ({ kafka }) => acceptsOldRequests(kafka.version),

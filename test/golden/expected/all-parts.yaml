@@ -5787,7 +5787,7 @@ resources:
               - alert: KafkaMultipleActiveControllers
                 annotations:
                   runbook_url: docs/runbooks/coordination.md#split-brain
-                  summary: "{{ $value }} controllers report that they are the active one"
+                  summary: "{{ $value }} controllers each report that they are the active controller"
                 expr: (sum(kafka_controller_kafkacontroller_activecontrollercount{namespace="kafka"}) or vector(0)) > 1
                 for: 1m
                 labels:
@@ -5798,7 +5798,7 @@ resources:
               - alert: KafkaOfflinePartitions
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#offline-partitions
-                  summary: "{{ $value }} partitions are offline: they have no leader, so nobody can read or write them"
+                  summary: "{{ $value }} partitions have no leader, so clients cannot read or write them"
                 expr: max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="kafka"}) > 0
                 for: 1m
                 labels:
@@ -5809,7 +5809,7 @@ resources:
               - alert: KafkaAvailabilityLow
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#availability
-                  summary: Over the last 30 days, all partitions were available for only {{ $value | humanize }} % of the time
+                  summary: Availability over the last 30 days is only {{ $value | humanize }}%
                 expr: 100 * (1 - (1 - avg_over_time(kafka_available{namespace="kafka"}[30d])) * (time() - min_over_time(timestamp(kafka_available{namespace="kafka"})[30d:1h])) / 2592000) < 99.9
                 for: 0s
                 labels:
@@ -5820,7 +5820,7 @@ resources:
               - alert: KafkaUncleanLeaderElection
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#unclean-elections
-                  summary: "Unclean leader election: an out-of-sync replica became leader, and records are lost"
+                  summary: An out-of-sync replica became leader in an unclean election, so acknowledged records may be lost
                 expr: sum(increase(kafka_controller_controllerstats_uncleanleaderelectionspersec_total{namespace="kafka"}[300s])) > 0
                 for: 0s
                 labels:
@@ -5831,7 +5831,7 @@ resources:
               - alert: KafkaLeaderElectionRateHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#leaders-that-move
-                  summary: "{{ $value | humanize }} leader elections per second"
+                  summary: Partition leaders change {{ $value | humanize }} times per second
                 expr: sum_over_time(sum(clamp_min(kafka_server_replicamanager_leadercount{namespace="kafka"} - kafka_server_replicamanager_leadercount{namespace="kafka"} offset 1m, 0))[300s:1m]) / 300 > 0.1 unless on () kafka_nodes_rolling{namespace="kafka",statefulset="kafka"}
                 for: 10m
                 labels:
@@ -5842,7 +5842,7 @@ resources:
               - alert: KafkaUnderReplicatedPartitions
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads are under-replicated"
+                  summary: "{{ $value }} partitions led by {{ $labels.pod }} are under-replicated"
                 expr: sum by (pod) (kafka_server_replicamanager_underreplicatedpartitions{namespace="kafka"}) > 0 unless on () kafka_nodes_rolling{namespace="kafka",statefulset="kafka"}
                 for: 10m
                 labels:
@@ -5853,7 +5853,7 @@ resources:
               - alert: KafkaUnderMinIsrPartitions
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads have fewer in-sync replicas than min.insync.replicas, so they reject writes with acks=all"
+                  summary: "{{ $value }} partitions led by {{ $labels.pod }} have fewer in-sync replicas than min.insync.replicas, so they reject writes with acks=all"
                 expr: sum by (pod) (kafka_server_replicamanager_underminisrpartitioncount{namespace="kafka"}) > 0
                 for: 1m
                 labels:
@@ -5864,7 +5864,7 @@ resources:
               - alert: KafkaISRShrink
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: Replicas of partitions that {{ $labels.pod }} leads keep leaving the ISR
+                  summary: Replicas keep dropping out of the ISR of partitions led by {{ $labels.pod }}
                 expr: sum by (pod) (rate(kafka_server_replicamanager_isrshrinkspersec_total{namespace="kafka"}[300s])) > 0
                 for: 10m
                 labels:
@@ -5886,7 +5886,7 @@ resources:
               - alert: KafkaProducerLatencyHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#slow-requests
-                  summary: "{{ $labels.pod }} takes {{ $value | humanize }} ms on average for a produce request"
+                  summary: Produce requests to {{ $labels.pod }} take {{ $value | humanize }} ms on average
                 expr: kafka_producer_request_latency_avg{namespace="kafka"} > 1000
                 for: 5m
                 labels:
@@ -5908,7 +5908,7 @@ resources:
               - alert: KafkaFetchLatencyHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#slow-requests
-                  summary: "{{ $labels.pod }} takes {{ $value | humanize }} ms to look up the records of a fetch at the 99th percentile"
+                  summary: "{{ $labels.pod }} takes {{ $value | humanize }} ms to read the records for a fetch request, at the 99th percentile"
                 expr: max by (pod) (kafka_network_requestmetrics_localtimems{namespace="kafka",request="FetchConsumer",quantile="0.99"}) > 1000 and sum by (pod) (increase(kafka_network_requestmetrics_totaltimems_count{namespace="kafka",request="FetchConsumer"}[300s])) > 100
                 for: 5m
                 labels:
@@ -5941,7 +5941,7 @@ resources:
               - alert: KafkaNetworkProcessorIdleLow
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#slow-requests
-                  summary: Network threads of {{ $labels.pod }} are idle for only {{ $value | humanize }} % of their time
+                  summary: The network threads of {{ $labels.pod }} are idle only {{ $value | humanize }}% of the time
                 expr: 100 * min by (pod) (kafka_network_socketserver_networkprocessoravgidlepercent{namespace="kafka",job="kafka"}) < 30
                 for: 10m
                 labels:
@@ -5952,7 +5952,7 @@ resources:
               - alert: KafkaRequestHandlerIdleLow
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#slow-requests
-                  summary: Request threads of {{ $labels.pod }} are idle for only {{ $value | humanize }} % of their time
+                  summary: The request handler threads of {{ $labels.pod }} are idle only {{ $value | humanize }}% of the time
                 expr: 100 * min by (pod) (rate(kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent_total{namespace="kafka",job="kafka"}[300s])) / 1e9 < 30
                 for: 10m
                 labels:
@@ -5963,7 +5963,7 @@ resources:
               - alert: KafkaConsumerLagHigh
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} is {{ $value }} records behind on {{ $labels.topic }}"
+                  summary: Consumer group {{ $labels.consumergroup }} is {{ $value }} records behind on topic {{ $labels.topic }}
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="kafka",consumergroup!~"connect-files"}) > 1000
                 for: 10m
                 labels:
@@ -5974,7 +5974,7 @@ resources:
               - alert: KafkaConsumerLagCritical
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} is {{ $value }} records behind on {{ $labels.topic }}"
+                  summary: Consumer group {{ $labels.consumergroup }} is {{ $value }} records behind on topic {{ $labels.topic }}
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="kafka",consumergroup!~"connect-files"}) > 10000
                 for: 10m
                 labels:
@@ -5985,7 +5985,7 @@ resources:
               - alert: KafkaConsumerGroupStalled
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in {{ $labels.topic }}"
+                  summary: Consumer group {{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in topic {{ $labels.topic }}
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="kafka",consumergroup!~"connect-files"}) > on (topic) group_left () (max by (topic) (kafka_topic_partitions{namespace="kafka"}) + 0) and max by (consumergroup, topic) (changes(kafka_consumergroup_current_offset{namespace="kafka"}[300s])) == 0 and on (consumergroup) max by (consumergroup) (kafka_consumergroup_members{namespace="kafka"}) > 0
                 for: 15m
                 labels:
@@ -5996,7 +5996,7 @@ resources:
               - alert: KafkaHeapUsageHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#memory-and-threads
-                  summary: The heap of {{ $labels.pod }} stays {{ $value | humanize }} % full
+                  summary: The heap of {{ $labels.pod }} stays {{ $value | humanize }}% full
                 expr: 100 * max by (pod) (min_over_time(jvm_memory_used_bytes{namespace="kafka",area="heap",job=~"kafka|kafka-controller"}[300s]) / jvm_memory_max_bytes{namespace="kafka",area="heap",job=~"kafka|kafka-controller"}) > 85
                 for: 10m
                 labels:
@@ -6007,7 +6007,7 @@ resources:
               - alert: KafkaGcTimeHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#memory-and-threads
-                  summary: "{{ $labels.pod }} spends {{ $value | humanize }} % of its time on garbage collection"
+                  summary: "{{ $labels.pod }} spends {{ $value | humanize }}% of its time on garbage collection"
                 expr: 100 * sum by (pod) (rate(jvm_gc_collection_seconds_sum{namespace="kafka",job=~"kafka|kafka-controller"}[300s])) > 10
                 for: 5m
                 labels:
@@ -6029,7 +6029,7 @@ resources:
               - alert: KafkaConnectorFailed
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: "{{ $value }} tasks of the connector {{ $labels.connector }} have failed and are not restarted"
+                  summary: "{{ $value }} tasks of the connector {{ $labels.connector }} have failed and will not restart automatically"
                 expr: (sum by (connector) (kafka_connect_connect_worker_metrics_connector_failed_task_count{namespace="kafka",job=~"kafka-connect|kafka-mirror-maker"}) > 0) or (sum by (connector) (kafka_connect_connector_metrics_status_info{namespace="kafka",status="failed",job=~"kafka-connect|kafka-mirror-maker"}) > 0)
                 for: 5m
                 labels:
@@ -6051,7 +6051,7 @@ resources:
               - alert: KafkaConnectDown
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: "No worker of {{ $labels.job }} is up: its connectors have stopped"
+                  summary: All workers of {{ $labels.job }} are down, so its connectors have stopped
                 expr: (label_replace((count(up{namespace="kafka",job="kafka-connect"} == 1) or vector(0)), "job", "kafka-connect", "", "") or label_replace((count(up{namespace="kafka",job="kafka-mirror-maker"} == 1) or vector(0)), "job", "kafka-mirror-maker", "", "")) < 1 and on (job) kafka_job_answered{namespace="kafka"}
                 for: 5m
                 labels:
@@ -6062,7 +6062,7 @@ resources:
               - alert: KafkaConnectWorkerDown
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: "{{ $labels.job }} is missing {{ $value }} of its workers; the remaining workers have taken over their tasks"
+                  summary: "{{ $value }} workers of {{ $labels.job }} are down, and any remaining workers have taken over their tasks"
                 expr: (label_replace(2 - (count(up{namespace="kafka",job="kafka-connect"} == 1) or vector(0)), "job", "kafka-connect", "", "") or label_replace(2 - (count(up{namespace="kafka",job="kafka-mirror-maker"} == 1) or vector(0)), "job", "kafka-mirror-maker", "", "")) > 0
                 for: 15m
                 labels:
@@ -6073,7 +6073,7 @@ resources:
               - alert: KafkaSinkLate
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: "{{ $labels.consumergroup }} has not yet stored records of {{ $labels.topic }} that are {{ $value | humanizeDuration }} old"
+                  summary: The sink {{ $labels.consumergroup }} is {{ $value | humanizeDuration }} behind on topic {{ $labels.topic }}
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag_seconds{namespace="kafka",consumergroup=~"connect-files"}) > 3600
                 for: 10m
                 labels:
@@ -6084,7 +6084,7 @@ resources:
               - alert: KafkaMirrorMakerLagHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: Records of {{ $labels.topic }} reach {{ $labels.target }} {{ $value | humanize }} seconds after they were written
+                  summary: Records of topic {{ $labels.topic }} take {{ $value | humanize }} seconds to reach cluster {{ $labels.target }}
                 expr: max by (source, target, topic) (kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg{namespace="kafka"}) / 1000 > 60
                 for: 10m
                 labels:
@@ -6106,7 +6106,7 @@ resources:
               - alert: KafkaArchiveJobFailed
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#backups
-                  summary: Records of the last {{ $value | humanize }} hours are not archived yet
+                  summary: No records have been archived for {{ $value | humanize }} hours
                 expr: (time() - (max(kube_cronjob_status_last_successful_time{namespace="kafka",cronjob="kafka-archive"}) or max(kube_cronjob_created{namespace="kafka",cronjob="kafka-archive"}))) / 3600 > 3
                 for: 0s
                 labels:
@@ -6117,7 +6117,7 @@ resources:
               - alert: KafkaRestoreNotProven
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#restores-that-are-not-proven
-                  summary: The last successful restore drill of {{ $labels.topic }} was {{ $value | humanize }} hours ago
+                  summary: The last successful restore drill for {{ $labels.topic }} was {{ $value | humanize }} hours ago
                 expr: (time() - max by (topic) (kafka_last_proven_restore_timestamp_seconds{namespace="kafka",topic=~"orders"})) / 3600 > 26 or on () (label_replace((time() - (max(kube_cronjob_status_last_successful_time{namespace="kafka",cronjob="kafka-drill"}) or max(kube_cronjob_created{namespace="kafka",cronjob="kafka-drill"}))) / 3600, "topic", "archived topics", "", "") > 26 unless on () count(max by (topic) (kafka_last_proven_restore_timestamp_seconds{namespace="kafka",topic=~"orders"})) == 1)
                 for: 0s
                 labels:
@@ -6128,7 +6128,7 @@ resources:
               - alert: KafkaProducersThrottled
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "A broker's disk is nearly full: the disk guard throttles producers to {{ $value | humanize1024 }}B/s"
+                  summary: A broker's disk is nearly full, so the disk guard is throttling producers to {{ $value | humanize1024 }}B/s
                 expr: max(kafka_disk_guard_producer_byte_rate{namespace="kafka"}) > 0
                 for: 0s
                 labels:
@@ -6161,7 +6161,7 @@ resources:
               - alert: KafkaBrokersUneven
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: Broker {{ $labels.broker }} is {{ $value }} % above the average load. Run `npx kafka-platform rebalance <stack>` to see what to move
+                  summary: Broker {{ $labels.broker }} is {{ $value }}% above the average load. Run `npx kafka-platform rebalance <stack>` to see which replicas would move
                 expr: max by (broker) (kafka_broker_over_average_percent{namespace="kafka"}) > 15
                 for: 1h
                 labels:
@@ -6172,7 +6172,7 @@ resources:
               - alert: KafkaDiskUsageHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full"
+                  summary: Volume {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }}% full
                 expr: 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}) > 80
                 for: 10m
                 labels:
@@ -6183,7 +6183,7 @@ resources:
               - alert: KafkaDiskUsageCritical
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full, and the node stops when it runs out of space"
+                  summary: Volume {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }}% full, and its server will stop if it runs out of space
                 expr: 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}) > 90
                 for: 5m
                 labels:
@@ -6194,7 +6194,7 @@ resources:
               - alert: KafkaDiskFillPredicted
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} will be full within a day at the present rate"
+                  summary: Volume {{ $labels.persistentvolumeclaim }} will be full within a day at the current rate
                 expr: max by (persistentvolumeclaim) (predict_linear(kubelet_volume_stats_available_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}[6h], 86400)) < 0 and 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}) > 50
                 for: 30m
                 labels:
@@ -6205,7 +6205,7 @@ resources:
               - alert: KafkaOfflineLogDirectory
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.pod }} has an offline log directory: its disk failed"
+                  summary: "{{ $labels.pod }} has taken a log directory offline after a disk error"
                 expr: max by (pod) (kafka_log_logmanager_offlinelogdirectorycount{namespace="kafka"}) > 0
                 for: 1m
                 labels:
@@ -6227,7 +6227,7 @@ resources:
               - alert: KafkaServedCertificateExpiring
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#certificates
-                  summary: Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }} % of its lifetime left
+                  summary: Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }}% of its lifetime left
                 expr: min by (broker, listener) (100 * (kafka_certificate_not_after_timestamp_seconds{namespace="kafka"} - time()) / (kafka_certificate_not_after_timestamp_seconds{namespace="kafka"} - kafka_certificate_not_before_timestamp_seconds{namespace="kafka"})) < 16 unless on (broker, listener) kafka_certificate_not_after_timestamp_seconds{namespace="kafka",listener="client"} - time() > 1244160
                 for: 15m
                 labels:
@@ -6238,7 +6238,7 @@ resources:
               - alert: KafkaExporterDown
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#metrics-that-are-missing
-                  summary: No exporter reports the lag of consumer groups
+                  summary: The exporter is down, so consumer lag is not monitored
                 expr: (count(up{namespace="kafka",job="kafka-exporter"} == 1) or vector(0)) < 1
                 for: 5m
                 labels:
@@ -6249,7 +6249,7 @@ resources:
               - alert: KafkaMetricsMissing
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#metrics-that-are-missing
-                  summary: "{{ $labels.pod }} exposes no metrics"
+                  summary: Prometheus cannot scrape the metrics of {{ $labels.pod }}
                 expr: min by (pod) (up{namespace="kafka",job=~"kafka|kafka-controller|zookeeper|kafka-connect|kafka-mirror-maker"}) < 1
                 for: 15m
                 labels:

@@ -2141,7 +2141,7 @@ resources:
               - alert: KafkaMultipleActiveControllers
                 annotations:
                   runbook_url: docs/runbooks/coordination.md#split-brain
-                  summary: "{{ $value }} controllers report that they are the active one"
+                  summary: "{{ $value }} controllers each report that they are the active controller"
                 expr: (sum(kafka_controller_kafkacontroller_activecontrollercount{namespace="llm-analytics-hub"}) or vector(0)) > 1
                 for: 1m
                 labels:
@@ -2152,7 +2152,7 @@ resources:
               - alert: KafkaOfflinePartitions
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#offline-partitions
-                  summary: "{{ $value }} partitions are offline: they have no leader, so nobody can read or write them"
+                  summary: "{{ $value }} partitions have no leader, so clients cannot read or write them"
                 expr: max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="llm-analytics-hub"}) > 0
                 for: 1m
                 labels:
@@ -2163,7 +2163,7 @@ resources:
               - alert: KafkaAvailabilityLow
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#availability
-                  summary: Over the last 30 days, all partitions were available for only {{ $value | humanize }} % of the time
+                  summary: Availability over the last 30 days is only {{ $value | humanize }}%
                 expr: 100 * (1 - (1 - avg_over_time(kafka_available{namespace="llm-analytics-hub"}[30d])) * (time() - min_over_time(timestamp(kafka_available{namespace="llm-analytics-hub"})[30d:1h])) / 2592000) < 99.9
                 for: 0s
                 labels:
@@ -2174,7 +2174,7 @@ resources:
               - alert: KafkaUncleanLeaderElection
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#unclean-elections
-                  summary: "Unclean leader election: an out-of-sync replica became leader, and records are lost"
+                  summary: An out-of-sync replica became leader in an unclean election, so acknowledged records may be lost
                 expr: sum(increase(kafka_controller_controllerstats_uncleanleaderelectionspersec_total{namespace="llm-analytics-hub"}[300s])) > 0
                 for: 0s
                 labels:
@@ -2185,7 +2185,7 @@ resources:
               - alert: KafkaLeaderElectionRateHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#leaders-that-move
-                  summary: "{{ $value | humanize }} leader elections per second"
+                  summary: Partition leaders change {{ $value | humanize }} times per second
                 expr: sum_over_time(sum(clamp_min(kafka_server_replicamanager_leadercount{namespace="llm-analytics-hub"} - kafka_server_replicamanager_leadercount{namespace="llm-analytics-hub"} offset 1m, 0))[300s:1m]) / 300 > 0.1 unless on () kafka_nodes_rolling{namespace="llm-analytics-hub",statefulset="kafka"}
                 for: 10m
                 labels:
@@ -2196,7 +2196,7 @@ resources:
               - alert: KafkaUnderReplicatedPartitions
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads are under-replicated"
+                  summary: "{{ $value }} partitions led by {{ $labels.pod }} are under-replicated"
                 expr: sum by (pod) (kafka_server_replicamanager_underreplicatedpartitions{namespace="llm-analytics-hub"}) > 0 unless on () kafka_nodes_rolling{namespace="llm-analytics-hub",statefulset="kafka"}
                 for: 10m
                 labels:
@@ -2207,7 +2207,7 @@ resources:
               - alert: KafkaUnderMinIsrPartitions
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads have fewer in-sync replicas than min.insync.replicas, so they reject writes with acks=all"
+                  summary: "{{ $value }} partitions led by {{ $labels.pod }} have fewer in-sync replicas than min.insync.replicas, so they reject writes with acks=all"
                 expr: sum by (pod) (kafka_server_replicamanager_underminisrpartitioncount{namespace="llm-analytics-hub"}) > 0
                 for: 1m
                 labels:
@@ -2218,7 +2218,7 @@ resources:
               - alert: KafkaISRShrink
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: Replicas of partitions that {{ $labels.pod }} leads keep leaving the ISR
+                  summary: Replicas keep dropping out of the ISR of partitions led by {{ $labels.pod }}
                 expr: sum by (pod) (rate(kafka_server_replicamanager_isrshrinkspersec_total{namespace="llm-analytics-hub"}[300s])) > 0
                 for: 10m
                 labels:
@@ -2240,7 +2240,7 @@ resources:
               - alert: KafkaProducerLatencyHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#slow-requests
-                  summary: "{{ $labels.pod }} takes {{ $value | humanize }} ms on average for a produce request"
+                  summary: Produce requests to {{ $labels.pod }} take {{ $value | humanize }} ms on average
                 expr: kafka_producer_request_latency_avg{namespace="llm-analytics-hub"} > 1000
                 for: 5m
                 labels:
@@ -2262,7 +2262,7 @@ resources:
               - alert: KafkaFetchLatencyHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#slow-requests
-                  summary: "{{ $labels.pod }} takes {{ $value | humanize }} ms to look up the records of a fetch at the 99th percentile"
+                  summary: "{{ $labels.pod }} takes {{ $value | humanize }} ms to read the records for a fetch request, at the 99th percentile"
                 expr: max by (pod) (kafka_network_requestmetrics_localtimems{namespace="llm-analytics-hub",request="FetchConsumer",quantile="0.99"}) > 1000 and sum by (pod) (increase(kafka_network_requestmetrics_totaltimems_count{namespace="llm-analytics-hub",request="FetchConsumer"}[300s])) > 100
                 for: 5m
                 labels:
@@ -2295,7 +2295,7 @@ resources:
               - alert: KafkaNetworkProcessorIdleLow
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#slow-requests
-                  summary: Network threads of {{ $labels.pod }} are idle for only {{ $value | humanize }} % of their time
+                  summary: The network threads of {{ $labels.pod }} are idle only {{ $value | humanize }}% of the time
                 expr: 100 * min by (pod) (kafka_network_socketserver_networkprocessoravgidlepercent{namespace="llm-analytics-hub",job="kafka"}) < 30
                 for: 10m
                 labels:
@@ -2306,7 +2306,7 @@ resources:
               - alert: KafkaRequestHandlerIdleLow
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#slow-requests
-                  summary: Request threads of {{ $labels.pod }} are idle for only {{ $value | humanize }} % of their time
+                  summary: The request handler threads of {{ $labels.pod }} are idle only {{ $value | humanize }}% of the time
                 expr: 100 * min by (pod) (rate(kafka_server_kafkarequesthandlerpool_requesthandleravgidlepercent_total{namespace="llm-analytics-hub",job="kafka"}[300s])) / 1e9 < 30
                 for: 10m
                 labels:
@@ -2317,7 +2317,7 @@ resources:
               - alert: KafkaConsumerLagHigh
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} is {{ $value }} records behind on {{ $labels.topic }}"
+                  summary: Consumer group {{ $labels.consumergroup }} is {{ $value }} records behind on topic {{ $labels.topic }}
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="llm-analytics-hub"}) > 1000
                 for: 10m
                 labels:
@@ -2328,7 +2328,7 @@ resources:
               - alert: KafkaConsumerLagCritical
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} is {{ $value }} records behind on {{ $labels.topic }}"
+                  summary: Consumer group {{ $labels.consumergroup }} is {{ $value }} records behind on topic {{ $labels.topic }}
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="llm-analytics-hub"}) > 10000
                 for: 10m
                 labels:
@@ -2339,7 +2339,7 @@ resources:
               - alert: KafkaConsumerGroupStalled
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in {{ $labels.topic }}"
+                  summary: Consumer group {{ $labels.consumergroup }} has members, but is not reading the {{ $value }} records that are waiting in topic {{ $labels.topic }}
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="llm-analytics-hub"}) > on (topic) group_left () (max by (topic) (kafka_topic_partitions{namespace="llm-analytics-hub"}) + 0) and max by (consumergroup, topic) (changes(kafka_consumergroup_current_offset{namespace="llm-analytics-hub"}[300s])) == 0 and on (consumergroup) max by (consumergroup) (kafka_consumergroup_members{namespace="llm-analytics-hub"}) > 0
                 for: 15m
                 labels:
@@ -2350,7 +2350,7 @@ resources:
               - alert: KafkaHeapUsageHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#memory-and-threads
-                  summary: The heap of {{ $labels.pod }} stays {{ $value | humanize }} % full
+                  summary: The heap of {{ $labels.pod }} stays {{ $value | humanize }}% full
                 expr: 100 * max by (pod) (min_over_time(jvm_memory_used_bytes{namespace="llm-analytics-hub",area="heap",job=~"kafka|kafka-controller"}[300s]) / jvm_memory_max_bytes{namespace="llm-analytics-hub",area="heap",job=~"kafka|kafka-controller"}) > 85
                 for: 10m
                 labels:
@@ -2361,7 +2361,7 @@ resources:
               - alert: KafkaGcTimeHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#memory-and-threads
-                  summary: "{{ $labels.pod }} spends {{ $value | humanize }} % of its time on garbage collection"
+                  summary: "{{ $labels.pod }} spends {{ $value | humanize }}% of its time on garbage collection"
                 expr: 100 * sum by (pod) (rate(jvm_gc_collection_seconds_sum{namespace="llm-analytics-hub",job=~"kafka|kafka-controller"}[300s])) > 10
                 for: 5m
                 labels:
@@ -2394,7 +2394,7 @@ resources:
               - alert: KafkaConnectorFailed
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: "{{ $value }} tasks of the connector {{ $labels.connector }} have failed and are not restarted"
+                  summary: "{{ $value }} tasks of the connector {{ $labels.connector }} have failed and will not restart automatically"
                 expr: (sum by (connector) (kafka_connect_connect_worker_metrics_connector_failed_task_count{namespace="llm-analytics-hub",job=~"kafka-connect|kafka-mirror-maker"}) > 0) or (sum by (connector) (kafka_connect_connector_metrics_status_info{namespace="llm-analytics-hub",status="failed",job=~"kafka-connect|kafka-mirror-maker"}) > 0)
                 for: 5m
                 labels:
@@ -2416,7 +2416,7 @@ resources:
               - alert: KafkaMirrorMakerLagHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#connectors
-                  summary: Records of {{ $labels.topic }} reach {{ $labels.target }} {{ $value | humanize }} seconds after they were written
+                  summary: Records of topic {{ $labels.topic }} take {{ $value | humanize }} seconds to reach cluster {{ $labels.target }}
                 expr: max by (source, target, topic) (kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg{namespace="llm-analytics-hub"}) / 1000 > 60
                 for: 10m
                 labels:
@@ -2438,7 +2438,7 @@ resources:
               - alert: KafkaProducersThrottled
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "A broker's disk is nearly full: the disk guard throttles producers to {{ $value | humanize1024 }}B/s"
+                  summary: A broker's disk is nearly full, so the disk guard is throttling producers to {{ $value | humanize1024 }}B/s
                 expr: max(kafka_disk_guard_producer_byte_rate{namespace="llm-analytics-hub"}) > 0
                 for: 0s
                 labels:
@@ -2471,7 +2471,7 @@ resources:
               - alert: KafkaBrokersUneven
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: Broker {{ $labels.broker }} is {{ $value }} % above the average load. Run `npx kafka-platform rebalance <stack>` to see what to move
+                  summary: Broker {{ $labels.broker }} is {{ $value }}% above the average load. Run `npx kafka-platform rebalance <stack>` to see which replicas would move
                 expr: max by (broker) (kafka_broker_over_average_percent{namespace="llm-analytics-hub"}) > 15
                 for: 1h
                 labels:
@@ -2482,7 +2482,7 @@ resources:
               - alert: KafkaDiskUsageHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full"
+                  summary: Volume {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }}% full
                 expr: 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="llm-analytics-hub",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="llm-analytics-hub",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}) > 80
                 for: 10m
                 labels:
@@ -2493,7 +2493,7 @@ resources:
               - alert: KafkaDiskUsageCritical
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full, and the node stops when it runs out of space"
+                  summary: Volume {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }}% full, and its server will stop if it runs out of space
                 expr: 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="llm-analytics-hub",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="llm-analytics-hub",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}) > 90
                 for: 5m
                 labels:
@@ -2504,7 +2504,7 @@ resources:
               - alert: KafkaDiskFillPredicted
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} will be full within a day at the present rate"
+                  summary: Volume {{ $labels.persistentvolumeclaim }} will be full within a day at the current rate
                 expr: max by (persistentvolumeclaim) (predict_linear(kubelet_volume_stats_available_bytes{namespace="llm-analytics-hub",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}[6h], 86400)) < 0 and 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="llm-analytics-hub",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="llm-analytics-hub",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}) > 50
                 for: 30m
                 labels:
@@ -2515,7 +2515,7 @@ resources:
               - alert: KafkaOfflineLogDirectory
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.pod }} has an offline log directory: its disk failed"
+                  summary: "{{ $labels.pod }} has taken a log directory offline after a disk error"
                 expr: max by (pod) (kafka_log_logmanager_offlinelogdirectorycount{namespace="llm-analytics-hub"}) > 0
                 for: 1m
                 labels:
@@ -2537,7 +2537,7 @@ resources:
               - alert: ZookeeperNoLeader
                 annotations:
                   runbook_url: docs/runbooks/coordination.md#controller-election-failure
-                  summary: "ZooKeeper has no leader: the cluster's metadata cannot change"
+                  summary: ZooKeeper has no leader, so the cluster's metadata cannot change
                 expr: (count(zookeeper_synced_followers{namespace="llm-analytics-hub"}) or vector(0)) < 1 and on () kafka_available{namespace="llm-analytics-hub"}
                 for: 1m
                 labels:
@@ -2548,7 +2548,7 @@ resources:
               - alert: ZookeeperLatencyHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#zookeeper
-                  summary: Requests to {{ $labels.pod }} take {{ $value | humanize }} ms
+                  summary: Writes to {{ $labels.pod }} take {{ $value | humanize }} ms on average
                 expr: max by (pod) (rate(zookeeper_updatelatency_sum{namespace="llm-analytics-hub"}[300s]) / rate(zookeeper_updatelatency_count{namespace="llm-analytics-hub"}[300s])) > 100
                 for: 5m
                 labels:
@@ -2581,7 +2581,7 @@ resources:
               - alert: KafkaServedCertificateExpiring
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#certificates
-                  summary: Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }} % of its lifetime left
+                  summary: Listener {{ $labels.listener }} of broker {{ $labels.broker }} serves a certificate with {{ $value | humanize }}% of its lifetime left
                 expr: min by (broker, listener) (100 * (kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub"} - time()) / (kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub"} - kafka_certificate_not_before_timestamp_seconds{namespace="llm-analytics-hub"})) < 16 unless on (broker, listener) kafka_certificate_not_after_timestamp_seconds{namespace="llm-analytics-hub",listener="client"} - time() > 1244160
                 for: 15m
                 labels:
@@ -2592,7 +2592,7 @@ resources:
               - alert: KafkaExporterDown
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#metrics-that-are-missing
-                  summary: No exporter reports the lag of consumer groups
+                  summary: The exporter is down, so consumer lag is not monitored
                 expr: (count(up{namespace="llm-analytics-hub",job="kafka-exporter"} == 1) or vector(0)) < 1
                 for: 5m
                 labels:
@@ -2603,7 +2603,7 @@ resources:
               - alert: KafkaMetricsMissing
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#metrics-that-are-missing
-                  summary: "{{ $labels.pod }} exposes no metrics"
+                  summary: Prometheus cannot scrape the metrics of {{ $labels.pod }}
                 expr: min by (pod) (up{namespace="llm-analytics-hub",job=~"kafka|kafka-controller|zookeeper|kafka-connect|kafka-mirror-maker"}) < 1
                 for: 15m
                 labels:

@@ -3701,7 +3701,7 @@ resources:
               - alert: KafkaOfflinePartitions
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#offline-partitions
-                  summary: "{{ $value }} partitions are offline: they have no leader, so nobody can read or write them"
+                  summary: "{{ $value }} partitions have no leader, so clients cannot read or write them"
                 expr: max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="kafka"}) > 0
                 for: 1m
                 labels:
@@ -3712,7 +3712,7 @@ resources:
               - alert: KafkaUnderReplicatedPartitions
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads are under-replicated"
+                  summary: "{{ $value }} partitions led by {{ $labels.pod }} are under-replicated"
                 expr: sum by (pod) (kafka_server_replicamanager_underreplicatedpartitions{namespace="kafka"}) > 0 unless on () kafka_nodes_rolling{namespace="kafka",statefulset="kafka"}
                 for: 5m
                 labels:
@@ -3723,7 +3723,7 @@ resources:
               - alert: KafkaConsumerLagHigh
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} is {{ $value }} records behind on {{ $labels.topic }}"
+                  summary: Consumer group {{ $labels.consumergroup }} is {{ $value }} records behind on topic {{ $labels.topic }}
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="kafka",consumergroup!~"connect-backup-user-events"}) > 1000
                 for: 5m
                 labels:
@@ -3734,7 +3734,7 @@ resources:
               - alert: KafkaDiskUsageHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full"
+                  summary: Volume {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }}% full
                 expr: 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka|kafka-controller|zookeeper)-[0-9]+"}) > 80
                 for: 10m
                 labels:

@@ -1865,7 +1865,7 @@ resources:
               - alert: KafkaOfflinePartitions
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#offline-partitions
-                  summary: "{{ $value }} partitions are offline: they have no leader, so nobody can read or write them"
+                  summary: "{{ $value }} partitions have no leader, so clients cannot read or write them"
                 expr: max(kafka_controller_kafkacontroller_offlinepartitionscount{namespace="kafka"}) > 0
                 for: 5m
                 labels:
@@ -1876,7 +1876,7 @@ resources:
               - alert: KafkaLeaderElectionRateHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#leaders-that-move
-                  summary: "{{ $value | humanize }} leader elections per second"
+                  summary: Partition leaders change {{ $value | humanize }} times per second
                 expr: sum_over_time(sum(clamp_min(kafka_server_replicamanager_leadercount{namespace="kafka"} - kafka_server_replicamanager_leadercount{namespace="kafka"} offset 1m, 0))[300s:1m]) / 300 > 0.1 unless on () kafka_nodes_rolling{namespace="kafka",statefulset="kafka-kraft"}
                 for: 10m
                 labels:
@@ -1887,7 +1887,7 @@ resources:
               - alert: KafkaUnderReplicatedPartitions
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: "{{ $value }} partitions that {{ $labels.pod }} leads are under-replicated"
+                  summary: "{{ $value }} partitions led by {{ $labels.pod }} are under-replicated"
                 expr: sum by (pod) (kafka_server_replicamanager_underreplicatedpartitions{namespace="kafka"}) > 0 unless on () kafka_nodes_rolling{namespace="kafka",statefulset="kafka-kraft"}
                 for: 10m
                 labels:
@@ -1898,7 +1898,7 @@ resources:
               - alert: KafkaISRShrink
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#under-replicated-partitions
-                  summary: Replicas of partitions that {{ $labels.pod }} leads keep leaving the ISR
+                  summary: Replicas keep dropping out of the ISR of partitions led by {{ $labels.pod }}
                 expr: sum by (pod) (rate(kafka_server_replicamanager_isrshrinkspersec_total{namespace="kafka"}[300s])) > 0
                 for: 10m
                 labels:
@@ -1909,7 +1909,7 @@ resources:
               - alert: KafkaProducerLatencyHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#slow-requests
-                  summary: "{{ $labels.pod }} takes {{ $value | humanize }} ms on average for a produce request"
+                  summary: Produce requests to {{ $labels.pod }} take {{ $value | humanize }} ms on average
                 expr: kafka_producer_request_latency_avg{namespace="kafka"} > 1000
                 for: 5m
                 labels:
@@ -1920,7 +1920,7 @@ resources:
               - alert: KafkaConsumerLagHigh
                 annotations:
                   runbook_url: docs/runbooks/kafka-operations.md#lag-that-grows
-                  summary: "{{ $labels.consumergroup }} is {{ $value }} records behind on {{ $labels.topic }}"
+                  summary: Consumer group {{ $labels.consumergroup }} is {{ $value }} records behind on topic {{ $labels.topic }}
                 expr: max by (consumergroup, topic) (kafka_consumergroup_lag{namespace="kafka"}) > 1000
                 for: 10m
                 labels:
@@ -1931,7 +1931,7 @@ resources:
               - alert: KafkaDiskUsageHigh
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#disks
-                  summary: "{{ $labels.persistentvolumeclaim }} is {{ $value | humanize }} % full"
+                  summary: Volume {{ $labels.persistentvolumeclaim }} is {{ $value | humanize }}% full
                 expr: 100 * max by (persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka-kraft|kafka-controller|zookeeper)-[0-9]+"} / kubelet_volume_stats_capacity_bytes{namespace="kafka",persistentvolumeclaim=~"(data|logs)-(kafka-kraft|kafka-controller|zookeeper)-[0-9]+"}) > 80
                 for: 10m
                 labels:
