@@ -71,7 +71,7 @@ describe("alerts of a whole stack", function () {
     await (stack as MonitoredTestStack | undefined)?.close();
   });
 
-  it("an install fires none", () => assertQuiet("a first install, with every part on", opened));
+  it("an install fires none", () => assertQuiet("A first deployment with all components enabled", opened));
 
   it("an up that restarts all nodes fires none", async () => {
     const [since, old] = [Date.now(), await nodes()];
@@ -80,13 +80,13 @@ describe("alerts of a whole stack", function () {
     await stack.up();
     const restarted = await nodes();
     assert.ok(!restarted.some((uid) => old.includes(uid)));
-    await assertQuiet("an `up` that restarts all nodes", since);
+    await assertQuiet("A deployment that restarts all Kafka nodes", since);
   });
 
   it(`${QUIET_MINUTES} minutes in which all is well fire none`, async () => {
     const since = Date.now();
     await sleep(QUIET_MINUTES * 60_000);
-    await assertQuiet("every part is on and healthy", since);
+    await assertQuiet("A healthy platform with all components enabled", since);
     assert.deepEqual(await stack.watch.pending(QUIET_MINUTES / 2), []);
   });
 

@@ -1,4 +1,4 @@
-/** Renders the "Time to alert" table of docs/monitoring.md from the measurements of `npm run alerts`. */
+/** Renders the "Time to alert" tables of docs/monitoring.md from the measurements of `npm run alerts`. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { renderMarkdownTable } from "./table.ts";
@@ -35,12 +35,15 @@ export function renderAlertTimesTable(): string {
   const { lasting, backup, interval, quiet, times } = JSON.parse(
     readFileSync(ALERT_MEASUREMENTS_FILE, "utf8"),
   ) as AlertMeasurements;
-  const rows = [
-    ...times.map(({ cause, alert, fires, over }) => [cause, `\`${alert}\``, `${fires} s`, `${over} s`]),
-    ...quiet.map(({ cause, minutes }) => [`${cause} (default thresholds)`, `none in ${minutes} min`, "", ""]),
-  ];
-  return `Measured with \`npm run alerts\` on three brokers, with a real Prometheus and Alertmanager. A cause had to last only ${lasting} s there, a backup
-was too old after ${backup} minutes, and pods were scraped every ${interval} s: add the difference to your settings. No other critical alert fired.
+  const faultRows = times.map(({ cause, alert, fires, over }) => [cause, `\`${alert}\``, `${fires} s`, `${over} s`]);
+  const quietRows = quiet.map(({ cause, minutes }) => [cause, `${minutes} min`]);
+  return `The following times were measured with \`npm run alerts\` on three brokers, with a real Prometheus and Alertmanager. To keep the run short,
+\`for\` was ${lasting} seconds, the scrape interval was ${interval} seconds, and a backup counted as too old after ${backup} minutes. If your values are higher, add the
+difference. The faults raised no other critical alert.
 
-${renderMarkdownTable(["cause", "alert", "fires after", "resolves after"], rows)}`;
+${renderMarkdownTable(["Fault", "Alert", "Fires after", "Resolves after"], faultRows)}
+
+With the default thresholds, no alert fired in these situations:
+
+${renderMarkdownTable(["Situation", "Observed for"], quietRows)}`;
 }

@@ -4,11 +4,11 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { MonitoringAlert } from "../../components/monitoring/alerts/alert.ts";
-import { ALL_ALERTS } from "../../components/monitoring/alerts/catalogue.ts";
 import { DASHBOARD_LAYOUTS, type DashboardLayout } from "../../components/monitoring/dashboards/dashboards.ts";
+import { monitoringSettings } from "../../components/monitoring/settings.ts";
 import { defaultKafkaVersion, KAFKA_VERSION_LINES, requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { writeEnduranceResults } from "../endurance/run.ts";
+import { renderAlertsTable } from "./alerts.ts";
 import { renderAlertTimesTable } from "./alertTimes.ts";
 import { renderCommandsTable, renderExitCodesTable, renderReleasedFormsTable } from "./commands.ts";
 import { renderComponentPoliciesTable, renderNetworkFlowsTable } from "./policies.ts";
@@ -20,28 +20,16 @@ const DOCS = join(import.meta.dirname, "..", "..", "docs");
 
 type Renderer = () => string | Promise<string>;
 
-function alertsTable(): string {
-  const rows = Object.entries<MonitoringAlert>(ALL_ALERTS).map(([name, alert]) => {
-    const { summary, threshold, unit, below, for: lasting, severity, runbook } = alert;
-    const sign = below ? "<" : ">";
-    return [
-      `[\`${name}\`](${runbook.replace(/^alerts\.md/, "")})`,
-      summary.replaceAll(/\{\{ \$(?:labels\.)?(\w+)[^}]*\}\}/g, "*$1*"),
-      `${unit} ${sign} ${typeof threshold === "function" ? "derived from the settings" : threshold}`,
-      lasting,
-      severity,
-    ];
-  });
-  return renderMarkdownTable(["alert", "says", "fires at", "after", "severity"], rows);
-}
+const DEFAULT_DASHBOARDS: readonly string[] = monitoringSettings.defaults.dashboards;
 
-const dashboardsTable = (): string =>
+const renderDashboardsTable = (): string =>
   renderMarkdownTable(
-    ["key", "title", "rows"],
+    ["Key", "Title", "Sections", "Created by default"],
     Object.entries<DashboardLayout>(DASHBOARD_LAYOUTS).map(([key, { title, rows }]) => [
       `\`${key}\``,
       title,
       Object.keys(rows).join(", "),
+      DEFAULT_DASHBOARDS.includes(key) ? "yes" : "no",
     ]),
   );
 
@@ -77,8 +65,8 @@ const TABLES: Readonly<Record<string, Readonly<Record<string, Renderer>>>> = {
     "exit-codes": renderExitCodesTable,
     "released-forms": renderReleasedFormsTable,
   },
-  "monitoring.md": { dashboards: dashboardsTable, "alert-times": renderAlertTimesTable },
-  "runbooks/alerts.md": { alerts: alertsTable },
+  "monitoring.md": { dashboards: renderDashboardsTable, "alert-times": renderAlertTimesTable },
+  "runbooks/alerts.md": { alerts: renderAlertsTable },
   "security/network-policies.md": { flows: renderNetworkFlowsTable, "own-policies": renderComponentPoliciesTable },
   "upgrading.md": { versions: versionsTable },
 };

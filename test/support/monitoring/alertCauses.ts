@@ -33,8 +33,8 @@ async function lostBroker({ pods }: PlatformUnderTest, client: KafkaTestClient):
   await withAdmin(client, (admin) => admin.createTopics({ topics: [STRICT], partitions: 1, replicas: 3, configs }));
   return {
     tells: {
-      KafkaBrokerDown: "a broker is gone, and does not come back",
-      KafkaUnderMinIsrPartitions: "a partition has fewer in-sync replicas than `min.insync.replicas`",
+      KafkaBrokerDown: "A broker stops and stays down",
+      KafkaUnderMinIsrPartitions: "A partition has fewer in-sync replicas than `min.insync.replicas`",
     },
     begin: async () => {
       await pods.scale("kafka", 2);
@@ -67,7 +67,7 @@ async function stoppedConsumer(client: KafkaTestClient): Promise<AlertCause> {
   await write(10);
   await readAll();
   return {
-    tells: { KafkaConsumerLagHigh: "a consumer has stopped while records go on coming" },
+    tells: { KafkaConsumerLagHigh: "A consumer stops while records keep arriving" },
     begin: () => write(1000),
     end: readAll,
   };
@@ -79,7 +79,7 @@ async function fullDisk({ pods: { core }, stack: { namespace } }: PlatformUnderT
   const { spec } = await core.readPersistentVolume({ name: claim.spec.volumeName ?? "" });
   const filler = join(spec?.hostPath?.path ?? spec?.local?.path ?? "/nowhere", "filler");
   return {
-    tells: { KafkaDiskUsageCritical: "a disk fills up" },
+    tells: { KafkaDiskUsageCritical: "A disk fills up" },
     begin: () => Promise.resolve(execFileSync("fallocate", ["-l", "950M", filler])),
     end: () => {
       rmSync(filler);
@@ -97,7 +97,7 @@ function stoppedBackups({ stack: { kubeconfig, namespace } }: PlatformUnderTest)
     await batch.replaceNamespacedCronJob({ ...place, body });
   };
   return {
-    tells: { KafkaBackupJobFailed: "backups have stopped" },
+    tells: { KafkaBackupJobFailed: "Backups stop" },
     begin: () => suspend(true),
     end: () => suspend(false),
   };
@@ -112,7 +112,7 @@ function oldCertificate({ stack: { kubeconfig, namespace } }: PlatformUnderTest)
     return custom.createNamespacedCustomObject({ group, version, namespace, plural, body });
   };
   return {
-    tells: { KafkaCertificateExpiring: "a certificate is near its end, and nobody renews it" },
+    tells: { KafkaCertificateExpiring: "A certificate is about to expire and is not renewed" },
     begin: async () => {
       await create("issuers", "Issuer", { selfSigned: {} });
       const times = { duration: "1h", renewBefore: "5m" };

@@ -30,12 +30,12 @@ export async function connectorCauses({ pods }: PlatformUnderTest): Promise<Aler
   };
   return [
     {
-      tells: { KafkaConnectorFailed: "a connector has failed" },
+      tells: { KafkaConnectorFailed: "A connector fails" },
       begin: () => create("failing", { "target.cluster.bootstrap.servers": "127.0.0.1:99999" }),
       end: () => remove("failing"),
     },
     {
-      tells: { KafkaConnectorNotStarted: "a connector runs, and its task cannot start" },
+      tells: { KafkaConnectorNotStarted: "A connector's task cannot start" },
       // What a transformation lacks shows when the task is made.
       begin: () =>
         create("taskless", {
