@@ -118,7 +118,8 @@ describe(`the preview of the next release, for a stack of ${RELEASED}`, function
 
     told = await previewed(project, ARCHIVE);
     assert.match(told.restartPlan.join("\n"), / restarts?, /);
-    assert.match(told.release.notes?.[0]?.text ?? "", /^### What restarts once/);
+    for (const version of ["0.4.0", manifest.version])
+      assert.match(told.release.notes?.find((note) => note.version === version)?.text ?? "", /^### What restarts$/m);
   });
 
   it("tells the same in a checkout, with a stack file that is not committed", async () => {

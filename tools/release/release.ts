@@ -20,10 +20,20 @@ const VERSION = /^(?:0|[1-9]\d*)\.(?:0|[1-9]\d*)\.(?:0|[1-9]\d*)$/;
 const read = (cwd: string, file: string) => readFileSync(join(cwd, file), "utf8");
 const readPackageVersion = (cwd: string) => (JSON.parse(read(cwd, "package.json")) as Manifest).version;
 
+/** Returns undefined if the entry is missing or contains only headings. */
+function findChangelogEntry(cwd: string, version: string): string | undefined {
+  const { text = "" } = parseChangelog(read(cwd, CHANGELOG)).find((entry) => entry.version === version) ?? {};
+  return /^[^#\n]/m.test(text) ? text : undefined;
+}
+
+/** Whether an earlier commit has set this version, and the changelog lists no change since then. */
+const isReadyToTag = (cwd: string, version: string): boolean =>
+  readPackageVersion(cwd) === version && findChangelogEntry(cwd, UNRELEASED_HEADING) === undefined;
+
 /** @throws Error if the entry is missing or contains only headings */
 function requireChangelogEntry(cwd: string, version: string): string {
-  const { text = "" } = parseChangelog(read(cwd, CHANGELOG)).find((entry) => entry.version === version) ?? {};
-  if (/^[^#\n]/m.test(text)) return text;
+  const text = findChangelogEntry(cwd, version);
+  if (text !== undefined) return text;
   throw new Error(
     `${CHANGELOG}: found nothing under "## ${version}", expected what the release changes. Write that first.`,
   );
@@ -40,7 +50,8 @@ export function readReleaseNotes(cwd: string, version: string): string {
 }
 
 /**
- * Commits and tags a release without pushing it. A second run completes whatever the first run left undone.
+ * Commits and tags a release without pushing it. A second run completes whatever the first run left undone. If the
+ * checkout already has the version and no unreleased changes, only the tag is added.
  * @returns a message that describes the result
  */
 export async function createRelease(cwd: string, version: string): Promise<string> {
@@ -49,8 +60,7 @@ export async function createRelease(cwd: string, version: string): Promise<strin
   const [tag, subject] = [`v${version}`, `Release ${version}`];
   const changed = await gitInProject("status", "--porcelain");
   if (changed !== "") throw new Error(`Found uncommitted changes, expected none. Commit or restore them:\n${changed}`);
-  const isCommitted =
-    readPackageVersion(cwd) === version && (await gitInProject("log", "-1", "--format=%s")) === subject;
+  const isCommitted = isReadyToTag(cwd, version);
   if ((await gitInProject("tag", "--list", tag)) !== "") {
     if (isCommitted && (await gitInProject("tag", "--points-at", "HEAD", "--list", tag)) !== "")
       return `${tag} exists already.`;

@@ -121,6 +121,15 @@ describe("releases", function () {
       await assert.rejects(createRelease(cwd, "0.10.0"), /exists on another commit/);
     });
 
+    it("only adds the tag if an earlier commit has set the version and nothing is unreleased", async () => {
+      await commit({ "CHANGELOG.md": changelog("") });
+      const head = await own("rev-parse", "HEAD");
+      assert.equal(await createRelease(cwd, "0.9.0"), "Tagged v0.9.0.");
+      assert.equal(await own("rev-parse", "v0.9.0^{commit}"), head);
+      assert.equal(await own("tag", "--list", "--format=%(contents:body)"), "The first.");
+      assert.equal(await createRelease(cwd, "0.9.0"), "v0.9.0 exists already.");
+    });
+
     it("refuses a dirty tree, an empty entry and a version that is no higher one, and leaves all as it was", async () => {
       await assert.rejects(createRelease(cwd, "0.9.0"), /expected a higher one than 0\.9\.0/);
       await assert.rejects(createRelease(cwd, "1.0"), /expected one such as 1\.2\.3/);
@@ -164,6 +173,15 @@ describe("releases", function () {
         assert.deepEqual(releasePreviewToJson("prod", await preview(folder, name)), expected);
       assert.deepEqual(files(), before);
       assert.equal(await runGit({ cwd: folder }, "status", "--porcelain"), "M Pulumi.prod.yaml");
+    });
+
+    it("merges a commit that a checkout has fetched, in a repository without tags", async () => {
+      const folder = await checkout();
+      await createRelease(cwd, "1.0.0");
+      await own("tag", "--delete", "v1.0.0");
+      await runGit({ cwd: folder }, "fetch", "origin");
+      for (const name of [await own("rev-parse", "--short", "HEAD"), "origin/HEAD"])
+        assert.deepEqual(releasePreviewToJson("prod", await preview(folder, name)), expected);
     });
 
     it("takes a branch from the remote, and refuses what a checkout has already", async () => {
