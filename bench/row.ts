@@ -1,6 +1,6 @@
 /**
- * Shared types and helpers for the benchmarks. Each row of the table has one goal and is measured against its baseline
- * in the same run, unless `how` says otherwise.
+ * Shared types and helpers for the benchmarks. A measurement is compared with a baseline from the same run, unless
+ * `how` says otherwise.
  */
 
 export interface BenchMeasurement {
@@ -11,8 +11,10 @@ export interface BenchMeasurement {
   /** The target, or undefined if the row only reports a cost. */
   readonly goal?: string;
   readonly met?: boolean;
-  /** How it was measured, in one or two sentences. */
+  /** The method, which is printed below the table. If several rows have the same text, it is printed once. */
   readonly how: string;
+  /** The marked section of bench/results.md for this row, if it is not the section with the benchmark's name. */
+  readonly section?: string;
 }
 
 export interface BenchScenario {

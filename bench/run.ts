@@ -1,6 +1,6 @@
 /** `npm run bench [-- row …]` runs the benchmarks, prints the results and writes them to bench/results.md. */
 import { Command } from "commander";
-import { writeBenchResultsTable } from "./report.ts";
+import { describeConditions, writeBenchResults } from "./report.ts";
 import type { BenchMeasurement, BenchScenario } from "./row.ts";
 import { cliCommandsBenchmark } from "./rows/commands.ts";
 import { createTopicsBenchmark } from "./rows/createTopics.ts";
@@ -27,9 +27,9 @@ const rows: readonly BenchScenario[] = [
 ];
 
 const program = new Command("bench")
-  .description("Measures the rows of bench/results.md on this machine, side by side")
-  .argument("[rows...]", `which rows: ${rows.map((row) => row.name).join(", ")}; default all`)
-  .option("--no-write", "only print; leave bench/results.md as it is")
+  .description("Runs the benchmarks on this machine, and writes the results to bench/results.md")
+  .argument("[rows...]", `the benchmarks to run: ${rows.map((row) => row.name).join(", ")} (default: all)`)
+  .option("--no-write", "print the results, and leave bench/results.md unchanged")
   .parse();
 
 const { write } = program.opts<{ write: boolean }>();
@@ -37,16 +37,16 @@ const unknown = program.args.filter((name) => !rows.some((row) => row.name === n
 if (unknown.length > 0)
   program.error(`error: no row ${unknown.join(", ")}; expected ${rows.map((row) => row.name).join(", ")}`);
 
+const conditions = describeConditions();
 const measured: BenchMeasurement[] = [];
 for (const row of rows.filter(({ name }) => program.args.length === 0 || program.args.includes(name))) {
   console.log(`${row.name} …`);
-  measured.push(
-    ...(await row.run((line) => {
-      console.log(`  ${line}`);
-    })),
-  );
+  const results = await row.run((line) => {
+    console.log(`  ${line}`);
+  });
+  measured.push(...results);
+  if (write) writeBenchResults(row.name, results, conditions);
 }
 for (const { what, figure, goal, met } of measured) {
   console.log(goal === undefined ? `  ${what}: ${figure}` : `${met ? "✓" : "✗"} ${what}: ${figure}, goal ${goal}`);
 }
-if (write) writeBenchResultsTable(measured);

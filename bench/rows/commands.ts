@@ -23,11 +23,14 @@ export const cliCommandsBenchmark: BenchScenario = {
       );
       writeFileSync(large, stringify({ config: Object.fromEntries(settings) }));
       const out = ["--out", join(folder, "rendered")];
-      const [fullStackLabel, largeStackLabel] = ["production with all parts on", "10,000 topics and 1,000 users"];
+      const [fullStackLabel, largeStackLabel] = [
+        "a production stack with all components",
+        "a stack with 10,000 topics and 1,000 users",
+      ];
       return [
-        await measure("config check", fullStackLabel, 0.5, FULL_PRODUCTION_CLI_ARGS, log),
+        await measure("check", fullStackLabel, 0.5, FULL_PRODUCTION_CLI_ARGS, log),
         await measure("render", fullStackLabel, 2, [...FULL_PRODUCTION_CLI_ARGS, ...out], log),
-        await measure("config check", largeStackLabel, 4.3, ["--stack", large], log),
+        await measure("check", largeStackLabel, 4.3, ["--stack", large], log),
         await measure("render", largeStackLabel, 7, ["--stack", large, ...out], log),
       ];
     }),
@@ -41,7 +44,7 @@ async function measure(
   log: (line: string) => void,
 ): Promise<BenchMeasurement> {
   const runOnce = async (): Promise<number> => {
-    const command = ["--import", PRINT_CPU_TIME_MODULE, "deploy/command.mjs", ...name.split(" "), ...args];
+    const command = ["--import", PRINT_CPU_TIME_MODULE, "deploy/command.mjs", name, ...args];
     const { stdout } = await runTimedProcess(process.execPath, command, { cwd: PROJECT_ROOT, env: process.env });
     return Number(/^cpu ([\d.]+)/m.exec(stdout)?.[1]);
   };
@@ -52,10 +55,10 @@ async function measure(
   const seconds = median(times);
   log(`${name}, ${stack}: ${seconds.toFixed(2)} s`);
   return {
-    what: `Processor time of \`${name}\`, ${stack}`,
+    what: `CPU time of \`${name}\` for ${stack}`,
     figure: `${seconds.toFixed(2)} s`,
     goal: `≤ ${goal} s`,
     met: seconds <= goal,
-    how: `Median of ${ROUNDS} runs of the whole process, after one that fills Node's compile cache.`,
+    how: `Each result is the median of ${ROUNDS} runs of the whole process, after one run that fills the compile cache of Node.js.`,
   };
 }

@@ -190,27 +190,32 @@ async function measure(folder: string, say: (line: string) => void): Promise<Ben
     onNewBroker("Java", createWithJava(folder)),
     onNewBroker("requests", createWithRequests),
   );
-  const row = (what: string, runs: typeof jobRuns, how: string): BenchMeasurement => {
+  const how =
+    `The baseline is \`createTopics\` of Java's admin client, which creates the same topics but no users, in the largest requests that the controller accepts. ` +
+    `${ROUNDS === 1 ? "Each side ran once" : `Each result is the median of ${ROUNDS} alternating runs`}, on a new KRaft broker with SCRAM and ACLs. ` +
+    "Each topic has one partition and four configs. The topics are usable when the client has finished and the broker returns an offset " +
+    "for every partition. The broker is idle when it has also processed the topics' configs. Both times exclude the start of Node.js or " +
+    "the JVM. The CPU time covers the broker and the client until the broker is idle, and includes the start of the JVM. For the teams' " +
+    "requests, the time also lasts until every team has its answer, and the teams' ConfigMaps and Secrets are held in memory.";
+  const rows = (what: string, subject: string, runs: typeof jobRuns): BenchMeasurement[] => {
     const both = (key: "time" | "idle" | "processor") =>
       [runs, javaRuns].map((all) => median(all.map((run) => run[key]))) as [number, number];
     const [ours, theirs] = both("time");
-    const figure = `${formatTimeRatio(ours, theirs)}; until the broker is idle ${formatTimeRatio(...both("idle"))}; processor time ${formatTimeRatio(...both("processor"))}`;
-    return { what, figure, goal: `≤ ${GOAL}×`, met: ours / theirs <= GOAL, how };
+    return [
+      {
+        what: `${what}, compared with Java`,
+        figure: formatTimeRatio(ours, theirs),
+        goal: `≤ ${GOAL}×`,
+        met: ours / theirs <= GOAL,
+        how,
+      },
+      { what: `Time until the broker is idle after ${subject}`, figure: formatTimeRatio(...both("idle")), how },
+      { what: `CPU time for ${subject}`, figure: formatTimeRatio(...both("processor")), how },
+    ];
   };
   const all = `${NAMES.length.toLocaleString("en")} topics and ${TEAMS.length} users`;
   return [
-    row(
-      `The Job creates ${all}, against \`createTopics\` of the Java admin client for the topics alone`,
-      jobRuns,
-      `${ROUNDS === 1 ? "One run" : `Medians of ${ROUNDS} runs`} of each side in turns, each on a new KRaft broker with SCRAM and ACLs. ` +
-        "Topics have one partition and four configs; Java sends as many a call as the controller takes. Until the client is done and " +
-        "the broker tells the offset of every partition, without the start of Node or the JVM; the goal is for this time. The broker " +
-        "is idle once it has gone through the topics' configs, too. Processor time is that of broker and client until then, with the JVM's start.",
-    ),
-    row(
-      `${TEAMS.length} teams ask for ${all} at once, against Java for as many topics`,
-      requestRuns,
-      "As above, and until every team has its answer. The teams' ConfigMaps and Secrets are in memory.",
-    ),
+    ...rows(`The reconcile Job creates ${all}`, "the reconcile Job", jobRuns),
+    ...rows(`${TEAMS.length} teams request ${all} at once`, "the teams' requests", requestRuns),
   ];
 }

@@ -62,37 +62,38 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
       log(`${MORE_TOPICS} topics: ${formatMsAsSeconds(manyTopicsMs)}`);
     });
     const medianOf = (what: keyof typeof figures): number => median(figures[what] ?? []);
-    const how = `Medians of ${ROUNDS} rounds on one platform of three combined nodes, by the deploy library, its own preview included.`;
-    const compareWithPreview = (what: string, figure: number, goal: number, more = ""): BenchMeasurement => ({
-      what: `${what}, against \`pulumi preview\` of the stack`,
+    const how =
+      "The deploy library deploys each change to a platform with three combined nodes, and each time includes the library's own preview. " +
+      `The results that are compared with \`pulumi preview\` of the same stack are medians of ${ROUNDS} rounds. A deployment continues after ` +
+      "the change is usable, because it then verifies the platform.";
+    const compareWithPreview = (what: string, figure: number, goal: number): BenchMeasurement => ({
+      what: `${what}, compared with \`pulumi preview\``,
       figure: formatTimeRatio(figure, medianOf("preview")),
       goal: `≤ ${goal}×`,
       met: figure <= goal * medianOf("preview"),
-      how: `${how}${more}`,
+      how,
     });
     const pss = median(sidecarPssMebibytes());
     return [
-      compareWithPreview("`deploy up` with nothing to change", medianOf("idle"), 1.1),
-      compareWithPreview(
-        "One topic more, until writers can use it",
-        medianOf("topic"),
-        1.8,
-        " The `up` then verifies the platform.",
-      ),
-      compareWithPreview("A broker property that is a dynamic update, until all brokers have it", medianOf("live"), 2),
+      compareWithPreview("A deployment with no changes", medianOf("idle"), 1.1),
+      compareWithPreview("Time until a new topic is usable", medianOf("topic"), 1.8),
+      compareWithPreview("Time until all brokers have a new dynamic config", medianOf("live"), 2),
       {
-        what: `${MORE_TOPICS} topics more, until writers can use them, against Strimzi 1.2.0`,
+        what: `Time until ${MORE_TOPICS} new topics are usable, compared with Strimzi 1.2.0`,
         figure: formatTimeRatio(manyTopicsMs, STRIMZI_MS),
         goal: "≤ 0.5×",
         met: manyTopicsMs <= STRIMZI_MS / 2,
-        how: "One run. Strimzi's figure is a constant, not of this run: measured once, on the same kind of machine with as many brokers and topics.",
+        how:
+          "The comparison with Strimzi is a single run. The benchmark does not run Strimzi, whose time was measured once on the same kind " +
+          "of machine, with the same number of brokers and topics.",
       },
       {
-        what: "Memory of its own of a broker's sidecar (Pss)",
+        section: "sidecar-sharing",
+        what: "Proportional set size (Pss) of each of three sidecars that share a machine",
         figure: `${pss.toFixed(0)} MiB`,
         goal: `≤ ${SIDECAR_MIB} MiB`,
         met: pss <= SIDECAR_MIB,
-        how: "Median of the three, from /proc at the end of the run.",
+        how: "The result is the median of the three sidecars, read from `/proc` at the end of the run.",
       },
     ];
   } finally {

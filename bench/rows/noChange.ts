@@ -40,11 +40,11 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
     }
     return [
       {
-        what: `Reconcile of ${TOPICS.toLocaleString("en")} topics with nothing to do`,
+        what: `The agent checks ${TOPICS.toLocaleString("en")} topics and finds nothing to change`,
         figure: formatMsAsSeconds(median(figures)),
         goal: `≤ ${GOAL_MS / 1000} s`,
         met: median(figures) <= GOAL_MS,
-        how: `Median of ${ROUNDS} whole runs of the agent's process, its start included, on one KRaft broker with small segments.`,
+        how: `The result is the median of ${ROUNDS} runs of the agent, including its start, against one KRaft broker with small segments.`,
       },
     ];
   } finally {

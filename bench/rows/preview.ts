@@ -68,25 +68,28 @@ async function measure(folder: string, kubeconfig: string, log: (line: string) =
 
   const fullStackFile = join(folder, "whole.yaml");
   writeFileSync(fullStackFile, withSettings(readFileSync(options.configFile ?? "", "utf8"), FULL_PRODUCTION_SETTINGS));
-  const program = () => timedPreview("all parts", PROJECT_ROOT, ["--config-file", fullStackFile]);
+  const program = () => timedPreview("all components", PROJECT_ROOT, ["--config-file", fullStackFile]);
   const plain = () => timedPreview("the same by hand", byHand, []);
   await program();
   await plain();
   const [programMs, baselineMs] = (await runContendersInTurns(ROUNDS, program, plain)).map(median) as [number, number];
+  const how =
+    `Each result is the median of ${ROUNDS} alternating runs of the whole \`pulumi\` process, for a stack that has not been deployed yet. ` +
+    `The program that lists the objects contains all ${resources} of them as literals, and reads long texts from files.`;
   return [
     {
-      what: "The same of production with all parts on, against a program that registers the same objects one by one",
+      what: "`pulumi preview` of a production stack with all components, compared with a program that only lists the same objects",
       figure: formatTimeRatio(programMs, baselineMs),
       goal: "≤ 1.15×",
       met: programMs / baselineMs <= 1.15,
-      how: `Medians of ${ROUNDS} runs in turns. The other program has the ${resources} objects as literals, and files for long texts.`,
+      how,
     },
     {
-      what: "`pulumi preview` of the prod stack, against an empty program that imports the same SDK packages",
+      what: "`pulumi preview` of the `prod` stack, compared with an empty program that imports the same SDK packages",
       figure: formatTimeRatio(prodMs, emptyMs),
       goal: "≤ 1.5×",
       met: prodMs / emptyMs <= 1.5,
-      how: `Medians of ${ROUNDS} runs in turns of the whole \`pulumi\` process, with no state before.`,
+      how,
     },
   ];
 }

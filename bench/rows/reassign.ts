@@ -111,14 +111,18 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
       goal: `≤ ${GOAL}×`,
       met: agentMs / toolMs <= GOAL,
       how:
-        `Medians of ${ROUNDS} rounds, in turns, on three new KRaft brokers with ${PARTITIONS} partitions of two replicas ` +
-        `and ${Math.round((BYTES * RECORDS) / 1e6)} MB, unthrottled. Whole processes: \`preflight\` with its checks, \`settle\` with its elections. The tool gets the agent's plan: ` +
-        "`--execute`, a look five times a second until nothing moves, and one `--verify`.",
+        `Each result is the median of ${ROUNDS} alternating rounds on three new KRaft brokers, without a throttle. The ${PARTITIONS} partitions have ` +
+        `two replicas each, and contain ${Math.round((BYTES * RECORDS) / 1e6)} MB in total. The times cover whole processes, including the checks of the preflight ` +
+        "Job and the elections of the settle Job. Kafka's tool receives the agent's plan, and runs once with `--execute` and once with " +
+        "`--verify`. In between, the benchmark checks five times a second whether the moves have finished.",
     };
   };
   return [
-    row("drain", `One of three brokers emptied of ${PARTITIONS} partitions, against \`kafka-reassign-partitions.sh\``),
-    row("spread", "The same broker filled again with its share"),
+    row(
+      "drain",
+      `Moving ${PARTITIONS} replicas off one of three brokers, compared with \`kafka-reassign-partitions.sh\``,
+    ),
+    row("spread", "Moving a fair share back to that broker, compared with `kafka-reassign-partitions.sh`"),
   ];
 }
 

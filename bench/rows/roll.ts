@@ -53,17 +53,23 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
     const [rollingMs, bareMs] = (await runContendersInTurns(ROUNDS, measureRollingRestart, measureBareRestarts)).map(
       median,
     ) as [number, number];
+    const how =
+      `The results are medians of ${ROUNDS} rolling restarts on the local cluster, each caused by a change of the heap size. They alternate with ` +
+      `${ROUNDS} rounds of the baseline. A rolling restart lasts from the moment when the first pod is told to stop until the last pod is ready ` +
+      "and in sync. The baseline adds up, for the three brokers, the time from SIGTERM until the process exits and the time from its " +
+      "start until its port answers.";
     return [
       {
-        what: "Roll of three brokers, against the sum of the bare stops and starts of the same three",
+        what: "Rolling restart of three brokers, compared with Kafka's own stops and starts",
         figure: formatTimeRatio(rollingMs, bareMs),
         goal: `≤ ${GOAL}×`,
         met: rollingMs / bareMs <= GOAL,
-        how:
-          `Medians of ${ROUNDS} rolls by a changed heap and ${ROUNDS} rounds of bare restarts, in turns, on one platform of the ` +
-          "embedded cluster. A roll lasts from the first pod that is told to stop until the last one is Ready, in sync. Bare is " +
-          "the server's process alone: from SIGTERM to its end, and from its start until its port answers. The whole `up`, " +
-          `with the engine and the Jobs before and after, took ${formatMsAsSeconds(median(deploymentTimes))}.`,
+        how,
+      },
+      {
+        what: "The whole deployment, including Pulumi and the Jobs before and after the restart",
+        figure: formatMsAsSeconds(median(deploymentTimes)),
+        how,
       },
     ];
   } finally {

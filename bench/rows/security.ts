@@ -201,23 +201,14 @@ function rows(figures: Readonly<Record<ListenerName, readonly Figures[]>>): Benc
   const time = (listener: ListenerName) =>
     `${LISTENER_LABELS[listener]} ${medianOf(listener, "connected").toFixed(0)} ms`;
   const listeners = Object.keys(LISTENER_PROTOCOLS) as ListenerName[];
-  const shared = `Medians of ${ROUNDS} rounds in turns, after one to warm up, by one client on the broker's own two cores, on one KRaft broker with a listener of each kind.`;
-  const records = `${RECORDS.toLocaleString("en")} records of 1 KiB, six partitions, acks=all, by Kafka's own performance tools.`;
+  const how =
+    "One KRaft broker has a listener of each kind, and shares its cores with one client. " +
+    `Each result is the median of ${ROUNDS} alternating rounds, after one round to warm up. Kafka's own performance tools write and read ` +
+    `${RECORDS.toLocaleString("en")} records of 1 KiB, with six partitions and \`acks=all\`. In each round, the agent's client also opens ` +
+    `${CONNECTIONS} connections one after another, and the median of their times counts.`;
   return [
-    {
-      what: "Records written, against plaintext",
-      figure: listeners.map(rate("written")).join(", "),
-      how: `${shared} ${records}`,
-    },
-    {
-      what: "Records read, against plaintext",
-      figure: listeners.map(rate("read")).join(", "),
-      how: `${shared} ${records} Plaintext is sent from the page cache by the kernel; what is encrypted is not.`,
-    },
-    {
-      what: "Connecting, up to the first answer",
-      figure: listeners.map(time).join(", "),
-      how: `${shared} Medians of ${CONNECTIONS} connections one after the other by the agent's client; SCRAM takes 4,096 rounds of hashing on each side.`,
-    },
+    { what: "Write throughput", figure: listeners.map(rate("written")).join(", "), how },
+    { what: "Read throughput", figure: listeners.map(rate("read")).join(", "), how },
+    { what: "Time from connecting to the first response", figure: listeners.map(time).join(", "), how },
   ];
 }

@@ -54,21 +54,23 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
     const after = readUsage(child);
     log(`${after.mebibytes} MiB, ${after.cpuMs - before.cpuMs} ms of CPU in ${WATCHED_MS / 1000} s`);
     const share = ((after.cpuMs - before.cpuMs) / WATCHED_MS) * 100;
-    const how = `After ${(WARM_UP_MS + WATCHED_MS) / 1000} s beside one KRaft broker with ${PARTITIONS.toLocaleString("en")} partitions, asked for readiness every ${PROBE_EVERY_MS / 1000} s as the kubelet does.`;
+    const how =
+      `The sidecar runs for ${(WARM_UP_MS + WATCHED_MS) / 1000} s next to one KRaft broker with ${PARTITIONS.toLocaleString("en")} partitions, and ` +
+      `receives a readiness probe every ${PROBE_EVERY_MS / 1000} s. The CPU usage is the user and system time of the last ${WATCHED_MS / 1000} s, read from \`/proc\`.`;
     return [
       {
-        what: "Memory of the sidecar of a broker (highest RSS)",
+        what: "Peak memory (RSS) of a broker's sidecar",
         figure: `${after.mebibytes} MiB`,
         goal: `≤ ${GOAL_MIB} MiB`,
         met: after.mebibytes <= GOAL_MIB,
         how,
       },
       {
-        what: "CPU of the sidecar of a broker that is ready",
+        what: "CPU usage of the sidecar while its broker is ready",
         figure: `${share.toFixed(2)} % of a core`,
         goal: `≤ ${GOAL_CPU_PERCENT} %`,
         met: share <= GOAL_CPU_PERCENT,
-        how: `User and system time from /proc over ${WATCHED_MS / 1000} s of the same run.`,
+        how,
       },
     ];
   } finally {

@@ -15,7 +15,7 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
   const { parts } = await readEmbeddedClusterStatus(cacheFolder());
   if (parts.some(({ pid }) => pid !== undefined)) {
     throw new Error(
-      "the row `start` needs this machine's own cluster down: run `npm run local -- down`, which deletes its data",
+      "the benchmark `start` cannot run while the local cluster is up: run `npx kafka-platform local down`, which deletes its data",
     );
   }
   const node = (...args: string[]) => runTimedProcess(process.execPath, args, { cwd: PROJECT_ROOT });
@@ -38,13 +38,13 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
   const [toRecords, toNode] = [await whole(), await bare()];
   return [
     {
-      what: "`npm start`, warm, to the first records read back, against the bare node until it is Ready",
+      what: "`start` until the first records are read back, compared with starting only Kubernetes",
       figure: formatTimeRatio(toRecords, toNode),
       goal: `≤ ${GOAL}×`,
       met: toRecords <= GOAL * toNode,
       how:
-        "One whole run of each, from a machine without a cluster: what is built once is there, the " +
-        "control plane, the images, the engine's state and the stack are not.",
+        "Each side runs once, on a machine that has no local cluster. The programs and images are already in the cache. The control plane, " +
+        "Pulumi's state and the stack are created anew, and the images are loaded again.",
     },
   ];
 }

@@ -11,6 +11,7 @@ import { writeEnduranceResults } from "../endurance/run.ts";
 import { renderAlertsTable } from "./alerts.ts";
 import { renderAlertTimesTable } from "./alertTimes.ts";
 import { renderCommandsTable, renderExitCodesTable, renderReleasedFormsTable } from "./commands.ts";
+import { FIGURE_SECTIONS } from "./figures.ts";
 import { renderComponentPoliciesTable, renderNetworkFlowsTable } from "./policies.ts";
 import { renderRulesPage } from "./rules.ts";
 import { renderSettingsPage } from "./settings.ts";
@@ -60,6 +61,7 @@ const withGeneratedTables =
   };
 
 const TABLES: Readonly<Record<string, Readonly<Record<string, Renderer>>>> = {
+  ...FIGURE_SECTIONS,
   "commands.md": {
     commands: renderCommandsTable,
     "exit-codes": renderExitCodesTable,
