@@ -1,6 +1,7 @@
 /**
- * Failover by name, by the commands of docs/failover.md: two stacks behind a gateway each, and applications outside that follow one DNS
- * record. The records are ExternalName Services, which the cluster's DNS serves to pods and applications alike.
+ * Failover by name, by the commands of docs/failover-by-name.md: two stacks behind a gateway each, and applications
+ * outside that follow one DNS record. The records are ExternalName Services, which the cluster's DNS serves to pods and
+ * applications alike.
  */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -65,11 +66,11 @@ const common = (site: Site): SettingsInput => ({
   },
 });
 
-/** The commands under a heading of the page, each with its comment. */
+/** Returns the commands in the code blocks under a heading of the page, each with its comment. */
 function commandsOf(heading: string): { readonly words: string[]; readonly comment: string }[] {
-  const page = readFileSync(join(import.meta.dirname, "../../docs/failover.md"), "utf8");
-  const [, block = ""] = new RegExp(`### ${heading}\\n\\n\`\`\`sh\\n([^\`]+)`).exec(page) ?? [];
-  const commands = [...block.matchAll(/^npx kafka-platform (\w+) ([^#]+)#(.*)/gm)];
+  const page = readFileSync(join(import.meta.dirname, "../../docs/failover-by-name.md"), "utf8");
+  const section = page.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`)) ?? "";
+  const commands = [...section.matchAll(/^ *npx kafka-platform (\w+) ([^#\n]+)#?(.*)/gm)];
   assert.ok(commands.length > 0, `no commands under "${heading}"`);
   return commands.map(([, script = "", args = "", comment = ""]) => ({
     words: [script, ...args.trim().split(" ")],
