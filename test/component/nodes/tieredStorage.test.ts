@@ -39,7 +39,8 @@ describe("tiered storage", () => {
   it("takes the example of its page without a warning, and gives the brokers' account its role", () => {
     const page = readFileSync(projectPath("docs/tiered-storage.md"), "utf8");
     const [, example = ""] = /```yaml\n([\s\S]*?)```/.exec(page) ?? [];
-    const { settings, warnings } = loadTestSettings(parse(example.replaceAll("kafka-platform:", "")) as SettingsInput);
+    const { config } = parse(example.replaceAll("kafka-platform:", "")) as { config: SettingsInput };
+    const { settings, warnings } = loadTestSettings(config);
     assert.deepEqual(warnings, loadTestSettings({}).warnings);
     const annotated = filterByKind(componentSpecsForSettings(settings), "ServiceAccount").filter(
       ({ annotations }) => annotations,
