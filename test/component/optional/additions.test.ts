@@ -10,7 +10,8 @@ import { loadTestSettings } from "../../support/settings/load.ts";
 
 const PAGE = readFileSync(projectPath("docs/additions.md"), "utf8");
 const [forBrokers, forBackups] = [...PAGE.matchAll(/```yaml\n([\s\S]*?)```/g)].map(
-  ([, example = ""]) => (parse(example) as Record<string, SettingsInput["additions"]>)["kafka-platform:additions"],
+  ([, example = ""]) =>
+    (parse(example) as { config: Record<string, SettingsInput["additions"]> }).config["kafka-platform:additions"],
 );
 const additions = { ...forBrokers, ...forBackups };
 

@@ -7,5 +7,5 @@ import { projectPath } from "../paths.ts";
 /** @param edit changes the example's text, for example to replace an image */
 export function readAdditionsExample(edit = (text: string): string => text): SettingsInput {
   const [, text = ""] = /```yaml\n(.*?)```/s.exec(readFileSync(projectPath("docs/additions.md"), "utf8")) ?? [];
-  return parse(edit(text).replaceAll(/^kafka-platform:/gm, "")) as SettingsInput;
+  return (parse(edit(text).replaceAll(/^ {2}kafka-platform:/gm, "  ")) as { config: SettingsInput }).config;
 }
