@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=stacks/stack.schema.json
 # SelfMonitor on one node that is broker and controller. All other values come from stacks/presets/selfmonitor.ts.
-# To grow to three nodes, see "Replication factor" in docs/runbooks/kafka-operations.md.
+# To grow to three nodes, see "From one broker to three" in docs/runbooks/scaling.md.
 config:
   pulumi:disable-default-providers: ["kubernetes"]
   kafka-platform:preset: selfmonitor

@@ -183,9 +183,10 @@ describe("a platform on its first day in production", function () {
       { topic: "events", partition: 0, from: RECORDS, to: 500, readTwice: again, skipped: 0, lag: again },
     ]);
     await applyOffsetReset(agent, group, planned);
-    const [typed] = await runRecipes("kafka-operations", "Lag by team, and resets", platform.stack.namespace);
-    assert.equal(typed?.code, 0, typed?.output);
-    assert.match(typed.output, new RegExp(`my-group +Empty +0 +events +${again}$[^]*up to 500 records twice`, "m"));
+    const ran = await runRecipes("consumer-groups", "Reset offsets", platform.stack.namespace);
+    for (const { recipe, code, output } of ran) assert.equal(code, 0, `${recipe}\n${output}`);
+    const printed = ran.map(({ output }) => output).join("");
+    assert.match(printed, new RegExp(`my-group +Empty +0 +events +${again}$[^]*up to 500 records twice`, "m"));
   });
 
   describe("with a tiered topic", () => {

@@ -1,4 +1,4 @@
-/** A stack of one broker becomes one of three on real pods, by one `up`, as docs/runbooks/kafka-operations.md says. */
+/** A stack of one broker becomes one of three on real pods, by one `up`, as docs/runbooks/scaling.md says. */
 import assert from "node:assert/strict";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { topicFacts, untilInSync } from "../support/clients/kafkaAdmin.ts";

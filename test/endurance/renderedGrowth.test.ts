@@ -1,5 +1,5 @@
 /**
- * A stack of one broker becomes one of three, as docs/runbooks/kafka-operations.md says: the files of its ConfigMaps and the command
+ * A stack of one broker becomes one of three, as docs/runbooks/scaling.md says: the files of its ConfigMaps and the command
  * lines of its Jobs, on processes on loopback.
  */
 import assert from "node:assert/strict";

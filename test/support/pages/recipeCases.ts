@@ -1,10 +1,19 @@
 /** Tests that type what runbooks say, in the order of the pages: what a section leaves behind, a later one looks at. */
 import assert from "node:assert/strict";
+import { posix } from "node:path";
 import type { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
 import { runRecipes } from "./recipes.ts";
 
 interface Case {
-  readonly page: "kafka-operations" | "troubleshooting" | "coordination" | "zookeeper";
+  /** The page's path without its extension, relative to docs/runbooks. */
+  readonly page:
+    | "../topics"
+    | "kafka-operations"
+    | "consumer-groups"
+    | "scaling"
+    | "troubleshooting"
+    | "coordination"
+    | "zookeeper";
   readonly heading: string;
   /** Rows of the register that the section answers. */
   readonly rows: string;
@@ -12,13 +21,20 @@ interface Case {
   readonly shows: readonly RegExp[];
 }
 
+const TEST_RECORD = "Write and read a test record";
+
 /** What holds for every stack with the topic user.events. */
 const EVERYWHERE: readonly Case[] = [
-  { page: "kafka-operations", heading: "Topics", rows: "R-OPS-05", shows: [/^user\.events$/m, /PartitionCount: ?12/] },
-  { page: "kafka-operations", heading: "Records", rows: "R-LSN-10", shows: [/Processed a total of 1 messages/] },
   {
-    page: "kafka-operations",
-    heading: "Consumer groups",
+    page: "../topics",
+    heading: "Inspect a topic",
+    rows: "R-OPS-05",
+    shows: [/^user\.events$/m, /PartitionCount: ?12/],
+  },
+  { page: "kafka-operations", heading: TEST_RECORD, rows: "R-LSN-10", shows: [/Processed a total of 1 messages/] },
+  {
+    page: "consumer-groups",
+    heading: "Use Kafka's consumer group tool",
     rows: "R-OPS-06",
     shows: [/^my-group$/m, /CURRENT-OFFSET +LOG-END-OFFSET +LAG/, /NEW-OFFSET/],
   },
@@ -44,7 +60,7 @@ const EVERYWHERE: readonly Case[] = [
 ];
 const ON_THREE: readonly Case[] = [
   {
-    page: "kafka-operations",
+    page: "scaling",
     heading: "Replication factor",
     rows: "R-OPS-02",
     shows: [/ReplicationFactor: ?3/, /No partition reassignments found/],
@@ -74,7 +90,7 @@ export const RECIPES = {
   everywhere: EVERYWHERE,
   /** What is not the same as on one broker, or asks for a login in a way of its own. */
   threeBrokers: [
-    ...EVERYWHERE.filter(({ heading }) => ["Topics", "Records"].includes(heading)),
+    ...EVERYWHERE.filter(({ heading }) => ["Inspect a topic", TEST_RECORD].includes(heading)),
     ...EVERYWHERE.filter(({ rows }) => rows === "R-OPS-07").map((one) => ({
       ...one,
       shows: [...one.shows, NETWORK_OF_THREE],
@@ -82,14 +98,14 @@ export const RECIPES = {
     ...ON_THREE,
   ],
   withControllers: WITH_CONTROLLERS,
-  overTls: [...EVERYWHERE.filter(({ heading }) => heading === "Records"), ...WITH_CONTROLLERS],
+  overTls: [...EVERYWHERE.filter(({ heading }) => heading === TEST_RECORD), ...WITH_CONTROLLERS],
   onZooKeeper: ON_ZOOKEEPER,
 } as const;
 
 /** One test a section. */
 export function itRunsRecipes(platform: () => PlatformUnderTest, cases: readonly Case[]): void {
   for (const { page, heading, rows, shows } of cases) {
-    it(`${rows} what docs/runbooks/${page}.md says under "${heading}" works as it stands`, async () => {
+    it(`${rows} what ${posix.join("docs/runbooks", page)}.md says under "${heading}" works as it stands`, async () => {
       const ran = await runRecipes(page, heading, platform().stack.namespace, { until: shows });
       assert.ok(ran.length > 0, "no commands");
       for (const { recipe, code, output } of ran) assert.equal(code, 0, `${recipe}\n${output}`);
