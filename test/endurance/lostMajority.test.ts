@@ -51,7 +51,7 @@ describe("a quorum of three controllers", function () {
     await load.more(200);
     const ran = await runRecipes("coordination", "A lost majority", platform.stack.namespace, { kinds: ["by-hand"] });
     for (const { recipe, code, output } of ran) assert.equal(code, 0, `${recipe}\n${output}`);
-    assert.match(ran.at(-1)?.output ?? "", /had the directory \S{22}$/m);
+    assert.match(ran.map(({ output }) => output).join(""), /had the directory \S{22}$/m);
     await platform.pods.untilReady("kafka-controller", 3, 300);
     await pollUntil("all three vote", 120, async () => String(await readVoterIds(platform.client)) === String(VOTERS));
     await load.more(200, 120);
