@@ -266,7 +266,9 @@ describe("a stack on three hosts in three zones", function () {
     const [release, findPods, forget, deleteVolume] = readRecipes("troubleshooting", "A lost host").map(
       ({ text }) => text,
     );
-    const [replaceVolume] = readRecipes("volumes", "Replace a node's volume").map(({ text }) => text);
+    const replaceVolume = readRecipes("volumes", "Replace a node's volume")
+      .map(({ text }) => text)
+      .find((text) => text.includes("delete pvc"));
     const volumesOnHost = async (): Promise<string[]> =>
       (await platform.pods.core.listPersistentVolume()).items
         .filter(({ spec }) => JSON.stringify(spec?.nodeAffinity ?? {}).includes(`["${host}"]`))

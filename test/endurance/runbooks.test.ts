@@ -64,7 +64,7 @@ describe("runbooks where everybody logs in", function () {
     const { data } = await core.readNamespacedSecret(place);
     for (const again of [
       () => platform().up({}, { refresh: true }),
-      () => type("A Secret is gone, and the state with it"),
+      () => type("Both a Secret and the state are gone"),
     ]) {
       await core.deleteNamespacedSecret(place);
       await again();
@@ -79,7 +79,7 @@ describe("runbooks where everybody logs in", function () {
     const password = ["--add-config", "SCRAM-SHA-512=[password=x]"];
     await kafkaTool(platform(), "kafka-configs.sh", "--alter", ...user, ...password);
     await assert.rejects(listing(known));
-    await type("`kafka-admin` can't authenticate");
+    await type("`kafka-admin` cannot authenticate");
     assert.ok((await listing(known)).includes(SELFMONITOR_TOPIC_NAMES[0] ?? ""));
   });
 });
