@@ -23,6 +23,7 @@ import { useHosts } from "../support/cluster/clusterDns.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { EXTERNAL_NODE_HOST } from "../support/cluster/platforms.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { findCodeBlocks } from "../support/pages/codeBlocks.ts";
 import { projectPath } from "../support/paths.ts";
 import { type RunningKeycloak, startKeycloak } from "../support/processes/keycloak.ts";
 import { jwtClaims } from "../support/security/jwt.ts";
@@ -35,9 +36,9 @@ const URL_ON_PAGE = "https://id.example.com";
 /** Returns the code blocks in one language that stand between a heading of the page and the next heading. */
 function codeBlocks(heading: string, language: string): string[] {
   const section = PAGE.split(/^#+ /m).find((text) => text.startsWith(`${heading}\n`)) ?? "";
-  const blocks = [...section.matchAll(/^```(\w+)\n([^]*?)^```$/gm)].filter((match) => match[1] === language);
+  const blocks = findCodeBlocks(section, language);
   assert.notEqual(blocks.length, 0, `tokens.md has no ${language} block under "${heading}"`);
-  return blocks.map((match) => match[2] ?? "");
+  return blocks;
 }
 
 /** Returns the page's settings for this Keycloak, with the roles and the listener that the test needs. */
@@ -172,7 +173,7 @@ describe("logins with tokens from Keycloak", function () {
       rmSync(folder, { recursive: true });
     });
     // The second block is for an issuer with a private CA. Its property overrides that of the first block.
-    const properties = codeBlocks("Clients outside the cluster", "properties")
+    const properties = codeBlocks("Configure an external client", "properties")
       .join("")
       .replace("bootstrap.kafka.example.com:9094", String(platform.outputs["externalBrokers"]))
       .replaceAll("/etc/partner", folder)

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { projectPath } from "../paths.ts";
+import { findCodeBlocks } from "./codeBlocks.ts";
 
 /** The client namespace that the page uses. */
 export const PAGE_CLIENT_NAMESPACE = "shop-apps";
@@ -11,9 +12,9 @@ export const PAGE_CLIENT_NAMESPACE = "shop-apps";
 export function readPageBlocks(heading: string, language: "yaml" | "sh" | "python" | "properties"): string[] {
   const page = readFileSync(projectPath("docs/security/client-certificates.md"), "utf8");
   const section = page.split(/^## /m).find((text) => text.startsWith(`${heading}\n`)) ?? "";
-  const blocks = [...section.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\`$`, "gms"))];
+  const blocks = findCodeBlocks(section, language);
   if (blocks.length === 0) throw new Error(`the section "${heading}" has no ${language} block`);
-  return blocks.map(([, text = ""]) => text);
+  return blocks;
 }
 
 /**
