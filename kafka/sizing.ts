@@ -43,7 +43,7 @@ export function jvmOverheadBytes(heap: number): number {
 
 /**
  * The most non-heap memory that was observed for a broker with a small heap. The JIT compiler occasionally needs 300
- * MiB for a few seconds to compile one of Kafka's methods (JDK 17; see docs/runbooks/kafka-operations.md). The page
+ * MiB for a few seconds to compile one of Kafka's methods (JDK 17; see docs/sizing.md). The page
  * cache can shrink to make room for that, but the heap cannot.
  */
 export const JVM_PEAK_OVERHEAD_BYTES = 480 * MI;
