@@ -107,7 +107,7 @@ describe("the example of a program of one's own", function () {
     const page = readFileSync(join(PROJECT_ROOT, "docs", "package.md"), "utf8");
     const [, commands = ""] = /## In your own program.*?```sh\n(.*?)```/s.exec(page) ?? [];
     const archive = join(PROJECT_ROOT, "dist", `kafka-platform-${manifest.version}.tgz`);
-    const said = await shell(commands.replace(/https:\S+\.tgz/, archive));
+    const said = await shell(commands, { archive });
     assert.match(said, /brokers: "kafka-0\.\S*shop-kafka/);
     const { items } = await kubeconfig.makeApiClient(CoreV1Api).listNamespacedPod({ namespace: "shop" });
     assert.deepEqual(

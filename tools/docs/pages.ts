@@ -6,7 +6,6 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DASHBOARD_LAYOUTS, type DashboardLayout } from "../../components/monitoring/dashboards/dashboards.ts";
 import { monitoringSettings } from "../../components/monitoring/settings.ts";
-import { defaultKafkaVersion, KAFKA_VERSION_LINES, requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { writeEnduranceResults } from "../endurance/run.ts";
 import { renderAlertsTable } from "./alerts.ts";
 import { renderAlertTimesTable } from "./alertTimes.ts";
@@ -16,6 +15,7 @@ import { renderComponentPoliciesTable, renderNetworkFlowsTable } from "./policie
 import { renderRulesPage } from "./rules.ts";
 import { renderSettingsPage } from "./settings.ts";
 import { renderMarkdownTable, replaceMarkedSection } from "./table.ts";
+import { SUPPORTED_VERSIONS_TABLES } from "./versions.ts";
 
 const DOCS = join(import.meta.dirname, "..", "..", "docs");
 
@@ -33,20 +33,6 @@ const renderDashboardsTable = (): string =>
       DEFAULT_DASHBOARDS.includes(key) ? "yes" : "no",
     ]),
   );
-
-function versionsTable(): string {
-  const rows = KAFKA_VERSION_LINES.map((line) => {
-    const { newest, untried, coordination, dynamicQuorum, shareGroups } = requireKafkaVersionInfo(`${line}.0`);
-    const note = untried
-      ? " (only if `kafka.version` names it)"
-      : newest === defaultKafkaVersion("kraft")
-        ? " (default)"
-        : "";
-    const features = [coordination.includes("zookeeper"), dynamicQuorum, shareGroups];
-    return [line, `${newest}${note}`, ...features.map((isSupported) => (isSupported ? "yes" : "no"))];
-  });
-  return renderMarkdownTable(["line", "newest patch", "ZooKeeper", "dynamic quorum", "share groups"], rows);
-}
 
 /** Returns a renderer for a hand-written page that fills in its generated tables, which are keyed by marker name. */
 const withGeneratedTables =
@@ -70,7 +56,7 @@ const TABLES: Readonly<Record<string, Readonly<Record<string, Renderer>>>> = {
   "monitoring.md": { dashboards: renderDashboardsTable, "alert-times": renderAlertTimesTable },
   "runbooks/alerts.md": { alerts: renderAlertsTable },
   "security/network-policies.md": { flows: renderNetworkFlowsTable, "own-policies": renderComponentPoliciesTable },
-  "upgrading.md": { versions: versionsTable },
+  "supported-versions.md": SUPPORTED_VERSIONS_TABLES,
 };
 
 /** The renderer of each generated page, keyed by its path below docs/. */
