@@ -101,6 +101,15 @@ describe("pages", () => {
     );
   });
 
+  it("are all listed in the index", () => {
+    const index = join("docs", "README.md");
+    const listed = [...text(index).matchAll(/^\| \[.*?\]\(([^)#]+)/gm)].map(([, target = ""]) => join("docs", target));
+    assert.deepEqual(
+      pagesBelow("docs").filter((page) => page !== index && !listed.includes(page)),
+      [],
+    );
+  });
+
   it("contain runbook commands that a shell can parse", () => {
     for (const file of readdirSync(projectPath("docs", "runbooks"))) {
       for (const { text: commands } of readRecipes(file.replace(/\.md$/, ""))) {
