@@ -56,7 +56,7 @@ export async function previewRelease(
 /** Formats the upgrade notes, followed by the plan. */
 export function formatReleasePreview({ release: { installed, next, notes }, stdout }: ReleasePreview): string {
   const noteSections = notes?.map(({ version, text }) => `## Upgrade notes: ${version}\n\n${text}`) ?? [
-    `The changelog of ${next} doesn't know ${installed}: is it an older release? Going back is not supported.`,
+    `The changelog of ${next} does not list ${installed}, so it may be an older release. Going back to an older release is not supported.`,
   ];
   const parts = noteSections.length > 0 ? noteSections : ["There are no upgrade notes."];
   return [`# kafka-platform ${installed} → ${next}`, ...parts, "## Preview of this stack", stdout]

@@ -32,7 +32,7 @@ export interface UpgradedProjectCopy {
 /**
  * Copies a project and installs a release in the copy.
  * @param project a checkout of kafka-platform, or a project that depends on it. It is not modified.
- * @param release a tag, a git URL with `#tag`, or the path or URL of an archive
+ * @param release a commit, a branch or a tag, a git URL that ends in one of them, or the path or URL of an archive
  * @param scratch an empty folder, which the caller removes
  */
 export async function createUpgradedProjectCopy(
@@ -98,7 +98,7 @@ export function resolveNpmInstallSpec(project: string, release: string, installe
     if (release.includes(":")) return release;
     if (ARCHIVE.test(release) && existsSync(resolve(project, release))) return resolve(project, release);
     throw new Error(
-      `--release: found ${JSON.stringify(release)}, expected a tag such as v1.2.3, a git address, or an archive that exists.`,
+      `--release: found ${JSON.stringify(release)}, expected an archive that exists, a git address that ends in #<commit>, or a version tag.`,
     );
   }
   const { dependencies, devDependencies } = readManifest(project);
@@ -132,8 +132,8 @@ const UNATTENDED_GIT_CONFIG = [
 async function mergeRelease(project: SubprocessContext, copy: SubprocessContext, release: string): Promise<void> {
   if (ARCHIVE.test(release) || !existsSync(join(project.cwd, ".git"))) {
     throw new Error(
-      `--release: a checkout is updated by git, so ${project.cwd} has to be a clone, and the release a tag or a git address; ` +
-        `found ${JSON.stringify(stripUrlCredentials(release))}.`,
+      `--release: a checkout is updated by git, so ${project.cwd} must be a clone, and the release must be a commit, a branch, a tag or a git address. ` +
+        `Found ${JSON.stringify(stripUrlCredentials(release))}.`,
     );
   }
   const gitInCopy = (...args: string[]) =>

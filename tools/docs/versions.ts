@@ -17,6 +17,24 @@ import manifest from "../../package.json" with { type: "json" };
 import { MIN_PULUMI_VERSION, TESTED_PULUMI_VERSION } from "../../stacks/state/engineCalls.ts";
 import { renderMarkdownTable } from "./table.ts";
 
+function renderOverviewTable(): string {
+  const defaultLine = requireKafkaVersionInfo(defaultKafkaVersion("kraft")).line;
+  const oldestNodeJs = manifest.engines.node.replace(">=", "");
+  return renderMarkdownTable(
+    ["Software", "Supported versions"],
+    [
+      ["[Kafka](#kafka)", `${KAFKA_VERSION_LINES[0]} to ${defaultLine}`],
+      ["[Kubernetes](#kubernetes)", "1.29 or later"],
+      ["[Pulumi CLI](#pulumi)", `${MIN_PULUMI_VERSION.replace(/\.0$/, "")} or later`],
+      [
+        "[Node.js](#nodejs)",
+        `${oldestNodeJs} or later in a clone of the repository, and 22.19 or later everywhere else`,
+      ],
+      ["[cert-manager](#cert-manager)", "1.15 or later"],
+    ],
+  );
+}
+
 function renderKafkaTable(): string {
   const rows = KAFKA_VERSION_LINES.map((line) => {
     const { newest, untried, coordination, dynamicQuorum, shareGroups, metadataVersion } = requireKafkaVersionInfo(
@@ -66,7 +84,7 @@ function renderImagesTable(): string {
   const rows: readonly (readonly [pods: string, setting: string, image: string])[] = [
     ["Brokers, controllers, Connect, MirrorMaker 2", "kafka.image", defaultKafkaImage("apache", kafka)],
     ["The same pods, with `kafka.distribution: confluent`", "kafka.image", defaultKafkaImage("confluent", kafka)],
-    ["Jobs, sidecars and the platform's other own pods", "agent.image", agentSettings.defaults.image],
+    ["Jobs, sidecars, the disk guard and the exporter", "agent.image", agentSettings.defaults.image],
     ["ZooKeeper", "zookeeper.image", zookeeperImage(zookeeperSettings.defaults.version)],
     ["Schema Registry (Apicurio)", "schemaRegistry.image", REGISTRY_DISTRIBUTIONS.apicurio.image(kafka)],
     ["Schema Registry (Confluent)", "schemaRegistry.image", REGISTRY_DISTRIBUTIONS.confluent.image(kafka)],
@@ -82,6 +100,7 @@ function renderImagesTable(): string {
 
 /** The renderer of each table, keyed by its marker in the page. */
 export const SUPPORTED_VERSIONS_TABLES = {
+  overview: renderOverviewTable,
   kafka: renderKafkaTable,
   pulumi: renderPulumiTable,
   "cert-manager": renderCertManagerTable,
