@@ -73,14 +73,14 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     to: "kafka",
     ports: ["client"],
     policy: "kafka-client-access",
-    why: "Applications produce and consume.",
+    why: "Applications write and read records.",
   },
   {
     from: ["outside"],
     to: "kafka",
     ports: ["external"],
     policy: "kafka-external-access",
-    why: "External clients produce and consume through load balancers or node ports.",
+    why: "External clients write and read records through load balancers, node ports or a gateway.",
   },
   {
     from: ["kafka-exporter"],
@@ -88,7 +88,7 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     ports: ["external"],
     policy: PLATFORM_ACCESS_POLICY,
     withOutsideCertificate: true,
-    why: "The exporter reads the expiry of the certificate of `externalAccess.certificate`.",
+    why: "The exporter checks when the external listener's certificate expires, if the listener has `certificate`.",
   },
   {
     from: ["clients"],
@@ -96,7 +96,7 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     ports: ["additional"],
     policy: LISTENER_ACCESS_POLICY,
     perListener: ["internal"],
-    why: "Applications use an internal additional listener. Its `namespaces` replace the client namespaces.",
+    why: "Applications use an internal additional listener. If the listener sets `namespaces`, only those namespaces are admitted.",
   },
   {
     from: ["outside"],
@@ -113,14 +113,14 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     policy: PLATFORM_ACCESS_POLICY,
     perListener: ["internal", "loadBalancer"],
     withOutsideCertificate: true,
-    why: "The exporter reads the expiry of an additional listener's `certificate`.",
+    why: "The exporter checks when an additional listener's certificate expires, if the listener has `certificate`.",
   },
   {
     from: ["kafka"],
     to: "kafka",
     ports: ["replication", "controller", "sidecar"],
     policy: PLATFORM_ACCESS_POLICY,
-    why: "Brokers replicate, combined nodes vote, and sidecars agree on who may stop.",
+    why: "Brokers replicate records, and their sidecars coordinate restarts. Brokers that are also controllers form the quorum.",
   },
   {
     from: ["kafka"],
@@ -150,14 +150,14 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     to: "kafka-controller",
     ports: ["controller"],
     policy: "kafka-controller-access",
-    why: "Brokers follow the metadata, and controllers vote.",
+    why: "Brokers fetch the metadata, and controllers form the quorum.",
   },
   {
     from: ["kafka-controller"],
     to: "kafka-controller",
     ports: ["sidecar"],
     policy: "kafka-controller-access",
-    why: "Sidecars of controllers agree on who may stop.",
+    why: "The controllers' sidecars coordinate restarts.",
   },
   {
     from: ["kafka-controller"],
@@ -165,7 +165,7 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     ports: ["controller", "sidecar"],
     policy: PLATFORM_ACCESS_POLICY,
     whileJoining: true,
-    why: "New controllers copy the metadata log from brokers that vote, and agree with them on who may stop.",
+    why: "New controllers copy the metadata log from the brokers that form the quorum, and coordinate restarts with them.",
   },
   {
     from: ["kafka"],
@@ -173,7 +173,7 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     ports: ["sidecar"],
     policy: "kafka-controller-access",
     whileJoining: true,
-    why: "Sidecars of brokers that vote agree with new controllers on who may stop.",
+    why: "Brokers that form the quorum coordinate restarts with the new controllers.",
   },
   {
     from: ["kafka", "kafka-controller", "kafka-agent"],
@@ -195,14 +195,14 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     to: "zookeeper",
     ports: ["client", "peer", "election"],
     policy: "zookeeper-access",
-    why: "Members replicate, elect a leader, and check each other's state before they join or stop.",
+    why: "ZooKeeper members replicate, elect a leader, and check each other's state before they join or stop.",
   },
   {
     from: ["kafka-agent"],
     to: "zookeeper",
     ports: ["client"],
     policy: "zookeeper-access",
-    why: "The preflight Job asks each member whether it is serving, which needs no session.",
+    why: "The preflight Job asks each ZooKeeper member whether it is serving requests, which needs no login.",
   },
   {
     from: ["prometheus"],

@@ -30,9 +30,15 @@ export function renderNetworkFlowsTable(): string {
       ports.map(({ port, from, why }) => [accessPolicyName(app), from.join(", "), app, String(port), why]),
     ),
   ].toSorted(([left = ""], [right = ""]) => left.localeCompare(right, "en"));
-  const deny = [DEFAULT_DENY_POLICY, "nobody", "every pod", "all", "Denies what no other policy allows."];
+  const deny = [
+    DEFAULT_DENY_POLICY,
+    "nobody",
+    "every pod",
+    "all",
+    "Denies every connection that no other policy allows.",
+  ];
   return renderMarkdownTable(
-    ["policy", "from", "to", "ports", "why"],
+    ["Policy", "From", "To", "Ports", "Purpose"],
     [...rows, deny].map(([policy = "", ...rest]) => [`\`${policy}\``, ...rest]),
   );
 }
@@ -48,10 +54,12 @@ export async function renderComponentPoliciesTable(): Promise<string> {
     .map(({ object }) => {
       const { metadata, spec } = object as { metadata: { name: string }; spec: NetworkPolicy["spec"] };
       const allowed = (spec.ingress ?? []).map(({ from, ports }) => {
-        const apps = from?.map(({ podSelector }) => podSelector?.matchLabels?.["app"] ?? "prometheus") ?? ["anybody"];
-        return `${apps.join(", ")} to ${ports.map(({ port }) => port).join(", ")}`;
+        const apps = from?.map(({ podSelector }) => podSelector?.matchLabels?.["app"] ?? "prometheus") ?? [
+          "any source",
+        ];
+        return `Port ${ports.map(({ port }) => port).join(", ")} from ${apps.join(", ")}.`;
       });
-      return [`\`${metadata.name}\``, spec.podSelector.matchLabels?.["app"] ?? "", allowed.join("; ") || "nobody"];
+      return [`\`${metadata.name}\``, spec.podSelector.matchLabels?.["app"] ?? "", allowed.join(" ") || "None."];
     });
-  return renderMarkdownTable(["policy", "pods", "allows"], rows);
+  return renderMarkdownTable(["Policy", "Protected pods", "Allowed connections"], rows);
 }

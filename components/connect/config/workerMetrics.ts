@@ -26,7 +26,7 @@ const MIRROR_METRIC_NAMES: readonly string[] = [
  * which exists even without the stack's.
  */
 export const workerMetricsPorts = ({ enabled }: { readonly enabled: boolean }): ComponentPort[] =>
-  enabled ? [{ port: NODE_METRICS_CONFIG.port, from: ["prometheus"], why: "Prometheus reads how connectors do." }] : [];
+  enabled ? [{ port: NODE_METRICS_CONFIG.port, from: ["prometheus"], why: "Prometheus reads connector metrics." }] : [];
 
 /** The worker properties that enable metrics. */
 export const WORKER_METRICS_PROPERTIES: PropertyGroup = {
