@@ -5,6 +5,7 @@ import { parse } from "yaml";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { renderStackManifests } from "../../../deploy/render/objects.ts";
+import { findCodeBlocks } from "../../support/pages/codeBlocks.ts";
 import { projectPath } from "../../support/paths.ts";
 import { stackWithListeners, withApps, withOffice } from "../../support/settings/additionalListeners.ts";
 import { changeProblems } from "../../support/settings/changes.ts";
@@ -22,8 +23,8 @@ async function brokerPodTemplate(stack: SettingsInput): Promise<string> {
 
 describe("the page on additional listeners", () => {
   it("has examples that break no rule, except that they use example.com", () => {
-    const examples = [...PAGE.matchAll(/```yaml\n([\s\S]*?)```/g)].map(
-      ([, text = ""]) => parse(text.replaceAll(/^kafka-platform:/gm, "")) as SettingsInput,
+    const examples = findCodeBlocks(PAGE, "yaml").map(
+      (text) => parse(text.replaceAll(/^kafka-platform:/gm, "")) as SettingsInput,
     );
     assert.ok(examples.length >= 3);
     const base = { ...stackWithListeners({}), clients: { namespaces: { billing: {} } } };
