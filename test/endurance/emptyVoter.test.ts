@@ -1,4 +1,4 @@
-/** A voter that has lost its volume, on real pods: two of three that begin empty would elect a log without anything in it. */
+/** Tests voters that have lost their volumes. Two empty voters out of three could otherwise elect a leader with an empty log. */
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
 import { untilInSync } from "../support/clients/kafkaAdmin.ts";
@@ -8,17 +8,18 @@ import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { allowUntilTomorrow } from "../support/settings/overrides.ts";
 import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../support/settings/selfMonitor.ts";
 
-describe("a controller that has lost its volume", function () {
+describe("a controller of a static quorum that has lost its volume", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
 
   before(async () => {
-    platform = await PlatformUnderTest.open("voter", SELFMONITOR_STAGING);
+    // A new stack gets a dynamic quorum, which replaces such a voter automatically (quorum.test.ts).
+    platform = await PlatformUnderTest.open("voter", { ...SELFMONITOR_STAGING, coordination: { quorum: "static" } });
     await platform.up();
   });
   after(() => platform.close());
 
-  it("R-CRD-26 R-CRD-34 does not begin empty, until it is let", async () => {
+  it("R-CRD-26 R-CRD-34 refuses to start with an empty volume until emptyVoters lists it", async () => {
     const lost = "kafka-controller-2";
     await platform.pods.core.deleteNamespacedPersistentVolumeClaim({
       namespace: platform.stack.namespace,
@@ -52,7 +53,7 @@ describe("a dynamic quorum that has lost all volumes", function () {
   });
   after(() => platform.close());
 
-  it("waits, and begins anew with the first of its voters where all are named", async () => {
+  it("waits, and starts a new quorum with its first voter if emptyVoters lists all voters", async () => {
     const { namespace } = platform.stack;
     const { core } = platform.pods;
     const uids = async () => (await platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
@@ -71,7 +72,7 @@ describe("a dynamic quorum that has lost all volumes", function () {
     });
     await platform.pods.remove("kafka-0");
     await platform.pods.untilReady("kafka", 3, 600);
-    // Nothing of the stack has changed for them, and all that they did is gone.
+    // The Jobs must run again because their results are lost, although their inputs have not changed.
     const batch = platform.stack.kubeconfig.makeApiClient(BatchV1Api);
     const jobs = { labelSelector: "app=kafka-agent", propagationPolicy: "Background" };
     await batch.deleteCollectionNamespacedJob({ namespace, ...jobs });
