@@ -5,9 +5,11 @@ import { formatBytes } from "../../kafka/values/units.ts";
 import { stackImages } from "../../stacks/images.ts";
 import { stackResourceDemand } from "../../stacks/resourceDemand.ts";
 import { explainSettings, formatExplainedSettings } from "../../stacks/settings/explain.ts";
-import { type LoadedSettings, SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
+import { SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
+import { LATEST_POD_DEFAULTS, podDefaultsOverride } from "../../stacks/state/automaticSettings.ts";
 import { colorsFor } from "../cli/colors.ts";
 import type { CommandInput } from "../cli/definition.ts";
+import type { LoadedStackSettings, SettingChooser } from "../stackSettings.ts";
 import { type OutputFlags, printResult } from "./output.ts";
 import { exitCodeForProblems, formatProblemsFor } from "./problems.ts";
 import { loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
@@ -15,9 +17,9 @@ import { loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
 type ConfigInput = SettingsFlags & OutputFlags & CommandInput;
 
 /** Returns the settings, or prints their problems as the command's result. */
-function loadOrReport(input: ConfigInput): LoadedSettings | undefined {
+function loadOrReport(input: ConfigInput, choose?: SettingChooser): LoadedStackSettings | undefined {
   try {
-    return loadSettingsFromFlags(input);
+    return loadSettingsFromFlags(input, process.cwd(), choose);
   } catch (error) {
     if (!(error instanceof SettingsError)) throw error;
     printResult(error.problems, formatReport(error.problems).join("\n"), input);
@@ -27,9 +29,12 @@ function loadOrReport(input: ConfigInput): LoadedSettings | undefined {
 }
 
 export function runCheck(input: ConfigInput): void {
-  const { settings, warnings = [] } = loadOrReport(input) ?? {};
-  if (settings === undefined) return;
-  const lines = [...formatReport(warnings), "", ...formatImages(settings), "", ...formatResourceRequests(settings)];
+  // `check` reads no state, so it treats every stack as new.
+  const loaded = loadOrReport(input, (stackFile) => podDefaultsOverride(stackFile, LATEST_POD_DEFAULTS));
+  if (loaded === undefined) return;
+  const { settings, warnings } = loaded;
+  const requests = [...formatAssumptions(loaded), ...formatResourceRequests(settings)];
+  const lines = [...formatReport(warnings), "", ...formatImages(settings), "", ...requests];
   printResult(warnings, lines.join("\n"), input);
 }
 
@@ -55,6 +60,15 @@ function formatImages(settings: Settings): string[] {
     ["IMAGE", "PODS"],
     ...stackImages(settings).map(({ image, apps }) => [image, apps.join(", ")]),
   ]);
+}
+
+/** `podDefaults` affects the requests only if anti-affinity is required, so other stacks need no note. */
+function formatAssumptions({ settings, chosenPaths }: LoadedStackSettings): string[] {
+  if (!chosenPaths.includes("podDefaults") || settings.scheduling.antiAffinity !== "required") return [];
+  return [
+    `These requests are for a new stack, which gets podDefaults: ${LATEST_POD_DEFAULTS}. For a stack from before release 0.5.0, add --set podDefaults=1.`,
+    "",
+  ];
 }
 
 function formatResourceRequests(settings: Settings): string[] {

@@ -4,8 +4,15 @@ import { basename, join } from "node:path";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { parsePulumiJson } from "../../stacks/settings/files/engineValue.ts";
 import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
-import { type LoadedSettings, loadSettings, SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
-import { currentIsoDate, loadStackSettings, type StackSettingsSource } from "../stackSettings.ts";
+import { loadSettings, SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
+import {
+  addChosenSettings,
+  currentIsoDate,
+  type LoadedStackSettings,
+  loadStackSettings,
+  type SettingChooser,
+  type StackSettingsSource,
+} from "../stackSettings.ts";
 
 export interface SettingsFlags {
   readonly stack?: string;
@@ -22,18 +29,22 @@ export interface SettingsFlags {
 export function loadSettingsFromFlags(
   { stack, preset, env, set: pairs = [] }: SettingsFlags,
   dir = process.cwd(),
-): LoadedSettings {
+  choose?: SettingChooser,
+): LoadedStackSettings {
   const set = parseSetOverrides(pairs);
-  if (stack !== undefined) return loadSettingsByNameOrPath(stack, { dir, set, isNew: true });
+  if (stack !== undefined) return loadSettingsByNameOrPath(stack, { dir, set, choose, isNew: true });
   // The schema rejects unknown preset and environment names.
-  return loadSettings({ preset: preset ?? "none", environment: env ?? "dev" }, { today: currentIsoDate(), set });
+  const stackFile = { preset: preset ?? "none", environment: env ?? "dev" };
+  const { set: overrides, chosenPaths } = addChosenSettings(stackFile, set, choose);
+  // Spreading the result would compute its provenance, which few commands need.
+  return Object.assign(loadSettings(stackFile, { today: currentIsoDate(), set: overrides }), { chosenPaths });
 }
 
 /**
  * Loads the settings of a stack.
  * @param stack the stack's name, a qualified name such as `organization/project/dev`, or the path of a stack file
  */
-export function loadSettingsByNameOrPath(stack: string, source: StackSettingsSource = {}): LoadedSettings {
+export function loadSettingsByNameOrPath(stack: string, source: StackSettingsSource = {}): LoadedStackSettings {
   const name = basename(stack);
   const isFile = /\.ya?ml$/.test(name) && !existsSync(join(source.dir ?? PROJECT_ROOT, `Pulumi.${name}.yaml`));
   return isFile

@@ -126,7 +126,7 @@ export function selectNextStep(
   const found = statuses.find((status) => status.name === name);
   if (found === undefined) {
     const names = statuses.map((status) => status.name).join(", ");
-    throw new Error(`Found the change ${JSON.stringify(name)}, expected one that applies to this stack: ${names}.`);
+    throw new Error(`${JSON.stringify(name)} does not apply to this stack. Choose one of these: ${names}.`);
   }
   const step = back ? found.back : found.forward;
   const unapplied = found.isAhead && step !== undefined ? undefined : statuses.find(({ isAhead }) => isAhead);
@@ -134,10 +134,18 @@ export function selectNextStep(
     throw new Error(
       `${unapplied.name}: ${unapplied.now}. Apply it first: ${commandLine(stepCommandOf(unapplied.name).toSpliced(1, 0, stack).join(" "))}`,
     );
-  if (step === undefined)
-    throw new Error(`There is no step ${back ? "back" : "to take"} for ${name}. Its state is: ${found.now}.`);
-  return step;
+  if (step !== undefined) return step;
+  const problem = `There is no step ${back ? "back" : "to take"} for ${name}. Its state is: ${found.now}.`;
+  throw new Error(back && name === "upgrade" ? `${problem}\n${describeManualRollback(stack)}` : problem);
 }
+
+/** The state does not record the release that ran before a completed upgrade, so only the user can choose it. */
+const describeManualRollback = (stack: string): string =>
+  [
+    "--back undoes only an upgrade step whose deployment has not succeeded.",
+    `To return to an earlier release, set kafka.version in the stack file and run \`${commandLine(`up ${stack}`)}\`.`,
+    "On KRaft, this works only until you have raised the metadata version.",
+  ].join("\n");
 
 /** Formats changes as the lines that a user would write in the stack file. */
 export const formatSettingChanges = (changes: readonly SettingChange[]): string =>

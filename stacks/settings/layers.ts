@@ -18,6 +18,9 @@ import { parseSetFlagPath } from "./setPath.ts";
  */
 export type SettingOverrides = Readonly<Record<string, unknown>> | readonly (readonly [path: string, value: unknown])[];
 
+export const listSettingOverrides = (set: SettingOverrides): readonly (readonly [path: string, value: unknown])[] =>
+  Array.isArray(set) ? (set as readonly (readonly [string, unknown])[]) : Object.entries(set);
+
 const PRESET_NAMES = Object.keys(PRESETS_BY_NAME) as PresetName[];
 
 /** Whether a user wrote the layer for this stack. The other layers are built into the program. */
@@ -79,8 +82,7 @@ function withoutEmptySections(stackFile: JsonObject): JsonObject {
 
 /** Creates one layer per `--set`, so that a mapping is merged into earlier values, as in all other layers. */
 function setLayers(set: SettingOverrides, lowerTree: JsonObject): SettingsLayer[] {
-  const pairs = Array.isArray(set) ? (set as readonly (readonly [string, unknown])[]) : Object.entries(set);
-  return pairs.map(([path, value]) => ({
+  return listSettingOverrides(set).map(([path, value]) => ({
     name: "--set",
     tree: withValueAtPath({}, parseSetFlagPath(path, lowerTree), value),
   }));

@@ -88,6 +88,45 @@ describe("commands", function () {
     assert.deepEqual(rows.at(-1)?.slice(0, 2), ["total", String(pods)]);
   });
 
+  describe("check of a production stack", () => {
+    const check = async (...flags: string[]): Promise<string> =>
+      (
+        await runCommandInProcess("check", [
+          "--preset",
+          "none",
+          "--env",
+          "prod",
+          "--set",
+          "security.mode=scram-tls",
+          ...flags,
+        ])
+      ).stdout;
+    const NOTE = /^These requests are for a new stack, which gets podDefaults: 2\. .*--set podDefaults=1\.$/m;
+
+    it("reports the requests of a new stack, and states that assumption", async () => {
+      const stdout = await check();
+      assert.match(stdout, /^kafka-controller +3 +1\.53 /m);
+      assert.match(stdout, NOTE);
+      assert.match(stdout, /^total .*\n$(?!\n)/m);
+    });
+
+    it("assumes nothing if podDefaults is set", async () => {
+      const [older, latest] = [await check("--set", "podDefaults=1"), await check("--set", "podDefaults=2")];
+      assert.match(older, /^kafka-controller +3 +0\.78 /m);
+      assert.match(latest, /^kafka-controller +3 +1\.53 /m);
+      assert.doesNotMatch(older + latest, NOTE);
+    });
+
+    it("uses the podDefaults of the stack file", async () => {
+      const file = join(folder, "Pulumi.shop.yaml");
+      const keys = ["preset: none", "environment: prod", "security: { mode: scram-tls }", "podDefaults: 1"];
+      writeFileSync(file, `config:\n${keys.map((key) => `  kafka-platform:${key}\n`).join("")}`);
+      const { stdout } = await runCommandInProcess("check", [file]);
+      assert.match(stdout, /^kafka-controller +3 +0\.78 /m);
+      assert.doesNotMatch(stdout, NOTE);
+    });
+  });
+
   describe("preview --set", () => {
     const file = join(PROJECT_ROOT, "Pulumi.prod.yaml");
 

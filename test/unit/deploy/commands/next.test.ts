@@ -83,6 +83,24 @@ describe("the next step of a long change", () => {
     assert.match(readFileSync(file, "utf8"), /kafka: \{ version: 4\.3\.2, metadataVersion: 4\.2-IV1 \}\n$/);
   });
 
+  it("explains how to roll back an upgrade that was applied", () => {
+    const kafka = { version: "4.3.2", metadataVersion: "4.2-IV1" };
+    const { settings } = loadSettings({ ...input, kafka }, { today: "2027-01-01" });
+    writeFileSync(file, `${FILE}  kafka-platform:kafka: ${JSON.stringify(kafka)}\n`);
+    const all = readProcedureStatuses("test", formatAppliedSettings(settings), undefined, file);
+    assert.throws(
+      () => selectNextStep(all, { name: "upgrade", back: true, stack: "test" }),
+      /set kafka\.version in the stack file.* run `npx kafka-platform up test`/s,
+    );
+  });
+
+  it("upgrades a stack on an older release line whose file specifies no version", () => {
+    const { settings } = loadSettings({ ...input, kafka: { version: "4.2.2" } }, { today: "2027-01-01" });
+    const all = readProcedureStatuses("test", formatAppliedSettings(settings), undefined, file);
+    assert.match(selectNextStep(all, { name: "upgrade" }).does, /^restarts all nodes on Kafka /);
+    assert.doesNotThrow(() => selectNextStep(all, { name: "security" }));
+  });
+
   it("leaves the file as it was where nothing was touched", async () => {
     const refused = applyProcedureStep("test", step(), () => Promise.reject(new Error("Nothing was done.")), file);
     await assert.rejects(refused, /Nothing was done/);
@@ -109,7 +127,7 @@ describe("the next step of a long change", () => {
     const all = readProcedureStatuses("test", applied, "plaintext", file);
     assert.throws(
       () => selectNextStep(all, { name: "securty" }),
-      /"securty", expected one that applies to this stack: security, quorum, upgrade/,
+      /"securty" does not apply to this stack\. Choose one of these: security, quorum, upgrade/,
     );
     assert.throws(() => selectNextStep(all, { name: "security" }), /There is no step to take/);
     assert.throws(() => readProcedureStatuses("test", undefined, undefined, file), /has never been deployed/);
