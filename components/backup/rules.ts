@@ -67,7 +67,8 @@ export const BACKUP_RULES: readonly ComponentRule<BackupSettingsView>[] = [
     id: "backup-bucket-unreachable",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "`backup.endpoint` should be the S3 API of the bucket's server, because every backup fails otherwise.",
+    summary:
+      "`backup.endpoint` should be the address of the S3 API that serves the bucket. Otherwise every backup fails.",
     check: ({ backup }) => (backup.enabled ? findEndpointProblems("backup", backup) : []),
   },
   {

@@ -117,7 +117,7 @@ export const CERTIFICATE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Certificates must be valid for at least an hour, and must be renewed before they expire but not immediately after they are issued.",
+      "Certificates must be valid for at least an hour, and their renewal must be due before they expire, but not immediately after they are issued.",
     check: ({ certificates }) => [
       ...lifetimeFindings("certificates", certificates, "90d"),
       ...lifetimeFindings("certificates.clients", clientCertificateSettings(certificates), "365d"),
@@ -141,7 +141,7 @@ export const CERTIFICATE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The nodes' issuer should be a private CA, because a public CA signs neither localhost nor names below cluster.local, and the nodes would never get a certificate.",
+      "The issuer of the Kafka nodes' certificates should be a private CA, because a public CA does not issue certificates for `localhost` or for names under `cluster.local`.",
     check: (settings) => [...publicIssuerFindings(settings), ...publicInternalIssuerFindings(settings)],
   },
   {
@@ -149,7 +149,7 @@ export const CERTIFICATE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A CA rotation requires one of the stack's own CAs and a generation above 1, because generation 1 has no previous CA.",
+      "To rotate a CA, the CA must be one that the stack created, and its generation must be above 1, because generation 1 has no previous CA.",
     check: ({ certificates }) => [
       ...clusterAuthorityFindings(certificates),
       ...firstGenerationFindings("certificates.clients.authority", clientCertificateSettings(certificates).authority),

@@ -90,7 +90,7 @@ export const CLIENT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Recommended client properties should be known to the Java clients, which ignore unknown ones. Properties of other clients and of interceptors are allowed.",
+      "The client properties that the stack recommends should be spelt correctly, because Java clients ignore unknown properties. Properties of other clients and of interceptors are allowed.",
     check: (settings) => {
       return recommendedProperties(settings)
         .filter(({ client, key }) => !clientsSupportingKey(key).includes(client) && !LIBRDKAFKA_KEYS.includes(key))

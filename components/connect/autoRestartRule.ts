@@ -39,7 +39,8 @@ export const AUTO_RESTART_RULE = defineConnectorRule(
   "warning",
   {
     id: "connector-restart-unused",
-    summary: "A connector's `autoRestart` has no effect without `connect.autoRestart: true`, or inside its `config`.",
+    summary:
+      "A connector should set `autoRestart` only if `connect.autoRestart` is true, and never inside its `config`. Otherwise the setting has no effect.",
   },
   (name, connector, { connect }) => [
     ...findUnusedFlag(name, connector, connect.autoRestart),

@@ -89,7 +89,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     {
       id: "connector-without-topics",
       summary:
-        "A connector must list the topics that it reads or writes, so that it gets its ACLs and the topics are created first.",
+        "A connector should list the topics that it reads or writes, so that it gets the right ACLs and the topics are created first.",
     },
     (name, { class: className, topics = [], writes = [] }) =>
       topics.length > 0 || writes.length > 0
@@ -110,7 +110,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     {
       id: "schema-history-limited",
       summary:
-        "A database's schema history topic must keep all its records, because the connector cannot restart without them.",
+        "A database's schema history topic should keep all its records, because the connector cannot restart without them.",
     },
     (name, connector, stack) => {
       const topic = schemaHistoryTopic(name, connector, stack);
@@ -122,7 +122,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     {
       id: "connector-keys-as-text",
       summary:
-        "Debezium's record keys must not be written with StringConverter, because they would become Struct{id=1}, which no consumer can parse.",
+        "A Debezium connector should not write record keys with `StringConverter`, because the keys would look like `Struct{id=1}`, which no consumer can parse.",
     },
     (name, connector, stack) => {
       const { config = {} } = connector;
@@ -148,7 +148,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     {
       id: "sink-without-schemas",
       summary:
-        "A sink that writes tables needs records with schemas, so the sink and the sources of its topics must use a converter with schemas.",
+        "A sink that writes to tables, and the sources of its topics, should use a converter with schemas, because the sink needs a schema for each record.",
     },
     (name, connector, stack) => {
       if (!SINK_NEEDING_SCHEMAS.test(connector.class)) return [];
@@ -176,7 +176,8 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     "warning",
     {
       id: "sink-reads-otherwise",
-      summary: "A sink must use the same converter as the source that writes its topics.",
+      summary:
+        "A sink should use the same converter as the source that writes its topics. Otherwise it may be unable to read the records.",
     },
     (name, connector, stack) =>
       (["key", "value"] as const).flatMap((side) => {
@@ -211,7 +212,8 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     "warning",
     {
       id: "source-cannot-register",
-      summary: "If a source's converter registers schemas, the registry must allow applications to register them.",
+      summary:
+        "If a source's converter registers schemas, Schema Registry should allow applications to register schemas. Otherwise the source's registrations are rejected.",
     },
     (name, connector, stack) => {
       const { enabled, applicationsRegister, schemas } = stack.schemaRegistry;

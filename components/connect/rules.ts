@@ -20,7 +20,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     id: "connect-plugin-waits",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Each plugin should have an image or archives. Its connectors are not created until it does.",
+    summary: "Each plugin should have an image or archives, because its connectors are not created without them.",
     check: ({ connect, environment }, { own }) =>
       Object.entries(connect.plugins).flatMap(([name, plugin]) => {
         if (!connect.enabled || hasPluginSource(plugin)) return [];
@@ -68,7 +68,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
   ),
   defineConnectorRule(
     "error",
-    { id: "connector-plugin-unknown", summary: "A connector's plugin must be declared in connect.plugins." },
+    { id: "connector-plugin-unknown", summary: "A connector's plugin must be declared in `connect.plugins`." },
     (name, { plugin }, { connect }) =>
       plugin === undefined || Object.hasOwn(connect.plugins, plugin)
         ? []
@@ -86,7 +86,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     "error",
     {
       id: "connector-secret-unknown",
-      summary: "Every Secret that a connector's config refers to must be listed in the connector's secrets.",
+      summary: "Every Secret that a connector's config refers to must be listed in the connector's `secrets`.",
     },
     (name, { config = {}, secrets = {} }) =>
       Object.entries(config).flatMap(([key, value]) =>

@@ -46,7 +46,7 @@ export const CONNECT_WORKER_RULES: readonly ComponentRule<ConnectSettingsView>[]
       id: "connect-key-owned",
       severity: ALWAYS_ERROR,
       overridable: false,
-      summary: "connect.config must not contain worker properties that are derived from other settings.",
+      summary: "`connect.config` must not contain worker properties that the platform derives from other settings.",
     },
     (key) => {
       const why = reservedWorkerKeyReason(key);
@@ -86,7 +86,7 @@ export const CONNECT_WORKER_RULES: readonly ComponentRule<ConnectSettingsView>[]
       severity: ALWAYS_WARNING,
       overridable: true,
       summary:
-        "In connect.config, properties for the connectors' clients should begin with `producer.` or `consumer.`, because they are ignored otherwise.",
+        "In `connect.config`, properties for the connectors' clients should begin with `producer.` or `consumer.`. Otherwise the connectors ignore them.",
     },
     (key) => {
       const suggestion = suggestClientKey(key);

@@ -49,7 +49,7 @@ export const KSQLDB_RULES: readonly ComponentRule<KsqldbSettingsView>[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Topics that ksqlDB may read or write must be spelt as they are declared, because statements on the real topics are denied otherwise.",
+      "The topics that ksqlDB may read or write must be spelt as they are declared. With a misspelt name, ksqlDB gets no access to the real topic.",
     check: (stack) =>
       findUndeclaredTopics(stack).flatMap(({ key, topic, similar }) =>
         similar === undefined
@@ -68,7 +68,8 @@ export const KSQLDB_RULES: readonly ComponentRule<KsqldbSettingsView>[] = [
     id: "ksqldb-topic-undeclared",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Topics that ksqlDB may read or write should be declared, because other topics may not exist.",
+    summary:
+      "The topics that ksqlDB may read or write should be declared in the stack file, because an undeclared topic may not exist.",
     check: (stack) =>
       findUndeclaredTopics(stack).flatMap(({ key, topic, similar }) =>
         similar !== undefined

@@ -100,7 +100,8 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     id: "mirror-without-login",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A cluster with authentication must have a Secret with the credentials.",
+    summary:
+      "If a remote cluster requires authentication, you must specify a Secret with the credentials for that cluster.",
     check: ({ mirrorMaker }) =>
       Object.entries(mirrorMaker.clusters).flatMap(([alias, { protocol = "SASL_SSL", secret }]) =>
         !mirrorMaker.enabled || secret !== undefined || !protocol.startsWith("SASL_")
@@ -120,7 +121,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A cluster's alias must not appear before a dot in a topic's name, because MirrorMaker assumes that such a topic came from that cluster and skips it.",
+      "A topic's name must not contain a cluster's alias followed by a dot, because MirrorMaker assumes that such a topic came from that cluster, and skips it.",
     check: ({ mirrorMaker, topics }) =>
       Object.entries(mirrorMaker.clusters).flatMap(([alias, { names = "prefix" }]) => {
         if (!mirrorMaker.enabled || names === "same") return [];
@@ -199,7 +200,8 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     id: "mirror-topic-left-out",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A replicated topic should not have a name that MirrorMaker skips or rewrites.",
+    summary:
+      "A topic that you replicate should not have a name that MirrorMaker excludes or changes, for example the name of an internal topic.",
     check: (stack) => {
       const { mirrorMaker, kafka } = stack;
       if (!mirrorMaker.enabled) return [];
@@ -244,7 +246,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A size limit above Kafka's default of 1 MiB should be set on the topics, because a replicated topic gets the configs of its source topic but not those of the source brokers.",
+      "If you allow records above 1 MiB, you should set the limit on each replicated topic, because MirrorMaker copies the configs of topics but not those of brokers.",
     check: (stack) => {
       const path = `kafka.config["${MAX_MESSAGE_BYTES_KEYS.brokers}"]`;
       const limit = stack.kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers];
@@ -267,7 +269,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Additional properties must be known to MirrorMaker or its clients, and must not be derived from other settings.",
+      "Additional properties must be ones that MirrorMaker or its clients know, and that the platform does not derive from other settings.",
     check: ({ mirrorMaker }) => {
       const maps = [
         ["mirrorMaker.config", mirrorMaker.config] as const,

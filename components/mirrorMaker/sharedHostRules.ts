@@ -20,7 +20,7 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "MirrorMaker must connect to another cluster through that cluster's own hosts, because after a failover the shared host points to this stack.",
+      "MirrorMaker must connect to a remote cluster through that cluster's own hosts instead of `sharedHost`, because after a failover `sharedHost` points to this stack.",
     check: (stack) => {
       const shared = sharedFailoverHost(stack);
       if (!stack.mirrorMaker.enabled || shared === undefined) return [];
@@ -39,7 +39,7 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "The shared host must differ from the cluster's own hosts, because those must still point to this cluster after a failover.",
+      "`externalAccess.sharedHost` must differ from the bootstrap host and the brokers' hosts, because those hosts must still point to this cluster after a failover.",
     check: (stack) => {
       const [shared, access] = [sharedFailoverHost(stack), stack.externalAccess];
       const ownAccess = { ...access, bootstrapHost: access.bootstrapHost ?? null, sharedHost: null };
@@ -58,7 +58,8 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
     id: "mirror-port-unreachable",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "The listener for a standby's MirrorMaker must have its own port, on load balancers or a Gateway.",
+    summary:
+      "`externalAccess.mirrorPort` must differ from the port for clients, and the type of external access must be `loadBalancer` or `gateway`.",
     check: ({ externalAccess: access }) => {
       const { enabled, type, mirrorPort = null } = access;
       if (!enabled || mirrorPort === null) return [];

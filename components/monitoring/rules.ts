@@ -27,7 +27,7 @@ export const MONITORING_RULES: readonly ComponentRule<
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Alert receivers require Prometheus Operator. Without it, they must be defined in Alertmanager's own configuration.",
+      "To declare alert receivers in the stack file, you must use Prometheus Operator. Without the operator, define them in Alertmanager's own configuration.",
     check: ({ monitoring: { enabled, operator, notify } }) =>
       enabled && !operator && [notify.slack, notify.pagerduty, notify.email].some((receiver) => receiver !== null)
         ? [
@@ -65,7 +65,7 @@ export const MONITORING_RULES: readonly ComponentRule<
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "An email receiver must have `from` and `smarthost`. If Alertmanager's global configuration also lacks them, Prometheus Operator stops configuring Alertmanager for all its users.",
+      "An email receiver must have `from` and `smarthost`. If Alertmanager's global configuration also lacks them, Prometheus Operator stops updating Alertmanager for every team.",
     check: ({ monitoring: { enabled, operator, notify } }) =>
       enabled && operator && notify.email && !(notify.email.from && notify.email.smarthost)
         ? [
@@ -84,7 +84,7 @@ export const MONITORING_RULES: readonly ComponentRule<
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "The JMX exporter must have an image that contains its Java agent, because the jar is too large for a ConfigMap.",
+      "To use the JMX exporter, you must specify an image that contains its Java agent, because the jar is too large for a ConfigMap.",
     check: ({ monitoring: { enabled, nodes } }) =>
       enabled && nodes.exporter === "jmx" && nodes.jmx.image === null
         ? [

@@ -36,7 +36,7 @@ export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySetting
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A schema's subject should refer to a declared topic, because producers look up <topic>-value and <topic>-key.",
+      "A schema's subject should refer to a declared topic, because producers look up the subjects `<topic>-value` and `<topic>-key`.",
     check: ({ schemaRegistry: { enabled, schemas }, topics }) => {
       const names = topics.items.map(({ name }) => name);
       return Object.keys(schemas).flatMap((subject) => {

@@ -13,7 +13,7 @@ export interface RuleDefinition<View, Context> {
   readonly overridable: boolean;
   /** Whether an override must have an expiry date. The default is false. */
   readonly expires?: boolean;
-  /** One sentence that states what the rule requires and why. */
+  /** States what the rule requires and why. Use "must" for an error, and "should" for a rule that only warns. */
   readonly summary: string;
   check(stack: View, context: Context): readonly RuleFinding[];
 }

@@ -31,7 +31,7 @@ export const teamCatalogues = {
 export const teamRequests = {
   id: "team-requests",
   type: "KafkaTeamRequests",
-  title: "Requests of teams",
+  title: "Team requests",
   isEnabled: (stack) => selfServiceTeams(stack).length > 0,
   rules: SELF_SERVICE_RULES,
   // The server only makes outgoing connections, so it has no ports.

@@ -13,7 +13,7 @@ export const SELF_SERVICE_RULES: readonly ComponentRule<TeamRequestsSettingsView
     id: "team-requests-without-login",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "`teams.*.requests` requires a security mode with authentication.",
+    summary: "To let teams submit `requests`, the stack must have a security mode with authentication.",
     check: (stack) =>
       findSaslEndpoint(stack)?.used === true
         ? []
@@ -28,7 +28,8 @@ export const SELF_SERVICE_RULES: readonly ComponentRule<TeamRequestsSettingsView
     id: "team-in-two-places",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A team must declare its topics and users either in its namespaces or in a file, but not in both.",
+    summary:
+      "A team must declare its topics and users either with requests in its namespaces or in a team file, but not in both.",
     check: (stack) =>
       selfServiceTeams(stack)
         .filter(
@@ -46,7 +47,8 @@ export const SELF_SERVICE_RULES: readonly ComponentRule<TeamRequestsSettingsView
     id: "service-account-of-team",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "In the namespace of a team with `requests`, only that team may map ServiceAccounts to users.",
+    summary:
+      "A user in the stack file must not have a ServiceAccount from the namespace of a team with `requests`. That team must request the user itself.",
     check: (stack) => {
       const teamByNamespace = new Map(
         selfServiceTeams(stack).flatMap((team) => team.namespaces.map((namespace) => [namespace, team] as const)),

@@ -128,7 +128,8 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     id: "tiered-key-owned",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "`kafka.config` may tune the plugin of `tieredStorage`, but must not select the plugin or its store.",
+    summary:
+      "`kafka.config` must not select the tiered storage plugin or its store, because `tieredStorage` does that. You can still tune the plugin there.",
     check: (settings, { parsed }) =>
       Object.keys(managedTieredProperties(settings))
         .filter((key) => Object.hasOwn(parsed.kafka.config, key))
@@ -143,7 +144,7 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     id: "tiered-release",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: `Tiered storage requires Kafka ${MIN_KAFKA_VERSION} or later, because earlier releases may delete remote records too early (KAFKA-20732).`,
+    summary: `To use tiered storage, you must run Kafka ${MIN_KAFKA_VERSION} or later, because earlier releases may delete remote records too early (KAFKA-20732).`,
     check: withStore(({ kafka: { version } }) =>
       when(
         findKafkaVersionInfo(version) !== undefined &&
@@ -194,7 +195,7 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The plugin's archives should be `core` and the store's backend, both of one release, because brokers cannot start without their classes.",
+      "The plugin's archives should include `core` and the backend for your store, both from the same release, because brokers cannot start without those classes.",
     check: withStore(({ tieredStorage }) => findArchiveProblems(tieredStorage)),
   },
   {
@@ -210,7 +211,7 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "`tieredStorage.region` must be an AWS region unless `tieredStorage.endpoint` is set, because brokers copy nothing otherwise.",
+      "`tieredStorage.region` must be an AWS region unless `tieredStorage.endpoint` is set. Otherwise brokers cannot copy any segments.",
     check: (settings) =>
       settings.tieredStorage.bucket === null ? [] : findUnknownRegion("tieredStorage", tieredBucketLocation(settings)),
   },
@@ -219,7 +220,7 @@ export const TIERED_PLUGIN_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The bucket of `tieredStorage` should have an S3 endpoint and credentials for it. Otherwise brokers copy nothing and delete nothing, and their volumes fill up.",
+      "The tiered storage bucket should have an S3 endpoint and matching credentials. Otherwise brokers can neither copy nor delete segments, and their volumes fill up.",
     check: (settings) => {
       if (settings.tieredStorage.bucket === null) return [];
       const endpointProblems = findEndpointProblems("tieredStorage", tieredBucketLocation(settings));

@@ -57,7 +57,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Recommended producer properties must be consistent with idempotence, which requires acks=all and retries.",
+      "The producer properties that the stack recommends to clients must be compatible with idempotence, which requires `acks=all` and retries.",
     check: ({ clients: { producer } }) =>
       producer["enable.idempotence"] === "false"
         ? []
@@ -109,7 +109,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Topic names must differ by more than . and _, because they would share metric names and Kafka rejects the second topic.",
+      "Topic names must differ by more than `.` and `_`, because Kafka rejects topics whose metric names collide.",
     check: (settings) =>
       findNameCollisions(settings).map((group) => ({
         path: formatSettingPath(["topics", "items", group[1]?.name ?? ""]),
@@ -123,7 +123,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "The log cleaner must stay enabled, because otherwise compacted topics such as __consumer_offsets grow until the disk is full.",
+      "The log cleaner must stay enabled. Otherwise compacted topics such as `__consumer_offsets` grow until the disk is full.",
     check: (settings) => {
       const value = settings.kafka.config[LOG_CLEANER_KEY];
       if (value?.trim().toLowerCase() !== "false") return [];
@@ -141,7 +141,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     id: "compact-with-retention",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A topic with cleanup.policy=compact should not set a retention, because Kafka ignores it.",
+    summary: "A topic with `cleanup.policy=compact` should not set a retention, because Kafka ignores it.",
     check: (_, { parsed }) =>
       Object.entries(parsed.topics.items)
         .filter(([, topic]) => topic.cleanupPolicy === "compact")
@@ -158,7 +158,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A topic with a longer retention than the default should also set retentionBytes, because the brokers' size limit may delete its records earlier.",
+      "A topic with a longer retention than the default should also set `retentionBytes`, because the brokers' default size limit may delete its records earlier.",
     check: (settings, { parsed }) =>
       listNonAbsentTopics(settings)
         .filter(({ name, config }) => {
@@ -183,7 +183,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A topic with cleanup.policy=delete should have a time or size limit, because it fills the disk otherwise.",
+      "A topic with `cleanup.policy=delete` should have a time or size limit. Otherwise it grows until the disk is full.",
     check: (settings) =>
       listNonAbsentTopics(settings)
         .filter(({ config }) => config["cleanup.policy"]?.includes("delete") && config["retention.ms"] === "-1")

@@ -27,7 +27,7 @@ export const UI_RULES: readonly ComponentRule<UiSettingsView>[] = [
     id: "ui-oidc-elsewhere",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "`ui.oidc` requires the product kafbat, and cannot be combined with `ui.login`.",
+    summary: "To use `ui.oidc`, the UI's product must be `kafbat`, and `ui.login` must not be set.",
     check: ({ ui: { enabled, product, login, oidc } }) => {
       if (!enabled || !oidc || (product === "kafbat" && login === null)) return [];
       const [found, remedy] =

@@ -109,7 +109,7 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Related values in kafka.config and in a topic's config must be consistent, because Kafka rejects them otherwise.",
+      "Related properties in `kafka.config` or in a topic's config must not contradict each other, because Kafka rejects such a combination.",
     check: (settings) => [
       ...brokerConflicts(settings)
         .filter(({ wrong }) => wrong)

@@ -37,7 +37,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     id: "dynamic-quorum-release",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A dynamic quorum requires KRaft and Kafka 4.1 or newer.",
+    summary: "To use a dynamic quorum, the stack must run Kafka 4.1 or newer in KRaft mode.",
     check: (settings) => {
       const { coordination, kafka } = settings;
       const facts = findKafkaVersionInfo(kafka.version);
@@ -58,7 +58,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     id: "empty-voter-unknown",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "coordination.emptyVoters must list only pods that are voters.",
+    summary: "`coordination.emptyVoters` must list only pods that are voters in the metadata quorum.",
     check: (settings) => {
       const pods = voterPodNames(settings);
       return settings.coordination.emptyVoters
@@ -76,7 +76,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "coordination.emptyVoters should be removed after the recovery, because a majority of empty voters could elect an empty metadata log.",
+      "You should remove `coordination.emptyVoters` after the recovery, because a majority of voters with empty volumes could elect a leader that has no metadata.",
     check: ({ coordination: { emptyVoters } }) =>
       emptyVoters.length === 0
         ? []
@@ -94,7 +94,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Only a minority of voters may start with empty volumes, because a majority could elect an empty metadata log and lose every topic.",
+      "`coordination.emptyVoters` must list only a minority of the voters, because a majority with empty volumes could elect a leader that has no metadata, and every topic would be lost.",
     check: (settings) => {
       const { emptyVoters } = settings.coordination;
       if (isDynamicQuorum(settings)) return dynamicQuorumFindings(voterPodNames(settings), emptyVoters);
@@ -123,7 +123,8 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     id: "phase-without-zookeeper",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "coordination.phase must only be set on ZooKeeper, because a stack on KRaft has nothing to migrate.",
+    summary:
+      "`coordination.phase` must not be set unless the stack uses ZooKeeper, because a stack on KRaft has nothing to migrate.",
     check: ({ coordination: { mode, phase } }) =>
       mode === "zookeeper" || phase === "kraft"
         ? []

@@ -87,7 +87,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A log volume should have room for all rotated log files of a node, because a full volume loses log lines, including those of the audit log.",
+      "A log volume should have room for all rotated log files of a Kafka node, because log lines are lost when the volume is full, including those of the audit log.",
     check: (settings) => {
       const needed = maxLogFileBytes(usesSasl(settings));
       // ZooKeeper is excluded, because it uses this volume for its transaction log.
@@ -112,7 +112,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The records that the expected load produces during each topic's retention should fit into 80 % of the data volumes, including replicas.",
+      "At the expected load, the records that all topics retain, including their replicas, should fit into 80% of the data volumes.",
     check: (settings) => {
       const { load } = settings.kafka;
       if (!load) return [];
@@ -139,7 +139,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The size limits of all topics together should fit into 80 % of the data volumes, because otherwise they cannot prevent a full disk.",
+      "The size limits of all topics should add up to at most 80% of the data volumes. Otherwise the limits cannot prevent a full disk.",
     check: (settings) => {
       const { retentionBytes } = settings.kafka;
       const [smallest] = poolsBySection(settings, "storage.data").sort(
@@ -173,7 +173,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The data volumes should have room for Kafka's internal topics. __consumer_offsets alone fills one segment per partition before it is compacted.",
+      "The data volumes should have room for Kafka's internal topics. For example, `__consumer_offsets` fills one segment per partition before it is compacted.",
     check: (settings) => {
       const { config, replicationFactor } = settings.kafka;
       const partitions = Number(config["offsets.topic.num.partitions"] ?? 50);

@@ -59,7 +59,7 @@ export const LISTENER_RULES: readonly SettingsRule[] = [
     id: "alongside-same-mode",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "The listeners in security.alongside must use a different security mode than the current listeners.",
+    summary: "The listeners in `security.alongside` must use a different security mode than the current listeners.",
     check: ({ security: { mode, alongside } }) =>
       alongside?.mode === mode
         ? [
@@ -77,7 +77,7 @@ export const LISTENER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "External clients have only one listener, so a change of security mode disconnects them until they switch to the new mode.",
+      "A stack must not have external or additional listeners while its security mode changes, because their clients would be disconnected until they switch to the new mode.",
     check: ({ security: { alongside }, externalAccess, listeners }) => {
       if (alongside === null) return [];
       const finding = (setting: string) => ({

@@ -55,7 +55,8 @@ export const POOL_ZONE_RULES: readonly SettingsRule[] = [
     id: "pool-zone",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "A pool's zone requires rack awareness, and the pool's node selector must not select another zone.",
+    summary:
+      "If a pool has a zone, rack awareness must be enabled, and the pool's node selector must not select a different zone.",
     check: zoneFindings,
   },
   {
@@ -63,7 +64,7 @@ export const POOL_ZONE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "If all pools have a zone, there should be a zone for each replica, up to three. Otherwise losing one zone takes down several replicas of a partition.",
+      "If every pool has a zone, the pools should cover as many zones as a partition has replicas, up to three. Otherwise the loss of one zone takes down several replicas.",
     check: (settings) => {
       const zones = listZoneCapacities(settings).map(({ zone }) => zone);
       const { replicationFactor } = settings.kafka;

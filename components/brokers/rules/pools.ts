@@ -132,7 +132,7 @@ export const POOL_LAYOUT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Pools require KRaft with dedicated controllers, so that a pool can be removed without changing the quorum.",
+      "To use pools, the stack must run KRaft with dedicated controllers, so that a pool can be removed without changing the quorum.",
     check: controllerFindings,
   },
 ];
@@ -142,7 +142,7 @@ export const POOL_UNSUPPORTED_RULE: SettingsRule = {
   severity: ALWAYS_ERROR,
   overridable: false,
   summary:
-    "A stack with pools must not list the addresses of its brokers' load balancers, and cannot be deployed with `render`.",
+    "A stack with pools must not list fixed addresses for its brokers' load balancers, and must not be deployed with `render`. Pools support neither feature.",
   check: (settings) =>
     listExternalListeners(settings)
       .filter(({ addresses }) => hasPools(settings) && addresses.brokers.length > 0)

@@ -35,7 +35,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "A quorum must have an odd number of voters, because an even number tolerates no more failures than one voter fewer.",
+      "A quorum must have an odd number of voters, because an even number adds no fault tolerance. For example, three and four voters both tolerate one failure.",
     check: (settings) =>
       quorums(settings).flatMap(({ path, count }) => {
         if (count % 2 === 1) return [];
@@ -64,7 +64,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary:
-      "In production, the metadata must have at least three voters, because losing a single voter would stop the cluster.",
+      "In production, there must be at least three controllers or ZooKeeper servers, because with fewer, the loss of one would stop the cluster.",
     check: (settings) =>
       quorums(settings)
         // Skip combined nodes, because another rule already requires three brokers.

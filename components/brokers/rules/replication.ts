@@ -96,7 +96,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "minInSyncReplicas must be below the replication factor, unless both are 1. Otherwise one unavailable broker blocks every acks=all producer, even during a rolling restart.",
+      "`minInSyncReplicas` must be below the replication factor, unless both are 1. Otherwise one unavailable broker blocks every producer with `acks=all`, even during a rolling restart.",
     check: (settings) => {
       const { replicationFactor, minInSyncReplicas } = settings.kafka;
       const inherited = { path: SETTING_PATHS.minInSyncReplicas, replicationFactor, minInSyncReplicas };
@@ -138,7 +138,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary:
-      "In production, `min.insync.replicas` should be at least 2, because a record that is on only one broker is lost with that broker.",
+      "In production, `min.insync.replicas` should be at least 2. Otherwise an acknowledged record may exist on only one broker, and is lost if that broker fails.",
     check: (settings) => {
       const { replicationFactor, minInSyncReplicas } = settings.kafka;
       const overriding = listNonAbsentTopics(settings).filter((topic) => topic.minInSyncReplicas !== minInSyncReplicas);
@@ -155,7 +155,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary:
-      "In production, a critical topic must have three replicas and min.insync.replicas=2, because exactly-once processing depends on them.",
+      "In production, a critical topic must have at least three replicas and a `min.insync.replicas` of at least 2, because exactly-once processing depends on that durability.",
     check: (settings) =>
       listNonAbsentTopics(settings)
         .filter((topic) => topic.critical && (topic.replicationFactor < 3 || topic.minInSyncReplicas < 2))

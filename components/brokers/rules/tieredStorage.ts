@@ -78,7 +78,7 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Tiered storage requires a plugin on the brokers, and a tiered topic requires such brokers and must not be compacted. Kafka rejects anything else.",
+      "To use tiered storage, the brokers must have a remote storage plugin, and tiered topics must not be compacted. Kafka rejects any other configuration.",
     check: (settings, { parsed }) => {
       const { config } = settings.kafka;
       const [brokers, plugin] = [brokerPath(TIERED_STORAGE_KEYS.system), brokerPath(TIERED_STORAGE_KEYS.plugin)];

@@ -14,7 +14,7 @@ export const ZONE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Zones must only be listed if rack awareness is enabled. Without it, brokers have no zone, and the replicas of a partition may share a zone.",
+      "If you list zones, you must also enable rack awareness. Otherwise brokers have no zone, and all replicas of a partition may end up in one zone.",
     check: ({ rackAwareness: { enabled, zones } }) =>
       enabled || zones.length === 0
         ? []
@@ -32,7 +32,7 @@ export const ZONE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "With more than three pods in a set, the zone spread should be preferred rather than required, because each pod must be able to return to the zone of its volume.",
+      "If a StatefulSet has more than three pods, `scheduling.zoneSpread` should be `preferred`, because `required` can keep a restarted pod from returning to the zone of its volume.",
     check: (settings) => {
       const large = listStatefulNodeSets(settings).find(
         ({ replicas, pool }) => replicas > USUAL_ZONES && pool?.zone === undefined,
@@ -53,7 +53,8 @@ export const ZONE_RULES: readonly SettingsRule[] = [
     id: "zones-all-alike",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "The listed zones should differ, because replicas are not spread if all brokers have the same zone.",
+    summary:
+      "The list of zones should contain different zones, because replicas cannot be spread if all brokers are in the same zone.",
     check: (settings) => {
       const { enabled, zones } = settings.rackAwareness;
       const brokers = listBrokers(settings);

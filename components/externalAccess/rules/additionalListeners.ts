@@ -121,7 +121,7 @@ export const ADDITIONAL_LISTENER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "An additional listener requires the security mode scram-tls, because it always authenticates and encrypts.",
+      "To use an additional listener, the security mode must be `scram-tls`, because such a listener always authenticates clients and encrypts traffic.",
     check: (settings) => {
       const { mode } = settings.security;
       if (mode === "scram-tls") return [];
@@ -137,7 +137,7 @@ export const ADDITIONAL_LISTENER_RULES: readonly SettingsRule[] = [
     id: "additional-listener-old-kafka",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "An additional listener requires Kafka 4.0 or later, and a cluster without ZooKeeper.",
+    summary: "To use an additional listener, the stack must run Kafka 4.0 or later, without ZooKeeper.",
     check: unsupportedClusterFindings,
   },
   {

@@ -188,7 +188,8 @@ export const EXTERNAL_ANNOTATION_RULES: readonly SettingsRule[] = [
     id: "external-annotation-placeholder",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Annotations should use only the placeholders {id} and {host}, because no others are replaced.",
+    summary:
+      "Annotations should use only the placeholders `{id}` and `{host}`, because no other placeholders are replaced.",
     check: forEachExternalListener(placeholderFindings),
   },
   {
@@ -204,7 +205,8 @@ export const EXTERNAL_ANNOTATION_RULES: readonly SettingsRule[] = [
     id: "external-aws-name-invalid",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "The name of a load balancer should be valid on AWS, because the load balancer is otherwise not created.",
+    summary:
+      "A load balancer's name should follow the naming rules of AWS. Otherwise AWS does not create the load balancer.",
     check: forEachExternalListener(awsNameFindings),
   },
   {
@@ -220,7 +222,7 @@ export const EXTERNAL_ANNOTATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "If brokers have individual annotations, every broker should have an entry, so that a new broker is not forgotten.",
+      "If you give annotations to individual brokers, every broker should have an entry, so that you do not forget a newly added broker.",
     check: forEachExternalListener(missingEntryFindings),
   },
   {
@@ -229,14 +231,15 @@ export const EXTERNAL_ANNOTATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The annotations of individual brokers should not have more entries than there are brokers, because the extra entries have no effect.",
+      "The list of annotations for individual brokers should not have more entries than there are brokers, because the extra entries have no effect.",
     check: forEachExternalListener(extraEntryFindings),
   },
   {
     id: "external-dns-annotation-old",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Annotations for external-dns should use the prefix that it reads since version 0.22.",
+    summary:
+      "Annotations for external-dns should also have a key without `alpha` in its prefix, because external-dns 0.22 and later ignore the old prefix by default.",
     check: forEachExternalListener((listener) =>
       listExternalAnnotations(listener).flatMap(({ path, annotations }) =>
         Object.keys(annotations).flatMap((key) => {

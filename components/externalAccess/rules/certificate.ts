@@ -49,7 +49,7 @@ export const EXTERNAL_CERTIFICATE_RULES: readonly SettingsRule[] = [
     id: "outside-certificate-without-tls",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "An external certificate requires the security mode scram-tls, because no other mode uses TLS.",
+    summary: "To use an external certificate, the security mode must be `scram-tls`, because no other mode uses TLS.",
     // The rule `additional-listener-without-tls` covers the other listeners.
     check: whenEnabled(({ externalAccess, security }) =>
       !externalAccess.certificate || security.mode === "scram-tls"
@@ -75,7 +75,8 @@ export const EXTERNAL_CERTIFICATE_RULES: readonly SettingsRule[] = [
     id: "outside-certificate-hosts",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "An external certificate must be for DNS names, and a wildcard must cover every broker.",
+    summary:
+      "If a listener gets its certificate from an issuer, its hosts must be DNS names. A wildcard certificate must cover the host of every broker.",
     check: forEachExternalListener((listener, settings) => {
       // An existing Secret may cover any host. Each broker checks that it covers its own.
       if (listener.certificate?.issuer === undefined) return [];

@@ -43,7 +43,7 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     id: "gateway-missing",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "With type gateway, you must specify the Gateway that the routes attach to.",
+    summary: "With the type `gateway`, you must specify the Gateway that the routes attach to.",
     check: withGateway(({ externalAccess: { gateway } }) =>
       gateway === null
         ? [
@@ -62,7 +62,7 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A gateway requires the security mode scram-tls, because it selects the broker by the host name in the TLS handshake.",
+      "To use a gateway, the security mode must be `scram-tls`, because the gateway selects a broker by the host name in the TLS handshake.",
     check: withGateway(({ security: { mode } }) =>
       mode === "scram-tls"
         ? []
@@ -80,7 +80,8 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     id: "gateway-host-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Behind a gateway, each broker and the bootstrap address must have their own DNS name.",
+    summary:
+      "Behind a gateway, each broker and the bootstrap address must have a different DNS name, because the gateway routes connections by host name.",
     check: withGateway(hostProblems),
   },
   {
@@ -88,7 +89,7 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A gateway cannot be combined with node ports, because it has one port for all brokers, while each broker advertises a different node port.",
+      "A gateway must not be combined with node ports, because the gateway has one port for all brokers, while each broker advertises a different node port.",
     check: withGateway(({ externalAccess: { type } }) =>
       type === "nodePort"
         ? [
@@ -107,7 +108,7 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Source ranges cannot restrict clients that connect through a gateway, because brokers see only the gateway's address.",
+      "You must not rely on source ranges to restrict clients that connect through a gateway, because brokers see only the gateway's address.",
     check: withGateway(({ externalAccess: { sourceRanges, type } }) =>
       sourceRanges.length === 0
         ? []
@@ -125,7 +126,8 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     id: "gateway-kept-out",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "If network policies admit only the source ranges, they must also admit the gateway's pods.",
+    summary:
+      "If the network policies allow only the source ranges, you must set `gateway.podNamespace`, so that the gateway's pods can also reach the brokers.",
     check: withGateway(({ externalAccess: { type, gateway, sourceRanges, trafficPolicy }, security }) => {
       const limited = security.networkPolicies && trafficPolicy === "Local" && sourceRanges.length > 0;
       return limited && type === "loadBalancer" && gateway?.podNamespace === undefined

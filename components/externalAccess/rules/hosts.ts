@@ -149,7 +149,7 @@ export const EXTERNAL_HOST_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Each broker must have an external host to advertise, because a load balancer's address is only known after the broker has started.",
+      "You must specify the external host that each broker advertises, because the address of its load balancer is not known until after the broker has started.",
     check: forEachExternalListener(missingHostFindings),
   },
   {
@@ -157,7 +157,7 @@ export const EXTERNAL_HOST_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Behind load balancers or a gateway, the host template must contain {id}, because all brokers advertise the same port.",
+      "Behind load balancers or a gateway, `hostTemplate` must contain `{id}`. All brokers advertise the same port, so each broker needs a different host.",
     check: forEachExternalListener(sharedHostFindings),
   },
   {
@@ -191,7 +191,7 @@ export const EXTERNAL_HOST_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "The addresses of load balancers must be plain IP addresses, because they are requested and advertised as they are written.",
+      "The addresses of load balancers must be plain IP addresses, because the platform requests and advertises them exactly as you write them.",
     check: forEachExternalListener(invalidAddressFindings),
   },
 ];

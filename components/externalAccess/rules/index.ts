@@ -101,14 +101,15 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Node ports must be set explicitly, because brokers advertise them, and must be in Kubernetes' node port range.",
+      "You must specify the node ports, because brokers have to advertise them. They must be within the node port range of Kubernetes.",
     check: whenEnabled(nodePortProblems),
   },
   {
     id: "external-addresses",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Load balancer addresses must be set for all brokers or for none.",
+    summary:
+      "If you list addresses for the brokers' load balancers, you must list exactly one different address for each broker.",
     check: forEachExternalListener((listener, settings) => {
       // The rule `pool-unsupported` reports the addresses of brokers in a stack with pools.
       if (hasPools(settings)) return [];
@@ -133,7 +134,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Load balancers on AWS should get fixed addresses from an annotation, because they reject or ignore a requested address.",
+      "On AWS, you should request fixed addresses with an annotation, because AWS load balancers reject or ignore the `addresses` setting.",
     check: forEachExternalListener((listener) => {
       const { type, addresses } = listener;
       const keys = listExternalAnnotations(listener).flatMap(({ annotations }) => Object.keys(annotations));
@@ -156,7 +157,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Source ranges must be CIDR blocks, and must be enforced by load balancers or by network policies that see the client's address.",
+      "Source ranges must be CIDR blocks, and something must enforce them: either load balancers, or network policies that can see the client's address.",
     check: forEachExternalListener((listener, { security: { networkPolicies } }) => {
       const { sourceRanges, type, trafficPolicy } = listener;
       // The rule gateway-hides-clients covers the case of a gateway.
@@ -178,7 +179,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "With trafficPolicy Local, a node port works only on the broker's own Kubernetes node, so a load balancer should check which node that is.",
+      "With node ports, `trafficPolicy` should be `Cluster`. With `Local`, a broker is reachable only through its own Kubernetes node, so you would need a load balancer that finds that node.",
     check: whenEnabled(({ externalAccess: { type, trafficPolicy, sourceRanges } }) =>
       type === "nodePort" && trafficPolicy === "Local"
         ? [

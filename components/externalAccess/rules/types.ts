@@ -110,7 +110,8 @@ export const EXTERNAL_TYPE_RULES: readonly SettingsRule[] = [
     id: "external-setting-unused",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A stack should not have settings for another type of external access, because they have no effect.",
+    summary:
+      "`externalAccess` should not have settings that only another type of access uses, because they have no effect.",
     check: (settings, context) =>
       settings.externalAccess.enabled
         ? [...unusedKeyFindings(settings, context), ...unusedAnnotationFindings(settings)]
@@ -121,7 +122,7 @@ export const EXTERNAL_TYPE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A stack with a gateway should specify its type of external access, because the default type also creates a load balancer for each broker.",
+      "If you specify a gateway, you should also set `externalAccess.type`, because the default type creates a load balancer for each broker in addition to the routes.",
     check: ({ externalAccess: { enabled, gateway, type }, kafka }, { own, running }) => {
       if (!enabled || gateway === null || type !== "loadBalancer" || own(["externalAccess", "type"]) !== undefined)
         return [];
@@ -146,7 +147,7 @@ export const EXTERNAL_TYPE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "With type gateway, you should specify the gateway's port, because a listener on any port accepts the routes, but clients connect to the advertised port.",
+      "With the type `gateway`, you should set `advertisedPort` to the port on which your gateway listens, because clients connect to the port that brokers advertise.",
     check: ({ externalAccess: { enabled, type, advertisedPort, port } }, { own }) =>
       enabled && type === "gateway" && advertisedPort === null && own(["externalAccess", "port"]) === undefined
         ? [

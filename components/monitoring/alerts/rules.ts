@@ -34,7 +34,7 @@ export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] =
     ...WARNING,
     id: "alert-threshold-fraction",
     summary:
-      "Thresholds in percent must be above 1, because an alert with a fraction as its threshold would fire always or never.",
+      "A threshold in percent should be above 1, for example 85 instead of 0.85. With a fraction, the alert would fire either always or never.",
     check: (stack) =>
       overriddenAlerts(stack).flatMap(({ name, alert: { unit, below }, own: { threshold = 0 } }): RuleFinding[] => {
         if (!unit.startsWith("percent") || threshold <= 0 || threshold > 1) return [];
@@ -52,7 +52,7 @@ export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] =
   {
     ...WARNING,
     id: "alert-steps-reversed",
-    summary: "A warning alert must have a lower threshold than its critical counterpart, so that it fires first.",
+    summary: "A warning alert should have a lower threshold than its critical counterpart, so that it fires first.",
     check: (stack) => {
       const all = new Map<string, MonitoringAlert>(stack.monitoring.enabled ? listEnabledAlerts(stack) : []);
       return ESCALATION_PAIRS.flatMap(([first, second]) => {
@@ -80,7 +80,8 @@ export const ALERT_OVERRIDE_RULES: readonly ComponentRule<AlertSettingsView>[] =
   {
     ...WARNING,
     id: "alert-under-scrapes",
-    summary: "An alert's `for` must be at least two scrape intervals. A shorter value is raised to that minimum.",
+    summary:
+      "An alert's `for` should be at least two scrape intervals, because the platform raises a shorter value to that minimum.",
     check: (stack) => {
       const least = MIN_SCRAPES_BEFORE_ALERT * stack.monitoring.interval;
       return overriddenAlerts(stack).flatMap(({ name, own: { for: lasts = least } }) =>

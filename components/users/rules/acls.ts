@@ -87,7 +87,7 @@ export const USER_ACL_RULES: readonly SettingsRule[] = [
     id: "acl-impossible",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "ACLs must have a form that Kafka accepts.",
+    summary: "An ACL must have a combination of resource, name, operations and host that Kafka accepts.",
     check: (settings) =>
       listNonAbsentUsers(settings).flatMap((user) => invalidAclFindings(user, settings.kafka.version)),
   },

@@ -75,7 +75,7 @@ export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The issuer, keys, audience and claim should match the OpenID Connect issuer, because otherwise the brokers or the web UI reject every token.",
+      "The issuer URL, keys, audience and claim should match those of your OpenID Connect provider. Otherwise the brokers or the web UI reject every token.",
     check: (settings) => [
       ...externalIssuerFindings(settings),
       ...(settings.ui.enabled && settings.ui.oidc ? issuerUrlFindings("ui.oidc.issuer", settings.ui.oidc.issuer) : []),
@@ -102,7 +102,7 @@ export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A user's ServiceAccounts should be in client namespaces, because pods get no ACLs if the namespace is misspelt.",
+      "A user's ServiceAccounts should be in client namespaces. Any other namespace may be a typo, which would leave the pods without ACLs.",
     check: (settings) => {
       const known = Object.keys(settings.clients.namespaces);
       return listNonAbsentUsers(settings).flatMap(({ name, user: { serviceAccounts = [] } }) =>

@@ -63,7 +63,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Token authentication requires Kafka 4.1 or newer, because older brokers do not notice when an issuer's keys change.",
+      "To use token authentication, you must run Kafka 4.1 or newer, because older brokers do not notice when an issuer's keys change.",
     check: (settings) =>
       usesTokens(settings) && ["3.9", "4.0"].includes(findKafkaVersionInfo(settings.kafka.version)?.line ?? "")
         ? [
@@ -81,7 +81,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Tokens require a security mode with authentication, because brokers in plaintext mode do not ask for them.",
+      "To use tokens, the stack must have a security mode with authentication, because brokers in plaintext mode do not ask for tokens.",
     check: (settings) =>
       usesTokens(settings) && findSaslEndpoint(settings) === undefined
         ? [
@@ -116,7 +116,8 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     id: "external-tokens-without-access",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Tokens from an external issuer require externalAccess, because only the external listener accepts them.",
+    summary:
+      "To use tokens from an external issuer, you must enable `externalAccess`, because only the external listener accepts those tokens.",
     check: ({ security: { tokens }, externalAccess }) =>
       tokens?.external && !externalAccess.enabled
         ? [
@@ -134,7 +135,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "The audience of Kafka's tokens must not be accepted by any other service, because brokers could use the tokens there.",
+      "Kafka's tokens must have an audience that no other service accepts. Otherwise a broker could use a client's token to log in to that service.",
     check: ({ security: { tokens } }) =>
       RESERVED_AUDIENCES.test(tokens?.client?.audience ?? "")
         ? [
@@ -151,7 +152,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     id: "accounts-without-tokens",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A user may only have ServiceAccounts or subjects if the brokers accept their tokens.",
+    summary: "If a user has ServiceAccounts or subjects, the brokers must be configured to accept their tokens.",
     check: (settings) =>
       TOKEN_CLIENT_KINDS.flatMap(({ key, of, set }) => {
         const [first] = tokenAccounts(settings, { key });
@@ -172,7 +173,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A ServiceAccount or subject must belong to only one user, because brokers see its name and not the user's.",
+      "A ServiceAccount or subject must belong to only one user, because brokers identify a client by its token and could not tell the users apart.",
     check: (settings) =>
       TOKEN_CLIENT_KINDS.flatMap(({ key }) =>
         findDuplicateGroups(tokenAccounts(settings, { key }), ({ account }) => account).map((group) => ({
@@ -188,7 +189,7 @@ export const TOKEN_AUTH_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A user's ServiceAccount should be dedicated to its application, because every pod that specifies none runs as the account default.",
+      "A user should not use the ServiceAccount `default`, because every pod without its own ServiceAccount could then log in as that user.",
     check: (settings) =>
       tokenAccounts(settings)
         .filter(({ account }) => account.endsWith("/default"))

@@ -114,7 +114,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A rotation of the platform's passwords requires a generation above 1, because generation 1 has no previous passwords.",
+      "To rotate the platform's passwords, you must set a generation above 1, because generation 1 has no previous passwords.",
     check: ({ security: { platformPasswords } }) =>
       platformPasswords.generation > 1 || platformPasswords.rotation === "done"
         ? []
@@ -132,7 +132,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "User names, and client ids with quotas, must be valid in the names of Secrets and files, and must not be reserved by the platform.",
+      "A user name, or a client id that has a quota, must be usable in the name of a Secret or file, and must not be reserved by the platform.",
     check: (settings) =>
       listUsers(settings).flatMap(({ name, user: { quotas } }) => {
         const problem = (at: string, found: string, expected: string | undefined) =>
@@ -167,7 +167,8 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "users-without-login",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Users require a security mode with authentication, because without it every client may do everything.",
+    summary:
+      "A stack with users should use a security mode with authentication. Otherwise ACLs do not apply, and every client may do everything.",
     check: (settings) =>
       !usesSasl(settings) && listUsers(settings).length > 0
         ? [
@@ -233,7 +234,8 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "share-groups-release",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "A `queueConsumer` reads in a share group, which requires Kafka 4.2 or newer and its metadata version.",
+    summary:
+      "For the role `queueConsumer`, both the Kafka release and the metadata version must be 4.2 or newer, because the role uses share groups.",
     check: (settings) => {
       const { version, metadataVersion } = settings.kafka;
       const needed = metadataVersionLevel(SHARE_GROUPS_METADATA_VERSION) ?? 0;
@@ -263,7 +265,8 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "role-key-needless",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A role must not have settings that it ignores, because they suggest ACLs that the role does not grant.",
+    summary:
+      "A role must not have settings that do not apply to it, because they suggest permissions that the role does not grant.",
     check: (settings) =>
       listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap((grant, index) =>
@@ -281,7 +284,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "A stream processor's prefix must not match a declared topic or another user's application id, because the processor may write to and delete all topics with that prefix.",
+      "No declared topic, and no other user's application id, may start with a stream processor's application id and a hyphen, because the processor can write to and delete all such topics.",
     check: (settings) => {
       const applications = listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ applicationId }, index) =>
@@ -315,7 +318,8 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     id: "credential-without-previous",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "keepPrevious requires a generation above 1, because generation 1 has no previous password.",
+    summary:
+      "If you set `keepPrevious`, the generation must be above 1, because generation 1 has no previous password.",
     check: (settings) =>
       listNonAbsentUsers(settings)
         .filter(({ user: { credential } }) => credential.keepPrevious && credential.generation === 1)

@@ -90,7 +90,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "An addition must not replace a label, annotation, variable, volume, mount, container, port or security setting of the platform, or a variable of its start scripts.",
+      "An addition must not replace any label, annotation, environment variable, volume, mount, container, port or security setting that the platform or its start scripts use.",
     check: findTakenAdditions,
   },
   {
@@ -117,7 +117,8 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     id: "addition-pod-field-harmful",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "Added DNS settings, sysctls and other pod fields must let the pods start and find each other.",
+    summary:
+      "Added DNS settings, sysctls and other pod fields must not keep the pods from starting or from finding each other.",
     check: forEachApp((app, podAdditions, _, { namespace }) => findHarmfulPodFields(app, podAdditions, namespace)),
   },
   {
@@ -125,7 +126,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "An added container must keep running, and an init container must exit. Otherwise the pod never becomes Ready.",
+      "An added container must keep running, and an added init container must exit. Otherwise the pod never becomes ready.",
     check: forEachApp(findMisplacedContainers),
   },
   {
@@ -133,7 +134,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "An init container that runs `chown` or sets a sysctl should ask for the privileges, because added containers run without root and capabilities.",
+      "An init container that runs `chown` or sets a sysctl should request the necessary privileges, because added containers run as non-root and without capabilities by default.",
     check: forEachApp(findUnprivilegedInitContainers),
   },
   {
@@ -141,7 +142,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A container that reads the volume `logs` needs `storage.logs`, because Kafka nodes otherwise log only to the console.",
+      "If an added container reads the volume `logs`, you should set `storage.logs`. Otherwise Kafka nodes log only to the console, and the volume stays empty.",
     check: forEachApp((app, podAdditions, _, settings) => findReadersOfEmptyLogFolder(app, podAdditions, settings)),
   },
   {
@@ -155,7 +156,8 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     id: "addition-without-fetcher",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "`pluginFetcher` has an effect only on pods that download plugin archives.",
+    summary:
+      "You must not add `pluginFetcher` settings to pods that download no plugin archives, because the settings would have no effect.",
     check: forEachApp(findMissingPluginFetcher),
   },
   {
@@ -182,7 +184,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "Added volumes, containers and pod fields must meet the namespace's Pod Security Standard. Otherwise a Kafka node stops for its restart and gets no new pod.",
+      "Added volumes, containers and pod fields must meet the namespace's Pod Security Standard. Otherwise Kubernetes rejects the new pod after the old pod has already stopped.",
     check: ({ additions, namespace }) =>
       Object.entries(additions).flatMap(([app, podAdditions]) =>
         namespace.podSecurity === "privileged"

@@ -122,21 +122,24 @@ export const CERTIFICATE_USER_RULES: readonly SettingsRule[] = [
     id: "certificate-without-listener",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A user may only have certificates from a CA that is the `clientCa` of a listener.",
+    summary:
+      "If a user has a certificate, the CA of that certificate must be the `clientCa` of a listener. Otherwise the user has nowhere to log in.",
     check: missingListenerFindings,
   },
   {
     id: "certificate-subject-twice",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A certificate's subject must belong to only one user, because brokers see the subject and not the user.",
+    summary:
+      "A certificate's subject must belong to only one user, because brokers identify a client by its subject and could not tell the users apart.",
     check: repeatedSubjectFindings,
   },
   {
     id: "certificate-subject-malformed",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "A certificate's subject must be written exactly as Java writes it, because brokers compare it as text.",
+    summary:
+      "A certificate's subject must be written exactly as Java formats it, because brokers compare subjects as plain text.",
     check: (settings) =>
       listSubjects(settings)
         .filter(({ subject }) => !isJavaSubject(subject))

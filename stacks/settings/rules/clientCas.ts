@@ -160,7 +160,7 @@ export const CLIENT_CA_RULES: readonly SettingsRule[] = [
     id: "company-ca-unused",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A company CA should be the `clientCa` of a listener, because brokers do not trust it otherwise.",
+    summary: "A company CA should be the `clientCa` of a listener. Otherwise brokers do not trust its certificates.",
     check: (settings) =>
       listCompanyCas(settings)
         .filter(({ isTrusted }) => !isTrusted)
@@ -176,7 +176,7 @@ export const CLIENT_CA_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "If a listener has `clientCa`, kafka.config must not change how clients get their principals, because a certificate could become another user.",
+      "If a listener has `clientCa`, `kafka.config` must not change how principals are derived, because a client could then use its certificate to act as another user.",
     check: bypassFindings,
   },
   {
@@ -184,7 +184,7 @@ export const CLIENT_CA_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "A company CA must not share a root with the nodes' issuer, because a client certificate with the nodes' name would be a super user at the replication port.",
+      "A company CA must not share a root with the issuer of the Kafka nodes' certificates. Otherwise a client certificate with the nodes' subject would be a super user on the replication port.",
     check: sharedIssuerFindings,
   },
   {
@@ -192,7 +192,7 @@ export const CLIENT_CA_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "A company CA must not be one of the stack's own CAs, because whoever gets client certificates from it could also become a node or another user.",
+      "A company CA must not be one of the stack's own CAs, because anyone who can get certificates from it could impersonate a Kafka node or another user.",
     check: ownCaFindings,
   },
   {
@@ -200,7 +200,7 @@ export const CLIENT_CA_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The platform's CA for clients should be in a dedicated namespace, because whoever may request a certificate there can become any certificate user.",
+      "If the platform issues client certificates, it should have a dedicated namespace, because anyone who may request a certificate there can impersonate any certificate user.",
     check: sharedNamespaceFindings,
   },
 ];

@@ -49,7 +49,7 @@ export const IMAGE_CONTENT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "A class in the config of brokers, Connect workers or MirrorMaker must be in the image, or the pods do not start. The official image has only Kafka's own classes.",
+      "Any class that you configure for brokers, Kafka Connect or MirrorMaker must be in the image. Otherwise the pods do not start. The official image contains only Kafka's own classes.",
     check: (settings, { parsed }) =>
       // Check `kafka.config` as the user wrote it. The resolved config also has properties that the program adds, and
       // the program provides their classes itself.

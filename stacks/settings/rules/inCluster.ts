@@ -12,7 +12,7 @@ export const PREFLIGHT_RULE: OverridableRule & Pick<SettingsRule, "summary"> = {
   overridable: true,
   expires: true,
   summary:
-    "Before nodes restart, the quorum must be able to lose a controller, all replicas must be in sync, and no reassignment may be running. Otherwise the restart could stop writes or lose records.",
+    "Before Kafka nodes restart, the quorum must be able to lose a controller, all replicas must be in sync, and no reassignment may be running. Otherwise the restart could stop writes or lose records.",
 };
 
 export const IN_CLUSTER_RULES = [PREFLIGHT_RULE] as const;
@@ -23,13 +23,13 @@ export const MANUAL_CHANGE_RULES = [
     id: "changed-by-hand",
     severity: "warning",
     summary:
-      "Fields that the stack manages should not be changed by hand, for example with `kubectl scale`, because a deployment overwrites them.",
+      "You should not manually change a field that the stack manages, for example with `kubectl scale`, because the next deployment overwrites your change.",
   },
   {
     id: "manual-changes-not-checked",
     severity: "warning",
     summary:
-      "The preview must be able to list the running objects. Otherwise it cannot show changes made by hand, and updating such a field fails with a conflict.",
+      "The preview should be able to list the running objects. Otherwise it cannot show manual changes, and a deployment that updates a manually changed field fails with a conflict.",
   },
 ] as const;
 
@@ -46,27 +46,27 @@ export const CLUSTER_RULES = [
     severity: "error",
     overridable: true,
     summary:
-      "The account must have the rights for the objects that the deployment adds. A read-only account can still preview.",
+      "Your Kubernetes account must have permission to create the objects that the deployment adds. A read-only account can still run a preview.",
   },
   {
     id: "cert-manager-missing",
     severity: "error",
     overridable: true,
     summary:
-      "The cluster must have cert-manager before the stack gets its first Certificate, unless the stack installs it.",
+      "cert-manager must be installed before the stack creates its first Certificate, unless the stack installs cert-manager itself.",
   },
   {
     id: "prometheus-operator-missing",
     severity: "error",
     overridable: true,
     summary:
-      "The cluster must have the CRDs of Prometheus Operator before the stack gets a PodMonitor, PrometheusRule or AlertmanagerConfig.",
+      "The CRDs of Prometheus Operator must be installed before the stack creates a PodMonitor, PrometheusRule or AlertmanagerConfig.",
   },
   {
     id: "gateway-api-missing",
     severity: "error",
     overridable: true,
-    summary: "The cluster must have Gateway API 1.5 or later before the stack gets its first TLSRoute.",
+    summary: "Gateway API 1.5 or later must be installed before the stack creates its first TLSRoute.",
   },
   {
     id: "listener-secret-missing",
@@ -78,13 +78,15 @@ export const CLUSTER_RULES = [
     id: "storage-class-missing",
     severity: "error",
     overridable: true,
-    summary: "Each new claim needs an existing StorageClass, the cluster's default class or a free PersistentVolume.",
+    summary:
+      "Each new PersistentVolumeClaim must have an existing StorageClass, the cluster's default StorageClass or a free PersistentVolume. Otherwise its pod cannot start.",
   },
   {
     id: "storage-class-immediate",
     severity: "warning",
     overridable: true,
-    summary: "In a cluster with several zones, the StorageClass should wait for the pod before it creates a volume.",
+    summary:
+      "In a cluster with several zones, the StorageClass should use `WaitForFirstConsumer`, so that each volume is created in the zone of its pod.",
   },
   {
     id: "storage-class-shared",
@@ -98,40 +100,41 @@ export const CLUSTER_RULES = [
     severity: "warning",
     overridable: true,
     summary:
-      "With required anti-affinity, each pod of a StatefulSet needs its own Kubernetes node. The brokers of all pools count together.",
+      "With required anti-affinity, the cluster should have a separate Kubernetes node for each pod of a StatefulSet. The brokers of all pools count as one StatefulSet.",
   },
   {
     id: "pool-without-nodes",
     severity: "warning",
     overridable: true,
     summary:
-      "A pool needs a Kubernetes node that matches its zone, node selector and tolerations, and has room for a broker.",
+      "The cluster should have a Kubernetes node that matches a pool's zone, node selector and tolerations, and that has room for a broker.",
   },
   {
     id: "host-spread-ignored",
     severity: "warning",
     overridable: true,
-    summary: "If small pods prefer separate hosts and separate zones, the Kubernetes nodes need a zone label.",
+    summary:
+      "The Kubernetes nodes should have a zone label. Without it, the scheduler also ignores the preference for separate hosts, and may put all pods on one Kubernetes node.",
   },
   {
     id: "zones-too-few",
     severity: "error",
     overridable: true,
     summary:
-      "Rack awareness needs Kubernetes nodes in three zones, or in one zone per pod. This is only a warning if the stack sets `rackAwareness.strict` or already has volumes.",
+      "For rack awareness, the cluster must have Kubernetes nodes in three zones, or in one zone per pod if there are fewer pods. This is only a warning if the stack sets `rackAwareness.strict` or already has volumes.",
   },
   {
     id: "zones-without-room",
     severity: "warning",
     overridable: true,
-    summary: "With rack awareness, enough zones must have a Kubernetes node with room for a pod.",
+    summary: "With rack awareness, each zone that the stack needs should have a Kubernetes node with room for a pod.",
   },
   {
     id: "zones-not-strict",
     severity: "warning",
     overridable: true,
     summary:
-      "A new stack with rack awareness should have strict limits per zone, unless its stack file turns them off.",
+      "A new stack with rack awareness should have three zones and `rackAwareness.strict: true`, so that it survives the loss of a zone. To accept the risk, set the value to false.",
   },
   {
     id: "priority-class-missing",
@@ -143,25 +146,27 @@ export const CLUSTER_RULES = [
     id: "admission-refused",
     severity: "error",
     overridable: true,
-    summary: "The cluster must admit each new or changed workload, and a pod from its template, in a dry run.",
+    summary: "The cluster's admission policies must accept each new or changed workload, and its pods, in a dry run.",
   },
   {
     id: "admission-changes-resources",
     severity: "warning",
     overridable: true,
-    summary: "The cluster should not change a container's CPU or memory when it admits the pod.",
+    summary: "The cluster's admission policies should not change the CPU or memory of a container.",
   },
   {
     id: "tiered-topic-requested",
     severity: "error",
     overridable: true,
-    summary: "The remote store and its encryption keys must stay while a team has a tiered topic from a request.",
+    summary:
+      "You must keep the remote store and its encryption keys while a topic that a team has requested is tiered, because its remote records would be lost.",
   },
   {
     id: "cluster-check-skipped",
     severity: "warning",
     overridable: true,
-    summary: "The account should have the rights for every check of the cluster.",
+    summary:
+      "Your Kubernetes account should have the permissions for every check of the cluster. Otherwise some problems appear only during the deployment.",
   },
 ] as const satisfies readonly (OverridableRule & { readonly severity: ProblemSeverity; readonly summary: string })[];
 

@@ -203,14 +203,15 @@ export const JVM_FLAG_RULES: readonly SettingsRule[] = [
     id: "jvm-flag-unparsable",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A JVM flag must be one word, because Kafka's launcher splits flags at spaces and ignores quotes.",
+    summary: "A JVM flag must not contain spaces, because Kafka's launcher splits flags at spaces and ignores quotes.",
     check: findUnparsableJvmOptions,
   },
   {
     id: "owned-jvm-flag",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "The heap size must be set with `heap`, because the memory rules rely on that setting.",
+    summary:
+      "You must set the heap size with `heap` instead of a JVM flag, because the memory rules rely on that setting.",
     check: findHeapFlagsInJvmOptions,
   },
   {
@@ -259,7 +260,7 @@ export const JVM_FLAG_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A flag that secures JMX or replaces a node's logging configuration has no effect if the start script overrides it.",
+      "You should not set a flag that secures JMX or replaces the logging configuration if the start script overrides that flag, because it would have no effect.",
     check: (settings) => [
       ...findOverriddenLogging(settings),
       ...listStackJvms(settings).flatMap(findOverriddenJmxProtection),
@@ -270,7 +271,7 @@ export const JVM_FLAG_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "An added variable should not set the heap size, because it either has no effect or bypasses the memory rules.",
+      "You should not set the heap size with an environment variable, because the variable either has no effect or bypasses the memory rules.",
     check: findHeapFlagsInVariables,
   },
   {
@@ -285,7 +286,7 @@ export const JVM_FLAG_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A port for JMX or an agent belongs in `jvmOptions`. In a variable, it makes Kafka's tools fail under `kubectl exec`, because the server has taken the port.",
+      "You should set a port for JMX or a Java agent in `jvmOptions`. Kafka's tools also read environment variables, and would fail under `kubectl exec` because the port is in use.",
     check: findPortsInVariables,
   },
 ];

@@ -102,7 +102,8 @@ export const LOG_LEVEL_RULES: readonly SettingsRule[] = [
     id: "log-level-prints-credentials",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A logger must not have or inherit a level at which it prints credentials.",
+    summary:
+      "A logger must not be set to a level at which it prints credentials, either directly or through a parent logger.",
     check: forEachSection(findLeaks),
   },
   {
@@ -111,14 +112,15 @@ export const LOG_LEVEL_RULES: readonly SettingsRule[] = [
     overridable: true,
     expires: true,
     summary:
-      "Only Kafka's own packages may log at debug or trace, because libraries and plugins may print tokens, keys and passwords. An override must expire.",
+      "Loggers outside Kafka's own packages must not be set to debug or trace, because libraries and plugins may print tokens, keys and passwords. An override must have an expiry date.",
     check: forEachSection(findVerboseLibraries),
   },
   {
     id: "log-level-ignored",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "A key of `logLevels` must be the name of a logger, and no flag may replace the file that contains it.",
+    summary:
+      "Each key of `logLevels` must be the name of a logger, and no JVM flag may replace the logging configuration file. Otherwise the levels have no effect.",
     check: forEachSection((section, levels, settings) => [
       ...findLog4jKeys(section, levels),
       ...findReplacedWorkerLogging(section, settings),

@@ -25,7 +25,8 @@ export const UNIT_MISTAKE_RULES: readonly SettingsRule[] = [
     id: "cores-over-node",
     severity: ALWAYS_ERROR,
     overridable: true,
-    summary: "A pod must not request more cores than a Kubernetes node can have. A number without m means whole cores.",
+    summary:
+      "A pod must not request more CPU cores than any Kubernetes node can have. Note that `500` means 500 cores, and `500m` means half a core.",
     check: (settings) =>
       listLeafValues(settings).flatMap(([path, value]) => {
         const cores = path.slice(-2).join(".") === "requests.cpu" ? (parseCpuCores(String(value)) ?? 0) : 0;
@@ -46,7 +47,7 @@ export const UNIT_MISTAKE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Size limits and rates need a unit, because a bare number means bytes, and a small one allows almost nothing.",
+      "A size limit or rate should have a unit such as `Mi`, because a plain number means bytes, and a small number of bytes allows almost nothing.",
     check: (_, { parsed: { kafka, topics, users, connect, mirrorMaker } }) =>
       listLeafValues({ kafka, topics, users, connect, mirrorMaker }).flatMap(([path, value]) => {
         const key = path.at(-1) ?? "";
@@ -64,7 +65,7 @@ export const UNIT_MISTAKE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "`kafka.rebalance.within` is a percentage. Cruise Control's balance threshold of 1.1 corresponds to `within: 10`.",
+      "`kafka.rebalance.within` should be a percentage instead of a ratio. For example, Cruise Control's balance threshold of 1.1 corresponds to `within: 10`.",
     check: ({ kafka: { rebalance } }) => {
       const { within } = rebalance;
       if (within <= 1 || within >= 2) return [];
@@ -84,7 +85,7 @@ export const UNIT_MISTAKE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Retention should be at least 5 minutes, because brokers check for old records only that often. Note that 1m is a minute, not a month.",
+      "Retention should be at least 5 minutes, because brokers check for old records only that often. Note that `1m` means one minute, not one month.",
     check: ({ kafka: { config } }, { parsed: { kafka, topics } }) => {
       const checkIntervalMs = Number(config["log.retention.check.interval.ms"] ?? RETENTION_CHECK_INTERVAL_MS);
       const topicRetentions = Object.entries(topics.items).map(

@@ -187,7 +187,7 @@ export const KUBERNETES_METADATA_RULES: readonly SettingsRule[] = [
     id: "schedule-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A cron schedule must have five fields, each within its range, or be a word such as @daily.",
+    summary: "A cron schedule must have five fields, each within its range, or be a shorthand such as `@daily`.",
     check: ({ kafka, topics: { drift }, backup }) =>
       [
         { path: "topics.drift.schedule", schedule: drift.schedule, orNone: ", or null" },

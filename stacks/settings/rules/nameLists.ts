@@ -102,7 +102,7 @@ export const NAME_LIST_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Names must not contain a star or surrounding spaces, and patterns must be regular expressions. For example, `jobs-*` does not match `jobs-a`.",
+      "A name should not contain `*` or surrounding spaces, and a pattern should be a regular expression instead of a glob. For example, `jobs-*` does not match `jobs-a`.",
     check: (settings, { parsed }) => [...userFindings(parsed), ...patternListFindings(settings)],
   },
 ];

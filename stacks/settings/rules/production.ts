@@ -92,7 +92,7 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
     summary:
-      "In production, each broker needs its own Kubernetes node, so that one failure cannot take down two replicas.",
+      "In production, each broker should run on a separate Kubernetes node, so that one failure cannot take down two replicas.",
     check: (settings) =>
       settings.scheduling.antiAffinity === "required" || countBrokers(settings) === 1
         ? []
@@ -109,7 +109,8 @@ export const PRODUCTION_RULES: readonly SettingsRule[] = [
     id: "prod-short-grace",
     severity: PRODUCTION_ONLY_WARNING,
     overridable: true,
-    summary: "In production, a broker needs 300 s to stop, because a killed broker has to recover its log.",
+    summary:
+      "In production, `kafka.terminationGrace` should be at least 300 seconds, because a broker that is killed before it has stopped must recover its logs.",
     check: ({ kafka: { terminationGrace } }) =>
       terminationGrace >= MIN_GRACE_MS
         ? []

@@ -59,7 +59,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A team's name must be a DNS label other than `all`, because it is also its namespace and the prefix of its users.",
+      "A team's name must be a DNS label other than `all`, because the name is also used for the team's namespace and as the prefix of its users.",
     check: (settings) =>
       listTeams(settings)
         .filter(({ name }) => name === ALL_TEAMS || !/^[a-z0-9](?:[-a-z0-9]{0,39}[a-z0-9])?$/.test(name))
@@ -75,7 +75,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A name must not belong to two teams, or to a team and the platform. `.` and `_` count as the same character, as in Kafka's metrics.",
+      "A topic name or prefix must not belong to two teams, or to both a team and the platform. `.` and `_` count as the same character, as they do in Kafka's metrics.",
     check: (settings) => [
       ...clashFindings(settings, ["prefixes", "names"]),
       ...listTeams(settings).flatMap(({ name, prefixes }) =>
@@ -112,7 +112,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "team-config-owned",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Teams can be allowed only topic configs that the platform does not set itself.",
+    summary: "A team's `configs` must not allow topic configs that the platform manages itself.",
     check: (settings) =>
       listTeams(settings).flatMap(({ name, configs }) =>
         configs.flatMap((key) => {
@@ -137,7 +137,8 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "teams-without-login",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "Teams need authentication and declared topics. Otherwise every client can do everything.",
+    summary:
+      "A stack with teams should use authentication, and should not create topics automatically. Otherwise clients can bypass the teams' names and limits.",
     check: (settings) => {
       const found = !usesSasl(settings)
         ? "teams with security.mode plaintext"
@@ -154,7 +155,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "If a team's namespace is also a client namespace, each user in the stack file must set `namespaces`. Otherwise the team receives that user's password or private key.",
+      "If a team's namespace is also a client namespace, each user in the stack file should set `namespaces`. Otherwise the team receives that user's password or private key.",
     check: (settings, { parsed }) =>
       listTeams(settings).flatMap((team) => {
         const shared = team.namespaces.find((namespace) => Object.hasOwn(parsed.clients.namespaces, namespace));

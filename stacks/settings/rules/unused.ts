@@ -15,7 +15,7 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A component that has settings in the stack file must be enabled, or explicitly disabled with enabled: false.",
+      "If the stack file has settings for a component, it should also set that component's `enabled`. Otherwise the component stays disabled, and the settings have no effect.",
     check: (settings, { own }) =>
       Object.entries(settings).flatMap(([component, resolved]: [string, unknown]) => {
         const isOff =
@@ -39,7 +39,7 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A stack file with ZooKeeper settings must also set coordination.mode, because the default, kraft, ignores them.",
+      "A stack file with ZooKeeper settings should also set `coordination.mode`, because the default mode, `kraft`, ignores those settings.",
     check: ({ coordination }, { own }) => {
       const written = own(["zookeeper"]);
       const expectsZooKeeper =
@@ -61,7 +61,7 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Settings for the controllers' pods need `controllers.mode: dedicated`, because combined nodes use the brokers' settings.",
+      "If you configure the controllers' pods, you should set `controllers.mode: dedicated`, because combined nodes use the brokers' settings instead.",
     check: ({ coordination, controllers: { mode } }, { own }) => {
       const written = own(["controllers"]);
       const keys = isJsonObject(written) ? Object.keys(written).filter((key) => POD_SETTING_KEYS.has(key)) : [];
@@ -80,7 +80,7 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "user-without-rights",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary: "A user needs a role or an ACL. Without either, it can authenticate, but every request is denied.",
+    summary: "A user should have a role or an ACL. Without either, the user can log in, but every request is denied.",
     check: (settings) =>
       listNonAbsentUsers(settings)
         .filter(({ user }) => user.team === undefined && user.grants.length === 0 && user.acls.length === 0)

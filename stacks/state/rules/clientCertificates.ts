@@ -199,7 +199,7 @@ export const CLIENT_CERTIFICATE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "certificate-generation-reused",
     severity: ALWAYS_ERROR,
     summary:
-      "A user must not return to a generation that was revoked, because the certificates of that generation would be valid again.",
+      "A user must not return to a credential generation that was revoked, because the certificates of that generation would become valid again.",
     check: (previous, next) => listUserChanges(previous, next).flatMap(reusedGenerationFindings),
   },
   {
@@ -207,7 +207,7 @@ export const CLIENT_CERTIFICATE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "certificate-user-returned",
     severity: ALWAYS_ERROR,
     summary:
-      "A user that was absent must return with a higher generation, because its old certificates would be valid again.",
+      "If you restore a deleted user, you must give it a higher credential generation. Otherwise its old certificates would become valid again.",
     ignoresInterrupted: true,
     check: (previous, next) =>
       listUserChanges(previous, next).flatMap((change) => returningUserFindings(change, previous)),
@@ -217,7 +217,7 @@ export const CLIENT_CERTIFICATE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "certificate-not-revoked",
     severity: ALWAYS_WARNING,
     summary:
-      "A certificate works until it expires whenever a user has its name and generation, or its subject from a company CA.",
+      "You should treat an old certificate as usable until it expires, because it works again whenever a user has the same name and generation, or the same subject from a company CA.",
     check: (previous, next) =>
       listUserChanges(previous, next).flatMap((change) => [
         ...forgottenGenerationFindings(change),
@@ -229,7 +229,8 @@ export const CLIENT_CERTIFICATE_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "client-ca-in-use",
     severity: ALWAYS_ERROR,
-    summary: "The last listener of a CA must stay until a deployment has removed the ACLs of that CA's certificates.",
+    summary:
+      "Before you remove the last listener that trusts a CA, you must remove the ACLs of that CA's certificates in an earlier deployment.",
     check: lastListenerFindings,
   },
   {
@@ -237,7 +238,7 @@ export const CLIENT_CERTIFICATE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "company-ca-replaced",
     severity: ALWAYS_ERROR,
     summary:
-      "A company CA must stay trusted for one deployment after its replacement is added, because its clients would be locked out.",
+      "When you replace a company CA, the old CA must stay trusted for one more deployment. Otherwise its clients would be locked out.",
     check: replacedCaFindings,
   },
 ];

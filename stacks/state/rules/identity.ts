@@ -165,7 +165,7 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "address-removed",
     severity: ALWAYS_ERROR,
     summary:
-      "The client Service, its aliases, and the clients' ConfigMap and Secret must stay, because applications refer to them.",
+      "The client Service, its aliases, and the clients' ConfigMap and Secret must not be renamed or removed, because applications refer to them by name.",
     check: (previous, next) => {
       const why = "applications are configured with this name";
       const remedy = "keep the name, and add the new name to names.aliases";
@@ -199,7 +199,7 @@ export const IDENTITY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "client-namespace-removed",
     severity: ALWAYS_ERROR,
     summary:
-      "A client namespace that the stack created must be handed over before you remove it, because everything in it would be deleted.",
+      "Before you remove a client namespace that the stack created, you must deploy it with `create: false`. Otherwise the namespace is deleted with everything in it.",
     check: (previous, next) =>
       Object.entries(previous.clients.namespaces)
         .filter(([name, client]) => client.create === true && name !== previous.namespace.name)

@@ -71,7 +71,7 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "listener-port-changed",
     severity: ALWAYS_ERROR,
     summary:
-      "Listeners must keep their ports, because nodes with the old and the new port could not connect during a rolling restart.",
+      "Listeners must keep their ports, because during a rolling restart, Kafka nodes with the old port could not connect to those with the new port.",
     check: (previous, next) => {
       // Skip a change of security mode, because each mode has its own ports. The rule `security-in-one-step` checks it.
       if (previous.security.mode !== next.security.mode) return [];
@@ -92,7 +92,7 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "policy-narrowed-amid-others",
     severity: ALWAYS_ERROR,
     summary:
-      "A change that narrows the network policies must be deployed alone, because clients would be blocked while the other changes roll out.",
+      "You must deploy stricter network policies without any other change, because clients would be blocked while the other changes roll out.",
     check: (previous, next) => {
       if (!next.security.networkPolicies) return [];
       const [before, after] = [flattenAppliedSettings(previous), flattenAppliedSettings(next)];
@@ -114,7 +114,7 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "external-access-removed",
     severity: ALWAYS_ERROR,
     summary:
-      "The addresses that external clients and the clients of additional listeners use must stay the same, and so must a listener's `clientCa`.",
+      "You must not change or remove the addresses or the `clientCa` of the external listener or of an additional listener, because its clients would be cut off.",
     check: listenerAddressFindings,
   },
 ];

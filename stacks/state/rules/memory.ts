@@ -61,7 +61,7 @@ export const MEMORY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "heap-lowered-too-soon",
     severity: ALWAYS_ERROR,
     summary:
-      "The log cleaner's buffer must be lowered before the heap, because brokers restart with the new heap before the buffer is updated.",
+      "You must deploy a smaller log cleaner buffer before you lower the heap, because brokers restart with the new heap before the buffer is updated.",
     check: heapFindings,
   },
 ];

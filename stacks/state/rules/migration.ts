@@ -87,7 +87,7 @@ export const MIGRATION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "migration-not-alone",
     severity: ALWAYS_ERROR,
     summary:
-      "The brokers, the voters and the Kafka release must not change during a migration from ZooKeeper to KRaft.",
+      "You must not change the Kafka release, the inter-broker protocol, the number of brokers or the ZooKeeper ensemble during a migration from ZooKeeper to KRaft.",
     check: (previous, next) =>
       isMigrating(previous, next)
         ? [

@@ -7,7 +7,8 @@ export const OLD_CLIENTS_CHANGE_RULE: ChangeRule = {
   ...CHANGE_RULE_DEFAULTS,
   id: "old-clients-cut-off",
   severity: ALWAYS_WARNING,
-  summary: "Kafka 4 disconnects clients that use the protocol of Kafka 0.10 or older.",
+  summary:
+    "You should upgrade clients that use the protocol of Kafka 0.10 or older before you move to Kafka 4, because Kafka 4 disconnects them.",
   check: ({ kafka: { version: old } }, { kafka: { version } }) =>
     acceptsOldRequests(old) && !acceptsOldRequests(version)
       ? [

@@ -135,7 +135,7 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A pool must be deployed with 0 replicas before you remove it, because Pulumi deletes a StatefulSet only after the Job that waits for its brokers to leave.",
+      "You must deploy a pool with 0 replicas before you remove it. Otherwise a Job would wait for its brokers to leave, but Pulumi deletes them only after that Job.",
     check: removedPoolFindings,
     checkInterrupted: removedPoolFindings,
     appliesBeforeFirstSuccess: true,
@@ -147,7 +147,7 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
     id: "pool-shrinks-alone",
     severity: ALWAYS_ERROR,
     summary:
-      "With pools, a deployment that removes brokers must not add or restart nodes, because brokers are drained before new brokers exist, and can get new replicas during a restart.",
+      "In a stack with pools, a deployment that removes brokers must not also add or restart Kafka nodes. Brokers are drained first, and could receive new replicas during a restart.",
     check: (previous, next) =>
       notAloneFindings(previous, next, () => describeGrowth(previous, next) ?? describeRestarts(previous, next)),
     // Restarts are allowed, because undoing a deployment that added brokers and broke others needs both at once.
@@ -162,7 +162,7 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
     id: "pool-added-too-soon",
     severity: ALWAYS_ERROR,
     summary:
-      "The move to KRaft or to dedicated controllers must have finished before you add the first pool, because its last step still changes the quorum.",
+      "You must finish the migration to KRaft or to dedicated controllers before you add the first pool, because the last step of the migration still changes the quorum.",
     check: addedTooSoonFindings,
     ignoresInterrupted: true,
   },
@@ -171,7 +171,7 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
     id: "broker-addresses-gone",
     severity: ALWAYS_WARNING,
     summary:
-      "Before the last broker of a pool is removed, applications that copied the list of brokers should read it again or use the bootstrap Service.",
+      "Applications that use a copy of the broker list should refresh it, or switch to the bootstrap Service, before you remove the last broker of a pool.",
     check: goneAddressFindings,
     ignoresInterrupted: true,
   },

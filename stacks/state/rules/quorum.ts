@@ -70,7 +70,7 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     id: "quorum-kind-changed",
     severity: ALWAYS_ERROR,
     summary:
-      "A static quorum must become `prepared` and then `dynamic`, and cannot go back. Otherwise nodes look for the voters in different places and cannot elect a leader.",
+      "`coordination.quorum` must go from `static` to `prepared` to `dynamic`, one step per deployment, and never back. Otherwise Kafka nodes disagree about the voters and cannot elect a leader.",
     check: (previous, next) => {
       const [before, after] = [quorumKind(previous), quorumKind(next)];
       const step = QUORUM_KINDS[QUORUM_KINDS.indexOf(before) + 1];
@@ -90,7 +90,8 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "quorum-for-good",
     severity: ALWAYS_WARNING,
-    summary: "A prepared quorum cannot become static again.",
+    summary:
+      "You should set `coordination.quorum` to `prepared` only if you want a dynamic quorum, because the quorum cannot become static again.",
     check: (previous, next) => {
       const [before, after] = [quorumKind(previous), quorumKind(next)];
       if (!hasKraftVoters(previous) || before !== "static" || after !== "prepared") return [];
@@ -121,7 +122,7 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     id: "voters-changed",
     severity: ALWAYS_ERROR,
     summary:
-      "The voters of a static quorum must stay the same. The voters of a dynamic quorum can move only from brokers to dedicated controllers, in two steps.",
+      "The voters of a static quorum must not change. In a dynamic quorum, you can move the voters only from combined nodes to dedicated controllers, which takes two deployments.",
     check: (previous, next) => {
       if (!hasKraftVoters(previous) || !hasKraftVoters(next)) return [];
       const [before, after] = [previous.controllers.mode, next.controllers.mode];
@@ -210,7 +211,7 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     id: "ensemble-resized",
     severity: ALWAYS_ERROR,
     summary:
-      "A ZooKeeper ensemble can only grow, and the new nodes must not form a majority, because they could elect a leader that has no data.",
+      "A ZooKeeper ensemble must not shrink. If it grows, the new servers must not form a majority, because they could elect a leader that has no data.",
     check: (previous, next) => {
       if (!hasZooKeeperEnsemble(previous) || !hasZooKeeperEnsemble(next)) return [];
       const [old, count] = [previous.zookeeper.replicas, next.zookeeper.replicas];

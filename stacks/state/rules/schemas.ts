@@ -50,7 +50,7 @@ export const SCHEMA_CHANGE_RULES: readonly ChangeRule[] = [
     id: "schema-registry-exchanged",
     severity: ALWAYS_ERROR,
     summary:
-      "Another registry distribution must have the same schema ids, because records refer to their schema by id.",
+      "Before you switch to another Schema Registry distribution, you must copy the schemas with their ids, because records refer to their schema by id.",
     check: (previous, next) => {
       const [before, after] = [previous.schemaRegistry, next.schemaRegistry];
       const hadSchemas = Object.keys(before.schemas).length > 0 || before.applicationsRegister;

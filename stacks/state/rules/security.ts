@@ -57,7 +57,8 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "clients-cut-off",
     severity: ALWAYS_WARNING,
-    summary: "Removing a listener disconnects the clients that still use it.",
+    summary:
+      "You should move all clients to another listener before you remove the old listener, because its remaining clients are disconnected.",
     check: (previous, next) => {
       const { alongside } = listenerModeState(previous);
       if (alongside === null || listenerModeState(next).alongside !== null) return [];
@@ -77,7 +78,8 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "authority-replaced",
     severity: ALWAYS_ERROR,
-    summary: "The same CA must keep issuing the certificates, because nodes and clients trust no other CA.",
+    summary:
+      "You must not change the issuer of the Kafka nodes' certificates, because the other Kafka nodes and the clients do not trust any other CA.",
     check: (previous, next) => {
       if (!usesTls(previous) || !usesTls(next)) return [];
       const [before, after] = [previous, next].map(({ certificates }) => describeIssuer(certificates.issuer));
@@ -107,7 +109,7 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "authority-rotated-at-once",
     severity: ALWAYS_ERROR,
     summary:
-      "The cluster CA and the clients' CA must be replaced in three deployments, because nodes and clients must trust the new CA before it signs, and the old CA until then.",
+      "Replacing the cluster CA or the clients' CA must take three deployments: one to trust the new CA, one to issue certificates from it, and one to remove the old CA.",
     check: (previous, next) => [
       ...clusterCaRotationFindings(previous, next),
       ...clientCaRotationFindings(previous, next),
@@ -118,7 +120,7 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "platform-passwords-at-once",
     severity: ALWAYS_ERROR,
     summary:
-      "The platform's passwords must be replaced in three deployments, because nodes must accept the new passwords before they are used, and the old passwords until then.",
+      "Replacing the platform's passwords must take three deployments: one to add the new passwords, one to use them, and one to remove the old passwords.",
     check: (previous, next) => {
       if (!usesSasl(previous) || !usesSasl(next)) return [];
       const [before, after] = [currentPasswordRotation(previous), currentPasswordRotation(next)];

@@ -116,7 +116,8 @@ export const STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "volume-added-or-removed",
     severity: ALWAYS_ERROR,
-    summary: "Nodes must keep their number of volumes, because a StatefulSet's volumeClaimTemplates are immutable.",
+    summary:
+      "You must not add a volume to existing pods or remove one, because the volumeClaimTemplates of a StatefulSet are immutable.",
     check: (previous, next) =>
       storageChanges(previous, next, "logs")
         .filter(({ before, after }) => Boolean(before.logs) !== Boolean(after.logs))

@@ -169,14 +169,15 @@ export const TIERED_STORAGE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "tiered-segments-unreadable",
     severity: ALWAYS_ERROR,
     summary:
-      "While topics are tiered, encryption, its key pairs and the layout of remote data must stay, because older segments cannot be read without them.",
+      "While any topic is tiered, you must keep the encryption settings, the key pairs and the layout of the remote data, because older segments cannot be read without them.",
     check: findUnreadableSegments,
   },
   {
     ...CHANGE_RULE_DEFAULTS,
     id: "tiered-topic-left",
     severity: ALWAYS_ERROR,
-    summary: "A topic can leave tiered storage only if its config confirms that its remote records are deleted.",
+    summary:
+      "To turn off tiered storage for a topic, you must also set `remote.log.delete.on.disable` in its config, to confirm that its remote records will be deleted.",
     check: (previous, next) =>
       topicsLeavingTier(previous, next)
         .filter(({ config }) => !parseKafkaBoolean(config[DELETE_ON_DISABLE]))

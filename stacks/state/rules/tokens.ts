@@ -43,7 +43,8 @@ export const TOKEN_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "tokens-in-use",
     severity: ALWAYS_ERROR,
-    summary: "Brokers must accept an issuer's tokens until a deployment has removed all users' need for them.",
+    summary:
+      "Before you remove a token issuer, you must remove its ServiceAccounts or subjects from all users in an earlier deployment, because brokers would reject their tokens.",
     check: (previous, next) => [
       ...TOKEN_KINDS.flatMap(({ of, key }) => {
         const before = previous.security.tokens?.[of];
@@ -70,7 +71,7 @@ export const TOKEN_CHANGE_RULES: readonly ChangeRule[] = [
     id: "password-before-token",
     severity: ALWAYS_ERROR,
     summary:
-      "A user's clients must be able to authenticate with tokens or certificates for one deployment before the password is revoked.",
+      "Before you revoke a user's password, you must deploy the user with a token or certificate as well, so that its clients have time to switch.",
     check: (previous, next) =>
       Object.entries(next.users.items).flatMap(([name, user]) => {
         const { state, password } = user;

@@ -164,7 +164,8 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "topic-keeps-less",
     severity: ALWAYS_WARNING,
-    summary: "A lower retention deletes older records at once, and `kafka.retention` applies to many topics.",
+    summary:
+      "You should lower a retention only if you no longer need the older records, because they are deleted immediately. `kafka.retention` applies to every topic without its own retention.",
     check: (previous, next) => [
       ...defaultRetentionFindings(previous, next),
       ...remainingTopics(previous, next).flatMap(({ before, after }) =>
@@ -189,7 +190,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: COMPACTION_ENDED_RULE_ID,
     severity: ALWAYS_ERROR,
     summary:
-      "A compacted topic must stay compacted, because brokers would otherwise delete the last record of a key by age or size. Overriding this rule makes the deployment end the compaction.",
+      "A compacted topic must stay compacted, because brokers would otherwise delete even the latest record of a key when it exceeds the retention. If you override this rule, the deployment turns compaction off.",
     check: (previous, next) => [
       ...defaultPolicyFindings(previous, next, startsDeletingCompactedRecords),
       ...remainingTopics(previous, next)
@@ -210,7 +211,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: "compaction-begins",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
     summary:
-      "A topic that becomes compacted loses all but the last record of each key, and rejects records without a key.",
+      "An existing topic must not become compacted, because it would lose all but the latest record of each key, and would reject records without a key.",
     check: (previous, next) => [
       ...defaultPolicyFindings(previous, next, enablesCompaction),
       ...remainingTopics(previous, next)
@@ -229,7 +230,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: "default-partitions-changed",
     severity: ALWAYS_ERROR,
     summary:
-      "Existing topics must set their own partitions before you raise the default, because added partitions cannot be removed again.",
+      "Before you raise `kafka.defaultPartitions`, you must set `partitions` on the existing topics that use the default. Otherwise they get more partitions, which cannot be undone.",
     check: (previous, next) => {
       const [old, count] = [previous.kafka.defaultPartitions, next.kafka.defaultPartitions];
       const grown = remainingTopics(previous, next).filter(
@@ -253,7 +254,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: "partitions-decreased",
     severity: ALWAYS_ERROR,
     summary:
-      "A topic must not lose partitions unless it has recreate=true, because Kafka can only delete and recreate it.",
+      "You must not lower a topic's number of partitions unless you also set `recreate: true`, because Kafka can remove partitions only by deleting the topic.",
     check: (previous, next) =>
       remainingTopics(previous, next)
         .filter(({ before, after }) => after.partitions < before.partitions && !after.recreate)
@@ -269,7 +270,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "topic-deletion-off",
     severity: ALWAYS_ERROR,
-    summary: "A topic can be deleted or recreated only if the brokers allow it (delete.topic.enable).",
+    summary: "To delete or recreate a topic, the brokers must have `delete.topic.enable` set to true.",
     check: (previous, next) => {
       if (next.kafka.config[DELETION]?.toLowerCase() !== "false") return [];
       const old = new Map(previous.topics.items.map((topic) => [topic.name, topic]));
@@ -292,7 +293,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: "recreate-kept",
     severity: ALWAYS_WARNING,
     summary:
-      "A topic's `recreate` is meant for one deployment. If it stays, a later deployment deletes the topic as soon as somebody adds partitions by hand.",
+      "You should remove a topic's `recreate` after one deployment. Otherwise, if somebody adds partitions manually, the next deployment deletes the topic's records.",
     check: (previous, next) =>
       remainingTopics(previous, next)
         .filter(({ before, after }) => before.recreate && after.recreate)
@@ -309,7 +310,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: REPLICATION_CHANGED_RULE_ID,
     severity: ALWAYS_ERROR,
     summary:
-      "A new replication factor moves data, which can take a long time, so a deployment applies it only if you override this rule.",
+      "To change a replication factor, you must override this rule, because the change moves data between brokers and can take a long time.",
     check: (previous, next) => {
       const topics = remainingTopics(previous, next).filter(
         ({ before, after }) => before.replicationFactor !== after.replicationFactor,
@@ -360,7 +361,8 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "topic-left-out",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
-    summary: "To delete a topic, set its state to absent. A topic that is only omitted stays in Kafka.",
+    summary:
+      "To delete a topic, you must set its `state` to `absent`. If you only remove the topic from the stack file, it stays in Kafka.",
     check: (previous, next) => {
       const declared = new Set(next.topics.items.map(({ name }) => name));
       const ownerOf = createTeamOwnerLookup(Object.values(next.teams?.items ?? {}));

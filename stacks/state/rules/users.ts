@@ -85,7 +85,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "password-replaced-at-once",
     severity: ALWAYS_ERROR,
     summary:
-      "A password or certificate that is in use must stay valid for one deployment after its replacement is created.",
+      "When you replace a password or certificate that is in use, the old one must stay valid for one more deployment, so that clients have time to switch.",
     check: (previous, next) =>
       remainingUsers(previous, next).flatMap(({ name, before, after, isInUse, credential }) => {
         const validGenerations = validPasswordGenerations(after);
@@ -109,7 +109,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "password-known-elsewhere",
     severity: ALWAYS_WARNING,
     summary:
-      "If a user's Secret is removed from a namespace, the user needs a new generation, because applications there still know the old password or key.",
+      "If you remove a user's Secret from a namespace, you should also rotate the user's credential, because the applications there still know the password or private key.",
     check: (previous, next) =>
       remainingUsers(previous, next).flatMap(({ name, before, after, credential }) => {
         const user = next.users.items[name];
@@ -134,7 +134,8 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "user-secret-taken-over",
     severity: ALWAYS_ERROR,
-    summary: "If a new user's Secret has the same name as an old user's Secret, the old user must be deleted first.",
+    summary:
+      "If a new user's Secret would have the same name as an existing user's Secret, you must delete the existing user in an earlier deployment.",
     check: (previous, next) => {
       const previousOwners = secretOwners(previous, next.names.client);
       return [...secretOwners(next, next.names.client)].flatMap(([secret, owner]) => {
@@ -160,7 +161,8 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "user-changes-hands",
     severity: ALWAYS_ERROR,
-    summary: "A user must not move between the stack file and a team, because its password would change at once.",
+    summary:
+      "You must not move a user from the stack file to a team or back, because its password would change immediately.",
     check: (previous, next) =>
       remainingUsers(previous, next)
         .filter(({ name }) => appliedUsers(previous)[name]?.team !== next.users.items[name]?.team)
@@ -182,7 +184,8 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "user-left-out",
     severity: WARN_IN_DEV_ERROR_IN_PROD,
-    summary: "To remove a user, set its state to absent. A user that is only omitted keeps its password and ACLs.",
+    summary:
+      "To delete a user, you must set its `state` to `absent`. If you only remove the user from the stack file, it keeps its password and ACLs.",
     check: (previous, next) =>
       Object.entries(appliedUsers(previous))
         .filter(([name, { state }]) => state !== "absent" && !Object.hasOwn(next.users.items, name))

@@ -74,7 +74,7 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "distribution-changed",
     severity: ALWAYS_WARNING,
     summary:
-      "Another Kafka distribution keeps the data, but its tool paths, its log format and some keys of kafka.config differ.",
+      "You should test a change of Kafka distribution on another stack first. The data is kept, but the paths of the tools, the log format and some keys of `kafka.config` differ.",
     check: (previous, next) => {
       const [old, distribution] = [previous.kafka.distribution, next.kafka.distribution];
       if (old === distribution) return [];
@@ -95,7 +95,7 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "own-topics-partitions",
     severity: ALWAYS_WARNING,
     summary:
-      "Kafka's internal topics keep the number of partitions that they were created with, even if kafka.config changes.",
+      "You should not change the partition counts of Kafka's internal topics in `kafka.config`, because those topics keep the partitions that they were created with.",
     check: (previous, next) =>
       INTERNAL_PARTITION_CONFIGS.filter((key) => previous.kafka.config[key] !== next.kafka.config[key]).map((key) => {
         const [path, old] = [formatSettingPath(["kafka", "config", key]), previous.kafka.config[key]];
@@ -112,7 +112,7 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     ...CHANGE_RULE_DEFAULTS,
     id: "kafka-downgraded",
     severity: ALWAYS_ERROR,
-    summary: "Kafka can be downgraded only to a release that can read the finalized metadata version.",
+    summary: "If you downgrade Kafka, the older release must be able to read the cluster's finalized metadata version.",
     check: (previous, next) => {
       const [old, version] = [previous.kafka.version, next.kafka.version];
       if (releaseLineIndex(version) >= releaseLineIndex(old)) return [];
@@ -158,7 +158,7 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "upgrade-in-one-step",
     severity: ALWAYS_ERROR,
     summary:
-      "A new release, its metadata version and the migration from ZooKeeper must be separate deployments, so that each can be rolled back.",
+      "You must not upgrade Kafka in the same deployment that changes the metadata version or advances the migration to KRaft, because you could not roll the upgrade back.",
     check: (previous, next) => {
       const [old, version] = [previous.kafka.version, next.kafka.version];
       if (releaseLineIndex(old) === releaseLineIndex(version)) return [];
@@ -194,7 +194,7 @@ export const VERSION_CHANGE_RULES: readonly ChangeRule[] = [
     id: "topic-value-before-upgrade",
     severity: ALWAYS_ERROR,
     summary:
-      "A topic config that the new release rejects must be changed before the upgrade, because no broker would start.",
+      "If the new Kafka release rejects a topic config, you must change that config before you upgrade. Otherwise no broker would start.",
     check: (previous, next) => {
       const [old, version] = [previous.kafka.version, next.kafka.version];
       if (releaseLineIndex(version) <= releaseLineIndex(old)) return [];

@@ -170,7 +170,7 @@ export const ZONE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "placement-narrowed",
     severity: ALWAYS_WARNING,
     summary:
-      "Stricter scheduling must still allow each pod on a Kubernetes node that can reach its volume. Otherwise the pod stays Pending and blocks the rolling restart.",
+      "Stricter scheduling settings should still allow each pod to run on a Kubernetes node that can reach its volume. Otherwise the pod stays Pending and blocks the rolling restart.",
     check: (previous, next) =>
       stricterSchedulingPaths(previous, next).map((path) => ({
         path,
@@ -184,7 +184,7 @@ export const ZONE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "zone-limit-narrowed",
     severity: ALWAYS_WARNING,
     summary:
-      "Running pods must fit a new limit per zone. A pod that exceeds the limit cannot return to its volume, and stops the rolling restart.",
+      "A new limit of pods per zone should allow for the pods that already run. A pod that exceeds the limit cannot return to its volume, and blocks the rolling restart.",
     check: narrowedZoneLimits,
   },
   {

@@ -209,7 +209,7 @@ export const KUBERNETES: CasesByRule = {
       bad: { clients: { namespaces: { "kube-system": { create: true } } } },
       good: { clients: { namespaces: { "kube-system": {}, kubeflow: { create: true } } } },
       at: "clients.namespaces.kube-system.create",
-      says: "Kubernetes' own namespaces",
+      says: "a built-in namespace",
     },
   ],
   "client-namespace-made-twice": [
