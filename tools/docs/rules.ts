@@ -1,6 +1,6 @@
-/** Renders docs/rules.md, which lists every rule with its severity in both profiles. */
+/** Renders docs/rules.md, which lists every rule that can appear in a message. */
 
-import { formatProblems, SettingsError } from "../../components/shared/settings/problem.ts";
+import { formatProblems, type ProblemSeverity, SettingsError } from "../../components/shared/settings/problem.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import { inStackFile } from "../../stacks/settings/files/problemFile.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
@@ -8,22 +8,64 @@ import { CLUSTER_RULES, IN_CLUSTER_RULES, MANUAL_CHANGE_RULES } from "../../stac
 import { PARSE_PROBLEM_SUMMARIES, RULES_BY_SUBJECT, type SettingsRule } from "../../stacks/settings/rules/index.ts";
 import { flattenAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { enforceChangeRules } from "../../stacks/state/rules/check.ts";
-import { CHANGE_RULES } from "../../stacks/state/rules/table.ts";
+import { CHANGE_RULES_BY_SUBJECT } from "../../stacks/state/rules/table.ts";
+import { SUBJECT_INTRODUCTIONS } from "./ruleIntroductions.ts";
+import { APPROVAL_RULES, EMBEDDING_RULES, EXISTING_OBJECT_RULES, SUBMITTED_REQUEST_RULES } from "./standaloneRules.ts";
 import { GENERATED_PAGE_NOTICE, renderMarkdownTable } from "./table.ts";
 
-const TITLES = ["rule", "requirement", "development", "production", "can be overridden"];
+interface ListedRule {
+  readonly id: string;
+  readonly summary: string;
+}
 
-const rows = (rules: readonly Omit<SettingsRule, "check">[]): string[][] =>
-  rules.map(({ id, summary, severity: { development, production }, overridable }) => [
-    `\`${id}\``,
-    summary,
-    development,
-    production,
-    overridable ? "yes" : "no",
+interface RuleWithSeverity extends ListedRule {
+  readonly severity: ProblemSeverity | SettingsRule["severity"];
+  readonly overridable?: boolean;
+}
+
+type RulesBySubject = Readonly<Record<string, readonly RuleWithSeverity[]>>;
+
+function describeSeverity(severity: RuleWithSeverity["severity"]): string {
+  if (typeof severity === "string") return severity;
+  const { development, production } = severity;
+  if (development === production) return production;
+  return development === "off"
+    ? `${production} in production only`
+    : `${production} in production, otherwise ${development}`;
+}
+
+const renderRulesTable = (rules: readonly RuleWithSeverity[]): string =>
+  renderMarkdownTable(
+    ["Rule", "Requirement", "Severity", "Can be overridden"],
+    rules.map(({ id, summary, severity, overridable = false }) => [
+      `\`${id}\``,
+      summary,
+      describeSeverity(severity),
+      overridable ? "yes" : "no",
+    ]),
+  );
+
+/** Renders rules whose severity is decided by the code that reports them. */
+const renderRequirementsTable = (rules: readonly ListedRule[]): string =>
+  renderMarkdownTable(
+    ["Rule", "Requirement"],
+    rules.map(({ id, summary }) => [`\`${id}\``, summary]),
+  );
+
+/** Renders a list of links to the subjects, followed by a subsection for each subject. */
+function renderSubjects(rulesBySubject: RulesBySubject): string {
+  const subjects = Object.entries(rulesBySubject).toSorted(([a], [b]) => a.localeCompare(b, "en"));
+  const links = subjects.map(([subject]) => `- [${subject}](#${subject.toLowerCase().replaceAll(" ", "-")})`);
+  const sections = subjects.flatMap(([subject, rules]) => [
+    `### ${subject}`,
+    SUBJECT_INTRODUCTIONS[subject] ?? `These rules check the settings of the component "${subject}".`,
+    renderRulesTable(rules),
   ]);
+  return [links.join("\n"), ...sections].join("\n\n");
+}
 
 /** Runs the rules on a real change, so that the page shows what a user would see. */
-function exampleRefusal(): string {
+function renderExampleError(): string {
   const today = "2027-01-30";
   const load = (replicas: number) => {
     const stack = {
@@ -44,41 +86,132 @@ function exampleRefusal(): string {
 }
 
 export function renderRulesPage(): string {
-  const bySubject = Object.entries(RULES_BY_SUBJECT).flatMap(([subject, rules]) => [
-    [`**${subject}**`, "", "", "", ""],
-    ...rows(rules),
-  ]);
-  const others = [
-    ...Object.entries(PARSE_PROBLEM_SUMMARIES).map(([id, summary]) => [`\`${id}\``, summary]),
-    ...IN_CLUSTER_RULES.map(({ id, summary }) => [
-      `\`${id}\``,
-      `${summary} A Job checks this rule, and you can override it.`,
-    ]),
-  ];
-  const clusterRows = CLUSTER_RULES.map(({ id, summary, severity }) => [`\`${id}\``, summary, severity]);
-  const manualRows = MANUAL_CHANGE_RULES.map(({ id, summary, severity }) => [`\`${id}\``, summary, severity]);
-  return `# Rules\n\n${GENERATED_PAGE_NOTICE}\n
-Rules check a stack before a deployment changes anything. \`${commandLine("check <stack>")}\` and the preview explain each rule that your stack
-breaks, so you need this page only to look up a rule or its severity.\n
+  const parseRules = Object.entries(PARSE_PROBLEM_SUMMARIES).map(([id, summary]) => ({ id, summary }));
+  const isAboutTeams = ({ id }: ListedRule): boolean => /^(?:team|request)-/.test(id);
+  return `# Rules
+
+${GENERATED_PAGE_NOTICE}
+
+A rule is a check that runs before a deployment changes anything. Rules find mistakes in your [stack file](glossary.md#stack-file), and
+changes that would lose data or cut off clients. Use this page to look up a rule that a message mentions, or to learn how to override it.
+
+This is the message of a broken rule. The rule's name is in square brackets, followed by the setting that breaks it:
+
 \`\`\`text
-${exampleRefusal()}
-\`\`\`\n
-An error stops the deployment, and a warning does not. A rule that is listed as an error reports only a warning for a less certain or less
-serious finding. If a rule can be overridden, its error ends with the value of \`allowUnsafe\` to paste. That value
-includes your existing entries, so replace the whole setting. An entry applies to every finding of its rule: it turns errors into warnings, and hides warnings.\n
-An entry for a change rule must have an \`until\` date, which is the last day (UTC) on which it applies. An expired entry is an error, so remove the entry
-after the deployment.\n
-## Change rules\n
-These rules compare the stack file with the previous deployment. Settings that all nodes must share are also compared with an interrupted deployment.\n
-${renderMarkdownTable(TITLES, rows(CHANGE_RULES))}\n
-## Rules of a stack file\n
-${renderMarkdownTable(TITLES, bySubject)}\n
-## Checks of the cluster\n
-The preview [asks the API server](install.md#checks-of-the-cluster) about what a deployment adds. Each of these rules can be overridden.\n
-${renderMarkdownTable(["rule", "requirement", "severity"], clusterRows)}\n
-## Changes made by hand\n
-The preview compares the running objects with the stack file. These warnings cannot be overridden.\n
-${renderMarkdownTable(["rule", "requirement", "severity"], manualRows)}\n
-## Errors in reading a file, and the preflight\n
-${renderMarkdownTable(["name", "requirement"], others)}\n`;
+${renderExampleError()}
+\`\`\`
+
+\`${commandLine("check <stack>")}\` needs no cluster, and checks only the stack file and the teams' files. \`preview\` and \`up\` also check the
+change and the cluster.
+
+| Section | What the rules check |
+|---|---|
+| [Stack file rules](#stack-file-rules) | Whether the settings can work together |
+| [Change rules](#change-rules) | Whether it is safe to go from the previous deployment to the new settings |
+| [Checks of the cluster](#checks-of-the-cluster) | Whether the Kubernetes cluster can run the stack |
+| [Existing objects and volumes](#existing-objects-and-volumes) | Whether the stack may take over objects that already exist |
+| [Manual changes](#manual-changes) | Whether somebody has edited the stack's Kubernetes objects |
+| [The preflight check](#the-preflight-check) | Whether Kafka is healthy enough for a rolling restart |
+| [Approved plans](#approved-plans) | Whether a deployment does only what was reviewed |
+| [Platforms in your own program](#platforms-in-your-own-program) | Whether your Pulumi program uses the platform correctly |
+| [Syntax and overrides](#syntax-and-overrides) | Whether the stack file can be read, and its overrides are valid |
+| [Team files and requests](#team-files-and-requests) | Whether a team may have the topics and users that it declares |
+
+## Errors and warnings
+
+An error stops the deployment, and a warning does not. Some rules are stricter in production, which means in a stack with the
+[profile](glossary.md#profile) \`production\`. The tables show the highest severity of each rule, so a rule that is listed as an error may report
+only a warning if the problem is less certain or less serious.
+
+If a running stack already breaks a stack file rule, for example because a newer release of kafka-platform has added that rule, the error
+usually becomes a warning, so that you can still deploy other changes.
+
+## Override a rule
+
+If you understand the risk, you can override many rules with the setting \`allowUnsafe\`. An override applies to every problem that its rule finds
+in the stack. It turns the rule's errors into warnings, and hides the rule's warnings.
+
+1. Run \`${commandLine("preview <stack>")}\`. If an error can be overridden, the output ends with a value for \`allowUnsafe\`.
+2. Paste that value into the stack file, and replace the reason with your own. The value includes the overrides that you already have, so
+   replace the whole setting.
+
+   \`\`\`yaml
+   kafka-platform:allowUnsafe:
+     - rule: replication-factor-changed
+       reason: orders must survive the loss of a broker
+       until: 2027-01-31
+   \`\`\`
+
+3. Run \`${commandLine("up <stack>")}\`. The error now appears as a warning, together with your reason.
+4. If the override has an \`until\` date, remove the override after the deployment, because an expired override is an error.
+
+\`until\` is the last day, in UTC, on which the override applies. It is required for change rules, for \`preflight\` and for
+\`log-level-outside-kafka\`, and optional for all other rules.
+
+## Stack file rules
+
+These rules check the settings themselves, without looking at the cluster or at earlier deployments.
+
+${renderSubjects(RULES_BY_SUBJECT)}
+
+## Change rules
+
+Change rules compare the stack file with the previous deployment. If a deployment was interrupted, some Kafka nodes may already run with its
+settings, so the settings that all Kafka nodes must share are compared with that deployment too.
+
+${renderSubjects(CHANGE_RULES_BY_SUBJECT)}
+
+## Checks of the cluster
+
+The preview [asks the Kubernetes API server](install.md#checks-of-the-cluster) whether the cluster can run the objects that the deployment adds.
+If the platform runs [inside your own Pulumi program](package.md), most of these errors are only warnings, because your program may create the
+missing objects itself.
+
+${renderRulesTable(CLUSTER_RULES)}
+
+## Existing objects and volumes
+
+These rules protect objects that belong to somebody else, and volumes that a destroyed stack has left behind. See
+[Lost Secrets and state](runbooks/lost-secrets.md) and [Uninstalling](runbooks/uninstall.md) for the procedures that reuse them.
+
+${renderRulesTable(EXISTING_OBJECT_RULES)}
+
+## Manual changes
+
+The preview compares the running Kubernetes objects with the stack file, and warns you about manual changes that the deployment will overwrite.
+
+${renderRulesTable(MANUAL_CHANGE_RULES)}
+
+## The preflight check
+
+The [preflight Job](glossary.md#preflight-job) checks this rule inside the cluster, after the deployment has started but before any Kafka node
+changes. If the rule is broken, see [Troubleshooting](runbooks/troubleshooting.md#the-preflight-job-refuses-a-deployment).
+
+${renderRulesTable(IN_CLUSTER_RULES.map((rule) => ({ ...rule, severity: "error" })))}
+
+## Approved plans
+
+These rules apply when a plan is reviewed before it is [deployed](deploying.md).
+
+${renderRulesTable(APPROVAL_RULES)}
+
+## Platforms in your own program
+
+These rules apply if you create the platform [in your own Pulumi program](package.md).
+
+${renderRulesTable(EMBEDDING_RULES)}
+
+## Syntax and overrides
+
+These problems are found while the stack file is read. You cannot override them.
+
+${renderRequirementsTable(parseRules.filter((rule) => !isAboutTeams(rule)))}
+
+## Team files and requests
+
+These rules check the topics and users that [teams](teams.md) declare, either in a team file or in a request. You cannot override them. Several
+stack file rules, such as \`topic-name-invalid\`, apply to teams as well.
+
+${renderRequirementsTable([...parseRules.filter(isAboutTeams), ...SUBMITTED_REQUEST_RULES])}
+`;
 }

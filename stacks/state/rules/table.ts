@@ -29,25 +29,20 @@ export const UNREADABLE_SETTINGS_RULE: ChangeRule = {
   check: () => [],
 };
 
-export const CHANGE_RULES: readonly ChangeRule[] = [
-  UNREADABLE_SETTINGS_RULE,
-  ...IDENTITY_CHANGE_RULES,
-  ...NAMESPACE_CHANGE_RULES,
-  ...MEMORY_CHANGE_RULES,
-  ...STORAGE_CHANGE_RULES,
-  ...POOL_CHANGE_RULES,
-  ...QUORUM_CHANGE_RULES,
-  ...VERSION_CHANGE_RULES,
-  OLD_CLIENTS_CHANGE_RULE,
-  ...MIGRATION_CHANGE_RULES,
-  ...TOPIC_CHANGE_RULES,
-  ...TIERED_STORAGE_CHANGE_RULES,
-  ...USER_CHANGE_RULES,
-  ...TOKEN_CHANGE_RULES,
-  ...CLIENT_CERTIFICATE_CHANGE_RULES,
-  ...LISTENER_CHANGE_RULES,
-  ...LOAD_BALANCER_CHANGE_RULES,
-  ...ZONE_CHANGE_RULES,
-  ...SECURITY_CHANGE_RULES,
-  ...SCHEMA_CHANGE_RULES,
-];
+/** The rules in the order in which their problems are reported. The keys are headings of docs/rules.md. */
+export const CHANGE_RULES_BY_SUBJECT: Readonly<Record<string, readonly ChangeRule[]>> = {
+  "Changes to names and namespaces": [UNREADABLE_SETTINGS_RULE, ...IDENTITY_CHANGE_RULES, ...NAMESPACE_CHANGE_RULES],
+  "Changes to memory and volumes": [...MEMORY_CHANGE_RULES, ...STORAGE_CHANGE_RULES],
+  "Changes to broker pools": POOL_CHANGE_RULES,
+  "Changes to the quorum": QUORUM_CHANGE_RULES,
+  "Upgrades and migrations": [...VERSION_CHANGE_RULES, OLD_CLIENTS_CHANGE_RULE, ...MIGRATION_CHANGE_RULES],
+  "Changes to topics": TOPIC_CHANGE_RULES,
+  "Changes to tiered storage": TIERED_STORAGE_CHANGE_RULES,
+  "Changes to users and credentials": [...USER_CHANGE_RULES, ...TOKEN_CHANGE_RULES, ...CLIENT_CERTIFICATE_CHANGE_RULES],
+  "Changes to listeners": [...LISTENER_CHANGE_RULES, ...LOAD_BALANCER_CHANGE_RULES],
+  "Changes to scheduling and zones": ZONE_CHANGE_RULES,
+  "Changes to security": SECURITY_CHANGE_RULES,
+  "Changes to schemas": SCHEMA_CHANGE_RULES,
+};
+
+export const CHANGE_RULES: readonly ChangeRule[] = Object.values(CHANGE_RULES_BY_SUBJECT).flat();

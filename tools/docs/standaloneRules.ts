@@ -1,0 +1,100 @@
+/**
+ * Describes the rules that are in no rule table, because the code that detects the problem also writes its message.
+ * None of them can be overridden. test/unit/project/rulesPage.test.ts fails if the source reports a rule that is missing.
+ */
+import type { ProblemSeverity } from "../../components/shared/settings/problem.ts";
+
+export interface StandaloneRule {
+  readonly id: string;
+  readonly severity: ProblemSeverity;
+  readonly summary: string;
+}
+
+const error = (id: string, summary: string): StandaloneRule => ({ id, severity: "error", summary });
+const warning = (id: string, summary: string): StandaloneRule => ({ id, severity: "warning", summary });
+
+/** The rules of stacks/state/ that look at objects and volumes which exist before the stack creates them. */
+export const EXISTING_OBJECT_RULES = [
+  error(
+    "made-by-others",
+    "A stack must not take over an object that somebody else created, or delete a namespace that another platform uses. Taking over an empty namespace causes only a warning.",
+  ),
+  warning(
+    "owners-not-seen",
+    "The preview should be able to query the API server. Otherwise it cannot check whether new objects already belong to somebody else.",
+  ),
+  error(
+    "platform-runs-already",
+    "A stack's first deployment must not use a namespace in which brokers already run, because it would interfere with the running platform.",
+  ),
+  error("cluster-id-changed", "The cluster id must not change, because the volumes are formatted with it."),
+  error(
+    "quorum-of-volumes",
+    "If a new stack reuses existing volumes, `coordination.quorum` must be the kind of quorum that they were created for. Otherwise no voters are found.",
+  ),
+  warning(
+    "volumes-of-before",
+    "If the namespace contains volumes of an unknown cluster, you should set `coordination.clusterId` or delete them, because Kafka nodes reject the volumes of another cluster.",
+  ),
+  warning(
+    "voters-without-volumes",
+    "If a new stack reuses existing volumes, a majority of the voters should have one. Otherwise the quorum elects no leader, or a leader without metadata.",
+  ),
+  warning(
+    "brokers-without-volumes",
+    "If a new stack reuses existing volumes, it should have the same pools as before. Otherwise some brokers start empty while the records on other volumes stay unused.",
+  ),
+  warning(
+    "volumes-not-seen",
+    "The preview should be able to list the volumes in the namespace, because existing volumes work only with their original cluster id and passwords.",
+  ),
+];
+
+/** The rules that protect the review of a plan. */
+export const APPROVAL_RULES = [
+  error(
+    "changed-meanwhile",
+    "The stack's state and settings must not change between the preview and the deployment, because the deployment would differ from the approved plan.",
+  ),
+  error(
+    "unreviewed-access",
+    "An unreviewed stack file must not change which cluster, keys or files a preview can access, because that preview runs with somebody else's credentials.",
+  ),
+];
+
+/** The rules of stacks/embedding/. */
+export const EMBEDDING_RULES = [
+  error(
+    "setting-is-secret",
+    "A setting must not be a Pulumi secret, because settings end up in ConfigMaps and outputs.",
+  ),
+  error(
+    "setting-not-known",
+    "Every setting must be known during the preview, because the rules check the settings before anything changes.",
+  ),
+  error(
+    "options-disagree",
+    "The settings must not contradict the platform's resource options, such as `protect` or the Kubernetes and AWS providers.",
+  ),
+  error("platform-name", "A platform's name must not contain `::`, because that separates the elements of a URN."),
+  error("platform-twice", "Each platform in a program must have a different name."),
+  error(
+    "platforms-collide",
+    "Two platforms in one program must not create the same object, such as a namespace, in the same cluster.",
+  ),
+  error(
+    "platform-moved",
+    "A running platform must keep its name and its parent. Otherwise Pulumi would delete the platform and create a new one.",
+  ),
+];
+
+/** The rules of components/teams/job/, which checks the requests that teams submit in the cluster. */
+export const SUBMITTED_REQUEST_RULES = [
+  error("team-item-twice", "A topic or user must be declared in only one of a team's requests."),
+  error(
+    "topic-shrinks",
+    "A request must not lower a topic's number of partitions, because Kafka cannot remove partitions.",
+  ),
+  error("topic-loses-records", "A request must not change an existing topic in a way that would lose its records."),
+  error("refused-by-brokers", "A request must contain only values that the brokers accept."),
+];
