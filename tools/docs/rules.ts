@@ -95,7 +95,7 @@ ${GENERATED_PAGE_NOTICE}
 A rule is a check that runs before a deployment changes anything. Rules find mistakes in your [stack file](glossary.md#stack-file), and
 changes that would lose data or cut off clients. Use this page to look up a rule that a message mentions, or to learn how to override it.
 
-This is the message of a broken rule. The rule's name is in square brackets, followed by the setting that breaks it:
+The following example shows an error. The rule's name is in square brackets, followed by the setting that breaks the rule:
 
 \`\`\`text
 ${renderExampleError()}
@@ -131,7 +131,7 @@ usually becomes a warning, so that you can still deploy other changes.
 If you understand the risk, you can override many rules with the setting \`allowUnsafe\`. An override applies to every problem that its rule finds
 in the stack. It turns the rule's errors into warnings, and hides the rule's warnings.
 
-1. Run \`${commandLine("preview <stack>")}\`. If an error can be overridden, the output ends with a value for \`allowUnsafe\`.
+1. Run \`${commandLine("preview <stack>")}\`. If an error can be overridden, the output includes a value for \`allowUnsafe\`.
 2. Paste that value into the stack file, and replace the reason with your own. The value includes the overrides that you already have, so
    replace the whole setting.
 
@@ -150,7 +150,7 @@ in the stack. It turns the rule's errors into warnings, and hides the rule's war
 
 ## Stack file rules
 
-These rules check the settings themselves, without looking at the cluster or at earlier deployments.
+These rules check the settings in your stack file, after the defaults and the preset have been applied.
 
 ${renderSubjects(RULES_BY_SUBJECT)}
 
