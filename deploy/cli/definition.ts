@@ -1,6 +1,6 @@
 /**
- * Describes a command as data. Help, completion and docs/commands.md are built from these definitions, so a definition
- * must not import the code that does the work. It loads that code in `load`.
+ * Describes a command as data. Help, completion and the command reference are built from these definitions, so a
+ * definition must not import the code that does the work. It loads that code in `load`.
  */
 import type { Argument, Option } from "commander";
 

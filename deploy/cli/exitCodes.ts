@@ -18,7 +18,7 @@ export const EXIT_CODES = {
 
 const MEANINGS: Readonly<Record<keyof typeof EXIT_CODES, string>> = {
   done: "The command succeeded.",
-  failed: "The command failed for a reason that has no code of its own.",
+  failed: "The command failed for a reason that is not listed below.",
   usage: "The command line is wrong, or the change was not confirmed.",
   refused: "A rule refused the settings or the change. Nothing was changed.",
   differs: "A comparison found differences, or changes were found where none were expected.",
@@ -37,5 +37,5 @@ export const EXIT_CODE_ROWS: readonly (readonly [code: number, meaning: string])
 );
 
 export const EXIT_CODE_EXCEPTIONS =
-  "`exec` exits with the code of the tool that it runs. `benchmark`, `backup recover` and `local` exit with 1 for every error, " +
-  "and so does any form of an earlier release except `deploy <verb>`. `benchmark` lists its other codes in its help.";
+  "`exec` exits with the code of the tool that it runs. `benchmark`, `backup recover` and `local` exit with 1 for every error. " +
+  "So do the command forms of earlier releases, except `deploy <verb>`. `benchmark` has additional codes, which its help lists.";

@@ -41,9 +41,12 @@ export const DATA_LOSS_OPTION = new Option(
 const CLUSTER_HEADING = "Cluster:";
 
 export const CLUSTER_OPTIONS = [
-  new Option("--local", "use the local cluster and its state, as `start` does").conflicts("kubeconfig"),
-  new Option("--kubeconfig <path>", "the kubeconfig (default: from the stack file, or as in kubectl)"),
-  new Option("--context <name>", "the kubeconfig's context (default: from the stack file, or the current context)"),
+  new Option("--local", "use the local cluster and its Pulumi state").conflicts("kubeconfig"),
+  new Option(
+    "--kubeconfig <path>",
+    "the kubeconfig file (default: the stack file's kubeconfig, or the one that kubectl uses)",
+  ),
+  new Option("--context <name>", "the context to use (default: the stack file's context, or the current context)"),
 ].map((option) => option.helpGroup(CLUSTER_HEADING));
 
 /** Selects a platform for which the user has no stack file. */
@@ -69,7 +72,7 @@ export const PARALLEL_OPTION = countOption("--parallel <n>", "change at most thi
 
 export const LOOKUP_SECONDS_OPTION = new Option(
   "--lookup-seconds <n>",
-  "how long to ask the brokers who is affected; 0 skips that (default: 10)",
+  "the time limit for finding the affected clients, or 0 to skip the lookup (default: 10)",
 ).argParser(parseSecondsOption(0));
 
 /** `--allow-data-loss` includes this released option. */

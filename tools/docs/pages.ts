@@ -9,7 +9,12 @@ import { monitoringSettings } from "../../components/monitoring/settings.ts";
 import { writeEnduranceResults } from "../endurance/run.ts";
 import { renderAlertsTable } from "./alerts.ts";
 import { renderAlertTimesTable } from "./alertTimes.ts";
-import { renderCommandsTable, renderExitCodesTable, renderReleasedFormsTable } from "./commands.ts";
+import {
+  renderCommandReferencePage,
+  renderCommandsTable,
+  renderExitCodesTable,
+  renderReleasedFormsTable,
+} from "./commands.ts";
 import { FIGURE_SECTIONS } from "./figures.ts";
 import { renderComponentPoliciesTable, renderNetworkFlowsTable } from "./policies.ts";
 import { renderRulesPage } from "./rules.ts";
@@ -62,6 +67,7 @@ const TABLES: Readonly<Record<string, Readonly<Record<string, Renderer>>>> = {
 /** The renderer of each generated page, keyed by its path below docs/. */
 export const GENERATED_DOC_PAGES: Readonly<Record<string, Renderer>> = {
   "settings.md": renderSettingsPage,
+  "command-reference.md": renderCommandReferencePage,
   "rules.md": renderRulesPage,
   ...Object.fromEntries(
     Object.entries(TABLES).map(([file, renderers]) => [file, withGeneratedTables(file, renderers)]),

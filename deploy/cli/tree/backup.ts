@@ -27,7 +27,10 @@ const STACK_OR_BACKUP_ID: StackArgument = {
   ...STACK_OR_NAMESPACE,
   isFirstOperand: ([word = ""]) => word !== "latest" && !isBackupId(word),
 };
-const ONLY_OPTION = new Option("--only <kinds>", "only these kinds: topics,acls,quotas,users,groups,schemas");
+const ONLY_OPTION = new Option(
+  "--only <kinds>",
+  "include only these comma-separated kinds (topics, acls, quotas, users, groups, schemas)",
+);
 
 const create: CommandDefinition = {
   name: "create",
@@ -52,7 +55,8 @@ const show: CommandDefinition = {
   ...FOR_ONE_BACKUP,
   name: "show",
   summary: "Show the contents of a backup",
-  details: "If you give an archived topic instead of a backup, show lists the topic's archived records.",
+  details:
+    "If you pass the name of an archived topic instead of a backup id, the command lists the topic's archived records.",
   options: [ONLY_OPTION, ...PLATFORM_OPTIONS],
   examples: ["backup show shop --only topics,acls"],
   load: async () => (await actions()).runBackupShow,
@@ -63,7 +67,7 @@ const diff: CommandDefinition = {
   name: "diff",
   stack: STACK_OR_BACKUP_ID,
   summary: "Compare the cluster with a backup",
-  details: "diff exits with 4 if they differ.",
+  details: "The command exits with 4 if the cluster differs from the backup.",
   options: [ONLY_OPTION, ...PLATFORM_OPTIONS],
   examples: ["backup diff shop"],
   load: async () => (await actions()).runBackupDiff,
@@ -75,19 +79,20 @@ const restore: CommandDefinition = {
   stack: STACK_OR_BACKUP_ID,
   summary: "Restore a backup, or the records of an archived topic",
   details:
-    "restore shows its plan and asks before it changes anything. It never deletes a topic or a record, " +
+    "The command shows its plan and asks for confirmation. It never deletes a topic or a record, " +
     "but it resets configs, quotas and the offsets of idle consumer groups to the backup's values.",
   options: [
     ONLY_OPTION,
     new Option("--topic <name>", "restore the records of this archived topic"),
-    new Option("--to <name>", "the topic for those records, which must be new or empty"),
+    new Option("--to <name>", "the topic to restore the records into, which must be new or empty"),
     new Option("--date <date>", "restore only the records of this day, such as 2027-01-31"),
-    new Option("--zone <name>", "the time zone of that day, such as Europe/Berlin (default: UTC)"),
+    new Option("--zone <name>", "the time zone of --date, such as Europe/Berlin (default: UTC)"),
     new Option("--id <id>", "the topic id, if the archive has several topics with that name"),
     ...CONFIRMATION_OPTIONS,
     ...PLATFORM_OPTIONS,
   ],
   examples: ["backup restore shop --only acls", "backup restore shop --topic orders --to orders-restored"],
+  page: "backup-restore.md",
   load: async () => (await actions()).runBackupRestore,
 };
 
@@ -98,6 +103,7 @@ const drill: CommandDefinition = {
   details: "The drill compares the sample with the original records, and then deletes the sample.",
   options: PLATFORM_OPTIONS,
   examples: ["backup drill shop"],
+  page: "backup-archive.md",
   load: async () => (await actions()).runBackupDrill,
 };
 
@@ -110,7 +116,8 @@ function parseBackupId(text: string): string {
 const recover: CommandDefinition = {
   name: "recover",
   summary: "Rebuild a lost platform in an empty cluster",
-  details: "recover needs only the stack file and the bucket. Without --yes, it shows the steps and changes nothing.",
+  details:
+    "The recovery needs only the stack file and the bucket. Without --yes, it shows the steps and changes nothing.",
   stack: {},
   options: [
     new Option("--backup <id>", "the backup to restore (default: the lost cluster's newest backup)").argParser(
@@ -121,7 +128,7 @@ const recover: CommandDefinition = {
     ...CLUSTER_OPTIONS,
   ],
   examples: ["backup recover shop", "backup recover shop --yes"],
-  page: "backup.md",
+  page: "backup-recovery.md",
   released: "always",
   load: async () => (await actions()).runBackupRecover,
 };

@@ -12,7 +12,7 @@ const STACK_OR_PRESET: StackArgument = {
 export const check: CommandDefinition = {
   name: "check",
   summary: "Validate a stack file",
-  details: "check lists all problems, and then the images, cores, memory and disk space that the stack needs.",
+  details: "`check` lists all problems, and then the images, cores, memory and disk space that the stack needs.",
   stack: STACK_OR_PRESET,
   options: [...SETTINGS_OPTIONS, JSON_OPTION],
   examples: ["check shop", "check shop --set kafka.replicas=5"],
@@ -24,7 +24,7 @@ export const explain: CommandDefinition = {
   name: "explain",
   summary: "Show each setting's value and its source",
   stack: STACK_OR_PRESET,
-  arguments: [new Argument("[setting]", "show only the settings below this one, such as kafka.storage")],
+  arguments: [new Argument("[setting]", "show only this setting or section, such as kafka.storage")],
   options: [...SETTINGS_OPTIONS, JSON_OPTION],
   examples: ["explain shop kafka.storage", "explain --preset voicecore --env prod"],
   page: "stack-files.md",
@@ -42,18 +42,21 @@ function parseClusterId(text: string): string {
 const render: CommandDefinition = {
   name: "render",
   summary: "Write a stack as Kubernetes manifests",
-  details: "render writes one YAML file for each object, and a kustomization.yaml. It writes no secret values.",
+  details: "`render` writes one YAML file for each object, and a kustomization.yaml. It writes no secret values.",
   stack: STACK_OR_PRESET,
   options: [
-    new Option("--out <folder>", "an empty folder, or the folder of an earlier rendering").makeOptionMandatory(),
-    new Option("--cluster-id <id>", "the KRaft cluster id, without which new Kafka nodes do not start").argParser(
+    new Option(
+      "--out <folder>",
+      "the output folder, which must be empty or contain an earlier rendering",
+    ).makeOptionMandatory(),
+    new Option("--cluster-id <id>", "the KRaft cluster id, which new Kafka nodes need in order to start").argParser(
       parseClusterId,
     ),
     ...SETTINGS_OPTIONS,
     JSON_OPTION,
   ],
   examples: ["render shop --out rendered"],
-  page: "deploying.md",
+  page: "gitops.md",
   released: "withoutStackOperand",
   load: async () => (await import("../../commands/render.ts")).runRender,
 };
@@ -64,7 +67,7 @@ export const teamCheck: CommandDefinition = {
   details: "The check needs no cluster and no secrets, so a team can run it in its own repository.",
   arguments: [new Argument("<file>", "a team's file, or a manifest that contains the team's ConfigMap")],
   options: [
-    new Option("--rules <file>", "also check names and limits against this output of `team rules`"),
+    new Option("--rules <file>", "also check names and limits, using a file that `team rules` has written"),
     JSON_OPTION,
   ],
   examples: ["team check teams/billing.yaml", "team check kafka.yaml --rules rules.yaml"],
@@ -74,7 +77,7 @@ export const teamCheck: CommandDefinition = {
 
 export const teamRules: CommandDefinition = {
   name: "rules",
-  summary: "Print a team's names and limits",
+  summary: "Print the naming rules and limits of a team",
   details: "The output is always JSON. Pass it to `team check --rules`.",
   stack: {},
   arguments: [new Argument("<team>", "the team's name")],

@@ -37,9 +37,10 @@ export function parseTopicOption(
 export const TEAM_OPTION = new Option("--team <name>", "show only the groups of this team").conflicts("to");
 
 export const createResetPositionOption = (): Option =>
-  new Option("--to <position>", "earliest, latest, an offset, a time with its zone, or an age such as 2h").argParser(
-    (text) => parseResetPosition(text),
-  );
+  new Option(
+    "--to <position>",
+    "the new position: earliest, latest, an offset, a time with its zone, or an age such as 2h",
+  ).argParser((text) => parseResetPosition(text));
 
 export const RESET_TOPIC_OPTION = new Option(
   "--topic <topic[:partitions]>",
@@ -53,7 +54,7 @@ export const groupList: CommandDefinition = {
   arguments: [new Argument("[group]", "show only this group")],
   options: [TEAM_OPTION, JSON_OPTION, ...CLUSTER_OPTIONS],
   examples: ["group list shop", "group list shop --team billing"],
-  page: "runbooks/kafka-operations.md",
+  page: "runbooks/consumer-groups.md",
   load: async () => (await import("../../commands/groups.ts")).runGroupList,
 };
 
@@ -61,7 +62,7 @@ const groupReset: CommandDefinition = {
   name: "reset",
   summary: "Reset the offsets of a consumer group",
   details:
-    "Stop the group's consumers first. If the group has members, the reset is refused with exit code 3. For a group that has not started yet, add --topic.",
+    "Stop the group's consumers first. If the group has members, the reset is refused with exit code 3. If the group has never run, you must also pass --topic.",
   stack: {},
   arguments: [new Argument("<group>", "the group's name")],
   options: [
@@ -76,7 +77,7 @@ const groupReset: CommandDefinition = {
     "group reset shop invoices --topic orders:3 --to 41207",
     "group reset shop new-app --topic orders --to latest",
   ],
-  page: "runbooks/kafka-operations.md",
+  page: "runbooks/consumer-groups.md",
   load: async () => (await import("../../commands/groups.ts")).runGroupReset,
 };
 

@@ -23,13 +23,16 @@ const preview: CommandDefinition = {
   stack: {},
   options: [
     SET_OPTION,
-    new Option("--release <release>", "preview with another release of kafka-platform: a tag, a git URL or an archive"),
+    new Option(
+      "--release <release>",
+      "preview with another release of kafka-platform: a commit, a tag, a git URL or an archive",
+    ),
     REFRESH_OPTION,
     EXPECT_NO_CHANGES_OPTION,
     LOOKUP_SECONDS_OPTION,
     PARALLEL_OPTION,
     VERBOSE_OPTION,
-    new Option("--markdown", "print the plan or the refusal as a comment for a pull request").conflicts("json"),
+    new Option("--markdown", "print the result as Markdown, for a comment on a pull request").conflicts("json"),
     JSON_OPTION,
     ...CLUSTER_OPTIONS,
   ],
@@ -42,8 +45,8 @@ const up: CommandDefinition = {
   name: "up",
   summary: "Create or update the platform",
   details:
-    "up shows the plan, asks for confirmation and deploys the stack file. " +
-    "To delete a topic and its records, set `state: absent` on the topic in the stack file and run up.",
+    "`up` shows the plan, asks for confirmation and deploys the stack file. " +
+    "To delete a topic and its records, set `state: absent` on the topic in the stack file and run `up`.",
   stack: {},
   options: [
     REFRESH_OPTION,
@@ -59,7 +62,7 @@ const up: CommandDefinition = {
 const refresh: CommandDefinition = {
   name: "refresh",
   summary: "Update Pulumi's state from the cluster",
-  details: "Nothing in the cluster changes.",
+  details: "`refresh` changes nothing in the cluster.",
   stack: {},
   options: [EXPECT_NO_CHANGES_OPTION, PARALLEL_OPTION, VERBOSE_OPTION, JSON_OPTION, ...CLUSTER_OPTIONS],
   examples: ["refresh shop"],
@@ -72,7 +75,7 @@ const destroy: CommandDefinition = {
   summary: "Delete the platform",
   details:
     "If the stack created its namespace, all volumes are deleted with the namespace. " +
-    "destroy fails while deletionProtection is on.",
+    "`destroy` fails while `deletionProtection` is enabled.",
   stack: {},
   options: [
     ...CONFIRMATION_OPTIONS,
@@ -94,14 +97,15 @@ const outputs: CommandDefinition = {
   stack: {},
   options: [JSON_OPTION, ...CLUSTER_OPTIONS],
   examples: ["outputs shop --json"],
-  page: "deploying.md",
+  page: "objects.md",
   load: async () => (await import("../../commands/engine/state.ts")).runOutputs,
 };
 
 const cancel: CommandDefinition = {
   name: "cancel",
   summary: "Release the lock of a killed operation",
-  details: "If the operation is still running, its changes may be missing from the state afterwards.",
+  details:
+    "Make sure that the operation has ended. If it is still running, its changes may be missing from the state afterwards.",
   stack: {},
   options: [YES_OPTION, JSON_OPTION, ...CLUSTER_OPTIONS],
   examples: ["cancel shop"],

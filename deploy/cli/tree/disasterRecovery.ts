@@ -9,11 +9,11 @@ const actions = () => import("../../commands/dr.ts");
 const COMMON = { stack: STACK_OR_NAMESPACE, page: "failover.md" };
 
 const SOURCE_OPTIONS = [
-  new Option("--cluster <alias>", "the source cluster in mirrorMaker.clusters (default: the only one)"),
+  new Option("--cluster <alias>", "the source cluster in mirrorMaker.clusters (needed only if there are several)"),
   new Option("--no-shared-host", "skip the steps for externalAccess.sharedHost, for example in a migration"),
   ...PLATFORM_OPTIONS,
 ];
-const TOPICS_OPTION = new Option("--topics <patterns>", "only these replicated topics, separated by commas");
+const TOPICS_OPTION = new Option("--topics <patterns>", "include only these replicated topics, separated by commas");
 
 /** Validates a duration but returns the original text, because the agent parses it again. */
 function validateDuration(text: string): string {
@@ -23,14 +23,14 @@ function validateDuration(text: string): string {
 
 const WITHIN_OPTION = new Option(
   "--within <duration>",
-  "block writes for at most this long, and otherwise leave the clients where they are (default: 2m)",
+  "the longest time to block writes, after which the clients stay where they are (default: 2m)",
 ).argParser(validateDuration);
 
 const status: CommandDefinition = {
   ...COMMON,
   name: "status",
   summary: "Show the replication lag of each topic",
-  details: "status exits with 4 unless all topics are in sync.",
+  details: "The command exits with 4 unless all topics are in sync.",
   options: [TOPICS_OPTION, ...SOURCE_OPTIONS],
   examples: ["dr status standby"],
   released: "withoutStackOperand",
@@ -41,7 +41,7 @@ const compare: CommandDefinition = {
   ...COMMON,
   name: "compare",
   summary: "Compare the records of both clusters",
-  details: "Records are compared by count, key and checksum. compare exits with 4 if they differ.",
+  details: "Records are compared by count, key and checksum. The command exits with 4 if the clusters differ.",
   options: [
     TOPICS_OPTION,
     countOption("--records <n>", "compare this many of each partition's last records (default: 10000)"),
@@ -73,11 +73,11 @@ const failover: CommandDefinition = {
   name: "failover",
   summary: "Move clients to this stack after the source cluster is lost",
   details:
-    "Clients continue with the records that were replicated, and failover lists the records that are missing. " +
-    "Because those records are given up, you must type the stack's name or add --allow-data-loss.",
+    "Clients continue with the records that were replicated, and the command lists the records that are missing. " +
+    "Because the missing records are abandoned, you must type the stack's name or add --allow-data-loss.",
   options: [
     ...CONFIRMATION_OPTIONS,
-    new Option("--allow-data-loss", "give up the records that were not replicated, without typing the stack's name"),
+    new Option("--allow-data-loss", "abandon the records that were not replicated, without typing the stack's name"),
     ...SOURCE_OPTIONS,
   ],
   examples: ["dr failover standby", "dr failover standby --yes --allow-data-loss"],
@@ -88,7 +88,7 @@ const failback: CommandDefinition = {
   ...COMMON,
   name: "failback",
   summary: "Return clients and new records to the source cluster",
-  details: "If you must first close a listener for external clients, failback lists the steps and exits with 4.",
+  details: "If you must first close a listener for external clients, the command lists the steps and exits with 4.",
   options: [
     new Option("--topics <patterns>", "also replicate these topics, which the source cluster never had"),
     WITHIN_OPTION,

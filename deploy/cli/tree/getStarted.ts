@@ -16,23 +16,26 @@ const init: CommandDefinition = {
   name: "init",
   summary: "Create a stack file",
   details:
-    "Outside a checkout, init also creates the Pulumi project around the stack file, and GitHub workflows that preview and deploy it. " +
+    "Outside a checkout, `init` also creates a Pulumi project for the stack file, and GitHub workflows that preview and deploy it. " +
     "It never changes an existing file, and writes nothing in the folder of another Pulumi project.",
   stack: {
-    description: "the new stack's name; a word such as prod or staging in it selects the environment",
+    description: "the new stack's name, in which a word such as prod or staging selects the environment",
     default: "dev",
     parse: parseStackName,
   },
   options: [
-    new Option("--preset <name>", "the system to start from; none has one topic, one user and TLS")
+    new Option("--preset <name>", "the preset to start from (`none` has one topic, one user and TLS)")
       .choices(PRESET_NAMES)
       .default("none"),
-    new Option("--environment <name>", "the environment, instead of the one that the name suggests").choices([
+    new Option("--environment <name>", "the environment (default: inferred from the stack's name)").choices([
       "dev",
       "staging",
       "prod",
     ]),
-    new Option("--workflows", "add the GitHub workflows to an existing project, and list those that differ"),
+    new Option(
+      "--workflows",
+      "add the GitHub workflows to an existing project, and list the existing files that differ",
+    ),
     new Option("--no-workflows", "create the project without GitHub workflows"),
     JSON_OPTION,
   ],
@@ -46,14 +49,17 @@ const importCommand: CommandDefinition = {
   name: "import",
   summary: "Create a stack file from another Kafka cluster",
   details:
-    "import reads a running cluster, Strimzi's resources or the values of Bitnami's chart, and changes none of them. " +
-    "The stack file contains the topics, users, ACLs, quotas and sizes, and its first lines list what was left out.",
+    "`import` reads a running cluster, Strimzi's resources or the values of Bitnami's chart, and changes none of them. " +
+    "The new stack file contains the topics, users, ACLs, quotas and sizes. Its first lines list everything that could not be imported.",
   stack: { description: "the new stack's name", default: "imported" },
   options: [
     new Option("--brokers <list>", "the brokers to read, as host:port separated by commas (Kafka 2.8 or later)"),
-    new Option("--client-config <file>", "the client properties for those brokers, as for Kafka's own tools"),
+    new Option(
+      "--client-config <file>",
+      "a file with the client properties for those brokers, in the format of Kafka's tools",
+    ),
     new Option("--strimzi <path>", "a file or folder with Strimzi's custom resources, instead of --brokers"),
-    new Option("--cluster <name>", "the Kafka resource to read, if --strimzi has several"),
+    new Option("--cluster <name>", "the Kafka resource to read, if the files of --strimzi contain several"),
     new Option(
       "--bitnami <file>",
       "a values file of Bitnami's Kafka chart, instead of --brokers (repeatable; later files win)",
@@ -70,7 +76,7 @@ const importCommand: CommandDefinition = {
     "import shop --strimzi manifests",
     "import shop --bitnami values.yaml --bitnami values-prod.yaml --chart-version 31.5.0",
   ],
-  page: "migrate.md",
+  page: "import.md",
   released: "withoutStackOperand",
   load: async () => (await import("../../commands/import.ts")).runImport,
 };
@@ -79,8 +85,8 @@ const start: CommandDefinition = {
   name: "start",
   summary: "Deploy a stack to a local cluster",
   details:
-    "start sets up Kubernetes and Pulumi on this machine, deploys the stack, and writes and reads a few records. " +
-    "Afterwards, add --local to other commands to reach the stack.",
+    "`start` sets up Kubernetes and Pulumi on this machine, deploys the stack, and writes and reads a few records. " +
+    "To run other commands against this stack afterwards, add --local to them.",
   stack: { default: "dev" },
   options: [
     new Option("--topic <name>", "the topic for the test records (default: a topic of the platform)"),

@@ -17,8 +17,8 @@ const completion: CommandDefinition = {
   summary: "Print a shell completion script",
   details:
     "The script completes commands, options and stack names after `kafka-platform`. " +
-    'To load it, run: eval "$(npx kafka-platform completion bash)"',
-  arguments: [new Argument("<shell>", "the shell").choices(["bash", "zsh", "fish"])],
+    'To load the script, run `eval "$(npx kafka-platform completion bash)"`.',
+  arguments: [new Argument("<shell>", "the name of your shell").choices(["bash", "zsh", "fish"])],
   examples: ["completion zsh"],
   page: "commands.md",
   load: async () => (await import("../completionScripts.ts")).printCompletionScript,

@@ -6,14 +6,14 @@ import { CONSUMER_GROUPS } from "./consumerGroups.ts";
 
 const status: CommandDefinition = {
   name: "status",
-  summary: "Show the platform's health, and what is wrong",
+  summary: "Show the platform's health and its problems",
   details:
-    "status shows the brokers and controllers, the quorum, partitions, disks, throttling, consumer lag, certificates, backups " +
-    "and changes that are under way. It only reads, and also works while brokers are down. " +
-    "It exits with 10 if the platform is unhealthy, and with 1 if the pods are ready but Kafka could not be asked.",
+    "`status` shows the brokers and controllers, the quorum, partitions, disks, throttling, consumer lag, certificates, backups " +
+    "and changes that are under way. It changes nothing, and also works while brokers are down. " +
+    "It exits with 10 if the platform is unhealthy, and with 1 if the pods are ready but Kafka could not be queried.",
   stack: {},
   options: [
-    countOption("--timeout <seconds>", "the time that a broker gets to respond (default: 4)"),
+    countOption("--timeout <seconds>", "how long to wait for a broker's response (default: 4)"),
     JSON_OPTION,
     ...CLUSTER_OPTIONS,
   ],
@@ -25,11 +25,11 @@ const status: CommandDefinition = {
 export const verify: CommandDefinition = {
   name: "verify",
   summary: "Run health checks and a test write",
-  details: "The checks run in a Job inside the cluster. verify exits with 10 if a check fails.",
+  details: "The checks run in a Job inside the cluster. `verify` exits with 10 if a check fails.",
   stack: {},
   options: [JSON_OPTION, ...CLUSTER_OPTIONS],
   examples: ["verify shop"],
-  page: "runbooks/troubleshooting.md",
+  page: "runbooks/kafka-operations.md",
   load: async () => (await import("../../commands/verify.ts")).runVerify,
 };
 
@@ -38,7 +38,7 @@ export const connections: CommandDefinition = {
   summary: "List the connected clients of each listener",
   details:
     "Each client is shown with its team and contact. " +
-    "--old-clients switches the brokers' request log on while it watches, which needs no restart.",
+    "With --old-clients, the command temporarily enables the brokers' request log. This needs no restart.",
   stack: {},
   options: [
     new Option("--old-clients", "watch for the clients that Kafka 4 would disconnect"),

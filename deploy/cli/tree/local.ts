@@ -11,7 +11,7 @@ const hostCommand = (name: string, summary: string, load: CommandDefinition["loa
   ...COMMON,
   name,
   summary,
-  arguments: [new Argument("<host>", "the host").choices(HOST_NAMES)],
+  arguments: [new Argument("<host>", "the name of the host").choices(HOST_NAMES)],
   examples: [`local host ${name} b`],
   load,
 });
@@ -20,7 +20,7 @@ const host: CommandGroup = {
   name: "host",
   summary: "Break or repair a host that `local up --nodes 3` has added",
   commands: [
-    hostCommand("kill", "Stop a host and its pods at once", async () => (await actions()).runHostKill),
+    hostCommand("kill", "Stop a host and its pods abruptly", async () => (await actions()).runHostKill),
     hostCommand(
       "start",
       "Start a killed host with its volumes, or add a spare host",
@@ -32,7 +32,11 @@ const host: CommandGroup = {
         "Drop a host's network traffic while its pods keep running",
         async () => (await actions()).runHostCut,
       ),
-      options: [new Option("--from <target>", "what the host can no longer reach").choices(CUT_TARGETS).default("all")],
+      options: [
+        new Option("--from <target>", "what to cut the host off from: everything, the other hosts, or the API server")
+          .choices(CUT_TARGETS)
+          .default("all"),
+      ],
     },
     hostCommand(
       "drain",
@@ -51,7 +55,7 @@ const commands: readonly CommandDefinition[] = [
     options: [
       new Option(
         "--nodes <count>",
-        "3 adds the hosts a, b and c in three zones, and 1 removes all hosts with their volumes",
+        "3 to add the hosts a, b and c in three zones, or 1 to remove them with their volumes",
       ).choices(["1", "3"]),
     ],
     examples: ["local up", "local up --nodes 3"],
@@ -61,7 +65,7 @@ const commands: readonly CommandDefinition[] = [
     ...COMMON,
     name: "status",
     summary: "Show the local cluster's processes, Kubernetes nodes and pods",
-    details: "status exits with 1 unless the cluster is running.",
+    details: "The command exits with 1 unless the cluster is running.",
     options: [JSON_OPTION],
     examples: ["local status"],
     load: async () => (await actions()).runLocalStatus,
@@ -70,14 +74,14 @@ const commands: readonly CommandDefinition[] = [
     ...COMMON,
     name: "down",
     summary: "Delete the local cluster with all its stacks and volumes",
-    details: "down does not ask for confirmation. Programs and images that were built are kept.",
+    details: "The command does not ask for confirmation. It keeps the programs and images that were built.",
     examples: ["local down"],
     load: async () => (await actions()).runLocalDown,
   },
   {
     ...COMMON,
     name: "logs",
-    summary: "List the log files, or show the end of one",
+    summary: "List the log files, or show the end of a log",
     arguments: [new Argument("[component]", "a process of the cluster, such as kubelet")],
     options: [countOption("-n, --lines <count>", "the number of lines").default(40)],
     examples: ["local logs kubelet -n 100"],
@@ -87,7 +91,7 @@ const commands: readonly CommandDefinition[] = [
     ...COMMON,
     name: "env",
     summary: "Print the variables that point kubectl and pulumi to the local cluster",
-    details: 'Use them in your shell with: eval "$(npx kafka-platform local env)"',
+    details: 'To set the variables in your shell, run `eval "$(npx kafka-platform local env)"`.',
     examples: ["local env"],
     load: async () => (await actions()).runLocalEnv,
   },
@@ -96,6 +100,6 @@ const commands: readonly CommandDefinition[] = [
 export const LOCAL: CommandGroup = {
   name: "local",
   summary: "Manage the local cluster",
-  details: "Its files are kept in the user's cache folder. Set KAFKA_PLATFORM_CACHE to choose another folder.",
+  details: "The cluster's files are kept in your cache folder. Set KAFKA_PLATFORM_CACHE to choose another folder.",
   commands: [...commands, host],
 };

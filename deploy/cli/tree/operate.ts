@@ -8,11 +8,11 @@ export const rebalance: CommandDefinition = {
   name: "rebalance",
   summary: "Even out the brokers' disk usage and traffic",
   details:
-    "rebalance copies as few bytes as possible. If a broker is down or a deployment is running, it stops with exit code 3, " +
-    "and the same command continues later. With --dry-run it exits with 4 if anything would move.",
+    "`rebalance` copies as little data as possible. If a broker is down or a deployment is running, it stops with exit code 3. " +
+    "Run it again later to continue. With --dry-run, it exits with 4 if anything would move.",
   stack: {},
   options: [
-    new Option("--pause", "start no more moves, and finish the running moves").conflicts("dryRun"),
+    new Option("--pause", "let the running moves finish, and start no new moves").conflicts("dryRun"),
     ...CONFIRMATION_OPTIONS,
     JSON_OPTION,
     ...CLUSTER_OPTIONS,
@@ -22,7 +22,7 @@ export const rebalance: CommandDefinition = {
   load: async () => (await import("../../commands/balance.ts")).runRebalance,
 };
 
-export const BACK_OPTION = new Option("--back", "take one step back instead");
+export const BACK_OPTION = new Option("--back", "undo the last step of an unfinished change");
 
 export const SECURITY_MODE_OPTION = new Option(
   "--to <mode>",
@@ -36,7 +36,7 @@ const STEP_DETAILS =
 const upgrade: CommandDefinition = {
   name: "upgrade",
   summary: "Take the next step of a Kafka upgrade",
-  details: STEP_DETAILS,
+  details: `${STEP_DETAILS} --back only undoes a step whose deployment failed. It does not downgrade Kafka.`,
   stack: {},
   options: [BACK_OPTION, ...DEPLOYMENT_OPTIONS],
   examples: ["upgrade shop --dry-run", "upgrade shop"],
@@ -52,29 +52,36 @@ function parseCredentials(text: string): string {
 const rotate: CommandDefinition = {
   name: "rotate",
   summary: "Take the next step of a CA or password rotation",
-  details: STEP_DETAILS,
+  details:
+    "`ca` is the CA of the Kafka nodes, and `client-ca` is the CA of the users' certificates. `passwords` are the passwords of the " +
+    `platform's own users, and \`user/<name>\` is the password or certificate of one user. ${STEP_DETAILS}`,
   stack: {},
   arguments: [
-    new Argument(
-      "<credentials>",
-      "ca, client-ca (of users' certificates), passwords (of the platform's own users) or user/<name>",
-    ).argParser(parseCredentials),
+    new Argument("<credentials>", "what to rotate: ca, client-ca, passwords or user/<name>").argParser(
+      parseCredentials,
+    ),
   ],
   options: [BACK_OPTION, ...DEPLOYMENT_OPTIONS],
   examples: ["rotate shop ca", "rotate shop user/app"],
-  page: "security/authentication.md",
+  page: "security/passwords.md",
   load: async () => (await import("../../commands/engine/steps.ts")).runRotate,
 };
 
 const migrate: CommandDefinition = {
   name: "migrate",
-  summary: "Take the next step to KRaft, TLS or new volumes",
+  summary: "Take the next step of a move to KRaft, TLS or new volumes",
   details:
-    "security changes the security mode, and kraft leaves ZooKeeper. quorum makes a static quorum dynamic, and controllers " +
-    `moves the quorum to dedicated controllers. volumes moves the brokers to the volumes in the stack file. ${STEP_DETAILS}`,
+    "`security` changes the security mode, and `kraft` migrates from ZooKeeper to KRaft. `quorum` makes a static quorum dynamic, and `controllers` " +
+    `moves the quorum to dedicated controllers. \`volumes\` moves the brokers to the volumes that the stack file describes. ${STEP_DETAILS}`,
   stack: {},
   arguments: [
-    new Argument("<migration>", "the migration").choices(["security", "kraft", "quorum", "controllers", "volumes"]),
+    new Argument("<migration>", "the migration to continue").choices([
+      "security",
+      "kraft",
+      "quorum",
+      "controllers",
+      "volumes",
+    ]),
   ],
   options: [SECURITY_MODE_OPTION, BACK_OPTION, ...DEPLOYMENT_OPTIONS],
   examples: ["migrate shop kraft", "migrate shop security --to scram-tls"],
@@ -86,7 +93,7 @@ export const exec: CommandDefinition = {
   name: "exec",
   summary: "Run one of Kafka's tools in a broker's pod",
   details:
-    "exec adds the bootstrap server and the admin's credentials. The tool receives standard input, and exec exits with the tool's exit code.",
+    "`exec` adds the bootstrap server and the admin's credentials. The tool receives standard input, and `exec` exits with the tool's exit code.",
   stack: {},
   arguments: [
     new Argument("<tool>", "the tool, such as kafka-topics.sh"),
@@ -116,7 +123,7 @@ const benchmark: CommandDefinition = {
   name: "benchmark",
   summary: "Measure throughput and latency",
   details:
-    "benchmark exits with 0 if the target is met, 2 if it is missed, 3 if the result is inconclusive, and 1 on any error.",
+    "`benchmark` exits with 0 if the target is met, 2 if it is missed, 3 if the result is inconclusive, and 1 on any error.",
   stack: {},
   options: [
     new Option("--rate <n>", "records per second (default: the target's rate)").argParser(parseRate),
@@ -125,7 +132,10 @@ const benchmark: CommandDefinition = {
     countOption("--size <bytes>", "the size of each record"),
     countOption("--threads <n>", "the number of producer threads, and of consumer threads"),
     new Option("--acks <acks>", "the producers' acks setting").choices(["all", "1", "0"]),
-    new Option("--compression <names>", "run once for each of these codecs: none,gzip,snappy,lz4,zstd"),
+    new Option(
+      "--compression <names>",
+      "run once for each codec in this comma-separated list (none, gzip, snappy, lz4, zstd)",
+    ),
     new Option("--like <topic>", "copy this topic's settings (default: the topic with the most partitions)"),
     JSON_OPTION,
     ...CLUSTER_OPTIONS,

@@ -6,6 +6,7 @@ import { type CommandDefinition, type CommandNode, isGroup, isVisible } from "..
 import { createProgram } from "../../../../deploy/cli/program.ts";
 import { isReleasedForm, optionsOf, scanCommandLine } from "../../../../deploy/cli/scan.ts";
 import { ROOT } from "../../../../deploy/cli/tree/index.ts";
+import { renderCommandReferencePage } from "../../../../tools/docs/commands.ts";
 import { projectPath } from "../../../support/paths.ts";
 import { runCommandInProcess } from "../../../support/processes/inProcessCommand.ts";
 
@@ -30,6 +31,15 @@ describe("the command tree", () => {
       assert.ok(stdout.includes(`Examples:\n  npx kafka-platform ${name}`), stdout);
       assert.ok(existsSync(projectPath("docs", definition.page)), definition.page);
       assert.equal((await run(`help ${name}`)).stdout, stdout);
+    }
+  });
+
+  it("has every command, with its options and examples, in the command reference", () => {
+    const sections = renderCommandReferencePage().split(/^### /m);
+    for (const { name, definition } of commands) {
+      const section = sections.find((text) => text.startsWith(`${name}\n`)) ?? "";
+      const options = optionsOf(definition).flatMap(({ hidden, long = "" }) => (hidden ? [] : [long]));
+      for (const text of [...options, ...definition.examples]) assert.ok(section.includes(text), `${name}: ${text}`);
     }
   });
 
