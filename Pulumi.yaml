@@ -21,11 +21,11 @@ config:
     default: dev
   profile:
     type: string
-    description: "Strictness of the rules, which follows the environment by default: development, production"
+    description: "How strict the rules are, which by default depends on the environment: development, production"
     default: ""
   labels:
     type: object
-    description: Additional labels of every object
+    description: Labels to add to every Kubernetes object that the stack creates
     default: {}
   kubernetes:
     type: object
@@ -33,15 +33,15 @@ config:
     default: {}
   namespace:
     type: object
-    description: "Namespace of the platform: name, create, clusterDomain, istioInjection, podSecurity, podUser, quota, limitRange, imagePullSecrets"
+    description: "Kubernetes namespace in which Kafka runs: name, create, clusterDomain, istioInjection, podSecurity, podUser, quota, limitRange, imagePullSecrets"
     default: {}
   coordination:
     type: object
-    description: "Where the cluster metadata is stored: KRaft or ZooKeeper: mode, phase, quorum, clusterId, emptyVoters"
+    description: "Whether KRaft or ZooKeeper stores the cluster's metadata: mode, phase, quorum, clusterId, emptyVoters"
     default: {}
   kafka:
     type: object
-    description: "Brokers: version, metadataVersion, distribution, image, replicas, pools, restartFirst, restartTogether, heap, resources, storage, networkThreads, ioThreads, compression, autoCreateTopics, defaultPartitions, replicationFactor, minInSyncReplicas, retention, retentionBytes, terminationGrace, startupBudget, load, rebalance, diskGuard, config, jvmOptions, logLevels"
+    description: "Kafka brokers and the defaults for topics: version, metadataVersion, distribution, image, replicas, pools, restartFirst, restartTogether, heap, resources, storage, networkThreads, ioThreads, compression, autoCreateTopics, defaultPartitions, replicationFactor, minInSyncReplicas, retention, retentionBytes, terminationGrace, startupBudget, load, rebalance, diskGuard, config, jvmOptions, logLevels"
     default: {}
   listeners:
     type: object
@@ -57,11 +57,11 @@ config:
     default: {}
   topics:
     type: object
-    description: "Topics: items, deadLetter, drift"
+    description: "Topics, and the check for manual changes to them: items, deadLetter, drift"
     default: {}
   names:
     type: object
-    description: "Names of Kubernetes objects: brokers, headless, bootstrap, controllers, controllersHeadless, zookeeper, zookeeperClient, topicsJob, verifyJob, preflightJob, settleJob, volumesJob, client, aliases"
+    description: "Names of the Kubernetes objects that the stack creates: brokers, headless, bootstrap, controllers, controllersHeadless, zookeeper, zookeeperClient, topicsJob, verifyJob, preflightJob, settleJob, volumesJob, client, aliases"
     default: {}
   security:
     type: object
@@ -85,7 +85,7 @@ config:
     default: {}
   rackAwareness:
     type: object
-    description: "Spreading of replicas across zones with broker.rack: enabled, zones, strict"
+    description: "Rack awareness, which spreads replicas across zones: enabled, zones, strict"
     default: {}
   monitoring:
     type: object
@@ -117,7 +117,7 @@ config:
     default: {}
   tieredStorage:
     type: object
-    description: "Tiered storage, for topics with tiered: true: bucket, region, endpoint, secret, accountAnnotations, claim, prefix, localRetention, cache, plugin"
+    description: "Remote store for the older records of tiered topics: bucket, region, endpoint, secret, accountAnnotations, claim, prefix, localRetention, cache, plugin"
     default: {}
   benchmark:
     type: object
@@ -129,15 +129,15 @@ config:
     default: {}
   scheduling:
     type: object
-    description: "Placement of pods: antiAffinity, zoneSpread, nodeSelector, tolerations, priorityClass"
+    description: "Kubernetes nodes and zones in which the pods run: antiAffinity, zoneSpread, nodeSelector, tolerations, priorityClass"
     default: {}
   podDefaults:
     type: string
-    description: Revision of the pod template defaults, 1 or 2. If empty, a running stack keeps its revision
+    description: Revision of the pod templates, 1 or 2. If empty, a running stack keeps its revision
     default: ""
   imageRegistry:
     type: string
-    description: Private registry that has copies of the default images; empty uses the public registries
+    description: Private registry that contains copies of the default images. If empty, the public registries are used
     default: ""
   additions:
     type: object
@@ -145,11 +145,11 @@ config:
     default: {}
   agent:
     type: object
-    description: "Jobs and sidecars inside the cluster: image, resources, sidecarResources"
+    description: "The platform's Jobs, and the sidecar in each broker and controller pod: image, resources, sidecarResources"
     default: {}
   verify:
     type: object
-    description: "Verification Job after each change: enabled"
+    description: "Health check at the end of a deployment: enabled"
     default: {}
   deletionProtection:
     type: string
@@ -159,5 +159,5 @@ config:
     type: array
     items:
       type: object
-    description: Rules that this stack breaks on purpose
+    description: Safety rules that this stack deliberately overrides
     default: []

@@ -43,26 +43,48 @@ import { zookeeperSettings } from "./zookeeper/settings.ts";
 
 const namesSettings = defineSettingsSection({
   key: "names",
-  description: "Names of Kubernetes objects",
+  description: "Names of the Kubernetes objects that the stack creates",
   schema: z.strictObject({
     brokers: z
       .string()
-      .meta({ description: "Name of the broker StatefulSet. Its pods are <name>-0, <name>-1 and so on" }),
-    headless: z.string().meta({ description: "Headless Service; brokers advertise <pod>.<headless>.<namespace>.svc" }),
-    bootstrap: z.string().meta({ description: "Client Service" }),
-    controllers: z.string().meta({ description: "StatefulSet of dedicated controllers" }),
-    controllersHeadless: z.string().meta({ description: "Headless Service of dedicated controllers" }),
-    zookeeper: z.string().meta({ description: "ZooKeeper StatefulSet and headless Service" }),
-    zookeeperClient: z.string().meta({ description: "Client Service of ZooKeeper" }),
-    topicsJob: z.string().meta({ description: "Job that creates and alters topics; a hash is appended" }),
-    verifyJob: z.string().meta({ description: "Job that verifies the cluster; a hash is appended" }),
-    preflightJob: z.string().meta({ description: "Job that runs before Kafka nodes change; a hash is appended" }),
-    settleJob: z.string().meta({ description: "Job that runs after Kafka nodes have changed; a hash is appended" }),
-    volumesJob: z
+      .meta({ description: "Name of the brokers' StatefulSet. Its pods are named `<name>-0`, `<name>-1` and so on" }),
+    headless: z.string().meta({
+      description:
+        "Name of the brokers' headless Service. Each broker advertises the address `<pod>.<headless>.<namespace>.svc`",
+    }),
+    bootstrap: z
       .string()
-      .meta({ description: "Job that expands volumes, with its ServiceAccount; a hash is appended" }),
-    client: z.string().meta({ description: "ConfigMap and Secret that each client namespace gets" }),
-    aliases: z.array(z.string()).meta({ description: "Additional names of the client Service" }),
+      .meta({ description: "Name of the Service through which clients make their first connection to the brokers" }),
+    controllers: z.string().meta({ description: "Name of the StatefulSet of the dedicated controllers" }),
+    controllersHeadless: z.string().meta({ description: "Name of the headless Service of the dedicated controllers" }),
+    zookeeper: z.string().meta({ description: "Name of ZooKeeper's StatefulSet and of its headless Service" }),
+    zookeeperClient: z.string().meta({ description: "Name of the Service through which clients connect to ZooKeeper" }),
+    topicsJob: z.string().meta({
+      description: "Name of the reconcile Job, which applies topics, users and ACLs. A hash is appended to the name",
+    }),
+    verifyJob: z.string().meta({
+      description: "Name of the Job that checks the cluster at the end of a deployment. A hash is appended to the name",
+    }),
+    preflightJob: z.string().meta({
+      description:
+        "Name of the preflight Job, which checks that brokers and controllers can safely be changed. A hash is appended to the name",
+    }),
+    settleJob: z.string().meta({
+      description:
+        "Name of the settle Job, which runs after brokers or controllers have changed. A hash is appended to the name",
+    }),
+    volumesJob: z.string().meta({
+      description:
+        "Name of the Job that expands volumes, and of its ServiceAccount. A hash is appended to the Job's name",
+    }),
+    client: z.string().meta({
+      description:
+        "Name of the ConfigMap and the Secret with connection settings that are created in each client namespace",
+    }),
+    aliases: z.array(z.string()).meta({
+      description:
+        "Names of additional Services that lead to the brokers, for applications that expect another host name",
+    }),
   }),
   defaults: {
     brokers: "kafka",
@@ -84,21 +106,26 @@ const namesSettings = defineSettingsSection({
 
 const schedulingSettings = defineSettingsSection({
   key: "scheduling",
-  description: "Placement of pods",
+  description: "Kubernetes nodes and zones in which the pods run",
   schema: z.strictObject({
-    antiAffinity: z
-      .enum(["required", "preferred", "none"])
-      .meta({ description: "Whether two pods of the same role may run on the same Kubernetes node" }),
-    zoneSpread: z
-      .enum(["required", "preferred", "none"])
-      .meta({ description: "Whether pods of the same role are spread across zones" }),
-    nodeSelector: labelsSchema.meta({ description: "Labels that a Kubernetes node must have" }),
-    tolerations: tolerationsSchema.meta({
-      description: "Tolerations of brokers and controllers, in the Kubernetes format",
+    antiAffinity: z.enum(["required", "preferred", "none"]).meta({
+      description:
+        "Whether brokers must run on separate Kubernetes nodes, or only prefer to. The same applies to controllers and ZooKeeper servers. Default: `required` in the environment `prod`, otherwise `preferred`",
     }),
-    priorityClass: classNameSchema
-      .nullable()
-      .meta({ description: "PriorityClass of brokers and controllers; null for none" }),
+    zoneSpread: z.enum(["required", "preferred", "none"]).meta({
+      description:
+        "Whether brokers must be spread evenly across zones, or only prefer to be. The same applies to controllers and ZooKeeper servers",
+    }),
+    nodeSelector: labelsSchema.meta({
+      description:
+        "Labels that a Kubernetes node must have to run the platform's pods. Jobs use only the labels for operating system and architecture",
+    }),
+    tolerations: tolerationsSchema.meta({
+      description: "Tolerations of all the platform's pods, written as in a pod spec",
+    }),
+    priorityClass: classNameSchema.nullable().meta({
+      description: "Name of an existing PriorityClass for brokers, controllers and ZooKeeper servers, or null for none",
+    }),
   }),
   defaults: {
     antiAffinity: "preferred",
@@ -117,27 +144,28 @@ const securitySettings = defineSettingsSection({
   schema: z.strictObject({
     mode: markSharedByNodes(
       securityMode.meta({
-        description: "Authentication (SCRAM-SHA-512) and encryption (TLS) on all listeners",
+        description:
+          "How connections are secured. `plaintext` has no authentication or encryption, `scram` adds passwords (SCRAM-SHA-512), and `scram-tls` adds both passwords and TLS",
       }),
     ),
     betweenNodes: markSharedByNodes(
       z.enum(["tls", "scram"]).meta({
         description:
-          "How Kafka nodes authenticate to each other with scram-tls: with mutual TLS (tls), or with passwords over TLS, so that every listener is SASL_SSL",
+          "How brokers and controllers authenticate to each other in the mode `scram-tls`. `tls` uses mutual TLS, and `scram` uses passwords over TLS (SASL_SSL)",
       }),
     ),
     alongside: markSharedByNodes(
       z
         .strictObject({
           mode: securityMode.meta({
-            description: "Security mode of the second set of listeners. It must differ from security.mode",
+            description: "Security mode of the second set of listeners. It must differ from `security.mode`",
           }),
           listeners: listenersSchema,
         })
         .nullable()
         .meta({
           description:
-            "A second set of listeners with another mode, while a running stack changes its security mode; null for none",
+            "A second set of listeners with another security mode. Set it while you change the mode of a running stack, so that clients can move gradually",
         }),
     ),
     platformPasswords: markSharedByNodes(
@@ -147,18 +175,22 @@ const securitySettings = defineSettingsSection({
             .number()
             .int()
             .min(1)
-            .meta({ description: "Generation of the passwords. Raise it to create new passwords" }),
+            .meta({ description: "Version number of the platform's passwords. Increase it to generate new passwords" }),
           rotation: z.enum(PASSWORD_ROTATION_STEPS).meta({
             description:
-              "Step of a password rotation. trust: old and new passwords are valid, and the old ones are used; use: the new ones are used; done: the old ones are revoked",
+              "Current step of the rotation. `trust` also accepts the new passwords, `use` switches to them, and `done` revokes the old passwords",
           }),
         })
         .meta({
-          description: "Passwords of the platform's own users, which are rotated in steps with one deployment per step",
+          description:
+            "Rotates the passwords of the platform's internal users. Each step of a rotation needs a separate deployment",
         }),
     ),
     tokens: tokenAuthSchema,
-    networkPolicies: z.boolean().meta({ description: "Restrict ingress to client namespaces and the platform itself" }),
+    networkPolicies: z.boolean().meta({
+      description:
+        "Whether to create NetworkPolicies that accept connections only from the platform's own pods and from permitted sources, such as the client namespaces",
+    }),
   }),
   defaults: {
     mode: "plaintext",
@@ -174,35 +206,48 @@ const TYPED_SECTIONS = [
   defineSettingsSection({
     key: "preset",
     description: "Preset that provides the defaults",
-    schema: z.enum(PRESET_NAMES).meta({ description: "Preset that provides the defaults" }),
+    schema: z.enum(PRESET_NAMES).meta({
+      description:
+        "Ready-made set of topics, sizes and components for a particular system. Use `none` to start from the defaults",
+    }),
     defaults: "none",
   }),
   defineSettingsSection({
     key: "environment",
     description: "Environment, which selects the preset's sizes",
-    schema: z.enum(ENVIRONMENT_NAMES).meta({ description: "Environment, which selects the preset's sizes" }),
+    schema: z.enum(ENVIRONMENT_NAMES).meta({
+      description:
+        "Environment that the stack is for. It selects the preset's sizes, and `prod` also makes the rules stricter",
+    }),
     defaults: "dev",
   }),
   defineSettingsSection({
     key: "profile",
-    description: "Strictness of the rules, which follows the environment by default",
-    schema: z
-      .enum(["development", "production"])
-      .meta({ description: "Strictness of the rules. production turns the warnings of safety rules into errors" }),
+    description: "How strict the rules are, which by default depends on the environment",
+    schema: z.enum(["development", "production"]).meta({
+      description:
+        "How strict the rules are. With `production`, many warnings become errors, and additional rules apply. Default: `production` in the environment `prod`, otherwise `development`",
+    }),
     defaults: "development",
   }),
   defineSettingsSection({
     key: "labels",
-    description: "Additional labels of every object",
-    schema: labelsSchema.meta({ description: "Additional labels of every object" }),
+    description: "Labels to add to every Kubernetes object that the stack creates",
+    schema: labelsSchema.meta({ description: "Labels to add to every Kubernetes object that the stack creates" }),
     defaults: {},
   }),
   defineSettingsSection({
     key: "kubernetes",
     description: "Kubernetes cluster to deploy to",
     schema: z.strictObject({
-      context: z.string().nullable().meta({ description: "kubeconfig context; null uses the current one" }),
-      kubeconfig: z.string().nullable().meta({ description: "Path of the kubeconfig; null uses $KUBECONFIG" }),
+      context: z
+        .string()
+        .nullable()
+        .meta({ description: "Context in the kubeconfig to deploy to. If null, the current context is used" }),
+      kubeconfig: z.string().nullable().meta({
+        description:
+          "Path of the kubeconfig file. If null, the file is found as kubectl finds it, for example through `$KUBECONFIG`",
+      }),
     }),
     defaults: { context: null, kubeconfig: null },
   }),
@@ -233,19 +278,20 @@ const TYPED_SECTIONS = [
   schedulingSettings,
   defineSettingsSection({
     key: "podDefaults",
-    description: "Revision of the pod template defaults, 1 or 2. If empty, a running stack keeps its revision",
+    description: "Revision of the pod templates, 1 or 2. If empty, a running stack keeps its revision",
     schema: z.literal([1, 2]).nullable().meta({
       description:
-        "Revision of the pod template defaults. Changing it restarts all pods. If null, a running stack keeps its revision, a new stack gets 2, and `render` uses 1",
+        "Revision of the pod templates. Changing it restarts all pods. Default: 2 for a new stack and 1 in `render`. A running stack keeps its revision",
     }),
     defaults: null,
   }),
   defineSettingsSection({
     key: "imageRegistry",
-    description: "Private registry that has copies of the default images; empty uses the public registries",
+    description:
+      "Private registry that contains copies of the default images. If empty, the public registries are used",
     schema: imageRegistrySchema.nullable().meta({
       description:
-        "Host and optional path that replace the host of every image that the stack file does not specify, except those of cert-manager; a change restarts the pods",
+        "Private registry for all default images except cert-manager's, written as a host with an optional path. Changing it restarts the pods",
     }),
     defaults: null,
   }),
@@ -255,24 +301,30 @@ const TYPED_SECTIONS = [
   defineSettingsSection({
     key: "deletionProtection",
     description: "If true, Pulumi does not delete resources that hold data. If empty, the environment decides",
-    schema: z.boolean().meta({ description: "Prevents Pulumi from deleting resources that hold data" }),
+    schema: z.boolean().meta({
+      description:
+        "Whether Pulumi refuses to delete resources that hold data. You must turn it off before you can destroy the stack. Default: `false` in the environment `dev`, otherwise `true`",
+    }),
     defaults: true,
   }),
   defineSettingsSection({
     key: "allowUnsafe",
-    description: "Rules that this stack breaks on purpose",
+    description: "Safety rules that this stack deliberately overrides",
     schema: z
       .array(
         z.strictObject({
-          rule: z.string().meta({ description: "Id of the rule, as shown in its error message" }),
-          reason: z.string().min(1).meta({ description: "Why this stack overrides the rule" }),
-          until: z.iso
-            .date({ error: 'expected a date such as "2027-03-31"' })
-            .optional()
-            .meta({ description: "Last day of the override, as YYYY-MM-DD; default no end date" }),
+          rule: z.string().meta({ description: "Id of the rule, which its error message shows in square brackets" }),
+          reason: z.string().min(1).meta({ description: "Your reason for overriding the rule" }),
+          until: z.iso.date({ error: 'expected a date such as "2027-03-31"' }).optional().meta({
+            description:
+              "Last day on which the override applies, as YYYY-MM-DD. Required for rules that check a change. Default: no end date",
+          }),
         }),
       )
-      .meta({ description: "Rules that this stack overrides, with a reason and an end date" }),
+      .meta({
+        description:
+          "Safety rules that this stack deliberately overrides. An override turns the rule's errors into warnings, and hides its warnings",
+      }),
     defaults: [],
   }),
 ];

@@ -27,22 +27,37 @@ const text = z
 
 const variable = z
   .strictObject({
-    name: z.string().regex(/^[A-Za-z_][\w.-]*$/, { error: 'expected the name of a variable such as "TZ"' }),
-    value: text.optional(),
-    valueFrom: fields.optional().meta({ description: "Source of the value, such as secretKeyRef" }),
+    name: z
+      .string()
+      .regex(/^[A-Za-z_][\w.-]*$/, { error: 'expected the name of a variable such as "TZ"' })
+      .meta({ description: "Name of the environment variable" }),
+    value: text.optional().meta({ description: "Value of the environment variable" }),
+    valueFrom: fields
+      .optional()
+      .meta({ description: "Source of the value, for example a `secretKeyRef`. Use it instead of `value`" }),
   })
   .refine(({ value, valueFrom }) => (value === undefined) !== (valueFrom === undefined), {
     error: "expected either value or valueFrom",
   });
 
 /** A source is required, because Kubernetes treats a volume without a source as an emptyDir. */
-const volume = z.looseObject({ name }).refine((entry) => Object.keys(entry).length === 2, {
-  error: "expected a name and one source, such as configMap, secret or emptyDir",
-});
+const volume = z
+  .looseObject({
+    name: name.meta({
+      description:
+        "Name of the volume. Add its source next to the name, for example `configMap`, `secret` or `emptyDir`",
+    }),
+  })
+  .refine((entry) => Object.keys(entry).length === 2, {
+    error: "expected a name and one source, such as configMap, secret or emptyDir",
+  });
 
 const mount = z.looseObject({
   name: name.meta({ description: "Name of a volume from `volumes`, or of one of the platform's volumes" }),
-  mountPath: z.string().regex(/^\/[^:]*$/, { error: 'expected an absolute path such as "/etc/krb5"' }),
+  mountPath: z
+    .string()
+    .regex(/^\/[^:]*$/, { error: 'expected an absolute path such as "/etc/krb5"' })
+    .meta({ description: "Absolute path at which the volume is mounted in the container" }),
 });
 
 /** Manifests often leave out parts of `resources`, so the errors show what to write. */
@@ -59,20 +74,28 @@ const resources = z.strictObject(
 );
 
 const container = z.looseObject({
-  name,
+  name: name.meta({ description: "Name of the container" }),
   image: imageSchema,
-  resources,
-  env: z.array(variable).optional(),
-  volumeMounts: z.array(mount).optional(),
-  ports: z.array(z.looseObject({ containerPort: z.int().min(1).max(65_535) })).optional(),
+  resources: resources.meta({
+    description:
+      "CPU and memory of the container. You must specify both `requests` and `limits`, but `limits` may be `{}`",
+  }),
+  env: z.array(variable).optional().meta({ description: "Environment variables of the container" }),
+  volumeMounts: z.array(mount).optional().meta({ description: "Volumes to mount in the container" }),
+  ports: z
+    .array(z.looseObject({ containerPort: z.int().min(1).max(65_535).meta({ description: "Port number" }) }))
+    .optional()
+    .meta({ description: "Ports on which the container listens" }),
   securityContext: fields.optional().meta({
-    description: "Overrides the security context of the platform's containers, key by key",
+    description:
+      "Security context of the container. Each key that you set overrides the platform's default for that key",
   }),
 });
 
 const initContainer = container.extend({
   resources: resources.optional().meta({
-    description: "Requests and limits; by default those of the first container, or 128Mi for a native sidecar",
+    description:
+      "CPU and memory of the init container. Default: the same as the main container, or 10m and 128Mi for a native sidecar",
   }),
 });
 
@@ -83,69 +106,95 @@ const DOMAIN_ERROR = { error: 'expected a name in lower case, such as "kdc.examp
 /** The limits on lists are those of the API server. */
 const podFields = z.strictObject({
   hostAliases: z
-    .array(z.strictObject({ ip: address, hostnames: z.array(z.string().refine(isDomain, DOMAIN_ERROR)) }))
-    .meta({ description: "Entries for the pods' /etc/hosts" }),
-  dnsPolicy: z.enum(["ClusterFirst", "Default", "None"]).meta({ description: "DNS policy of the pods" }),
+    .array(
+      z.strictObject({
+        ip: address.meta({ description: "IP address of the entry" }),
+        hostnames: z
+          .array(z.string().refine(isDomain, DOMAIN_ERROR))
+          .meta({ description: "Host names that resolve to this address" }),
+      }),
+    )
+    .meta({ description: "Additional entries for `/etc/hosts` in the pods" }),
+  dnsPolicy: z.enum(["ClusterFirst", "Default", "None"]).meta({
+    description: "DNS policy of the pods. The name servers must still resolve the Services of the Kubernetes cluster",
+  }),
   dnsConfig: z
     .strictObject({
-      nameservers: z.array(address).max(3).meta({ description: "Addresses of additional name servers" }),
+      nameservers: z.array(address).max(3).meta({ description: "IP addresses of additional name servers" }),
       searches: z
         .array(z.string().refine((domain) => isDomain(domain.replace(/\.$/, "")), DOMAIN_ERROR))
         .max(32)
-        .meta({ description: "Additional search domains" }),
+        .meta({ description: "Additional DNS search domains" }),
       options: z
-        .array(z.strictObject({ name: z.string().min(1), value: text.optional() }))
-        .meta({ description: "Options of the resolver, such as ndots" }),
+        .array(
+          z.strictObject({
+            name: z.string().min(1).meta({ description: "Name of the option" }),
+            value: text.optional().meta({ description: "Value of the option" }),
+          }),
+        )
+        .meta({ description: "Options for the DNS resolver, for example `ndots`" }),
     })
     .partial()
-    .meta({ description: "Additions to the pods' /etc/resolv.conf" }),
-  runtimeClassName: classNameSchema.meta({ description: "RuntimeClass of the pods" }),
-  schedulerName: classNameSchema.meta({ description: "Scheduler of the pods" }),
-  shareProcessNamespace: z.boolean().meta({ description: "Whether the pods' containers see each other's processes" }),
+    .meta({ description: "Additions to `/etc/resolv.conf` in the pods" }),
+  runtimeClassName: classNameSchema.meta({ description: "Name of the RuntimeClass with which the pods run" }),
+  schedulerName: classNameSchema.meta({ description: "Name of the Kubernetes scheduler that places the pods" }),
+  shareProcessNamespace: z.boolean().meta({
+    description: "Whether the containers of a pod can see each other's processes and files, including passwords",
+  }),
   imagePullSecrets: z
-    .array(z.strictObject({ name: existingSecretNameSchema }))
-    .meta({ description: "Pull Secrets of the pods, in addition to `namespace.imagePullSecrets`" }),
+    .array(z.strictObject({ name: existingSecretNameSchema.meta({ description: "Name of the Secret" }) }))
+    .meta({ description: "Secrets for pulling the pods' images, in addition to `namespace.imagePullSecrets`" }),
   securityContext: fields.meta({
-    description: "Additions to the pods' security context, such as supplementalGroups, sysctls and seLinuxOptions",
+    description:
+      "Fields to add to the pods' security context, for example `supplementalGroups`, `sysctls` or `seLinuxOptions`",
   }),
 });
 
 const appAdditions = z.strictObject({
-  labels: labelsSchema.optional().meta({ description: "Labels of the pods" }),
-  annotations: labelsSchema.optional().meta({ description: "Annotations of the pods" }),
-  env: z.array(variable).optional().meta({ description: "Environment variables of the pods' first container" }),
+  labels: labelsSchema.optional().meta({ description: "Labels to add to the pods" }),
+  annotations: labelsSchema.optional().meta({ description: "Annotations to add to the pods" }),
+  env: z.array(variable).optional().meta({
+    description: "Environment variables to add to the main container, which is the first container of each pod",
+  }),
   envFrom: z
     .array(fields)
     .optional()
-    .meta({ description: "ConfigMaps and Secrets whose keys become variables of the pods' first container" }),
-  volumes: z.array(volume).optional().meta({ description: "Volumes of the pods" }),
-  volumeMounts: z.array(mount).optional().meta({ description: "Volume mounts of the pods' first container" }),
-  containers: z.array(container).optional().meta({ description: "Additional containers. Jobs do not support them" }),
+    .meta({ description: "ConfigMaps and Secrets whose keys become environment variables of the main container" }),
+  volumes: z.array(volume).optional().meta({ description: "Volumes to add to the pods, written as in a pod spec" }),
+  volumeMounts: z.array(mount).optional().meta({ description: "Volumes to mount in the main container" }),
+  containers: z.array(container).optional().meta({
+    description:
+      "Containers to add to the pods, written as in a pod spec. For Jobs, use a native sidecar in `initContainers` instead",
+  }),
   initContainers: z.array(initContainer).optional().meta({
-    description: "Init containers, which run after the platform's own. With `restartPolicy: Always`, a native sidecar",
+    description:
+      "Init containers that run after the platform's init containers. With `restartPolicy: Always`, an init container becomes a native sidecar",
   }),
   pluginFetcher: z
     .strictObject({
-      env: z
-        .array(variable)
+      env: z.array(variable).optional().meta({
+        description: "Environment variables for the download, for example `HTTPS_PROXY` and `NODE_EXTRA_CA_CERTS`",
+      }),
+      volumeMounts: z
+        .array(mount)
         .optional()
-        .meta({ description: "Environment variables, such as HTTPS_PROXY and NODE_EXTRA_CA_CERTS" }),
-      volumeMounts: z.array(mount).optional().meta({ description: "Volume mounts, for example for a CA certificate" }),
+        .meta({ description: "Volumes to mount for the download, for example a volume with a CA certificate" }),
     })
     .optional()
     .meta({ description: "Additions to the init container that downloads plugin archives" }),
-  ephemeralStorage: quantitySchema
-    .optional()
-    .meta({ description: "Disk space that the pods request in addition to the platform's own request" }),
+  ephemeralStorage: quantitySchema.optional().meta({
+    description: "Ephemeral storage that the pods request in addition to the platform's request, for example `2Gi`",
+  }),
   ...podFields.partial().shape,
 });
 
 export const additionsSettings = defineSettingsSection({
   key: "additions",
   description: "Additions to pods, selected by their app label",
-  schema: z
-    .record(z.string(), appAdditions)
-    .meta({ description: "Additions to pods. Each key is a value of the pods' app label" }),
+  schema: z.record(z.string(), appAdditions).meta({
+    description:
+      "Additions to the platform's pods. Each key selects the pods whose `app` label has that value, for example `kafka`",
+  }),
   defaults: {},
 });
 

@@ -5,15 +5,15 @@ import { imageSchema, resourcesSchema } from "../shared/settings/values.ts";
 
 export const agentSettings = defineSettingsSection({
   key: "agent",
-  description: "Jobs and sidecars inside the cluster",
+  description: "The platform's Jobs, and the sidecar in each broker and controller pod",
   schema: z.strictObject({
     image: imageSchema.meta({
       description:
-        "Node.js image of the Jobs and of the sidecar in every Kafka pod. Changing it restarts the Kafka pods",
+        "Node.js image for the platform's Jobs, and for the sidecar in each broker and controller pod. Changing it restarts those pods",
     }),
-    resources: resourcesSchema.meta({ description: "Resources of each Job" }),
+    resources: resourcesSchema.meta({ description: "CPU and memory of each of the platform's Jobs" }),
     sidecarResources: resourcesSchema.meta({
-      description: "Resources of the sidecar in every Kafka pod, and of the pods that restart failed connectors",
+      description: "CPU and memory of each sidecar, of the disk guard, and of the pods that restart failed connectors",
     }),
   }),
   defaults: {

@@ -12,6 +12,9 @@ export const backupSettings = defineSettingsSection({
   key: "backup",
   description: "Backups to S3",
   schema: schemaWithEnabledFlag({
+    enabled: z
+      .boolean()
+      .meta({ description: "Whether to back up topic configs, ACLs, quotas, consumer offsets and schemas to S3" }),
     ...s3BucketSchemaFields,
     bucket: s3BucketSchemaFields.bucket.meta({
       description: "Name of an existing S3 bucket. If null, the stack creates a bucket on AWS",
@@ -22,10 +25,13 @@ export const backupSettings = defineSettingsSection({
         error: 'expected an ARN such as "arn:aws:iam::123456789012:oidc-provider/…"',
       })
       .nullable()
-      .meta({ description: "IAM OIDC provider of the EKS cluster, for the IAM role (IRSA); null for none" }),
+      .meta({
+        description:
+          "ARN of the EKS cluster's IAM OIDC provider. Set it to access the bucket through an IAM role for service accounts (IRSA)",
+      }),
     podIdentity: z.boolean().meta({
       description:
-        "Use an EKS Pod Identity association that you have created for the backups' ServiceAccount, instead of IRSA or a Secret",
+        "Whether to access the bucket through EKS Pod Identity instead of IRSA or a Secret. You must create the association for the backups' ServiceAccount",
     }),
     kmsKey: z
       .string()
@@ -33,10 +39,13 @@ export const backupSettings = defineSettingsSection({
       .nullable()
       .meta({
         description:
-          "KMS key that encrypts the bucket on AWS. The IAM role gets permission to use it. If null, S3 manages the keys",
+          "ARN of the KMS key that encrypts the bucket on AWS. The IAM role gets permission to use it. If null, S3 manages the keys",
       }),
-    prefix: z.string().nullable().meta({ description: "Folder in the bucket; null for <environment>/<namespace>" }),
-    schedule: z.string().meta({ description: "Cron schedule of backups, in UTC" }),
+    prefix: z
+      .string()
+      .nullable()
+      .meta({ description: "Folder in the bucket in which backups are stored. Default: `<environment>/<namespace>`" }),
+    schedule: z.string().meta({ description: "Cron schedule, in UTC, on which the metadata is backed up" }),
     keep: durationSchema.meta({
       description:
         "How long metadata backups are kept. The newest seven backups and all archived records are always kept",
@@ -44,14 +53,16 @@ export const backupSettings = defineSettingsSection({
     topics: z
       .array(z.string().min(1))
       .meta({ description: "Names of the topics whose records are also archived in the bucket" }),
-    archiveEvery: z
-      .enum(Object.keys(ARCHIVE_SCHEDULES) as [ArchiveInterval, ...ArchiveInterval[]])
-      .meta({ description: "Interval between archive runs. Records written since the last run exist only in Kafka" }),
+    archiveEvery: z.enum(Object.keys(ARCHIVE_SCHEDULES) as [ArchiveInterval, ...ArchiveInterval[]]).meta({
+      description:
+        "How often new records are archived. Records that were written after the last run exist only in Kafka",
+    }),
     drill: z.strictObject({
       enabled: z.boolean().meta({
-        description: "Regularly restore a sample of each archived topic, compare it, and delete the copy",
+        description:
+          "Whether to test the archive regularly. Each drill restores a sample of each archived topic, compares it and deletes the copy",
       }),
-      schedule: z.string().meta({ description: "Cron schedule, in UTC" }),
+      schedule: z.string().meta({ description: "Cron schedule, in UTC, on which the restore drill runs" }),
       sample: quantitySchema.meta({
         description:
           "Approximate amount of each topic's archive that one drill restores. The next drill continues from there",

@@ -11,25 +11,32 @@ export const benchmarkSettings = defineSettingsSection({
   schema: z.strictObject({
     target: z
       .strictObject({
-        messagesPerSecond: z.number().gt(0).meta({ description: "Records per second that the brokers must accept" }),
-        p99: durationSchema
-          .nullable()
-          .meta({ description: "Limit for the 99th percentile of the write latency; null for no limit" }),
+        messagesPerSecond: z
+          .number()
+          .gt(0)
+          .meta({ description: "Number of records per second that the brokers must accept" }),
+        p99: durationSchema.nullable().meta({
+          description:
+            "Highest acceptable 99th percentile of the write latency, for example `50ms`, or null for no limit",
+        }),
       })
       .nullable()
-      .meta({ description: "Target that the `benchmark` command compares its results with; null for none" }),
-    recordBytes: countSchema.meta({ description: "Size of each record in bytes" }),
+      .meta({
+        description:
+          "Throughput and latency with which the `benchmark` command compares its results, or null for no target",
+      }),
+    recordBytes: countSchema.meta({ description: "Size of each test record in bytes" }),
     duration: durationSchema.meta({ description: "How long the benchmark writes records" }),
     threads: countSchema.meta({ description: "Number of producer threads, and also of consumer threads" }),
-    acks: z.enum(["all", "1", "0"]).meta({ description: "The producers' acks setting" }),
-    compression: z
-      .enum(COMPRESSION_CODECS)
-      .nullable()
-      .meta({ description: "Compression codec. If null, the codec in clients.producer is used" }),
-    volumeThroughput: quantitySchema.nullable().meta({
-      description: "Throughput per second that the StorageClass provides for each broker's volume; null if unknown",
+    acks: z.enum(["all", "1", "0"]).meta({ description: "Value of `acks` for the benchmark's producers" }),
+    compression: z.enum(COMPRESSION_CODECS).nullable().meta({
+      description: "Compression codec of the benchmark's producers. If null, the codec from `clients.producer` is used",
     }),
-    resources: resourcesSchema.meta({ description: "Resources of the benchmark pod" }),
+    volumeThroughput: quantitySchema.nullable().meta({
+      description:
+        "Bytes per second that your StorageClass provides for one broker's volume, or null if unknown. `check` compares it with the target",
+    }),
+    resources: resourcesSchema.meta({ description: "CPU and memory of the benchmark's pod" }),
   }),
   defaults: {
     target: null,

@@ -16,45 +16,50 @@ import {
 const { requests, limits } = resourcesSchema.shape;
 
 const storage = z.strictObject({
-  class: classNameSchema
-    .nullable()
-    .optional()
-    .meta({ description: "StorageClass, or null for the cluster's default. Default: kafka.storage.class" }),
-  data: quantitySchema
-    .optional()
-    .meta({ description: "Size of the data volume, which can grow but not shrink. Default: kafka.storage.data" }),
+  class: classNameSchema.nullable().optional().meta({
+    description:
+      "StorageClass of the pool's volumes, or null for the default class of the Kubernetes cluster. Default: `kafka.storage.class`",
+  }),
+  data: quantitySchema.optional().meta({
+    description:
+      "Size of each broker's data volume. You can increase it later, but not reduce it. Default: `kafka.storage.data`",
+  }),
   logs: quantitySchema
     .nullable()
     .optional()
-    .meta({ description: "Size of a second volume for logs, or null for none. Default: kafka.storage.logs" }),
+    .meta({ description: "Size of a second volume for log files, or null for none. Default: `kafka.storage.logs`" }),
   max: quantitySchema.nullable().optional().meta({
     description:
-      "Maximum size to which the disk guard expands a data volume, or null for no expansion. Default: kafka.storage.max",
+      "Size up to which the disk guard expands a data volume, or null for no automatic expansion. Default: `kafka.storage.max`",
   }),
 });
 
 const pool = z.strictObject({
   firstId: countOrZeroSchema.meta({
-    description: "Id of the pool's first broker. The other brokers follow it, and all ids must be below 100",
+    description: "Id of the pool's first broker. The other brokers get the following ids, which must all be below 100",
   }),
-  replicas: countOrZeroSchema.meta({ description: "Number of brokers. Set it to 0 before you remove the pool" }),
-  zone: zoneNameSchema
-    .optional()
-    .meta({ description: "Zone in which the pool's brokers run, which is also their broker.rack. Default: any zone" }),
-  resources: z
-    .strictObject({ requests: requests.partial().optional(), limits: limits.optional() })
-    .optional()
-    .meta({ description: "Requests and limits of the pool's brokers. Each value defaults to kafka.resources" }),
+  replicas: countOrZeroSchema.meta({
+    description: "Number of brokers in the pool. To remove a pool, first deploy it with 0 brokers",
+  }),
+  zone: zoneNameSchema.optional().meta({
+    description: "Zone in which the pool's brokers run. It also becomes their `broker.rack`. Default: any zone",
+  }),
+  resources: z.strictObject({ requests: requests.partial().optional(), limits: limits.optional() }).optional().meta({
+    description: "CPU and memory of each broker in the pool. Default: `kafka.resources`, for each value that you omit",
+  }),
   heap: heapSizeSchema.optional().meta({
-    description: "Broker JVM heap. Default: half of the pool's own memory request, at most 6g, or else kafka.heap",
+    description:
+      "Size of each broker's JVM heap. Default: half of the pool's memory request, up to `6g`. If the pool sets no request, `kafka.heap`",
   }),
   storage: storage.optional().meta({ description: "Volumes of the pool's brokers" }),
-  nodeSelector: labelsSchema
-    .optional()
-    .meta({ description: "Labels that a Kubernetes node must have. They replace scheduling.nodeSelector" }),
-  tolerations: tolerationsSchema
-    .optional()
-    .meta({ description: "Tolerations of the pool's brokers. They replace scheduling.tolerations" }),
+  nodeSelector: labelsSchema.optional().meta({
+    description:
+      "Labels that a Kubernetes node must have to run the pool's brokers. They replace the default instead of adding to it. Default: `scheduling.nodeSelector`",
+  }),
+  tolerations: tolerationsSchema.optional().meta({
+    description:
+      "Tolerations of the pool's brokers. They replace the default instead of adding to it. Default: `scheduling.tolerations`",
+  }),
 });
 
 /**
@@ -64,6 +69,6 @@ const pool = z.strictObject({
 export const poolsSchema = markSharedByNodes(
   z.record(z.string(), pool).optional().meta({
     description:
-      "Additional pools of brokers, by name. Each pool is a StatefulSet with its own size, zone, volumes and Kubernetes nodes",
+      "Additional groups of brokers, keyed by name. Each pool is a StatefulSet with its own size, zone, volumes and Kubernetes nodes",
   }),
 );

@@ -35,119 +35,152 @@ const brokers = z.strictObject({
     .string()
     .optional()
     .meta({
-      description: `Apache Kafka version. Default: the version in the image's tag, or else ${defaultKafkaVersion("kraft")} on KRaft and ${defaultKafkaVersion("zookeeper")} on ZooKeeper`,
+      description: `Version of Apache Kafka. Default: the version in the tag of \`kafka.image\`, or else ${defaultKafkaVersion("kraft")} with KRaft and ${defaultKafkaVersion("zookeeper")} with ZooKeeper. A running stack keeps its minor version`,
     }),
   metadataVersion: z.string().optional().meta({
     description:
-      "The cluster's metadata.version, such as 4.2-IV1. It is finalized once all brokers are running, and cannot be lowered. Default: the metadata version of kafka.version",
+      "Kafka's `metadata.version`, for example `4.2-IV1`. It is applied once all brokers are running, and you cannot lower it afterwards. Default: the metadata version of `kafka.version`",
   }),
-  distribution: z
-    .enum(["apache", "confluent"])
-    .meta({ description: "Kafka distribution in the image, which determines the paths inside it" }),
-  image: imageSchema
-    .optional()
-    .meta({ description: "Image reference. Default: derived from distribution and version" }),
+  distribution: z.enum(["apache", "confluent"]).meta({
+    description:
+      "Distribution of Kafka that the image contains. Apache's and Confluent's images keep their files in different directories",
+  }),
+  image: imageSchema.optional().meta({
+    description:
+      "Container image of the brokers and controllers. If you omit it, the official image for `kafka.distribution` and `kafka.version` is used",
+  }),
   replicas: countOrZeroSchema.meta({
     description:
-      "Number of brokers in the default pool, which may be 0 if other pools have brokers. With combined controllers, this is also the number of voters",
+      "Number of brokers, not counting `kafka.pools`. It may be 0 if a pool has brokers. In combined mode, it is also the number of controllers",
   }),
   pools: poolsSchema,
   restartFirst: z.string().optional().meta({
     description:
-      "Pool that a deployment restarts before the others. Set it to take back a change that stopped a broker of that pool",
+      "Name of a broker pool to restart before the other pools. Set it when you revert a change that broke a broker in that pool",
   }),
   restartTogether: z.boolean().optional().meta({
     description:
-      "Updates all pools at the same time. Set it for one deployment if brokers of several pools are down and wait for each other",
+      "Whether to update all pools at once. Set it for a single deployment if brokers of several pools are down and waiting for each other. Default: false",
   }),
-  heap: heapSizeSchema
-    .optional()
-    .meta({ description: "Broker JVM heap (-Xms and -Xmx). Default: half of the memory request, at most 6g" }),
-  resources: resourcesSchema,
+  heap: heapSizeSchema.optional().meta({
+    description:
+      "Size of each broker's JVM heap (`-Xms` and `-Xmx`), for example `4g`. Default: half of the memory request, up to `6g`",
+  }),
+  resources: resourcesSchema.meta({ description: "CPU and memory of each broker" }),
   storage: nodeStorageSchema.extend({
+    class: nodeStorageSchema.shape.class.meta({
+      description:
+        "StorageClass of the brokers' volumes. If null, the default class of the Kubernetes cluster is used. Existing volumes cannot change their class",
+    }),
     max: quantitySchema.nullable().meta({
       description:
-        "Maximum size to which the disk guard expands a data volume that is 75 % full. The default, null, disables expansion",
+        "Size up to which the disk guard expands a data volume when it is 75 % full. If null, full volumes are not expanded automatically",
     }),
   }),
-  networkThreads: countSchema.meta({ description: "num.network.threads; default 3" }),
-  ioThreads: countSchema.meta({ description: "num.io.threads; default 8" }),
-  compression: z.enum(TOPIC_COMPRESSION_TYPES).meta({
-    description: "Default compression.type of topics. The value producer keeps the codec that the producer used",
+  networkThreads: countSchema.meta({
+    description:
+      "Number of threads with which each broker receives requests and sends responses (`num.network.threads`)",
   }),
-  autoCreateTopics: z.boolean().meta({ description: "Brokers create topics on first use; default false" }),
-  defaultPartitions: countSchema.meta({ description: "Default number of partitions per topic; default 1" }),
+  ioThreads: countSchema.meta({
+    description:
+      "Number of threads with which each broker processes requests, including disk access (`num.io.threads`)",
+  }),
+  compression: z.enum(TOPIC_COMPRESSION_TYPES).meta({
+    description:
+      "Default codec with which topics store records (`compression.type`). With `producer`, the brokers keep the codec that the producer used",
+  }),
+  autoCreateTopics: z
+    .boolean()
+    .meta({ description: "Whether the brokers create a topic automatically when a client first uses it" }),
+  defaultPartitions: countSchema.meta({ description: "Number of partitions for topics that do not specify a number" }),
   replicationFactor: countSchema.optional().meta({
     description:
-      "Default replication factor, also used for internal topics. Default: 3, or the number of brokers if that is lower",
+      "Replication factor for Kafka's internal topics, and for topics that do not specify a factor. Default: 3, or the number of brokers if there are fewer",
   }),
   minInSyncReplicas: countSchema.optional().meta({
-    description: "Default min.insync.replicas of topics. Default: 2, or 1 if the replication factor is below 3",
+    description:
+      "Number of in-sync replicas that a write with `acks=all` requires (`min.insync.replicas`), unless the topic specifies a number. Default: 2, or 1 if the replication factor is below 3",
   }),
-  retention: retentionSchema.meta({ description: "Default retention of topics; default 7d" }),
+  retention: retentionSchema.meta({
+    description:
+      "How long records are kept in topics that do not specify a retention, for example `30d` or `unlimited`",
+  }),
   retentionBytes: retentionBytesSchema.meta({
-    description: "Default retention.bytes of topics, per partition; default unlimited",
+    description:
+      "Size limit of each partition in topics that do not specify a limit (`retention.bytes`), for example `10Gi` or `unlimited`",
   }),
   terminationGrace: serverTimeoutSchema.meta({
     description:
-      "Time that a broker has to stop. Up to half of it is spent waiting until stopping is safe; default 300s",
+      "How long a broker may take to stop. The broker spends up to half of this time waiting until it can stop safely",
   }),
   startupBudget: serverTimeoutSchema.meta({
-    description: "Time that a broker has to start, including log recovery; default 1h",
+    description: "How long a broker may take to start, including log recovery, before Kubernetes restarts it",
   }),
   load: z
     .strictObject({
       messagesPerSecond: z
         .number()
         .min(0)
-        .meta({ description: "Average number of records per second for the whole cluster" }),
-      recordBytes: countSchema.meta({ description: "Average record size in bytes" }),
+        .meta({ description: "Average number of records that producers write to the whole cluster per second" }),
+      recordBytes: countSchema.meta({ description: "Average size of a record in bytes" }),
     })
     .nullable()
     .meta({
       description:
-        "Expected average write load, used to check that the volumes can hold the retained records. If null, the check is skipped",
+        "Write load that you expect on average. `check` uses it to verify that the brokers' volumes and memory are large enough. If null, that check is skipped",
     }),
   rebalance: z
     .strictObject({
       throttle: byteRateSchema.meta({
-        description: "Replication throttle during reassignments, in bytes per second for each broker, or unlimited",
+        description:
+          "Maximum bytes per second that each broker uses to move replicas, for example `50Mi` or `unlimited`",
       }),
       timeout: durationSchema.meta({
-        description: "Maximum time for reassignments in one deployment. The next deployment continues them; default 4h",
+        description:
+          "How long a deployment waits for replicas to move. If the time runs out, the move continues in Kafka and the next deployment resumes waiting",
       }),
       onScaleUp: z.enum(["spread", "leave"]).meta({
-        description: "What happens when brokers are added: spread moves partitions to them, and leave does not",
+        description:
+          "Whether existing partitions move to brokers that you add. `spread` moves them, and `leave` keeps them where they are",
       }),
       within: z.number().min(1).max(100).meta({
         description:
-          "How many percent a broker may be above the average before `rebalance` moves partitions; default 10",
+          "Percentage by which a broker's load may exceed the average before the `rebalance` command moves partitions away from it",
       }),
       schedule: z.string().nullable().meta({
-        description: "Cron schedule for automatic rebalancing, in UTC. The default, null, disables it",
+        description:
+          "Cron schedule, in UTC, on which the cluster is rebalanced automatically. If null, there is no scheduled rebalancing",
       }),
     })
-    .meta({ description: "How replicas are reassigned when the number of brokers or a replication factor changes" }),
+    .meta({
+      description:
+        "Controls how replicas move when you rebalance the cluster, or change the number of brokers or a replication factor",
+    }),
   diskGuard: z
     .strictObject({
       free: z.number().min(1).max(50).meta({
-        description: "Producers are throttled when less than this percentage of a data volume is free; default 5",
+        description: "Producers are throttled when less than this percentage of a data volume is free",
       }),
       producersPerClientId: countSchema.optional().meta({
         description:
-          "How many producers may share a user and client id and still resume within a minute of throttling; default 4",
+          "Number of producers that can share one user and client id, and still resume within a minute after throttling ends. Default: 4",
       }),
     })
     .nullable()
-    .meta({ description: "Throttles producers before a broker's disk is full; null disables the disk guard" }),
+    .meta({
+      description:
+        "Configures the disk guard, which throttles producers before a broker's disk is full. It is on unless you set this key to null",
+    }),
   config: propertyMapSchema.meta({
-    description: "Additional broker properties. Properties that the platform sets itself are rejected",
+    description:
+      "Additional broker properties, with their names in Kafka. You cannot set properties that the platform manages or that have their own setting",
   }),
-  jvmOptions: z
-    .array(z.string())
-    .meta({ description: "JVM flags of the brokers, added after the platform's own flags" }),
+  jvmOptions: z.array(z.string()).meta({
+    description:
+      "Additional JVM flags for the brokers, with one flag in each item. They take precedence over the platform's flags",
+  }),
   logLevels: logLevelsSchema(
-    "Log levels of brokers and controllers, by class, package or root. A change restarts no node",
+    "Log levels of brokers and controllers. Each key is `root`, a Java package or a class. Changes take effect without a restart",
   ),
 });
 
@@ -171,7 +204,7 @@ export const kafkaSchema = brokers.check(checkHasBrokers).overwrite((input) => {
 
 export const kafkaSettings = defineSettingsSection({
   key: "kafka",
-  description: "Brokers",
+  description: "Kafka brokers and the defaults for topics",
   schema: kafkaSchema,
   defaults: {
     distribution: "apache",
@@ -199,22 +232,24 @@ export const kafkaSettings = defineSettingsSection({
 
 const controllers = z.strictObject({
   mode: z.enum(["combined", "dedicated"]).meta({
-    description: "combined: the brokers are also the controllers; dedicated: the controllers run in their own pods",
+    description:
+      "Where the KRaft controllers run. With `dedicated` they have their own pods, and with `combined` each broker is also a controller",
   }),
   joining: markSharedByNodes(
     z.boolean().optional().meta({
       description:
-        "Set to true for the deployment in which dedicated controllers join combined nodes. When you remove it, the next deployment takes the controller role away from the brokers",
+        "Set it to true for the first deployment of a move from combined to dedicated controllers. When you remove it again, the brokers stop being controllers. Default: false",
     }),
   ),
   replicas: countSchema.optional().meta({
-    description: "Number of dedicated controllers, which must be odd. Default: 3, or 1 if there is one broker",
+    description: "Number of dedicated controllers, which must be odd. Default: 3, or 1 if there is only one broker",
   }),
-  heap: heapSizeSchema.meta({ description: "Controller JVM heap, e.g. 512m" }),
-  jvmOptions: z
-    .array(z.string())
-    .meta({ description: "JVM flags of dedicated controllers, added after the platform's own flags" }),
-  resources: resourcesSchema,
+  heap: heapSizeSchema.meta({ description: "Size of each dedicated controller's JVM heap" }),
+  jvmOptions: z.array(z.string()).meta({
+    description:
+      "Additional JVM flags for dedicated controllers, with one flag in each item. They take precedence over the platform's flags",
+  }),
+  resources: resourcesSchema.meta({ description: "CPU and memory of each dedicated controller" }),
   storage: nodeStorageSchema,
 });
 
@@ -236,12 +271,14 @@ export const controllersSettings = defineSettingsSection({
   },
 });
 
-const listener = z.strictObject({ port: unprivilegedPortSchema.meta({ description: "TCP port, 1024 to 65535" }) });
+const listener = z.strictObject({
+  port: unprivilegedPortSchema.meta({ description: "TCP port of the listener, from 1024 to 65535" }),
+});
 const sharedListener = (description: string) => markSharedByNodes(listener.meta({ description }));
 export const listenersSchema = z.strictObject({
-  client: sharedListener("Listener for applications; default port 9092"),
-  replication: sharedListener("Listener for traffic between brokers; default port 9091"),
-  controller: sharedListener("Listener for traffic between brokers and controllers; default port 9093"),
+  client: sharedListener("Listener to which applications in the Kubernetes cluster connect"),
+  replication: sharedListener("Listener through which brokers replicate records from each other"),
+  controller: sharedListener("Listener through which brokers and controllers connect to the KRaft controllers"),
 });
 
 export const listenersSettings = defineSettingsSection({
@@ -255,22 +292,23 @@ export const listenersSettings = defineSettingsSection({
 
 export const coordinationSettings = defineSettingsSection({
   key: "coordination",
-  description: "Where the cluster metadata is stored: KRaft or ZooKeeper",
+  description: "Whether KRaft or ZooKeeper stores the cluster's metadata",
   schema: z.strictObject({
     mode: z.enum(["kraft", "zookeeper"]).meta({
-      description: "Where the cluster metadata is stored. Kafka 3.9 is the last release that supports ZooKeeper",
+      description:
+        "Whether Kafka stores its metadata in KRaft controllers or in ZooKeeper. Kafka 3.9 is the last version that supports ZooKeeper",
     }),
     // The last phase cannot be rolled back. For the other phases, the preflight checks the brokers' progress.
     phase: markSharedByNodes(
-      z
-        .enum(MIGRATION_PHASES)
-        .optional()
-        .meta({ description: "Phase of the migration from ZooKeeper to KRaft. Default: zookeeper, the first phase" }),
+      z.enum(MIGRATION_PHASES).optional().meta({
+        description:
+          "Current phase of a migration from ZooKeeper to KRaft. Set it only while you migrate. Default: the value of `coordination.mode`",
+      }),
       { only: '"kraft"' },
     ),
     quorum: z.enum(QUORUM_KINDS).nullable().meta({
       description:
-        "With a dynamic quorum (Kafka 4.1 and newer), the number of voters can change, and a voter that lost its volume is replaced. If null, a running stack keeps its quorum, a new stack gets dynamic, and `render` uses static",
+        "Type of the KRaft quorum. A `dynamic` quorum (Kafka 4.1 or later) can be resized and can replace a controller's lost volume. `prepared` is an intermediate step. Default: `dynamic` for a new stack and `static` in `render`. A running stack keeps its quorum",
     }),
     clusterId: z
       .string()
@@ -278,11 +316,12 @@ export const coordinationSettings = defineSettingsSection({
       .optional()
       .meta({
         description:
-          "Id of the Kafka cluster that the existing volumes in the namespace belong to. Default: the id in Secret kafka-identity, or else a new id",
+          "Id of the Kafka cluster to which existing volumes in the namespace belong. Default: the id in the Secret `kafka-identity`, or else a new id",
       }),
-    emptyVoters: z
-      .array(z.string())
-      .meta({ description: "Voters that have lost their volume and may start again with an empty one" }),
+    emptyVoters: z.array(z.string()).meta({
+      description:
+        "Pod names of controllers or ZooKeeper servers that have lost their volume, and that may start again with an empty volume",
+    }),
   }),
   defaults: { mode: "kraft", quorum: null, emptyVoters: [] },
   // A KRaft cluster is at the end of the migration, a ZooKeeper cluster at its start.
@@ -291,15 +330,19 @@ export const coordinationSettings = defineSettingsSection({
 
 export const rackAwarenessSettings = defineSettingsSection({
   key: "rackAwareness",
-  description: "Spreading of replicas across zones with broker.rack",
+  description: "Rack awareness, which spreads replicas across zones",
   schema: schemaWithEnabledFlag({
+    enabled: z.boolean().meta({
+      description:
+        "Whether Kafka spreads the replicas of each partition across zones. Enable it before you create topics, because existing replicas do not move",
+    }),
     zones: z.array(zoneNameSchema).meta({
       description:
-        "Zones that are assigned to the brokers in turn, by ordinal. Use it if pods may not read Kubernetes nodes. If empty, each broker reads the zone of its node",
+        "Zones to assign to the brokers in turn, if pods may not read Kubernetes nodes. If empty, each broker looks up the zone of its Kubernetes node",
     }),
     strict: z.boolean().nullable().meta({
       description:
-        "If true, a pod stays Pending rather than put too many controllers or brokers into one zone. If null, a running stack keeps its value, a new stack gets true, and `render` uses false",
+        "Whether a broker or controller stays Pending instead of starting in a zone that already has too many of them. Default: true for a new stack that is in production or has three zones, and false in `render`. A running stack keeps its value",
     }),
   }),
   defaults: { enabled: false, zones: [], strict: null },

@@ -22,33 +22,38 @@ export const companyCaNameSchema = clientCaNameSchema.refine((name) => name !== 
 
 const authority = z.strictObject({
   generation: countSchema.optional().meta({
-    description: "Generation of the clients' CA. Raise it to create a new CA; default 1",
+    description: "Version number of the clients' CA. Increase it to create a new CA. Default: 1",
   }),
   rotation: z.enum(CA_ROTATION_PHASES).optional().meta({
-    description: "Step of a rotation, as in certificates.authority.rotation; default done",
+    description:
+      "Current step of the rotation. The steps are the same as in `certificates.authority.rotation`. Default: `done`",
   }),
 });
 
 export const clientCertificatesSchema = z
   .strictObject({
     duration: durationSchema.optional().meta({
-      description: `How long a user's certificate is valid; default ${DEFAULT_DAYS.duration}d`,
+      description: `How long a user's certificate is valid. Default: ${DEFAULT_DAYS.duration}d`,
     }),
     renewBefore: durationSchema.optional().meta({
-      description: `How long before its expiry a user's certificate is renewed; default ${DEFAULT_DAYS.renewBefore}d`,
+      description: `How long before its expiry a user's certificate is renewed. Default: ${DEFAULT_DAYS.renewBefore}d`,
     }),
     authority: markSharedByNodes(
       authority.optional().meta({
-        description: "The platform's CA for clients, which is rotated in steps with one deployment per step",
+        description:
+          "Rotates the CA that issues the users' certificates. Each step of a rotation needs a separate deployment",
       }),
     ),
     // A rule checks the text, because an error from the schema would print a private key that was pasted by mistake.
     companyCas: z.record(companyCaNameSchema, z.string()).optional().meta({
-      description: "Certificates of your own CAs in PEM format, by the name that a listener's clientCa refers to",
+      description:
+        "Certificates of your own CAs in PEM format, keyed by a name that you can use in a listener's `clientCa`",
     }),
   })
   .optional()
-  .meta({ description: "Certificates with which clients authenticate at listeners that have clientCa" });
+  .meta({
+    description: "Configures the certificates with which clients authenticate on listeners that set `clientCa`",
+  });
 
 /** The `certificates` section, as far as it concerns clients. */
 export interface ClientCertificatesSection {

@@ -9,11 +9,12 @@ import { clientCertificatesSchema } from "./clientSettings.ts";
 import { DEFAULT_CERT_MANAGER_VERSION } from "./release.ts";
 
 const issuer = z.strictObject({
-  name: z.string().meta({ description: "Name of an existing issuer" }),
+  name: z.string().meta({ description: "Name of an existing cert-manager issuer" }),
   kind: z.string().meta({
-    description: "Issuer (in the platform's namespace), ClusterIssuer, or a kind from the API group in `group`",
+    description:
+      "Kind of the issuer. Use `Issuer` for an issuer in the platform's namespace, `ClusterIssuer`, or the kind of an external issuer",
   }),
-  group: z.string().optional().meta({ description: "API group of an external issuer; default cert-manager.io" }),
+  group: z.string().optional().meta({ description: "API group of an external issuer. Default: `cert-manager.io`" }),
 });
 
 export const certificatesSettings = defineSettingsSection({
@@ -22,7 +23,7 @@ export const certificatesSettings = defineSettingsSection({
   schema: z.strictObject({
     certManager: z.enum(["present", "install"]).meta({
       description:
-        "present: cert-manager is already installed; install: this stack installs it for the whole Kubernetes cluster",
+        "Use `present` if cert-manager is already installed. With `install`, this stack installs cert-manager for the whole Kubernetes cluster",
     }),
     certManagerVersion: z
       .string()
@@ -31,11 +32,12 @@ export const certificatesSettings = defineSettingsSection({
       })
       .nullable()
       .meta({
-        description: `Version that certManager: install deploys; null keeps the installed version, or installs ${DEFAULT_CERT_MANAGER_VERSION}`,
+        description: `Version of cert-manager that \`certManager: install\` deploys. Default: ${DEFAULT_CERT_MANAGER_VERSION} for a new installation. An existing installation keeps its version`,
       }),
     issuer: markSharedByNodes(
       issuer.nullable().meta({
-        description: "cert-manager issuer of the nodes' certificates; null creates a cluster CA",
+        description:
+          "Issuer in cert-manager that signs the certificates of brokers and controllers. If null, the stack creates its own CA, the cluster CA",
       }),
     ),
     authority: markSharedByNodes(
@@ -45,19 +47,22 @@ export const certificatesSettings = defineSettingsSection({
             .number()
             .int()
             .min(1)
-            .meta({ description: "Generation of the cluster CA. Raise it to create a new CA" }),
+            .meta({ description: "Version number of the cluster CA. Increase it to create a new CA" }),
           rotation: z.enum(CA_ROTATION_PHASES).meta({
             description:
-              "Step of a CA rotation. trust: both CAs are trusted, and the old CA signs; sign: the new CA signs; done: the old CA is no longer trusted",
+              "Current step of the rotation. `trust` adds trust in the new CA, `sign` makes it sign the certificates, and `done` removes trust in the old CA",
           }),
         })
-        .meta({ description: "The cluster CA, which is rotated in steps with one deployment per step" }),
+        .meta({ description: "Rotates the cluster CA. Each step of a rotation needs a separate deployment" }),
     ),
     jks: z.boolean().meta({
-      description: "Adds a Java key store to the Secrets of the nodes",
+      description:
+        "Whether to add a Java key store, `keystore.jks`, to the certificate Secrets of brokers and controllers",
     }),
-    duration: durationSchema.meta({ description: "How long a node's certificate is valid" }),
-    renewBefore: durationSchema.meta({ description: "How long before its expiry a certificate is renewed" }),
+    duration: durationSchema.meta({ description: "How long the certificate of a broker or controller is valid" }),
+    renewBefore: durationSchema.meta({
+      description: "How long before its expiry the certificate of a broker or controller is renewed",
+    }),
     clients: clientCertificatesSchema,
   }),
   defaults: {

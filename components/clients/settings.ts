@@ -11,24 +11,35 @@ export const clientsSettings = defineSettingsSection({
       .record(
         z.string(),
         z.strictObject({
-          create: z
-            .boolean()
+          create: z.boolean().optional().meta({
+            description:
+              "Whether the stack creates this namespace. If it does, the namespace is also deleted with the stack. Default: false",
+          }),
+          labels: labelsSchema
             .optional()
-            .meta({ description: "Creates the namespace, which is then deleted with the stack; default false" }),
-          labels: labelsSchema.optional().meta({ description: "Labels of the namespace, if the stack creates it" }),
-          env: z.record(z.string(), z.string()).optional().meta({ description: "Additional keys of the ConfigMap" }),
+            .meta({ description: "Labels to add to the namespace, if the stack creates it" }),
+          env: z.record(z.string(), z.string()).optional().meta({
+            description:
+              "Additional entries for the ConfigMap that the applications in this namespace load as environment variables",
+          }),
           serviceAccount: z.string().optional().meta({
             description:
-              "ServiceAccount to create in the namespace, with permission to read the platform's Services; default none",
+              "Name of a ServiceAccount to create in this namespace, with permission to read the platform's Services",
           }),
         }),
       )
       .meta({
         description:
-          "Namespaces whose applications connect to Kafka. Each gets a ConfigMap and a Secret. Set an entry to null to remove a preset's namespace",
+          "Namespaces of your applications, keyed by name. Each receives a ConfigMap and a Secret with connection settings. Set an entry to null to remove a preset's namespace",
       }),
-    producer: propertyMapSchema.meta({ description: "Recommended producer properties" }),
-    consumer: propertyMapSchema.meta({ description: "Recommended consumer properties" }),
+    producer: propertyMapSchema.meta({
+      description:
+        "Producer properties that are published to the client namespaces as a recommendation. The brokers do not enforce them",
+    }),
+    consumer: propertyMapSchema.meta({
+      description:
+        "Consumer properties that are published to the client namespaces as a recommendation. The brokers do not enforce them",
+    }),
   }),
   defaults: {
     namespaces: {},

@@ -30,14 +30,15 @@ const shortName = (example: string) =>
 const className = z.string().regex(/^[A-Za-z_$][\w$]*(?:\.[A-Za-z_$][\w$]*)*$/, { error: "expected a Java class" });
 
 const plugin = z.strictObject({
-  image: imageSchema
-    .optional()
-    .meta({ description: "Image that contains the plugin. Workers copy all plugins that the image contains" }),
+  image: imageSchema.optional().meta({
+    description:
+      "Container image that contains the plugin. The workers copy all plugins from this image when they start",
+  }),
   folder: z
     .string()
     .regex(/^\/[^\s:]*$/, { error: 'expected a folder such as "/plugins"' })
     .optional()
-    .meta({ description: "Folder in the image that has one subfolder per plugin; default /plugins" }),
+    .meta({ description: "Folder in the image that contains one subfolder for each plugin. Default: `/plugins`" }),
   archives: z
     .array(
       z.strictObject({
@@ -50,39 +51,40 @@ const plugin = z.strictObject({
         sha256: z
           .string()
           .regex(/^[0-9a-f]{64}$/, { error: "expected 64 hexadecimal digits, as sha256sum prints them" })
-          .meta({ description: "SHA-256 of the file. A download with a different checksum is rejected" }),
+          .meta({ description: "SHA-256 checksum of the file. A download with a different checksum is rejected" }),
       }),
     )
     .optional()
-    .meta({ description: "Files to download, as an alternative to an image" }),
+    .meta({ description: "Files to download, as an alternative to `image`" }),
   converter: className.optional().meta({
     description:
-      "Class of a converter in the plugin that supports the Schema Registry. If the registry is enabled, connectors use this converter by default",
+      "Java class of a converter in this plugin that works with Schema Registry. If the registry is enabled, connectors use this converter by default",
   }),
 });
 
 const connector = z.strictObject({
-  class: className.meta({ description: "connector.class" }),
+  class: className.meta({ description: "Java class of the connector (`connector.class`)" }),
   plugin: z.string().optional().meta({
     description:
-      "Plugin in connect.plugins that contains the class. The connector is not created until that plugin is available; default any",
+      "Name of the entry in `connect.plugins` that contains the class. The connector is not created until that plugin is available. Default: any plugin",
   }),
-  topics: z.array(z.string()).optional().meta({ description: "Topics that a sink reads" }),
-  writes: z.array(z.string()).optional().meta({ description: "Topics that a source writes to" }),
+  topics: z.array(z.string()).optional().meta({ description: "Topics that a sink connector reads" }),
+  writes: z.array(z.string()).optional().meta({ description: "Topics that a source connector writes to" }),
   config: propertyMapSchema.optional().meta({
     description:
-      "Connector config, with Kafka Connect's keys. Write ${database:password} to refer to a key of a Secret in `secrets`",
+      "Configuration of the connector, with the keys of Kafka Connect. To insert the key `password` of the Secret `database` in `secrets`, write `${database:password}`",
   }),
-  secrets: z
-    .record(shortName("database"), existingSecretNameSchema)
-    .optional()
-    .meta({ description: "Secrets in the platform's namespace, keyed by the name that `config` uses for them" }),
-  state: z
-    .enum(CONNECTOR_STATES)
-    .optional()
-    .meta({ description: "absent deletes the connector. A new connector with the same name resumes from its offsets" }),
+  secrets: z.record(shortName("database"), existingSecretNameSchema).optional().meta({
+    description:
+      "Names of Secrets in the platform's namespace that the connector needs, keyed by the short name that `config` uses for them",
+  }),
+  state: z.enum(CONNECTOR_STATES).optional().meta({
+    description:
+      "State of the connector. `absent` deletes the connector but keeps its offsets, so a new connector with the same name resumes from them. Default: `running`",
+  }),
   autoRestart: z.boolean().optional().meta({
-    description: "false excludes this connector from connect.autoRestart. A change does not restart the connector",
+    description:
+      "Set it to false to exclude this connector from `connect.autoRestart`. Changing it does not restart the connector",
   }),
 });
 
@@ -90,34 +92,40 @@ export const connectSettings = defineSettingsSection({
   key: "connect",
   description: "Kafka Connect",
   schema: schemaWithEnabledFlag({
-    replicas: countSchema.meta({ description: "Workers" }),
-    heap: heapSizeSchema.meta({ description: "JVM heap of each worker" }),
+    enabled: z.boolean().meta({
+      description:
+        "Whether to deploy Kafka Connect, which runs connectors that copy data between Kafka and other systems",
+    }),
+    replicas: countSchema.meta({ description: "Number of Kafka Connect workers" }),
+    heap: heapSizeSchema.meta({ description: "Size of each worker's JVM heap" }),
     // Optional, because programs that use the component class pass settings of a release that lacks it.
-    jvmOptions: z
-      .array(z.string())
-      .optional()
-      .meta({ description: "JVM flags of the workers, added after the platform's own flags" }),
+    jvmOptions: z.array(z.string()).optional().meta({
+      description:
+        "Additional JVM flags for the workers, with one flag in each item. They take precedence over the platform's flags",
+    }),
     logLevels: logLevelsSchema(
-      "Log levels of the workers, by class, package or root. A change restarts the workers one at a time",
+      "Log levels of the workers. Each key is `root`, a Java package or a class. A change restarts the workers one at a time",
     ),
     autoRestart: z.boolean().optional().meta({
-      description: "Restart failed connectors and tasks, with waits that grow from 1 to 60 minutes; default false",
+      description:
+        "Whether to restart failed connectors and tasks automatically. The delay between attempts grows from 1 to 60 minutes. Default: false",
     }),
-    resources: resourcesSchema,
+    resources: resourcesSchema.meta({ description: "CPU and memory of each worker" }),
     aliases: z
       .array(z.string().max(63).regex(DNS_SUBDOMAIN_PATTERN, { error: "expected the name of a Service" }))
-      .meta({ description: "Additional names of the Service kafka-connect" }),
+      .meta({ description: "Additional Service names under which the REST API of `kafka-connect` is reachable" }),
     accountAnnotations: z.record(z.string(), z.string()).meta({
       description:
-        "Annotations of the workers' ServiceAccount, for example eks.amazonaws.com/role-arn for access to S3",
+        "Annotations for the workers' ServiceAccount, for example `eks.amazonaws.com/role-arn` for access to S3",
     }),
-    config: propertyMapSchema.meta({ description: "Additional worker properties" }),
-    plugins: z
-      .record(shortName("debezium"), plugin)
-      .meta({ description: "Plugins of the workers, in addition to Kafka's own" }),
+    config: propertyMapSchema.meta({ description: "Additional worker properties, with their names in Kafka Connect" }),
+    plugins: z.record(shortName("debezium"), plugin).meta({
+      description:
+        "Plugins to install on the workers in addition to Kafka's built-in plugins, keyed by a name that you choose",
+    }),
     connectors: z
       .record(connectorName("orders-to-s3"), connector)
-      .meta({ description: "Connectors that the workers run, by name" }),
+      .meta({ description: "Connectors to run, keyed by name" }),
   }),
   // The sizes come from the voicecore preset, which is the only preset that specifies any.
   defaults: {

@@ -6,45 +6,56 @@ import { namespaceNamesSchema, unprivilegedPortSchema } from "../shared/settings
 import { listenerCertificateSchema, LOAD_BALANCER_KEYS as shared } from "./settings.ts";
 
 const addresses = z.strictObject({
-  bootstrap: z.string().optional().meta({ description: "Address of the bootstrap load balancer; default any" }),
-  brokers: z
-    .array(z.string())
+  bootstrap: z
+    .string()
     .optional()
-    .meta({ description: "Addresses of the brokers' load balancers, by broker id; default any" }),
+    .meta({ description: "IP address to request for the bootstrap load balancer. Default: chosen by the provider" }),
+  brokers: z.array(z.string()).optional().meta({
+    description:
+      "IP addresses to request for the brokers' load balancers, in the order of the broker ids. Default: chosen by the provider",
+  }),
 });
 
 const internalKeys = z.strictObject({
   namespaces: namespaceNamesSchema.optional().meta({
     description:
-      "Namespaces that network policies admit to an internal listener. Default: those of the client listener",
+      "Namespaces from which network policies accept connections to an `internal` listener. Default: the same namespaces as for the client listener",
   }),
 });
 
 const loadBalancerKeys = z.strictObject({
   advertisedPort: shared.advertisedPort.unwrap().optional().meta({
-    description: "Port of the load balancers, such as 443. Default: the listener's port",
+    description: "Port on which clients connect to the load balancers, for example 443. Default: the listener's `port`",
   }),
   hostTemplate: z.string().optional().meta({
-    description: "Host that each broker advertises, where {id} is the broker id. Load balancers require it",
+    description:
+      "Host name that each broker advertises, with `{id}` for the broker id. A listener of the type `loadBalancer` must set it",
   }),
-  bootstrapHost: z.string().optional().meta({ description: "Host of the bootstrap load balancer" }),
+  bootstrapHost: z
+    .string()
+    .optional()
+    .meta({ description: "Host name of the bootstrap load balancer, which clients use for their first connection" }),
   loadBalancerClass: shared.loadBalancerClass,
   annotations: shared.annotations.optional().meta({
-    description: "Annotations of each Service. {host} is replaced with its host, and {id} with its broker's id",
+    description: "Annotations for each Service. `{host}` is replaced with the host name, and `{id}` with the broker id",
   }),
   bootstrapAnnotations: shared.bootstrapAnnotations.optional().meta({
-    description: "Annotations of only the bootstrap Service. They take precedence over `annotations`",
+    description: "Annotations for the bootstrap Service only. They take precedence over `annotations`",
   }),
   brokerAnnotations: shared.brokerAnnotations.optional().meta({
-    description: "Annotations of each broker's Service, by broker id",
+    description: "Annotations for individual brokers' Services. The position in the list is the broker id",
   }),
-  sourceRanges: shared.sourceRanges.optional().meta({ description: "Allowed client networks, as CIDR; default all" }),
-  addresses: addresses.optional().meta({ description: "Addresses to request for the load balancers" }),
+  sourceRanges: shared.sourceRanges
+    .optional()
+    .meta({ description: "Networks from which clients may connect, in CIDR notation. Default: all networks" }),
+  addresses: addresses.optional().meta({ description: "Fixed IP addresses to request for the load balancers" }),
   addressTimeout: shared.addressTimeout.optional().meta({
-    description: "How long a deployment waits for a new load balancer's address; default 5m, or null not to wait",
+    description:
+      "How long a deployment waits for a new load balancer to get an address. If null, it does not wait. Default: `5m`",
   }),
   trafficPolicy: shared.trafficPolicy.optional().meta({
-    description: "Local preserves the client's IP address; default Cluster",
+    description:
+      "Value of `externalTrafficPolicy` for the Services. `Local` preserves the client's IP address. Default: `Cluster`",
   }),
 });
 
@@ -56,15 +67,16 @@ export const ADDITIONAL_LISTENER_KEYS_BY_TYPE = {
 
 const additionalListener = z.strictObject({
   type: z.enum(["internal", "loadBalancer"]).meta({
-    description: "How clients reach the brokers: through the existing Services, or through a load balancer per broker",
+    description:
+      "How clients reach the brokers. `internal` uses the existing Services, and `loadBalancer` creates a load balancer for each broker",
   }),
-  port: unprivilegedPortSchema.meta({ description: "Port of the listener in each pod, and of its Services" }),
+  port: unprivilegedPortSchema.meta({ description: "Port of the listener in each pod and on its Services" }),
   certificate: listenerCertificateSchema.optional().meta({
-    description: "Certificate of the listener. Default: the Kafka nodes' own certificate",
+    description: "Separate certificate for this listener. Default: the brokers' internal certificate",
   }),
   clientCa: clientCaNameSchema.optional().meta({
     description:
-      "CA from which clients must present a certificate: platform, or a name in certificates.clients.companyCas. Default: clients use SCRAM",
+      "Requires clients to present a certificate from this CA, which is `platform` or a name in `certificates.clients.companyCas`. If you omit it, clients use SCRAM",
   }),
   ...internalKeys.shape,
   ...loadBalancerKeys.shape,
@@ -80,7 +92,7 @@ const listenerName = z
     error: `expected a name other than ${RESERVED_LISTENER_NAMES.join(", ")}, which the files in users' Secrets already have`,
   });
 
-export const additionalListenersSchema = z
-  .record(listenerName, additionalListener)
-  .optional()
-  .meta({ description: "More listeners for clients, by name" });
+export const additionalListenersSchema = z.record(listenerName, additionalListener).optional().meta({
+  description:
+    "Additional listeners for clients, keyed by name. Each can have its own port, certificate and authentication",
+});

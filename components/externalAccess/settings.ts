@@ -42,15 +42,19 @@ const unqualifiedName = z.string().superRefine((text, context) => {
 });
 
 const gateway = z.strictObject({
-  name: objectName("edge", unqualifiedName).meta({ description: "Name of an existing Gateway" }),
+  name: objectName("edge", unqualifiedName).meta({
+    description: "Name of an existing Gateway of the Kubernetes Gateway API",
+  }),
   namespace: objectName("gateways")
     .optional()
     .meta({ description: "Namespace of the Gateway. Default: the platform's namespace" }),
   listener: objectName("kafka").optional().meta({
-    description: "Listener of the Gateway that has TLS passthrough. Default: every listener that accepts the routes",
+    description:
+      "Name of the Gateway's listener that is configured for TLS passthrough. Default: every listener that accepts the routes",
   }),
   podNamespace: objectName("gateways").optional().meta({
-    description: "Namespace of the gateway's pods. If set, network policies admit only that namespace; default any",
+    description:
+      "Namespace in which the gateway's pods run. If you set it, network policies accept external connections only from there. Default: any namespace",
   }),
 });
 
@@ -59,17 +63,20 @@ export const listenerCertificateSchema = z.strictObject({
     .strictObject({
       name: objectName("letsencrypt").meta({ description: "Name of an existing cert-manager issuer" }),
       kind: z.string().meta({
-        description: "Issuer (in the platform's namespace), ClusterIssuer, or a kind from the API group in `group`",
+        description:
+          "Kind of the issuer. Use `Issuer` for an issuer in the platform's namespace, `ClusterIssuer`, or the kind of an external issuer",
       }),
-      group: z.string().optional().meta({ description: "API group of an external issuer; default cert-manager.io" }),
+      group: z.string().optional().meta({ description: "API group of an external issuer. Default: `cert-manager.io`" }),
     })
     .optional()
-    .meta({ description: "Issuer from which the platform requests the certificate" }),
+    .meta({ description: "Issuer in cert-manager from which the platform requests the certificate" }),
   secret: objectName("corp-tls").optional().meta({
-    description: "Existing Secret with tls.crt and tls.key in the platform's namespace, instead of an issuer",
+    description:
+      "Name of an existing Secret in the platform's namespace that contains `tls.crt` and `tls.key`. Use it instead of `issuer`",
   }),
   wildcard: z.boolean().optional().meta({
-    description: "One wildcard name for all brokers, so that a new broker needs no new certificate; default false",
+    description:
+      "Whether the certificate has one wildcard name for all brokers, so that adding a broker requires no new certificate. Default: false",
   }),
 });
 
@@ -81,35 +88,43 @@ const loadBalancerClass = z
 /** The keys that additional listeners have too. */
 export const LOAD_BALANCER_KEYS = {
   advertisedPort: z.int().min(1).max(65_535).nullable().meta({
-    description: "Port of the load balancers or the Gateway, such as 443. If null, the listener's port is used",
+    description:
+      "Port on which clients connect to the load balancers or the Gateway, for example 443. Default: `externalAccess.port`",
   }),
   loadBalancerClass: loadBalancerClass.optional().meta({
     description:
-      "Controller that provides the load balancers, such as service.k8s.aws/nlb. Default: that of the cluster",
+      "Value of `loadBalancerClass` for the Services, which selects the controller, for example `service.k8s.aws/nlb`. Default: the Kubernetes cluster's default controller",
   }),
   annotations: z.record(z.string(), z.string()).meta({
     description:
-      "Annotations of each Service, or of each route with type gateway. {host} is replaced with its host, and {id} with its broker's id",
+      "Annotations for each Service, or for each route of a gateway. `{host}` is replaced with the host name, and `{id}` with the broker id",
   }),
   bootstrapAnnotations: z.record(z.string(), z.string()).meta({
-    description: "Annotations of only the bootstrap Service or route. They take precedence over `annotations`",
+    description: "Annotations for the bootstrap Service or route only. They take precedence over `annotations`",
   }),
   brokerAnnotations: z.array(z.record(z.string(), z.string())).meta({
-    description: "Annotations of each broker's Service or route, by broker id, e.g. for Elastic IPs; empty for none",
+    description:
+      "Annotations for individual brokers' Services or routes, for example for Elastic IPs. The position in the list is the broker id",
   }),
-  sourceRanges: z.array(z.string()).meta({ description: "Allowed client networks, as CIDR; empty for all" }),
+  sourceRanges: z.array(z.string()).meta({
+    description: "Networks from which clients may connect, in CIDR notation. If empty, all networks are allowed",
+  }),
   addresses: z.strictObject({
-    bootstrap: z.string().nullable().meta({ description: "Address of the bootstrap load balancer; null for any" }),
-    brokers: z
-      .array(z.string())
-      .meta({ description: "Addresses of the brokers' load balancers, by broker id; empty for any" }),
+    bootstrap: z.string().nullable().meta({
+      description: "IP address to request for the bootstrap load balancer. If null, the provider chooses the address",
+    }),
+    brokers: z.array(z.string()).meta({
+      description:
+        "IP addresses to request for the brokers' load balancers, in the order of the broker ids. If empty, the provider chooses them",
+    }),
   }),
   addressTimeout: durationSchema.nullable().meta({
-    description: "How long a deployment waits for the address of a new load balancer; null to ignore their status",
+    description:
+      "How long a deployment waits for a new load balancer to get an address. If null, the status of load balancers is ignored",
   }),
   trafficPolicy: z.enum(["Cluster", "Local"]).meta({
     description:
-      "Local preserves the client's IP address, but the load balancer must check which Kubernetes nodes run the pod",
+      "Value of `externalTrafficPolicy` for the Services. `Local` preserves the client's IP address, but the load balancer must check which Kubernetes node runs the pod",
   }),
 };
 const { advertisedPort, trafficPolicy, ...serviceKeys } = LOAD_BALANCER_KEYS;
@@ -118,41 +133,46 @@ export const externalAccessSettings = defineSettingsSection({
   key: "externalAccess",
   description: "Access from outside the Kubernetes cluster",
   schema: schemaWithEnabledFlag({
+    enabled: z
+      .boolean()
+      .meta({ description: "Whether clients outside the Kubernetes cluster can connect to the brokers" }),
     type: z.enum(["loadBalancer", "nodePort", "gateway"]).meta({
       description:
-        "How clients reach the brokers: through a load balancer per broker, a node port per broker, or one shared Gateway",
+        "How external clients reach the brokers. Each broker gets a load balancer or a node port, or all brokers share one Gateway",
     }),
     gateway: gateway.nullable().meta({
       description:
-        "Gateway that gets a TLSRoute for each host. If you set it with another type, it prepares the change to type gateway",
+        "Gateway to which a TLSRoute for each host name is attached. With another `type`, setting it prepares a later change to `gateway`",
     }),
     port: listenerPort.meta({
       minimum: FIRST_UNPRIVILEGED_PORT,
-      description: "Port of the listener in each pod, and of load balancers; default 9094",
+      description:
+        "Port of the external listener in each pod. The load balancers use the same port unless you set `advertisedPort`",
     }),
     advertisedPort,
     hostTemplate: z.string().nullable().meta({
       description:
-        "Host that each broker advertises, where {id} is the broker id, such as kafka-{id}.example.com. If null, the address in addresses.brokers is used",
+        "Host name that each broker advertises, with `{id}` for the broker id, for example `kafka-{id}.example.com`. If null, the addresses in `addresses.brokers` are advertised",
     }),
-    bootstrapHost: z
-      .string()
-      .nullable()
-      .meta({ description: "Host of the bootstrap Service, for annotations, routes and certificates; null for none" }),
+    bootstrapHost: z.string().nullable().meta({
+      description:
+        "Host name that external clients use for their first connection. It appears in annotations, routes and certificates",
+    }),
     sharedHost: z.string().nullable().meta({
-      description: "Second bootstrap host, shared with a standby cluster. Its DNS record points to the active cluster",
+      description:
+        "Second bootstrap host name, which this cluster shares with a standby cluster. Its DNS record points to the cluster that is active",
     }),
     mirrorPort: unprivilegedPortSchema.nullable().meta({
       description:
-        "Port of a second listener on the same hosts, for the MirrorMaker of a standby cluster; null for none",
+        "Port of a second external listener with the same host names, to which a standby cluster's MirrorMaker connects, or null for none",
     }),
     closed: z.boolean().meta({
       description:
-        "Brokers reject external clients, so that they reconnect to the cluster that sharedHost points to. mirrorPort and additional listeners stay open",
+        "Whether the brokers reject external clients, so that they reconnect to the cluster that `sharedHost` points to. `mirrorPort` and additional listeners stay open",
     }),
     certificate: listenerCertificateSchema.nullable().meta({
       description:
-        "Certificate of the external listener, for example from a public CA. If null, the Kafka nodes' own certificate is used",
+        "Separate certificate for the external listener, for example from a public CA. If null, the brokers use their internal certificate",
     }),
     ...serviceKeys,
     nodePorts: z.strictObject({
@@ -160,10 +180,9 @@ export const externalAccessSettings = defineSettingsSection({
         .int()
         .nullable()
         .meta({ description: "Node port of the bootstrap Service. If null, Kubernetes chooses it" }),
-      first: z
-        .int()
-        .nullable()
-        .meta({ description: "Node port of broker 0. The other brokers use the following ports" }),
+      first: z.int().nullable().meta({
+        description: "Node port of broker 0. The other brokers use the following ports, in the order of their ids",
+      }),
     }),
     trafficPolicy,
   }),

@@ -22,22 +22,28 @@ export const ksqldbSettings = defineSettingsSection({
   key: "ksqldb",
   description: "ksqlDB",
   schema: schemaWithEnabledFlag({
-    image: imageSchema.meta({ description: "Image of ksqldb-server, which is under Confluent's own licence" }),
-    replicas: countSchema.meta({ description: "Number of servers, which share the queries" }),
-    resources: resourcesSchema,
+    enabled: z.boolean().meta({ description: "Whether to deploy ksqlDB, which runs SQL queries on topics" }),
+    image: imageSchema.meta({
+      description: "Container image of the ksqlDB server, which Confluent distributes under its own licence",
+    }),
+    replicas: countSchema.meta({ description: "Number of ksqlDB servers. They share the work of all queries" }),
+    resources: resourcesSchema.meta({ description: "CPU and memory of each ksqlDB server" }),
     storage: z.strictObject({
       class: nodeStorageSchema.shape.class,
-      data: quantitySchema.meta({ description: "Volume of each server, for the state of its queries" }),
+      data: quantitySchema.meta({ description: "Size of each server's volume, which stores the state of its queries" }),
     }),
-    reads: z.array(z.string()).meta({ description: "Topics that statements may read; * means all topics" }),
+    reads: z
+      .array(z.string())
+      .meta({ description: "Topics that ksqlDB statements may read. `*` stands for all topics" }),
     writes: z.array(z.string()).meta({
       description:
-        "Declared topics that statements may write to, in addition to the topics that ksqlDB creates with the prefix ksql_",
+        "Declared topics that statements may write to, in addition to the topics that ksqlDB creates with the prefix `ksql_`",
     }),
     namespaces: namespaceNamesSchema.meta({
-      description: "Namespaces whose pods may connect to ksqlDB, which has no authentication",
+      description:
+        "Namespaces whose pods may connect to ksqlDB. Choose them carefully, because ksqlDB has no authentication",
     }),
-    aliases: serviceNamesSchema.meta({ description: "Additional names of the Service ksqldb" }),
+    aliases: serviceNamesSchema.meta({ description: "Additional Service names under which `ksqldb` is reachable" }),
   }),
   defaults: {
     enabled: false,

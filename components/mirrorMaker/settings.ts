@@ -19,74 +19,89 @@ const alias = z
   .string()
   .regex(/^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/, { error: 'expected a short name such as "dr": a-z, 0-9 and -' });
 const patterns = (what: string) =>
-  z.array(z.string().min(1)).meta({ description: `Regular expressions that match ${what}` });
+  z.array(z.string().min(1)).meta({ description: `Regular expressions that select ${what}` });
 
 const cluster = z.strictObject({
-  brokers: z.string().min(1).meta({ description: "Brokers of the other cluster, as host:port separated by commas" }),
+  brokers: z
+    .string()
+    .min(1)
+    .meta({ description: "Bootstrap servers of the other cluster, as a comma-separated list of `host:port`" }),
   protocol: z
     .enum(["PLAINTEXT", "SASL_PLAINTEXT", "SSL", "SASL_SSL"])
     .optional()
-    .meta({ description: "Security protocol of the connection; default SASL_SSL" }),
+    .meta({ description: "Security protocol for connections to the other cluster. Default: `SASL_SSL`" }),
   secret: existingSecretNameSchema.optional().meta({
     description:
-      "Secret in the platform's namespace, in the format of a user's Secret. It must contain sasl.jaas.config, and also ca.crt unless authority is public",
+      "Name of a Secret in the platform's namespace, formatted like a user's Secret. It must contain `sasl.jaas.config`, and also `ca.crt` unless `authority` is `public`",
   }),
   mechanism: z.enum(CONNECT_SASL_MECHANISMS).optional().meta({
-    description: "SASL mechanism; default SCRAM-SHA-512, PLAIN for Azure Event Hubs and Confluent Cloud",
+    description:
+      "SASL mechanism for logging in to the other cluster. Default: `PLAIN` for Azure Event Hubs and Confluent Cloud, otherwise `SCRAM-SHA-512`",
   }),
   authority: z.enum(["own", "public"]).optional().meta({
     description:
-      "CA of the other cluster. own: the CA in the Secret's ca.crt; public: any CA that Java trusts. Default: public for Amazon MSK, Azure Event Hubs and Confluent Cloud, otherwise own",
+      "Which CA to trust for the other cluster. `own` trusts the Secret's `ca.crt`, and `public` trusts the CAs that come with Java. Default: `public` for Amazon MSK, Azure Event Hubs and Confluent Cloud, otherwise `own`",
   }),
-  direction: z
-    .enum(["to", "from", "both"])
-    .optional()
-    .meta({ description: "Whether records are copied to that cluster, from it, or both; default to" }),
+  direction: z.enum(["to", "from", "both"]).optional().meta({
+    description: "Whether records are copied to the other cluster, from it, or in both directions. Default: `to`",
+  }),
   names: z.enum(["prefix", "same"]).optional().meta({
     description:
-      "prefix: the copy of a topic is named <alias>.<topic>; same: the copy keeps the topic's name; default prefix",
+      "How copied topics are named. With `prefix`, a copy is named `<alias>.<topic>`, and with `same` it keeps the original name. Default: `prefix`",
   }),
-  topics: patterns("the topics that are copied; default mirrorMaker.topics").optional(),
-  groups: patterns("the consumer groups whose offsets are replicated; default mirrorMaker.groups").optional(),
-  replicationFactor: countSchema
-    .optional()
-    .meta({ description: "Replication factor of the topics in that cluster; default 3" }),
-  state: z
-    .enum(CONNECTOR_STATES)
-    .optional()
-    .meta({ description: "absent deletes the connectors for this cluster. Topics that were already copied are kept" }),
-  config: propertyMapSchema
-    .optional()
-    .meta({ description: "Like mirrorMaker.config, but only for replication to and from that cluster" }),
+  topics: patterns("the topics to copy. Default: `mirrorMaker.topics`").optional(),
+  groups: patterns("the consumer groups whose offsets are replicated. Default: `mirrorMaker.groups`").optional(),
+  replicationFactor: countSchema.optional().meta({
+    description: "Replication factor of the topics that MirrorMaker creates in the other cluster. Default: 3",
+  }),
+  state: z.enum(CONNECTOR_STATES).optional().meta({
+    description:
+      "State of the connectors for this cluster. `absent` deletes the connectors, but keeps the topics that were already copied. Default: `running`",
+  }),
+  config: propertyMapSchema.optional().meta({
+    description:
+      "Additional connector configuration like `mirrorMaker.config`, which applies only to replication to and from this cluster",
+  }),
 });
 
 export const mirrorMakerSettings = defineSettingsSection({
   key: "mirrorMaker",
   description: "MirrorMaker 2",
   schema: schemaWithEnabledFlag({
-    alias: alias.meta({ description: "Alias under which the other clusters know this cluster" }),
-    replicas: countSchema.meta({ description: "Workers" }),
-    heap: heapSizeSchema.meta({ description: "JVM heap of each worker" }),
+    enabled: z.boolean().meta({
+      description: "Whether to deploy MirrorMaker 2, which replicates topics to or from other Kafka clusters",
+    }),
+    alias: alias.meta({
+      description:
+        "Name of this cluster in MirrorMaker. With `names: prefix`, copies of its topics start with this name",
+    }),
+    replicas: countSchema.meta({ description: "Number of MirrorMaker workers" }),
+    heap: heapSizeSchema.meta({ description: "Size of each worker's JVM heap" }),
     // Optional, because programs that use the component class pass settings of a release that lacks it.
-    jvmOptions: z
-      .array(z.string())
-      .optional()
-      .meta({ description: "JVM flags of the workers, added after the platform's own flags" }),
+    jvmOptions: z.array(z.string()).optional().meta({
+      description:
+        "Additional JVM flags for the workers, with one flag in each item. They take precedence over the platform's flags",
+    }),
     logLevels: logLevelsSchema(
-      "Log levels of the workers, by class, package or root. A change restarts the workers one at a time",
+      "Log levels of the workers. Each key is `root`, a Java package or a class. A change restarts the workers one at a time",
     ),
     autoRestart: z.boolean().optional().meta({
-      description: "Restart failed connectors and tasks, with waits that grow from 1 to 60 minutes; default false",
+      description:
+        "Whether to restart failed connectors and tasks automatically. The delay between attempts grows from 1 to 60 minutes. Default: false",
     }),
-    resources: resourcesSchema,
-    tasks: countSchema.meta({ description: "Tasks that share the partitions of one replication flow" }),
-    topics: patterns("the topics that are copied"),
+    resources: resourcesSchema.meta({ description: "CPU and memory of each worker" }),
+    tasks: countSchema.meta({
+      description: "Number of tasks among which the partitions are divided, for each cluster and direction",
+    }),
+    topics: patterns("the topics to copy"),
     groups: patterns("the consumer groups whose offsets are replicated"),
     config: propertyMapSchema.meta({
       description:
-        "Additional config of MirrorMaker's connectors, such as offset.lag.max. Use producer.<key> and consumer.<key> for the clients that write and read records",
+        "Additional configuration for MirrorMaker's connectors, for example `offset.lag.max`. Use `producer.<key>` and `consumer.<key>` to configure the clients that write and read records",
     }),
-    clusters: z.record(alias, cluster).meta({ description: "The other clusters, by alias" }),
+    clusters: z
+      .record(alias, cluster)
+      .meta({ description: "Other Kafka clusters to replicate to or from, keyed by their alias" }),
   }),
   defaults: {
     enabled: false,

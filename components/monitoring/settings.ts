@@ -12,45 +12,51 @@ export const monitoringSettings = defineSettingsSection({
   key: "monitoring",
   description: "Metrics, alerts and dashboards",
   schema: schemaWithEnabledFlag({
+    enabled: z.boolean().meta({
+      description: "Whether to provide metrics, alerts and dashboards for your existing Prometheus and Grafana",
+    }),
     prometheus: z.strictObject({
-      namespace: z
-        .string()
-        .nullable()
-        .meta({ description: "Namespace in which Prometheus runs. Network policies allow ingress from it" }),
-      labels: labelsSchema.meta({ description: "Labels of the Prometheus pods" }),
+      namespace: z.string().nullable().meta({
+        description:
+          "Namespace in which your Prometheus runs. Network policies allow it to scrape the metrics from there",
+      }),
+      labels: labelsSchema.meta({ description: "Labels by which network policies recognize your Prometheus pods" }),
     }),
     operator: z.boolean().meta({
       description:
-        "true: create objects for Prometheus Operator; false: write the same configuration to a ConfigMap, for a Prometheus without the operator",
+        "Whether to create objects for Prometheus Operator. If false, the same configuration is written to a ConfigMap, for a Prometheus that runs without the operator",
     }),
     labels: labelsSchema.meta({
       description:
-        "Labels with which the operator's Prometheus selects its objects, for example release: kube-prometheus-stack",
+        "Labels to add to the monitoring objects so that your Prometheus selects them, for example `release: kube-prometheus-stack`",
     }),
-    interval: durationSchema.meta({ description: "Time between two scrapes; default 30s" }),
+    interval: durationSchema.meta({ description: "How often Prometheus scrapes the metrics" }),
     nodes: z.strictObject({
       exporter: z.enum(["reporter", "jmx"]).meta({
-        description: "How brokers and controllers expose metrics: with the bundled reporter, or with the JMX exporter",
+        description:
+          "How brokers and controllers expose their metrics. `reporter` uses the platform's built-in metrics reporter, and `jmx` uses the Prometheus JMX exporter",
       }),
       include: z.array(regexSetting("kafka_log_log_size")).meta({
         description:
-          "Additional metrics of brokers and controllers, as regular expressions of metric names (of MBeans for jmx). Changes need no restart",
+          "Additional metrics to expose, as regular expressions that match metric names, or MBeans with `jmx`. Changes take effect without a restart",
       }),
       jmx: z.strictObject({
-        image: imageSchema
-          .nullable()
-          .meta({ description: "Image that contains the JMX exporter's Java agent. Used only with the exporter jmx" }),
-        jar: z.string().meta({ description: "Path of the Java agent in the image" }),
+        image: imageSchema.nullable().meta({
+          description:
+            "Container image that contains the Java agent of the JMX exporter. It is used only with `exporter: jmx`",
+        }),
+        jar: z.string().meta({ description: "Path of the Java agent's jar in that image" }),
       }),
     }),
     exporter: z
       .strictObject({
-        resources: resourcesSchema,
+        resources: resourcesSchema.meta({ description: "CPU and memory of the exporter" }),
         groupExclude: z.array(regexSetting("console-consumer-.*")).meta({
-          description: "Consumer groups that are excluded from metrics and alerts: regular expressions of whole names",
+          description:
+            "Consumer groups to exclude from metrics and alerts, as regular expressions that must match the whole name",
         }),
       })
-      .meta({ description: "The pod that exports consumer lag and topic sizes" }),
+      .meta({ description: "Configures the exporter, a pod that provides metrics for consumer lag and topic sizes" }),
     ...alertSettingsShape,
   }),
   defaults: {

@@ -14,20 +14,26 @@ export const schemaRegistrySettings = defineSettingsSection({
   key: "schemaRegistry",
   description: "Schema Registry",
   schema: schemaWithEnabledFlag({
+    enabled: z
+      .boolean()
+      .meta({ description: "Whether to deploy a schema registry, which stores the schemas of your records" }),
     distribution: z.enum(SCHEMA_REGISTRY_KINDS).meta({
       description:
-        "Which registry to run. Both provide Confluent's API under the same names and ports. Confluent's registry is under Confluent's own licence",
+        "Which registry to run. Both serve Confluent's API at the same address. Confluent distributes its registry under its own licence",
     }),
     image: imageSchema
       .nullable()
-      .meta({ description: "Image of the registry. If null, the distribution's default image is used" }),
-    replicas: countSchema.optional().meta({ description: "Number of pods. Default: 2, or 1 if there is one broker" }),
-    resources: resourcesSchema,
+      .meta({ description: "Container image of the registry. If null, the default image for `distribution` is used" }),
+    replicas: countSchema
+      .optional()
+      .meta({ description: "Number of registry pods. Default: 2, or 1 if there is only one broker" }),
+    resources: resourcesSchema.meta({ description: "CPU and memory of each registry pod" }),
     compatibility: z
       .enum(COMPATIBILITY_LEVELS)
       .meta({ description: "Compatibility level that a new version of a schema must meet" }),
     applicationsRegister: z.boolean().meta({
-      description: "Whether applications may register schemas. If false, only the schemas in the stack file exist",
+      description:
+        "Whether applications may register schemas themselves. If false, only the schemas in the stack file are registered",
     }),
     schemas: z
       .record(
@@ -40,7 +46,7 @@ export const schemaRegistrySettings = defineSettingsSection({
       )
       .meta({
         description:
-          "Avro schemas by subject, such as user.events-value. Each value is the schema itself, or the path of an .avsc file relative to Pulumi.yaml",
+          "Avro schemas to register, keyed by subject, for example `user.events-value`. Each value is a schema, or the path of an `.avsc` file relative to `Pulumi.yaml`",
       }),
     aliases: z
       .array(
@@ -48,7 +54,7 @@ export const schemaRegistrySettings = defineSettingsSection({
           .string()
           .regex(/^[a-z](?:[-a-z0-9]{0,61}[a-z0-9])?$/, { error: 'expected a name such as "schema-registry-service"' }),
       )
-      .meta({ description: "Additional names of the registry's Service" }),
+      .meta({ description: "Additional Service names under which the registry is reachable" }),
   }),
   // The sizes come from the voicecore preset, which is the only preset that specifies any.
   defaults: {

@@ -14,34 +14,38 @@ const contact = z
   .string()
   .min(1)
   .nullable()
-  .meta({ description: "How to reach the team, such as a chat channel; null for none" });
+  .meta({ description: "How to reach the team, for example the name of a chat channel" });
 
 const limits = z.strictObject({
   partitions: countSchema
     .optional()
-    .meta({ description: "Maximum number of partitions across the team's topics; default no limit" }),
+    .meta({ description: "Maximum number of partitions in all the team's topics together. Default: no limit" }),
   storage: retentionBytesSchema.optional().meta({
     description:
-      "Maximum storage on the brokers without replicas, as the sum of partitions × retentionBytes (localRetentionBytes if tiered), such as 100Gi; default no limit",
+      "Maximum size of the team's topics on the brokers, without replicas. Each topic counts as its partitions times `retentionBytes`, or `localRetentionBytes` if it is tiered. Default: no limit",
   }),
   tiered: z.boolean().optional().meta({
-    description: "Whether the team may have tiered topics, if the platform has tiered storage; default true",
+    description:
+      "Whether the team may have tiered topics, provided that the platform has tiered storage. Default: true",
   }),
   remoteStorage: retentionBytesSchema.optional().meta({
     description:
-      "Maximum remote storage, as the sum of partitions × retentionBytes of the team's tiered topics, such as 2Ti or unlimited; default the value of storage",
+      "Maximum size of the team's tiered topics in the remote store, for example `2Ti` or `unlimited`. Each topic counts as its partitions times `retentionBytes`. Default: the value of `storage`",
   }),
-  retention: retentionSchema.optional().meta({ description: "Maximum retention of a topic; default no limit" }),
-  producerRate: byteRateSchema
+  retention: retentionSchema
     .optional()
-    .meta({ description: "Bytes per second that each of the team's users may write to each broker; default no limit" }),
+    .meta({ description: "Longest retention that a topic of the team may have. Default: no limit" }),
+  producerRate: byteRateSchema.optional().meta({
+    description: "Bytes per second that each of the team's users may write to each broker. Default: no limit",
+  }),
   consumerRate: byteRateSchema.optional().meta({
-    description: "Bytes per second that each of the team's users may read from each broker; default no limit",
+    description: "Bytes per second that each of the team's users may read from each broker. Default: no limit",
   }),
 });
 
 const configs = z.array(z.string().min(1)).meta({
-  description: "Topic configs that the team may set in addition to those that all teams may set, such as segment.ms",
+  description:
+    "Topic configs that a team may set in addition to the configs that are always allowed, for example `segment.ms`",
 });
 
 const name = /^[a-zA-Z0-9][a-zA-Z0-9._-]*$/;
@@ -50,7 +54,7 @@ const team = z.strictObject({
   contact: contact.optional(),
   namespaces: namespaceNamesSchema.optional().meta({
     description:
-      "Client namespaces of the team's applications, which receive its users' Secrets. Default: the namespace with the team's name",
+      "Namespaces of the team's applications, which receive the Secrets of its users. Default: the namespace with the team's name",
   }),
   prefixes: z
     .array(
@@ -59,37 +63,43 @@ const team = z.strictObject({
       }),
     )
     .optional()
-    .meta({ description: "Prefixes of the team's topics, groups and transactional ids; default <team>." }),
+    .meta({
+      description:
+        "Prefixes with which the names of the team's topics, groups and transactional ids must start. Default: the team's name, followed by a dot",
+    }),
   names: z
     .array(z.string().regex(name, { error: "expected a name of a-z A-Z 0-9 . _ -" }))
     .optional()
     .meta({
       description:
-        "Individual existing names that also belong to the team. They take precedence over another team's prefix",
+        "Existing names that belong to the team although they lack its prefix. They take precedence over the prefix of another team",
     }),
-  limits: limits.optional().meta({ description: "Overrides the limits in teams.defaults, key by key" }),
+  limits: limits.optional().meta({
+    description: "Limits for this team. Any limit that you omit is taken from `teams.defaults.limits`",
+  }),
   configs: configs.optional(),
   requests: z.boolean().optional().meta({
     description:
-      "Whether the team declares its topics and users in labelled ConfigMaps in its namespaces instead of in a file; default false",
+      "Whether the team declares its topics and users in labelled ConfigMaps in its own namespaces, instead of in a file. Default: false",
   }),
 });
 
 const teams = z.strictObject({
-  folder: z.string().min(1).meta({ description: "Folder that contains the teams' files, relative to Pulumi.yaml" }),
+  folder: z.string().min(1).meta({ description: "Folder that contains the teams' files, relative to `Pulumi.yaml`" }),
   grace: durationSchema.meta({
     description:
-      "For teams with requests: the delay before a user that is no longer requested is locked, and before a topic with state absent is deleted",
+      "For teams with `requests`, how long the platform waits before it locks a removed user or deletes a topic with `state: absent`",
   }),
   defaults: z.strictObject({
     contact: contact.meta({
-      description: "How teams reach the platform's owner, such as a chat channel; null for none",
+      description: "How teams can reach you as the platform's owner, for example the name of a chat channel",
     }),
-    limits: limits.meta({ description: "Default limits of each team" }),
+    limits: limits.meta({ description: "Limits for all teams, unless a team's entry overrides them" }),
     configs,
   }),
   items: z.record(z.string(), team).meta({
-    description: "Teams by name. An empty entry, {}, is enough. A team's topics and users are in <team>.yaml",
+    description:
+      "Teams, keyed by name. An empty entry, `{}`, is enough. Each team declares its topics and users in the file `<team>.yaml`",
   }),
 });
 

@@ -10,33 +10,41 @@ const { image, folder, archives } = plugins.valueType.shape;
 
 export const tieredStorageSettings = defineSettingsSection({
   key: "tieredStorage",
-  description: "Tiered storage, for topics with tiered: true",
+  description: "Remote store for the older records of tiered topics",
   schema: z.strictObject({
     ...s3BucketSchemaFields,
     accountAnnotations: accountAnnotations.meta({
-      description: "Annotations of the brokers' ServiceAccount, for example eks.amazonaws.com/role-arn for an IAM role",
+      description:
+        "Annotations for the brokers' ServiceAccount, for example `eks.amazonaws.com/role-arn` to access the bucket through an IAM role",
     }),
     claim: existingSecretNameSchema.nullable().meta({
       description:
-        "PersistentVolumeClaim that all brokers can write to, for example on NFS, as an alternative to a bucket",
+        "Name of an existing PersistentVolumeClaim that all brokers can write to, for example on NFS. Use it instead of a bucket",
     }),
     prefix: z
       .string()
       .regex(/^[\w.=-]+(?:\/[\w.=-]+)*\/?$/, { error: 'expected a folder such as "tiered/prod"' })
       .nullable()
-      .meta({ description: "Folder in the bucket; null for tiered/<environment>/<namespace>" }),
+      .meta({
+        description: "Folder in the bucket in which segments are stored. Default: `tiered/<environment>/<namespace>`",
+      }),
     localRetention: durationSchema.meta({
-      description: "How long records of tiered topics stay on the brokers' volumes",
+      description:
+        "How long the records of tiered topics stay on the brokers' volumes, unless a topic sets its own `localRetention`",
     }),
     cache: quantitySchema.meta({
-      description: "Cache of remote reads, on the ephemeral storage of each broker's node",
+      description:
+        "Size of each broker's cache for records that it reads from the remote store. The cache uses ephemeral storage on the Kubernetes node",
     }),
     plugin: z.strictObject({
-      image: image.meta({ description: "Image that contains the jars of Aiven's plugin and the commands find and cp" }),
-      folder: folder.meta({
-        description: "Folder in the image that contains the jars, at any depth; default /plugins",
+      image: image.meta({
+        description:
+          "Container image that contains the jars of Aiven's tiered storage plugin, and the commands `find` and `cp`",
       }),
-      archives: archives.meta({ description: "Archives of the plugin, as an alternative to an image" }),
+      folder: folder.meta({
+        description: "Folder in the image that contains the jars, directly or in subfolders. Default: `/plugins`",
+      }),
+      archives: archives.meta({ description: "Archives of the plugin to download, as an alternative to `image`" }),
     }),
   }),
   defaults: {

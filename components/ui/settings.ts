@@ -23,23 +23,32 @@ const topicNames = (description: string) =>
     .meta({ description });
 
 const oidc = z.strictObject({
-  issuer: httpsUrl.meta({ description: "OpenID Connect issuer, exactly as it appears in its tokens" }),
-  clientId: z.string().min(1).meta({ description: "Client id of the UI at the issuer" }),
+  issuer: httpsUrl.meta({
+    description: "URL of the OpenID Connect issuer, exactly as it appears in the issuer's tokens",
+  }),
+  clientId: z.string().min(1).meta({ description: "Client id under which the UI is registered with the issuer" }),
   secret: existingSecretNameSchema.meta({
-    description: "Secret in the platform's namespace that has the client secret in its key clientSecret",
+    description:
+      "Name of a Secret in the platform's namespace that contains the client secret under the key `clientSecret`",
   }),
   url: httpsUrl.meta({
     description:
-      "URL at which users open the UI, including the path. The redirect URI is this URL followed by /login/oauth2/code/oidc",
+      "URL at which users open the UI, including its path. The redirect URI is this URL followed by `/login/oauth2/code/oidc`",
   }),
-  scopes: z.array(z.string()).optional().meta({ description: "Scopes to request; default openid, profile, email" }),
-  claim: z.string().optional().meta({ description: "Claim that lists a user's groups; default groups" }),
+  scopes: z
+    .array(z.string())
+    .optional()
+    .meta({ description: "Scopes that the UI requests from the issuer. Default: `openid`, `profile` and `email`" }),
+  claim: z
+    .string()
+    .optional()
+    .meta({ description: "Claim in the token that lists a user's groups. Default: `groups`" }),
   groups: z
     .record(
       z.string(),
       z.strictObject({
-        topics: topicNames('Topics by name; "*" for everything'),
-        prefixes: topicNames("Prefixes of topic names"),
+        topics: topicNames("Names of the topics that the group can see. `*` stands for all topics"),
+        prefixes: topicNames("The group can also see all topics whose names start with one of these prefixes"),
       }),
     )
     .refine((groups) => Object.keys(groups).length > 0, {
@@ -47,7 +56,7 @@ const oidc = z.strictObject({
     })
     .meta({
       description:
-        "The topics that each group can see. A group also sees their schemas, and consumer groups with matching names",
+        "Topics that the members of each group can see, keyed by group. Members also see these topics' schemas, and consumer groups with matching names",
     }),
 });
 
@@ -55,27 +64,34 @@ export const uiSettings = defineSettingsSection({
   key: "ui",
   description: "Web UI",
   schema: schemaWithEnabledFlag({
-    product: z.enum(UI_PRODUCTS).meta({ description: "Which UI: kafbat's kafka-ui, or AKHQ" }),
-    image: imageSchema.optional().meta({ description: "Image of the UI. Default: the product's default image" }),
-    resources: resourcesSchema,
+    enabled: z
+      .boolean()
+      .meta({ description: "Whether to deploy a web UI for browsing topics, records and consumer groups" }),
+    product: z
+      .enum(UI_PRODUCTS)
+      .meta({ description: "Which web UI to run. `kafbat` is kafbat's kafka-ui, and `akhq` is AKHQ" }),
+    image: imageSchema
+      .optional()
+      .meta({ description: "Container image of the UI. If you omit it, the default image for `product` is used" }),
+    resources: resourcesSchema.meta({ description: "CPU and memory of the UI's pod" }),
     login: existingSecretNameSchema.nullable().meta({
       description:
-        "Secret in the platform's namespace with the username and password for the UI. If null, the UI has no login and is only reachable through a port-forward",
+        "Name of a Secret in the platform's namespace with the UI's username and password. Without a login, the UI is reachable only through a port-forward",
     }),
     oidc: oidc.optional().meta({
-      description:
-        "Authenticates users with OpenID Connect. Their groups determine what they can see; disabled by default",
+      description: "Lets users log in with OpenID Connect. Their groups determine which topics they can see",
     }),
     namespaces: namespaceNamesSchema.meta({
       description:
-        "Namespaces whose pods may connect to the UI, such as the namespace of an Ingress controller. Requires a login",
+        "Namespaces whose pods may connect to the UI, for example the namespace of an Ingress controller. You must also set `login` or `oidc`",
     }),
-    aliases: serviceNamesSchema.meta({ description: "Additional names of the Service kafka-ui" }),
+    aliases: serviceNamesSchema.meta({ description: "Additional Service names under which `kafka-ui` is reachable" }),
     contextPath: z
       .string()
       .regex(/^(?:\/[a-zA-Z0-9._~-]+)*$/, { error: 'expected a path such as "/kafka-ui", without a slash at its end' })
       .meta({
-        description: "Path under which the UI is served, if it shares a host with other applications; default none",
+        description:
+          "Path under which the UI is served if it shares a host name with other applications, for example `/kafka-ui`",
       }),
   }),
   defaults: {

@@ -3,7 +3,8 @@ import * as z from "zod";
 import { companyCaNameSchema } from "../certificates/clientSettings.ts";
 
 export const userCertificateSchema = z.boolean().optional().meta({
-  description: "Issues a client certificate to the user, for listeners with clientCa: platform; default false",
+  description:
+    "Whether to issue a client certificate to the user, for listeners with `clientCa: platform`. Default: false",
 });
 
 /** Matches control characters and halves of surrogate pairs, which are invisible in a stack file and in a review. */
@@ -18,5 +19,5 @@ const subject = z
 
 export const certificateSubjectsSchema = z.record(companyCaNameSchema, z.array(subject)).optional().meta({
   description:
-    "Subjects of the certificates that authenticate as this user, by the name of their CA in certificates.clients.companyCas",
+    "Subjects of the certificates that authenticate as this user, keyed by the name of their CA in `certificates.clients.companyCas`",
 });

@@ -21,96 +21,116 @@ const prefixList = (description: string) =>
 const role = z.strictObject({
   role: z.enum(USER_ROLES).meta({
     description:
-      "producer writes, consumer reads, queueConsumer reads in a share group, streamProcessor reads and writes, and admin manages",
+      "Type of access. A `producer` writes, a `consumer` reads, a `queueConsumer` reads in a share group, a `streamProcessor` reads and writes, and an `admin` manages topics",
   }),
-  topics: nameList("Topics by name. For a streamProcessor, these are the topics that it reads"),
-  prefixes: prefixList("Prefixes of topic names"),
-  outputs: nameList("Topics that a streamProcessor writes"),
-  groups: nameList(
-    "Groups of a consumer, queueConsumer or admin. Default for a consumer or queueConsumer: a group with the user's name",
+  topics: nameList(
+    "Names of the topics to which the role applies. For a `streamProcessor`, these are the topics that it reads",
   ),
-  groupPrefixes: prefixList("Prefixes of group names, for a consumer, queueConsumer or admin"),
-  transactionalIds: nameList("Transactional ids of a producer"),
-  transactionalIdPrefixes: prefixList("Prefixes of a producer's transactional ids"),
+  prefixes: prefixList("The role also applies to all topics whose names start with one of these prefixes"),
+  outputs: nameList("Topics that a `streamProcessor` writes to"),
+  groups: nameList(
+    "Groups that a `consumer`, `queueConsumer` or `admin` may use. Default: for a `consumer` or `queueConsumer`, the group with the user's name",
+  ),
+  groupPrefixes: prefixList(
+    "A `consumer`, `queueConsumer` or `admin` may also use all groups whose names start with one of these prefixes",
+  ),
+  transactionalIds: nameList("Transactional ids that a `producer` may use"),
+  transactionalIdPrefixes: prefixList(
+    "A `producer` may also use all transactional ids that start with one of these prefixes",
+  ),
   applicationId: z
     .string()
     .optional()
-    .meta({ description: "The application.id of a streamProcessor. Default: the user's name" }),
+    .meta({ description: "The `application.id` of a `streamProcessor`. Default: the user's name" }),
 });
 
 const acl = z.strictObject({
-  permission: z.enum(ACL_PERMISSIONS).optional().meta({ description: "Default allow" }),
-  operations: z
-    .array(z.enum(ACL_OPERATIONS))
+  permission: z
+    .enum(ACL_PERMISSIONS)
+    .optional()
+    .meta({ description: "Whether the ACL allows or denies the operations. Default: `allow`" }),
+  operations: z.array(z.enum(ACL_OPERATIONS)).min(1).meta({ description: "Operations to which the ACL applies" }),
+  resource: z.enum(ACL_RESOURCE_TYPES).meta({ description: "Type of the resource to which the ACL applies" }),
+  name: z
+    .string()
     .min(1)
-    .meta({ description: "Operations that the ACL covers, with Kafka's names" }),
-  resource: z.enum(ACL_RESOURCE_TYPES).meta({ description: "Kind of the resource" }),
-  name: z.string().min(1).optional().meta({ description: "Name of the resource. Omit it for the cluster" }),
-  pattern: z.enum(ACL_PATTERN_TYPES).optional().meta({ description: "Default literal" }),
-  host: z.string().optional().meta({ description: "Address of the client; default any" }),
+    .optional()
+    .meta({ description: "Name of the resource. Omit it if the resource is the cluster" }),
+  pattern: z
+    .enum(ACL_PATTERN_TYPES)
+    .optional()
+    .meta({ description: "Whether `name` is the exact name of the resource or a prefix. Default: `literal`" }),
+  host: z
+    .string()
+    .optional()
+    .meta({ description: "IP address of the client to which the ACL applies. Default: any address" }),
 });
 
 const limits = {
-  producerRate: byteRateSchema
-    .optional()
-    .meta({ description: "producer_byte_rate: bytes per second for each broker, e.g. 10Mi" }),
-  consumerRate: byteRateSchema
-    .optional()
-    .meta({ description: "consumer_byte_rate: bytes per second for each broker, e.g. 10Mi" }),
-  requestPercentage: z
-    .number()
-    .positive()
-    .optional()
-    .meta({ description: "request_percentage: share of a broker's request threads" }),
-  mutationRate: z
-    .number()
-    .positive()
-    .optional()
-    .meta({ description: "controller_mutation_rate: partitions per second that the user may create or delete" }),
+  producerRate: byteRateSchema.optional().meta({
+    description: "Bytes per second that the user may write to each broker (`producer_byte_rate`), for example `10Mi`",
+  }),
+  consumerRate: byteRateSchema.optional().meta({
+    description: "Bytes per second that the user may read from each broker (`consumer_byte_rate`), for example `10Mi`",
+  }),
+  requestPercentage: z.number().positive().optional().meta({
+    description:
+      "Time that each broker may spend on the user's requests, as a percentage of one thread (`request_percentage`)",
+  }),
+  mutationRate: z.number().positive().optional().meta({
+    description: "Number of partitions per second that the user may create or delete (`controller_mutation_rate`)",
+  }),
 };
 
 const user = z.strictObject({
-  roles: z.array(role).optional().meta({ description: "Roles of the user, from which its ACLs are derived" }),
-  acls: z.array(acl).optional().meta({ description: "Additional ACLs, in Kafka's terms" }),
+  roles: z
+    .array(role)
+    .optional()
+    .meta({ description: "Roles of the user. The platform creates the ACLs that each role needs" }),
+  acls: z.array(acl).optional().meta({ description: "Additional Kafka ACLs, for permissions that no role provides" }),
   quotas: z
     .strictObject({
       ...limits,
-      clientIds: z
-        .record(z.string().min(1), z.strictObject(limits))
-        .optional()
-        .meta({ description: "Quotas for individual client ids, which replace the user's quotas" }),
+      clientIds: z.record(z.string().min(1), z.strictObject(limits)).optional().meta({
+        description:
+          "Quotas for individual client ids of this user, keyed by client id. They apply instead of the user's quotas",
+      }),
     })
     .optional()
-    .meta({ description: "Quotas that the brokers enforce; default none" }),
+    .meta({ description: "Limits on the user's traffic, which the brokers enforce. Default: no quotas" }),
   credential: markSharedByNodes(
     z
       .strictObject({
         generation: countSchema.meta({
-          description: "Generation of the password and the certificate, starting at 1. Raise it to replace them",
+          description:
+            "Version number of the user's password and certificate, starting at 1. Increase it to replace them",
         }),
         keepPrevious: z.boolean().optional().meta({
           description:
-            "Keeps the previous username, password and certificate valid while clients switch to the new ones; default false",
+            "Whether the previous username, password and certificate stay valid while your clients switch to the new credentials. Default: false",
         }),
       })
       .optional()
-      .meta({ description: "Which generation of the password and the certificate is valid; default the first" }),
+      .meta({ description: "Rotates the user's password and certificate. Default: generation 1" }),
   ),
   serviceAccounts: serviceAccountsSchema,
   subjects: tokenSubjectsSchema,
   certificate: userCertificateSchema,
   certificateSubjects: certificateSubjectsSchema,
   password: z.boolean().optional().meta({
-    description: "Set to false if the user's applications authenticate only with tokens or certificates; default true",
+    description:
+      "Whether the user has a password. Set it to false if its applications authenticate only with tokens or certificates. Default: true",
   }),
   passwordFrom: existingSecretNameSchema.optional().meta({
     description:
-      "Secret in the platform's namespace that contains the password, with the username as the key. Default: a generated password",
+      "Name of a Secret in the platform's namespace that contains the user's password, with the username as the key. Default: a generated password",
   }),
-  namespaces: nameList("Client namespaces that receive the user's Secret; default all"),
+  namespaces: nameList(
+    "Client namespaces that receive the Secret with the user's credentials. Default: all client namespaces",
+  ),
   state: z.enum(USER_STATES).optional().meta({
     description:
-      "locked: the user cannot authenticate, read or write, but is otherwise kept; absent: its password, ACLs and quotas are deleted",
+      "`locked` keeps the user, but prevents it from logging in, reading and writing. `absent` deletes its password, ACLs and quotas. Default: `present`",
   }),
 });
 
@@ -118,9 +138,10 @@ export const usersSettings = defineSettingsSection({
   key: "users",
   description: "Users with their roles, ACLs, quotas and passwords",
   schema: z.strictObject({
-    items: z
-      .record(z.string(), user)
-      .meta({ description: "Users by name. Set an entry to null to remove a preset's user" }),
+    items: z.record(z.string(), user).meta({
+      description:
+        "Kafka users to create and manage, keyed by name. To remove a user that the preset declares, set its entry to null",
+    }),
   }),
   defaults: { items: {} },
 });

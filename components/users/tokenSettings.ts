@@ -25,44 +25,48 @@ export const tokenAuthSchema = markSharedByNodes(
     .strictObject({
       client: z
         .strictObject({
-          issuer: z
-            .literal("kubernetes")
-            .meta({ description: "kubernetes: accept the tokens of this Kubernetes cluster's ServiceAccounts" }),
+          issuer: z.literal("kubernetes").meta({
+            description: "Must be `kubernetes`, which accepts the ServiceAccount tokens of this Kubernetes cluster",
+          }),
           audience: audience
             .optional()
-            .meta({ description: "Audience that tokens must have; default <names.bootstrap>.<namespace.name>" }),
+            .meta({ description: "Audience that a token must have. Default: `<names.bootstrap>.<namespace.name>`" }),
         })
         .optional()
         .meta({
-          description:
-            "Lets pods authenticate with their ServiceAccount tokens, in addition to SCRAM; disabled by default",
+          description: "Lets pods authenticate with their ServiceAccount tokens, in addition to SCRAM",
         }),
       external: z
         .strictObject({
-          issuer: httpsUrl.meta({ description: "Issuer, exactly as it appears in the tokens' iss claim" }),
-          keys: httpsUrl.meta({ description: "The issuer's jwks_uri, where it publishes its keys" }),
+          issuer: httpsUrl.meta({
+            description: "URL of the issuer, exactly as it appears in the `iss` claim of its tokens",
+          }),
+          keys: httpsUrl.meta({ description: "URL at which the issuer publishes its signing keys (`jwks_uri`)" }),
           audience: externalAudience.meta({
-            description: "Audience (aud) that tokens must have, such as kafka or api://default",
+            description: "Audience (`aud`) that a token must have, for example `kafka` or `api://default`",
           }),
           claim: z
             .string()
             .regex(/^[A-Za-z][\w.-]*$/, { error: 'expected the name of a claim, such as "azp"' })
             .optional()
-            .meta({ description: "Claim that identifies the client, such as azp; default sub" }),
+            .meta({ description: "Claim in the token that identifies the client, for example `azp`. Default: `sub`" }),
           ca: z
             .string()
             .regex(/^-----BEGIN CERTIFICATE-----/, { error: "expected certificates in PEM" })
             .optional()
-            .meta({ description: "CA certificates of the server at `keys`, in PEM format. Default: the public CAs" }),
+            .meta({
+              description:
+                "CA certificates in PEM format with which the brokers verify the server at `keys`. Default: the public CAs",
+            }),
         })
         .optional()
         .meta({
           description:
-            "Lets external clients authenticate with tokens from an OIDC issuer, in addition to SCRAM; disabled by default",
+            "Lets external clients authenticate with tokens from an OpenID Connect issuer, in addition to SCRAM",
         }),
     })
     .optional()
-    .meta({ description: "Token authentication (OAUTHBEARER), for Kafka 4.1 and newer; default none" }),
+    .meta({ description: "Lets clients authenticate with tokens (OAUTHBEARER). It requires Kafka 4.1 or later" }),
 );
 
 export const tokenSubjectsSchema = z
@@ -75,7 +79,7 @@ export const tokenSubjectsSchema = z
   .optional()
   .meta({
     description:
-      "Clients of security.tokens.external that authenticate as this user, with the names that appear in their tokens",
+      "External clients that authenticate as this user with tokens. List the values of the claim that `security.tokens.external.claim` selects, which is `sub` by default",
   });
 
 export const serviceAccountsSchema = z
@@ -86,5 +90,6 @@ export const serviceAccountsSchema = z
   )
   .optional()
   .meta({
-    description: "ServiceAccounts whose pods authenticate as this user with their tokens, as namespace/account",
+    description:
+      "ServiceAccounts whose pods authenticate as this user with their tokens, each written as `namespace/name`",
   });

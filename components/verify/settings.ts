@@ -4,7 +4,12 @@ import { defineSettingsSection } from "../shared/settings/section.ts";
 
 export const verifySettings = defineSettingsSection({
   key: "verify",
-  description: "Verification Job after each change",
-  schema: z.strictObject({ enabled: z.boolean().meta({ description: "Run the verification Job after each change" }) }),
+  description: "Health check at the end of a deployment",
+  schema: z.strictObject({
+    enabled: z.boolean().meta({
+      description:
+        "Whether a Job checks the cluster's health after each change, which includes writing and reading test records",
+    }),
+  }),
   defaults: { enabled: true },
 });

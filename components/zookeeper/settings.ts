@@ -19,17 +19,29 @@ export const zookeeperSettings = defineSettingsSection({
   key: "zookeeper",
   description: "ZooKeeper ensemble",
   schema: z.strictObject({
-    version: z.string().meta({ description: "Apache ZooKeeper version, 3.8.x or 3.9.x" }),
-    image: imageSchema.optional().meta({ description: "Image reference. Default: the official image for the version" }),
+    version: z.string().meta({ description: "Version of Apache ZooKeeper, which must be 3.8.x or 3.9.x" }),
+    image: imageSchema.optional().meta({
+      description: "Container image of ZooKeeper. If you omit it, the official image for `zookeeper.version` is used",
+    }),
     replicas: markSharedByNodes(countSchema.meta({ description: "Number of ZooKeeper servers, which must be odd" })),
-    heap: heapSizeSchema.optional().meta({ description: "ZooKeeper JVM heap; default half of the memory request" }),
+    heap: heapSizeSchema
+      .optional()
+      .meta({ description: "Size of each server's JVM heap. Default: half of the memory request, up to `6g`" }),
     chroot: z
       .string()
       .regex(/^(?:\/[A-Za-z0-9._-]+)+$/, "expected a path such as /kafka")
       .nullable()
-      .meta({ description: "Path in ZooKeeper for Kafka's data, e.g. /kafka; null for the root" }),
-    resources: resourcesSchema,
-    storage: nodeStorageSchema,
+      .meta({
+        description:
+          "Path in ZooKeeper under which Kafka stores its metadata, for example `/kafka`. If null, Kafka uses the root",
+      }),
+    resources: resourcesSchema.meta({ description: "CPU and memory of each ZooKeeper server" }),
+    storage: nodeStorageSchema.extend({
+      logs: nodeStorageSchema.shape.logs.meta({
+        description:
+          "Size of a second volume for ZooKeeper's transaction log. If null, the transaction log is on the data volume",
+      }),
+    }),
   }),
   defaults: {
     version: "3.8.4", // the version that Kafka 3.9 ships with

@@ -5,35 +5,43 @@ import { existingSecretNameSchema } from "../../shared/settings/values.ts";
 
 export const alertReceiversSchema = z.strictObject({
   contact: z.string().min(1).nullable().meta({
-    description: "Contact information that is shown with each alert, for example: team streaming, #kafka-support",
+    description: "Contact information to show with each alert, for example a team name and a chat channel",
   }),
   slack: z
     .strictObject({
-      channel: z.string().min(1).meta({ description: "Slack channel, such as #kafka-support" }),
-      secret: z
-        .string()
-        .min(1)
-        .meta({ description: "Secret in the platform's namespace that has the webhook URL in its key `url`" }),
+      channel: z.string().min(1).meta({ description: "Name of the Slack channel, for example `#kafka-support`" }),
+      secret: z.string().min(1).meta({
+        description: "Name of a Secret in the platform's namespace that contains the webhook URL under the key `url`",
+      }),
     })
     .nullable()
-    .meta({ description: "Slack channel that receives alerts" }),
+    .meta({ description: "Sends alerts to a Slack channel" }),
   pagerduty: z
     .strictObject({
-      secret: z.string().min(1).meta({ description: "Secret that has the routing key in its key `key`" }),
+      secret: z.string().min(1).meta({
+        description: "Name of a Secret in the platform's namespace that contains the routing key under the key `key`",
+      }),
     })
     .nullable()
-    .meta({ description: "PagerDuty service that receives alerts" }),
+    .meta({ description: "Sends alerts to a PagerDuty service" }),
   email: z
     .strictObject({
-      to: z.string().min(1).meta({ description: "Address" }),
-      from: z.string().min(1).optional().meta({ description: "Sender, e.g. kafka-alerts@example.com" }),
+      to: z.string().min(1).meta({ description: "Email address that receives the alerts" }),
+      from: z
+        .string()
+        .min(1)
+        .optional()
+        .meta({ description: "Email address of the sender, for example `kafka-alerts@example.com`" }),
       smarthost: z
         .string()
         .regex(/^(?:\[[\da-fA-F:.]+\]|[^\s:]+):\d+$/, {
           error: 'expected host and port of a mail server such as "mail.example.com:587"',
         })
         .optional()
-        .meta({ description: "Mail server that sends the alerts, such as mail.example.com:587. It must support TLS" }),
+        .meta({
+          description:
+            "Host and port of the mail server, for example `mail.example.com:587`. The server must support TLS",
+        }),
       login: z
         .strictObject({
           username: z
@@ -41,14 +49,15 @@ export const alertReceiversSchema = z.strictObject({
             .min(1)
             .meta({ description: "Username with which Alertmanager logs in to the mail server" }),
           secret: existingSecretNameSchema.meta({
-            description: "Secret in the platform's namespace that has the password in its key `password`",
+            description:
+              "Name of a Secret in the platform's namespace that contains the password under the key `password`",
           }),
         })
         .optional()
-        .meta({ description: "Credentials for the mail server; default none" }),
+        .meta({ description: "Credentials for the mail server, if it requires a login" }),
     })
     .nullable()
-    .meta({ description: "Mailbox that receives alerts" }),
+    .meta({ description: "Sends alerts by email" }),
 });
 
 export type AlertReceiverSettings = DeepReadonly<z.output<typeof alertReceiversSchema>>;

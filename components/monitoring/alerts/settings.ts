@@ -11,22 +11,24 @@ import { alertReceiversSchema } from "./receivers.ts";
 const ALERT_NAMES = Object.keys(ALL_ALERTS);
 
 const alertOverride = z.strictObject({
-  threshold: z
-    .number()
-    .min(0)
-    .optional()
-    .meta({ description: "Threshold, in the unit that docs/runbooks/alerts.md lists for the alert" }),
-  for: durationSchema.optional().meta({ description: "How long the condition must hold, e.g. 10m" }),
-  severity: z
-    .enum(ALERT_SEVERITIES)
-    .optional()
-    .meta({ description: "Severity label, which Alertmanager uses to route the alert" }),
+  threshold: z.number().min(0).optional().meta({
+    description:
+      "Value at which the alert fires, in the unit that `docs/runbooks/alerts.md` lists for it. Default: the alert's built-in threshold",
+  }),
+  for: durationSchema.optional().meta({
+    description:
+      "How long the condition must last before the alert fires, for example `10m`. Default: the alert's built-in duration",
+  }),
+  severity: z.enum(ALERT_SEVERITIES).optional().meta({
+    description:
+      "Value of the label `severity`, which Alertmanager uses to route the alert. Default: the alert's built-in severity",
+  }),
 });
 
 export const alertSettingsShape = {
   allAlerts: z.boolean().meta({
     description:
-      "true: create every alert in docs/runbooks/alerts.md; false: create only the alerts in monitoring.alerts",
+      "Whether to create all the platform's alerts. If false, only the alerts that you list in `monitoring.alerts` are created",
   }),
   alerts: z
     .record(z.string(), alertOverride)
@@ -46,12 +48,16 @@ export const alertSettingsShape = {
         });
       }
     })
-    .meta({ description: "Overrides for individual alerts, by alert name", propertyNames: { enum: ALERT_NAMES } }),
+    .meta({
+      description: "Changes to individual alerts, keyed by the alert's name. `docs/runbooks/alerts.md` lists the names",
+      propertyNames: { enum: ALERT_NAMES },
+    }),
   dashboards: z
     .array(z.enum(DASHBOARD_KEYS))
-    .meta({ description: "Grafana dashboards to create; docs/monitoring.md lists them" }),
+    .meta({ description: "Grafana dashboards to create. `docs/monitoring.md` describes them" }),
   notify: alertReceiversSchema,
   runbooks: z.string().min(1).meta({
-    description: "URL of docs/runbooks that alerts link to, such as https://git.example.com/kafka/docs/runbooks",
+    description:
+      "URL of your copy of `docs/runbooks`, to which the alerts link, for example `https://git.example.com/kafka/docs/runbooks`",
   }),
 };

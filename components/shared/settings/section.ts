@@ -30,9 +30,9 @@ export const defineSettingsSection = <const Key extends string, Schema extends z
   definition: SettingsSection<Key, Schema, Resolved>,
 ): SettingsSection<Key, Schema, Resolved> => definition;
 
-/** Returns the schema for an optional component: the given fields plus `enabled`. */
+/** Returns the schema for an optional component: the given fields plus `enabled`, which the fields may describe better. */
 export const schemaWithEnabledFlag = <Shape extends z.ZodRawShape>(shape: Shape) =>
-  z.strictObject({ enabled: z.boolean().meta({ description: "Enables this feature" }), ...shape });
+  z.strictObject({ enabled: z.boolean().meta({ description: "Whether to deploy this component" }), ...shape });
 
 /** The type of a section's settings after they are parsed, resolved and frozen. */
 export type SectionSettings<S> =

@@ -49,7 +49,7 @@ export const quantitySchema = numberOrPatternSchema(
   'a size such as "500Gi", "512Mi" or "10G"',
   isAtLeastOneMiB,
 ).meta({
-  description: "A Kubernetes quantity in bytes, e.g. 500Gi",
+  description: "Size as a Kubernetes quantity, for example `512Mi` or `2Gi`",
 });
 
 /** A CPU quantity such as `500m` or `2`. */
@@ -58,7 +58,7 @@ export const cpuSchema = numberOrPatternSchema(
   "size-unparsable",
   'cores such as "2" or "500m"',
 ).meta({
-  description: "CPU in cores or millicores, e.g. 2 or 500m",
+  description: "CPU in cores or millicores, for example `2` or `500m`",
 });
 
 /** A heap size such as `8g`, which is kept as written and used for both -Xms and -Xmx. */
@@ -68,7 +68,7 @@ export const heapSizeSchema = patternSchema(
   'a JVM heap size of at least 64m, such as "4g" or "512m"',
   (value) => (parseHeapBytes(value) ?? 0) >= MIN_HEAP_BYTES,
 ).meta({
-  description: "JVM heap, e.g. 4g or 512m",
+  description: "Size of the JVM heap, for example `4g` or `512m`",
 });
 
 const minimumDurationSchema = (expected: string, minimumMs: number) =>
@@ -79,7 +79,7 @@ const minimumDurationSchema = (expected: string, minimumMs: number) =>
     (value) => (parseDurationMs(value) ?? 0) >= minimumMs,
   )
     .transform((value) => parseDurationMs(value) ?? Number.NaN)
-    .meta({ description: "A duration, e.g. 7d, 12h, 300s" });
+    .meta({ description: "Duration, for example `7d`, `12h` or `300s`" });
 
 /** A duration such as `7d`, which is converted to milliseconds. */
 export const durationSchema = minimumDurationSchema('a duration such as "7d", "12h" or "300s"', 1);
@@ -100,7 +100,7 @@ export const retentionSchema = patternSchema(
   isPositiveOrUnlimited,
 )
   .transform((value) => (value === "unlimited" ? -1 : (parseDurationMs(value) ?? Number.NaN)))
-  .meta({ description: "How long records are kept, e.g. 7d, or unlimited" });
+  .meta({ description: "How long records are kept, for example `7d` or `unlimited`" });
 
 /** A size that is kept as text. `unlimited` stands for Kafka's -1. */
 export const retentionBytesSchema = numberOrPatternSchema(
@@ -108,7 +108,7 @@ export const retentionBytesSchema = numberOrPatternSchema(
   "size-unparsable",
   'a size per partition such as "10Gi", or "unlimited"',
   isPositiveOrUnlimited,
-).meta({ description: "How many bytes a partition keeps, e.g. 10Gi, or unlimited" });
+).meta({ description: "Size limit of each partition, for example `10Gi` or `unlimited`" });
 
 /** A rate in bytes per second, which is kept as text, or `unlimited`. */
 export const byteRateSchema = numberOrPatternSchema(
@@ -117,7 +117,7 @@ export const byteRateSchema = numberOrPatternSchema(
   'a size such as "50Mi", or "unlimited"',
   isPositiveOrUnlimited,
 ).meta({
-  description: "Bytes per second, e.g. 50Mi, or unlimited",
+  description: "Bytes per second, for example `50Mi` or `unlimited`",
 });
 
 /**
@@ -166,7 +166,7 @@ export const imageSchema = patternSchema(
   "image-unparsable",
   'an image such as "docker.io/apache/kafka:4.3.1"',
 ).meta({
-  description: "Image reference, with a tag or digest",
+  description: "Container image, with a tag or a digest",
 });
 
 /**
@@ -221,11 +221,20 @@ export const zoneNameSchema = z
 
 export const tolerationsSchema = z.array(
   z.strictObject({
-    key: z.string().optional(),
-    operator: z.enum(["Exists", "Equal"]).optional(),
-    value: z.string().optional(),
-    effect: z.enum(["NoSchedule", "PreferNoSchedule", "NoExecute"]).optional(),
-    tolerationSeconds: z.int().optional(),
+    key: z.string().optional().meta({ description: "Key of the taint to tolerate" }),
+    operator: z.enum(["Exists", "Equal"]).optional().meta({
+      description:
+        "Whether the taint must have the given `value` (`Equal`), or may have any value (`Exists`). Default: `Equal`",
+    }),
+    value: z.string().optional().meta({ description: "Value of the taint to tolerate" }),
+    effect: z
+      .enum(["NoSchedule", "PreferNoSchedule", "NoExecute"])
+      .optional()
+      .meta({ description: "Effect of the taint to tolerate. Default: all effects" }),
+    tolerationSeconds: z.int().optional().meta({
+      description:
+        "How many seconds a pod may stay on a Kubernetes node after it gets a `NoExecute` taint. Default: no limit",
+    }),
   }),
 );
 
@@ -243,9 +252,14 @@ export const resourcesSchema = z.strictObject({
 
 /** The volumes of a broker, a controller or a ZooKeeper server. */
 export const nodeStorageSchema = z.strictObject({
-  class: classNameSchema
+  class: classNameSchema.nullable().meta({
+    description:
+      "StorageClass of the volumes. If null, new volumes use `kafka.storage.class`, or else the default class of the Kubernetes cluster",
+  }),
+  data: quantitySchema.meta({
+    description: "Size of each pod's data volume, for example `500Gi`. You can increase it later, but not reduce it",
+  }),
+  logs: quantitySchema
     .nullable()
-    .meta({ description: "StorageClass; if null, new pods use `kafka.storage.class`, or else the cluster's default" }),
-  data: quantitySchema.meta({ description: "Size of the data volume, such as 500Gi. It can grow but not shrink" }),
-  logs: quantitySchema.nullable().meta({ description: "Size of a second volume for logs; null for none" }),
+    .meta({ description: "Size of a second volume for log files. If null, the pods log only to the console" }),
 });
