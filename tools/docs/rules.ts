@@ -172,7 +172,7 @@ ${renderRulesTable(CLUSTER_RULES)}
 ## Existing objects and volumes
 
 These rules protect objects that belong to somebody else, and volumes that a destroyed stack has left behind. See
-[Lost Secrets and state](runbooks/lost-secrets.md) and [Uninstalling](runbooks/uninstall.md) for the procedures that reuse them.
+[Lost passwords, Secrets and state](runbooks/lost-secrets.md) and [Uninstall](runbooks/uninstall.md) for the procedures that reuse them.
 
 ${renderRulesTable(EXISTING_OBJECT_RULES)}
 

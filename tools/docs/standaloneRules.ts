@@ -34,7 +34,7 @@ export const EXISTING_OBJECT_RULES = [
   ),
   warning(
     "volumes-of-before",
-    "If the namespace contains volumes of an unknown cluster, you should set `coordination.clusterId` or delete them, because Kafka nodes reject the volumes of another cluster.",
+    "If the namespace contains volumes of an unknown cluster, you should set `coordination.clusterId` to their id, because Kafka nodes reject the volumes of another cluster.",
   ),
   warning(
     "voters-without-volumes",

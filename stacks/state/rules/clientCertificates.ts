@@ -217,7 +217,7 @@ export const CLIENT_CERTIFICATE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "certificate-not-revoked",
     severity: ALWAYS_WARNING,
     summary:
-      "You should treat an old certificate as usable until it expires, because it works again whenever a user has the same name and generation, or the same subject from a company CA.",
+      "You should not reuse a user's name and generation, or a subject from a company CA, until the old certificates have expired. Otherwise those certificates can still be used to log in.",
     check: (previous, next) =>
       listUserChanges(previous, next).flatMap((change) => [
         ...forgottenGenerationFindings(change),

@@ -61,7 +61,7 @@ export const MEMORY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "heap-lowered-too-soon",
     severity: ALWAYS_ERROR,
     summary:
-      "You must deploy a smaller log cleaner buffer before you lower the heap, because brokers restart with the new heap before the buffer is updated.",
+      "If the log cleaner's buffer would not fit into a smaller heap, you must lower the buffer in an earlier deployment, because brokers restart with the new heap before the buffer changes.",
     check: heapFindings,
   },
 ];

@@ -16,7 +16,7 @@ export const NAMESPACE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "ceiling-lowered-too-soon",
     severity: ALWAYS_ERROR,
     summary:
-      "You must deploy smaller pods before you lower the quota or the LimitRange. Otherwise no Job can start, and a lost pod is not recreated.",
+      "If the running pods would exceed a lower quota or LimitRange, you must shrink the pods in an earlier deployment. Otherwise no Job can start, and a lost pod is not recreated.",
     check: (previous, next) => {
       const running: Settings = { ...next, ...previous };
       // Ignore limits that are already too low for the old settings alone or for the new settings alone. The rules

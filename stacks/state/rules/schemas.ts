@@ -42,7 +42,7 @@ export const SCHEMA_CHANGE_RULES: readonly ChangeRule[] = [
     // An override would not help, because the registry would reject the schema too.
     overridable: false,
     summary:
-      "A new schema version must be compatible with the previous version, as schemaRegistry.compatibility specifies. Otherwise consumers get records that they cannot read.",
+      "A new schema version must be compatible with the previous version, at the level in `schemaRegistry.compatibility`. Otherwise consumers get records that they cannot read.",
     check: incompatibleSchemas,
   },
   {

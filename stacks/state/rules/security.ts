@@ -43,7 +43,7 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "security-in-one-step",
     severity: ALWAYS_ERROR,
     summary:
-      "The security mode must change in three steps: add the new listeners, switch the nodes to them, and remove the old listeners.",
+      "The security mode must change in three steps: add the new listeners, switch the Kafka nodes to them, and remove the old listeners.",
     check: (previous, next) => {
       const [before, after] = [listenerModeState(previous), listenerModeState(next)];
       const between = usesTls(previous) && usesTls(next) ? [BETWEEN_NODES] : [];
