@@ -93,7 +93,7 @@ describe("alerts of a whole stack", function () {
   describe("with a cause", () => {
     before(async () => {
       await stack.up(SHORTENED_ALERT_SETTINGS);
-      const changed = `for: ${SHORTENED_ALERT_TIMING.lasting}s`;
+      const changed = `for: ${SHORTENED_ALERT_TIMING.forSeconds}s`;
       await pollUntil("the changed rules to be loaded", 60, () => Promise.resolve(stack.watch.hasRules(changed)));
     });
 
@@ -107,7 +107,12 @@ describe("alerts of a whole stack", function () {
 
     it("docs/monitoring.md gets what was measured", () => {
       console.table([...times, ...quiet]);
-      writeAlertTimes({ ...SHORTENED_ALERT_TIMING, interval: SCRAPE_INTERVAL_SECONDS, quiet, times });
+      writeAlertTimes({
+        ...SHORTENED_ALERT_TIMING,
+        scrapeIntervalSeconds: SCRAPE_INTERVAL_SECONDS,
+        quietPeriods: quiet,
+        latencies: times,
+      });
     });
   });
 });

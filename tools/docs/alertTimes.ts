@@ -7,9 +7,9 @@ export interface AlertLatency {
   readonly cause: string;
   readonly alert: string;
   /** The seconds from the start of the fault until Alertmanager receives the alert. */
-  readonly fires: number;
+  readonly secondsToFire: number;
   /** The seconds from the end of the fault until the alert resolves. */
-  readonly over: number;
+  readonly secondsToResolve: number;
 }
 
 /** A period in which the platform was healthy and no alert fired. */
@@ -20,25 +20,29 @@ export interface FalseAlarmCheckPeriod {
 
 export interface AlertMeasurements {
   /** The number of seconds for which a fault had to last before an alert fired. */
-  readonly lasting: number;
+  readonly forSeconds: number;
   /** The age in minutes at which the last backup counted as too old. */
-  readonly backup: number;
-  /** The scrape interval in seconds. */
-  readonly interval: number;
-  readonly quiet: readonly FalseAlarmCheckPeriod[];
-  readonly times: readonly AlertLatency[];
+  readonly maxBackupAgeMinutes: number;
+  readonly scrapeIntervalSeconds: number;
+  readonly quietPeriods: readonly FalseAlarmCheckPeriod[];
+  readonly latencies: readonly AlertLatency[];
 }
 
 export const ALERT_MEASUREMENTS_FILE = join(import.meta.dirname, "alertTimes.json");
 
 export function renderAlertTimesTable(): string {
-  const { lasting, backup, interval, quiet, times } = JSON.parse(
+  const { forSeconds, maxBackupAgeMinutes, scrapeIntervalSeconds, quietPeriods, latencies } = JSON.parse(
     readFileSync(ALERT_MEASUREMENTS_FILE, "utf8"),
   ) as AlertMeasurements;
-  const faultRows = times.map(({ cause, alert, fires, over }) => [cause, `\`${alert}\``, `${fires} s`, `${over} s`]);
-  const quietRows = quiet.map(({ cause, minutes }) => [cause, `${minutes} min`]);
+  const faultRows = latencies.map(({ cause, alert, secondsToFire, secondsToResolve }) => [
+    cause,
+    `\`${alert}\``,
+    `${secondsToFire} s`,
+    `${secondsToResolve} s`,
+  ]);
+  const quietRows = quietPeriods.map(({ cause, minutes }) => [cause, `${minutes} min`]);
   return `The following times were measured with \`npm run alerts\` on three brokers, with a real Prometheus and Alertmanager. To keep the run short,
-\`for\` was ${lasting} seconds, the scrape interval was ${interval} seconds, and a backup counted as too old after ${backup} minutes. If your values are higher, add the
+\`for\` was ${forSeconds} seconds, the scrape interval was ${scrapeIntervalSeconds} seconds, and a backup counted as too old after ${maxBackupAgeMinutes} minutes. If your values are higher, add the
 difference. The faults raised no other critical alert.
 
 ${renderMarkdownTable(["Fault", "Alert", "Fires after", "Resolves after"], faultRows)}

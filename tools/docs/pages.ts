@@ -22,7 +22,7 @@ import { renderSettingsPage } from "./settings.ts";
 import { renderMarkdownTable, replaceMarkedSection } from "./table.ts";
 import { SUPPORTED_VERSIONS_TABLES } from "./versions.ts";
 
-const DOCS = join(import.meta.dirname, "..", "..", "docs");
+const DOCS_FOLDER = join(import.meta.dirname, "..", "..", "docs");
 
 type Renderer = () => string | Promise<string>;
 
@@ -43,7 +43,7 @@ const renderDashboardsTable = (): string =>
 const withGeneratedTables =
   (file: string, renderers: Readonly<Record<string, Renderer>>): Renderer =>
   async () => {
-    let page = readFileSync(join(DOCS, file), "utf8");
+    let page = readFileSync(join(DOCS_FOLDER, file), "utf8");
     for (const [name, render] of Object.entries(renderers)) {
       const text = await render();
       page = replaceMarkedSection(page, name, () => text);
@@ -51,6 +51,7 @@ const withGeneratedTables =
     return page;
   };
 
+/** The generated sections of hand-written pages, keyed by the page's path below docs/ and then by marker name. */
 const TABLES: Readonly<Record<string, Readonly<Record<string, Renderer>>>> = {
   ...FIGURE_SECTIONS,
   "commands.md": {
@@ -76,8 +77,8 @@ export const GENERATED_DOC_PAGES: Readonly<Record<string, Renderer>> = {
 
 if (import.meta.main) {
   for (const [file, page] of Object.entries(GENERATED_DOC_PAGES)) {
-    writeFileSync(join(DOCS, file), await page());
+    writeFileSync(join(DOCS_FOLDER, file), await page());
     console.log(`docs/${file}`);
   }
-  writeEnduranceResults(join(DOCS, ".."));
+  writeEnduranceResults(join(DOCS_FOLDER, ".."));
 }

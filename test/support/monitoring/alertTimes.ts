@@ -19,11 +19,11 @@ const LONGEST = 480;
 /** What shortens the wait for alerts while they are timed. */
 export const SHORTENED_ALERT_TIMING = {
   /** Seconds for which a cause must last. */
-  lasting: 20,
+  forSeconds: 20,
   /** Minutes after which the last backup is too old. */
-  backup: 4,
+  maxBackupAgeMinutes: 4,
 };
-const lasting = { for: `${SHORTENED_ALERT_TIMING.lasting}s` };
+const lasting = { for: `${SHORTENED_ALERT_TIMING.forSeconds}s` };
 export const SHORTENED_ALERT_SETTINGS: SettingsInput = {
   monitoring: {
     alerts: {
@@ -34,7 +34,7 @@ export const SHORTENED_ALERT_SETTINGS: SettingsInput = {
       KafkaConnectorFailed: lasting,
       KafkaConnectorNotStarted: lasting,
       KafkaCertificateExpiring: lasting,
-      KafkaBackupJobFailed: { threshold: SHORTENED_ALERT_TIMING.backup / 60 },
+      KafkaBackupJobFailed: { threshold: SHORTENED_ALERT_TIMING.maxBackupAgeMinutes / 60 },
     },
   },
 };
@@ -72,7 +72,12 @@ export async function timeAlerts(watch: AlertWatch, causes: readonly AlertCause[
   return expected.map(({ alert, words, cause }) => {
     const { from, until: over } = heard(alert) ?? NEVER;
     const seconds = (to = 0, since = 0) => Math.round((to - since) / 1000);
-    return { cause: words, alert, fires: seconds(from, begun.get(cause)), over: seconds(over, ended.get(cause)) };
+    return {
+      cause: words,
+      alert,
+      secondsToFire: seconds(from, begun.get(cause)),
+      secondsToResolve: seconds(over, ended.get(cause)),
+    };
   });
 }
 
