@@ -10,7 +10,8 @@ import type { RiskyChange } from "./changes.ts";
 import { asSentence, brokerTimeoutMs, formatCount, type LookupContext, type LookupResult } from "./lookup.ts";
 import type { AffectedClient } from "./result.ts";
 
-const ADDRESS_NOTE = "An address is an external client, a proxy, a port-forward, or a pod that you may not list.";
+const ADDRESS_NOTE =
+  "An IP address in this list belongs to an external client, a proxy, a port-forward, or a pod that you may not list.";
 
 /** @param client a pod as `namespace/pod`, or an IP address */
 const isUnaffected = (change: RiskyChange, client: string): boolean =>
@@ -29,7 +30,7 @@ export async function lookUpListenerClients(
   if (errors.some((error) => error instanceof ApiException && error.code === 403))
     throw new MissingPermissionError("get and create pods/exec", namespace);
   const problems = [...new Set(errors.map(describeApiError))];
-  if (brokers === 0) throw new Error(`No broker could be asked: ${problems[0] ?? "none is running"}`);
+  if (brokers === 0) throw new Error(`No broker could be queried: ${problems[0] ?? "none is running"}`);
   const clientsOf = (change: RiskyChange): AffectedClient[] =>
     peers
       .filter(({ port, from }) => String(port) === change.subject && !isUnaffected(change, from))

@@ -58,7 +58,7 @@ export async function watchOldClients(stack: string, options: WatchOldClientsOpt
     problems.push("Only the first 20 MiB of a broker's log were read.");
   if (running.length < pods.length) problems.push("Some brokers are not running.");
   if (running.some((pod) => /^(?:3\.9\.0\b|7\.9\.0\b)/.test(imageTag(pod))))
-    problems.push("Kafka 3.9.0 cannot log old requests alone. Upgrade to the newest 3.9 release first.");
+    problems.push("Kafka 3.9.0 cannot limit its request log to old requests. Upgrade to the newest 3.9 release first.");
   if (running.some((pod) => /^[48]\./.test(imageTag(pod))))
     problems.push("Brokers that already run Kafka 4 reject old requests, and do not log who sent them.");
 

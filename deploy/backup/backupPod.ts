@@ -72,7 +72,7 @@ async function prepareJob(
   const name = `kafka-${role}`;
   const topic = role === "restore-records" ? findTargetTopic(fullCommand) : undefined;
   const conflict = (other: readonly string[]) =>
-    findTargetTopic(other) === topic ? `restores other records into ${topic}` : undefined;
+    findTargetTopic(other) === topic ? `is restoring other records into ${topic}` : undefined;
   const running =
     topic === undefined
       ? undefined

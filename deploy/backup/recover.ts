@@ -9,6 +9,7 @@ import { isBackupId, PREVIOUS_CLUSTER_SUFFIX, parseBackupIdTime } from "../../co
 import { findMissingBackupSetting } from "../../components/backup/location.ts";
 import type { Settings } from "../../components/settings.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
+import { pluralize } from "../../kafka/values/messageText.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
@@ -71,10 +72,11 @@ export async function recoverPlatform(
   const steps = planRecoverySteps(settings);
   const state = initialRecoveryState(savedState, backup);
   const remainingSteps = steps.filter((step) => !state.done.includes(describeRecoveryStep(step)));
-  if (keys) say(`+ Secret ${secretRef.secret} in namespace ${namespace}, with the keys of the environment`);
+  if (keys)
+    say(`+ Secret ${secretRef.secret} in namespace ${namespace}, with the access key from your environment variables`);
   for (const step of steps) say(`${remainingSteps.includes(step) ? "+" : "  done:"} ${describeRecoveryStep(step)}`);
   if (!yes) {
-    say(`plan: ${remainingSteps.length} steps; nothing was changed. To take them, add --yes`);
+    say(`plan: ${pluralize(remainingSteps.length, "step")}; nothing was changed. To start the recovery, add --yes`);
     return {
       outcome: "planned",
       steps: listSteps(steps, state.done),
@@ -131,7 +133,7 @@ function initialRecoveryState(savedState: RecoveryState | undefined, backup: str
   const { begun, done, backup: chosen = backup, warnings = [] } = savedState ?? { begun: Date.now(), done: [] };
   if (backup !== undefined && backup !== chosen && done.includes(describeRecoveryStep({ kind: "metadata" })))
     throw new Error(
-      `Found --backup ${backup}, expected ${chosen}, whose topics and offsets are restored. Run the same command without --backup. To start again with another backup, delete the namespace first.`,
+      `This recovery has already restored the topics and offsets of backup ${chosen}, so it cannot switch to ${backup}. To continue, run the same command without --backup. To start again with another backup, delete the namespace first.`,
     );
   return { begun, done, backup: backup ?? chosen, warnings };
 }
@@ -149,7 +151,7 @@ async function assertBackupConfigured(stack: string, { backup }: Settings, engin
   });
   if (!("backups" in outputs))
     throw new Error(
-      "The stack's state is lost, and with it the name of the bucket that the stack created. Set backup.bucket.",
+      "The stack's state is lost, so the name of the bucket that the stack created is unknown. Set backup.bucket to that name.",
     );
 }
 
@@ -173,7 +175,7 @@ async function assertNoBrokers(
     );
   if (claims.some(({ metadata }) => metadata?.name?.startsWith(`data-${names.brokers}-`)))
     throw new Error(
-      `Namespace ${namespace} has volumes of brokers. To recover from the bucket, delete them first. To keep their records, run: ${commandLine(`up ${stackArguments}`)}`,
+      `Namespace ${namespace} still has the brokers' volumes. To recover from the bucket, delete these volumes first. To keep their records, run: ${commandLine(`up ${stackArguments}`)}`,
     );
 }
 
@@ -249,7 +251,9 @@ async function findLastBackupBeforeLoss(recovery: RecoveryContext): Promise<stri
   const olderClusterBackup = older.find((line) => line.endsWith(PREVIOUS_CLUSTER_SUFFIX));
   if (olderClusterBackup !== undefined)
     throw new Error(
-      `Found backups of two clusters from before this recovery, expected one cluster:\n${found}\n${olderClusterBackup}\nRun the same command with --backup ${parseId(olderClusterBackup)} if an \`up\` into the empty cluster made the first one, else with --backup ${parseId(found)}. It continues here.`,
+      `Found backups of two clusters from before this recovery, expected one cluster:\n${found}\n${olderClusterBackup}\n` +
+        `If you deployed an empty cluster after the loss, the newer backup is of that cluster, so add --backup ${parseId(olderClusterBackup)}. ` +
+        `Otherwise add --backup ${parseId(found)}. The recovery then continues from this step.`,
     );
   return parseId(found);
 }
@@ -257,7 +261,10 @@ async function findLastBackupBeforeLoss(recovery: RecoveryContext): Promise<stri
 async function runCommandOrThrow(name: string, args: readonly string[], { access, namespace, say }: RecoveryContext) {
   const changes = args.includes("--yes");
   const result = await runBackupCommandInPod(access, { namespace, role: name, args, changes, say });
-  if (!result.succeeded) throw new Error(`${result.log}\nAfter you have fixed that, the same command continues here.`);
+  if (!result.succeeded)
+    throw new Error(
+      `${result.log}\nFix the cause and run the same command again. The recovery continues from this step.`,
+    );
   if (changes) say(result.log);
   return result;
 }

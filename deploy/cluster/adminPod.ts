@@ -38,7 +38,7 @@ export async function buildAdminPodSpec(
  */
 export function parseJobReport({ log, exitCode }: PodRunResult): unknown {
   if (exitCode === AGENT_EXIT_CODES.usage && log.includes("unknown command"))
-    throw new Error("The stack runs the agent of an earlier release, which lacks this command: run `up` first.");
+    throw new Error("The stack runs the agent of an earlier release, which lacks this command. Run `up` first.");
   const report = (splitJobLog(log).report ?? {}) as { outcome?: string; message?: string };
   if (report.outcome === undefined || report.outcome === "failed")
     throw new Error(`The Job has failed: ${report.message ?? log.split("\n").slice(-10).join("\n")}`);

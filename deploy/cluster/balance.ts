@@ -39,7 +39,7 @@ export async function runBalanceJob(
   const job = cronJob?.spec.jobTemplate.spec;
   const [container] = job?.template.spec?.containers ?? [];
   if (!job?.template.spec || !container?.command)
-    throw new Error(`Namespace ${namespace} has no CronJob ${name}: run \`up\` first.`);
+    throw new Error(`Namespace ${namespace} has no CronJob ${name}. Run \`up\` first.`);
   const withAction = (arg: string) => (arg.startsWith("{") ? JSON.stringify({ ...JSON.parse(arg), action }) : arg);
   container.command = [...container.command.map(withAction), "--json"];
   // Only Jobs that move replicas are named after the CronJob, because they detect each other by that name.
@@ -73,7 +73,7 @@ export async function followBalanceJob(target: BalanceJobLocation): Promise<Bala
     ({ job }) => !job.metadata?.ownerReferences && job.status?.ready === 1,
   );
   if (!active) return undefined;
-  target.say(`Job ${active.name} is balancing already:`);
+  target.say(`Job ${active.name} is already rebalancing. Following its log:`);
   const run = {
     namespace: target.settings.namespace.name,
     job: active.name,
@@ -115,6 +115,8 @@ async function streamBalanceJob(
   printNewLines(result.log);
   const report = splitJobLog(result.log).report as BalanceReport | { outcome: "failed" } | undefined;
   if (report === undefined || report.outcome === "failed")
-    throw new Error("The balance did not get to its end. Nothing is lost: the same command goes on from here.");
+    throw new Error(
+      "The rebalance did not finish. The completed moves are kept, so run the same command again to continue.",
+    );
   return report;
 }

@@ -29,6 +29,8 @@ export const selectBlockedComponentWarnings = (warnings: readonly string[]): str
 interface ComponentProbe {
   /** Describes what does not work if the probe's pod fails. */
   readonly failure: string;
+  /** Completes "Could not check", for the case that the pod cannot be run. */
+  readonly question: string;
   readonly isEnabled: (settings: Settings) => boolean;
   /** Describes further consequences, in a sentence that is appended to the message. */
   readonly consequences?: (settings: Settings) => string | undefined;
@@ -40,10 +42,11 @@ interface ComponentProbe {
 const PROBES: readonly ComponentProbe[] = [
   {
     failure: "Backups cannot be made",
+    question: "whether backups work",
     isEnabled: ({ backup }) => backup.enabled && findMissingBackupSetting(backup) === undefined,
     consequences: ({ schemaRegistry }) =>
       schemaRegistry.enabled
-        ? "Where records of a lost cluster are to come back, their schemas come first: see docs/backup.md before applications write"
+        ? "If you plan to restore the records of a lost cluster, restore their schemas before any application writes (docs/backup-recovery.md)"
         : undefined,
     cronJobCommand: "backup",
     role: "backup-list",
@@ -90,7 +93,7 @@ async function checkAlertReceiverSecrets(
 ): Promise<string[]> {
   const { enabled, operator, notify } = settings.monitoring;
   const namespace = settings.namespace.name;
-  const failure = "Nobody hears of alerts";
+  const failure = "Alerts are not delivered";
   try {
     const wanted = enabled && operator ? alertReceiverSecrets(notify) : [];
     const found = await Promise.all(wanted.map((secretKey) => hasKey(access, { namespace, ...secretKey })));
@@ -98,10 +101,10 @@ async function checkAlertReceiverSecrets(
       .filter((_, index) => !found[index])
       .map(
         ({ secret, key }) =>
-          `${failure}: namespace ${namespace} has no Secret ${secret} with the key ${key}, so Prometheus Operator leaves out all of monitoring.notify`,
+          `${failure}: namespace ${namespace} has no Secret ${secret} with the key ${key}, so Prometheus Operator ignores all receivers in monitoring.notify`,
       );
   } catch (error) {
-    return [describeFailedProbe(failure, error)];
+    return [describeFailedProbe("the Secrets of the alert receivers", error)];
   }
 }
 
@@ -129,12 +132,12 @@ async function checkConnectorRestarts(
       return [`${failure}: ${name} has no ready pod. See \`kubectl -n ${namespace} logs deploy/${name}\``];
     });
   } catch (error) {
-    return [describeFailedProbe(failure, error)];
+    return [describeFailedProbe("whether failed connectors are restarted", error)];
   }
 }
 
-const describeFailedProbe = (failure: string, error: unknown): string =>
-  `${failure}, or it could not be seen: ${getErrorMessage(error)}`;
+const describeFailedProbe = (question: string, error: unknown): string =>
+  `Could not check ${question}: ${getErrorMessage(error)}`;
 
 /** Probes each enabled component, and returns the reasons for any that do not work. */
 export async function findFailingComponents(
@@ -145,11 +148,11 @@ export async function findFailingComponents(
   const { access, settings } = resolveStackAccess(stack, options);
   const namespace = settings.namespace.name;
   const probes = PROBES.filter(({ isEnabled: isOn }) => isOn(settings)).map(
-    async ({ failure, cronJobCommand, role, consequences }) => {
+    async ({ failure, question, cronJobCommand, role, consequences }) => {
       try {
         const pod = await podOf(access, namespace, cronJobCommand);
         const [container] = pod?.containers ?? [];
-        if (!pod || !container) return [`${failure}: namespace ${namespace} has no CronJob for them`];
+        if (!pod || !container) return [`${failure}: namespace ${namespace} has no ${cronJobCommand} CronJob`];
         container.command = replaceAgentCommand(container.command ?? [], role, PROBE_TIMEOUT_ARGS);
         const { succeeded, log } = await run(access, {
           namespace,
@@ -160,7 +163,7 @@ export async function findFailingComponents(
         });
         return succeeded ? [] : [[`${failure}: ${lastLine(log)}`, consequences?.(settings) ?? []].flat().join(". ")];
       } catch (error) {
-        return [describeFailedProbe(failure, error)];
+        return [describeFailedProbe(question, error)];
       }
     },
   );
@@ -168,7 +171,7 @@ export async function findFailingComponents(
   // it.
   const routes = settings.externalAccess.gateway
     ? describeRejectedRoutes(access, [namespace]).catch((error: unknown) => [
-        describeFailedProbe("The gateway refuses routes", error),
+        describeFailedProbe("whether the gateway accepts the routes", error),
       ])
     : [];
   const receivers = checkAlertReceiverSecrets(access, settings, hasKey);
@@ -177,7 +180,7 @@ export async function findFailingComponents(
 }
 
 const lastLine = (log: string): string =>
-  (log.trim().split("\n").at(-1) ?? "its pod said nothing").replace(/^failed: /, "");
+  (log.trim().split("\n").at(-1) ?? "the pod printed no message").replace(/^failed: /, "");
 
 /** Formats the problems as the last section of a command's output. */
 export const formatComponentProblems = (problems: readonly string[]): string =>

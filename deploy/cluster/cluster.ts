@@ -63,7 +63,9 @@ export async function readJobPodSpec(access: KubeconfigSource, namespace: string
     .sort((left, right) => createdAtMs(right) - createdAtMs(left));
   const pod = newest?.spec?.template.spec;
   if (!pod)
-    throw new Error(`Namespace ${namespace} has no Job ${job}-*: the stack is not up, or its verify.enabled is false.`);
+    throw new Error(
+      `Namespace ${namespace} has no Job ${job}-*. Either the stack is not deployed, or verify.enabled is false.`,
+    );
   return pod;
 }
 
@@ -95,7 +97,9 @@ export async function requireCronJobPodSpec(
       `Namespace ${namespace} has no CronJob for backups. Set backup.enabled and the settings of the bucket, and deploy the stack.`,
     );
   if (others.length > 0)
-    throw new Error(`Namespace ${namespace} has backups of several stacks; run the CronJob's own Job.`);
+    throw new Error(
+      `Namespace ${namespace} has the backup CronJobs of several stacks, so this command cannot choose one. Use \`kubectl create job --from=cronjob/<name>\` instead.`,
+    );
   return pod;
 }
 
@@ -158,7 +162,7 @@ export async function findIdenticalRunningJob(
     const conflictText = conflict(other);
     if (conflictText !== undefined)
       throw new Error(
-        `Job ${job} ${conflictText}. Wait for its end, or stop it: kubectl delete job ${job} --namespace ${namespace}`,
+        `Job ${job} ${conflictText}. Wait until it has finished, or stop it with: kubectl delete job ${job} --namespace ${namespace}`,
       );
   }
   return undefined;
@@ -217,7 +221,7 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
   const { namespace, job, seconds, tailLines } = run;
   const retryMs = (seconds + SCHEDULING_GRACE_SECONDS + 10) * 1000;
   const until = Date.now() + retryMs;
-  const say = (problem: string): void => run.say?.(`${problem}; Job ${job} goes on meanwhile`);
+  const say = (problem: string): void => run.say?.(`${problem}; Job ${job} keeps running in the meantime`);
   const { core, batch } = createKubernetesClient(access, { retryMs, say });
   // Logs use a client without the long retries, because an unreadable log is not worth waiting for.
   const logs = createKubernetesClient(access).core;
@@ -236,19 +240,23 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
       if (isOver || Date.now() > until) {
         if (schedulingProblem !== undefined)
           return { succeeded: false, log: `The pod of Job ${job} could not be scheduled: ${schedulingProblem}` };
-        const podLog = items[0] ? await readPodLog(logs, items[0], tailLines) : "its pod is gone, or was never made";
+        const podLog = items[0]
+          ? await readPodLog(logs, items[0], tailLines)
+          : "the Job's pod was deleted, or was never created";
         const exitCode = items[0]?.status?.containerStatuses?.[0]?.state?.terminated?.exitCode;
         const tooLong =
           status?.reason === DEADLINE_EXCEEDED ||
           (found.status?.conditions ?? []).some((condition) => condition.reason === DEADLINE_EXCEEDED);
-        const end = tooLong ? `\nstopped after ${formatDuration(seconds * 1000)}, the longest that it may take` : "";
+        const end = tooLong ? `\nstopped after ${formatDuration(seconds * 1000)}, which is the Job's time limit` : "";
         return { succeeded: phase === "Succeeded", log: `${podLog}${end}`, exitCode, tooLong };
       }
       if (run.heard && items[0] && phase === "Running") run.heard(await readPodLog(logs, items[0], tailLines));
       await sleep(POLL_MS);
     }
   } catch (error) {
-    throw new Error(`${describeApiError(error)}. Job ${job} in namespace ${namespace} may go on.`, { cause: error });
+    throw new Error(`${describeApiError(error)}. Job ${job} in namespace ${namespace} may still be running.`, {
+      cause: error,
+    });
   }
 }
 

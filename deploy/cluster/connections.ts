@@ -128,7 +128,7 @@ export async function readBrokerConnections(
   };
 }
 
-const NOBODY = "Nobody is connected but the platform's own nodes.";
+const NOBODY = "No clients are connected, apart from the platform's own nodes.";
 
 /** Formats connections one per line and without a header, as scripts expect from `deploy connections`. */
 export function formatClientTcpConnections(found: readonly Connection[]): string {

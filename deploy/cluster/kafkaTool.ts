@@ -84,7 +84,9 @@ export function selectToolPod(
     );
   const found = pods.map(nameOf).join(", ");
   if (pod !== undefined) throw new Error(`--pod: found ${pod}, expected one of the ${kind}s ${found}.`);
-  throw new Error(`No ${kind} in namespace ${namespace} is ready: ${found}. Name one by --pod to try it anyway.`);
+  throw new Error(
+    `No ${kind} in namespace ${namespace} is ready: ${found}. To try one of them anyway, select it with --pod.`,
+  );
 }
 
 export async function resolveKafkaToolTarget(

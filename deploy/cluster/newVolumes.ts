@@ -86,7 +86,11 @@ export function createVolumeReplacementClient(
     pod.volumes?.push(volume as V1Volume);
     pod.containers[0]?.volumeMounts?.push(mount as V1VolumeMount);
     const command = pod.containers[0]?.command ?? [];
-    const running = await findIdenticalRunningJob(access, { namespace, name, command }, () => "works on other volumes");
+    const running = await findIdenticalRunningJob(
+      access,
+      { namespace, name, command },
+      () => "is replacing other volumes",
+    );
     return { namespace, name, pod, running, seconds: (timeout + JOB_OVERHEAD_MS) / 1000 };
   };
 
@@ -145,7 +149,7 @@ export function createVolumeReplacementClient(
       // new StatefulSet.
       const limit = Date.now() + DELETION_TIMEOUT_MS;
       while ((await readSet()) !== undefined) {
-        if (Date.now() > limit) throw new Error(`StatefulSet ${set.name} is still there a minute after its deletion.`);
+        if (Date.now() > limit) throw new Error(`StatefulSet ${set.name} still exists a minute after it was deleted.`);
         await sleep(250);
       }
     },

@@ -109,7 +109,7 @@ function inferDeadNode(name: string, unready: readonly Pod[]): KubernetesNode | 
     .map(({ status }) => status?.conditions ?? [])
     .find((found) => found.some(({ type, status }) => type === "ContainersReady" && status === "True"));
   const ready = conditions?.find(({ type }) => type === "Ready");
-  const message = "the control plane has marked these pods, and the node itself could not be read";
+  const message = "the control plane has marked its pods as not ready, but the Node object could not be read";
   return ready && { metadata: { name }, status: { conditions: [{ ...ready, message }] } };
 }
 
@@ -121,11 +121,12 @@ export function describeDeadNodes(pods: readonly Pod[], nodes: readonly Kubernet
     const affectedPods = pods.filter(({ spec }) => spec?.nodeName === name).map(qualifiedName);
     if (!ready || ready.status === "True" || affectedPods.length === 0) return [];
     const since = ready.lastTransitionTime?.toISOString().replace(/\.\d+/, "") ?? "its start";
-    const why = (ready.message ?? "it does not say why").replace(/\.$/, "");
+    const why = (ready.message ?? "no reason is given").replace(/\.$/, "");
     return [
-      `Node ${name} is not Ready since ${since}, and with it ${affectedPods.sort().join(", ")}: ${why}. They come back with the node. If it is lost, ` +
-        `make sure that it is off and run \`kubectl taint nodes ${name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute\`; ` +
-        "docs/runbooks/troubleshooting.md, “A lost host”, has the steps after it.",
+      `Kubernetes node ${name} has not been Ready since ${since}: ${why}. This affects ${affectedPods.sort().join(", ")}. ` +
+        "Its pods recover when the node does. If the node is lost, " +
+        `make sure that it is powered off, and run \`kubectl taint nodes ${name} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute\`. ` +
+        "Then follow “A lost host” in docs/runbooks/troubleshooting.md.",
     ];
   });
 }

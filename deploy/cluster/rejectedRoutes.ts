@@ -29,10 +29,10 @@ interface Condition {
 
 /** Remedies, keyed by the condition reasons that the Gateway API defines. */
 const REMEDIES: Readonly<Record<string, string>> = {
-  NotAllowedByListeners: "The allowedRoutes of its listener have to admit TLSRoutes of this namespace.",
-  NoMatchingListenerHostname: "The hostname of its listener has to cover the hosts of externalAccess.",
+  NotAllowedByListeners: "The allowedRoutes of the Gateway's listener must admit TLSRoutes from this namespace.",
+  NoMatchingListenerHostname: "The hostname of the Gateway's listener must cover the hosts of externalAccess.",
   NoMatchingParent: "Check externalAccess.gateway against the names and ports of the Gateway's listeners.",
-  BackendNotFound: "The route's Service is missing: run `up` with `--refresh`.",
+  BackendNotFound: "The route's Service is missing. Run `up` with `--refresh`.",
 };
 
 /** Returns one line that explains why a route is not served, or no lines if the route works. */

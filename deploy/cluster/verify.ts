@@ -104,7 +104,7 @@ export async function verify(stack: string, options: VerifyOptions = {}): Promis
     // The diagnosis is only informational, so an account that cannot list pods can still verify.
     (error: unknown) => ({
       stuck: [],
-      warnings: [`Pods that cannot start were not looked for: ${describeApiError(error)}`],
+      warnings: [`Could not check for pods that cannot start: ${describeApiError(error)}`],
     }),
   );
   const kubernetes = createKubernetesClient(access);

@@ -46,7 +46,7 @@ export function planBenchmarkJob(settings: Settings, flags: BenchmarkFlags): Ben
   const size = flags.size ?? benchmark.recordBytes;
   const like = flags.like ?? busiestTopic(settings);
   if (like === undefined)
-    throw new Error("The stack declares no topic whose settings the benchmark could have: name one by --like <topic>.");
+    throw new Error("The stack declares no topic to copy the settings from. Choose a topic with --like <topic>.");
   const codec: string | undefined = benchmark.compression ?? clients.producer["compression.type"];
 
   // Kafka spreads a new topic without regard to the size of volumes, so the smallest volume is the limit.
@@ -59,7 +59,7 @@ export function planBenchmarkJob(settings: Settings, flags: BenchmarkFlags): Ben
   if (flags.records !== undefined && flags.records > maxRecords) {
     const whose = new Set(volumes).size > 1 ? "the smallest broker's" : "each broker's";
     throw new Error(
-      `--records ${flags.records}: expected at most ${maxRecords}, which take a tenth of ${whose} ${smallest} (${formatBytes(bytesPerBroker)}).`,
+      `--records ${flags.records}: expected at most ${maxRecords}, because that many records fill a tenth of ${whose} ${smallest} (${formatBytes(bytesPerBroker)}).`,
     );
   }
   const records = flags.records ?? Math.min(wanted, maxRecords);

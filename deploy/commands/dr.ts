@@ -71,11 +71,15 @@ export const runDrCompare = (input: DrInput): Promise<void> =>
 /** `--source-lost` exists only in the released `dr switch`. */
 export function runDrSwitchover(input: DrInput): Promise<void> {
   const { undo, sourceLost, within } = input;
-  if (undo && sourceLost) throw new UsageError("--undo needs the cluster that --source-lost says is gone.");
+  if (undo && sourceLost)
+    throw new UsageError("--undo cannot be used with --source-lost, because it needs the source cluster.");
   if (sourceLost && input.topics !== undefined) throw new UsageError("--source-lost applies to all topics.");
   if (sourceLost) return runDrFailover(input);
   return moveClients([...valueArgs({ within }), ...(undo ? ["--undo"] : [])], input, ({ context }) =>
-    requireConfirmation(`${undo ? "Undo the switchover" : "Switch over"} to context ${context}?`, input),
+    requireConfirmation(
+      undo ? `Return the clients from context ${context} to the source cluster?` : `Switch over to context ${context}?`,
+      input,
+    ),
   );
 }
 

@@ -55,7 +55,10 @@ function loadSettingsLeniently(stack: string): Settings {
     if (!(error instanceof SettingsError)) throw error;
     const errors = error.problems.filter(({ severity }) => severity === "error");
     if (!errors.every(({ path }) => IN_TEAM_FILE.test(path))) throw error;
-    for (const problem of errors) console.error(`warning  the rules may lack this: ${formatProblem(problem)}`);
+    for (const problem of errors)
+      console.error(
+        `warning  the rules may be incomplete, because a team's file has an error: ${formatProblem(problem)}`,
+      );
     const dir = process.cwd();
     return resolveIgnoringTeamErrors(readStackFileSettings(dir, basename(stack)), createTeamFileReader(dir, stack));
   }
@@ -91,5 +94,5 @@ function readYamlText(file: string): TextFile {
 function readTeamRules(file: string): TeamRulesFile {
   const rules = parse(readYamlText(file).text) as Partial<TeamRulesFile> | null;
   if (typeof rules?.team === "string" && Array.isArray(rules.teams) && rules.defaults) return rules as TeamRulesFile;
-  throw new Error(`${file}: found no rules of a team, expected the output of \`team rules\`.`);
+  throw new Error(`${file}: this is not a team's rules file. Create one with \`team rules\`.`);
 }

@@ -168,8 +168,8 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /INVALID_UPDATE_VERSION[^]*?ontroller (\d+) (?:only supports|does not support)/,
-    "Topics, ACLs and users are up to date, but the metadata version was not raised. If node $1 is a controller, it has yet to restart with the new " +
-      "release. If it is no longer a controller, controllers whose pods were started by an earlier kafka-platform release do not register it again, so delete one " +
+    "Topics, ACLs and users are up to date, but the metadata version was not raised. If node $1 is a controller, it must first restart with the new " +
+      "release. If it is no longer a controller, its old registration is in the way, which happens if an earlier kafka-platform release started the controllers' pods. In that case, delete one " +
       `controller's pod and wait 5 minutes. To keep the previous version for now, run \`${commandLine("upgrade <stack> --back")}\`.`,
   ],
   [

@@ -40,7 +40,7 @@ export async function readClusterFromBrokers(
   } catch (error) {
     const why = describeError(error);
     const remedy = CLUSTER_DNS_ERROR.test(why)
-      ? ". Only pods can resolve that name, and docs/migrate.md shows how to connect"
+      ? ". Only pods can resolve that name, and docs/import.md shows how to connect"
       : "";
     throw new Error(`brokers at ${brokers.join(",")}: ${why}${remedy}`, { cause: error });
   } finally {

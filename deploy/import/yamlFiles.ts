@@ -45,9 +45,7 @@ export function listYamlFiles(root: string): string[] {
   const folders = new Map([[realpathSync(root), root]]);
   let [entries, bytes] = [0, 0];
   const tooLarge = (limit: string): Error =>
-    new Error(
-      `${root}: found more than ${limit}, expected at most that. Choose the folder that contains the resources.`,
-    );
+    new Error(`${root}: found more than ${limit}, which is the limit. Choose the folder that contains the resources.`);
   for (const folder of folders.values())
     for (const name of readdirSync(folder).sort()) {
       if (++entries > MAX_FOLDER_ENTRIES) throw tooLarge(`${MAX_FOLDER_ENTRIES.toLocaleString("en-US")} files`);
@@ -121,7 +119,7 @@ export function createExpansionCheck(): (name: string, file: YamlFile) => void {
     remaining += text.length;
     if (!documents.every(fits))
       throw new Error(
-        `${name}: found aliases that add more than ${MAX_YAML_VALUES.toLocaleString("en-US")} values to the files so far, expected at most that many. Nest fewer anchors.`,
+        `${name}: found aliases that add more than ${MAX_YAML_VALUES.toLocaleString("en-US")} values to the files so far, which is the limit. Nest fewer anchors.`,
       );
   };
 }

@@ -41,7 +41,7 @@ export interface VolumeReplacementContext extends UserPrompts {
   readonly up: () => Promise<unknown>;
 }
 
-const RUNBOOK_HINT = "docs/runbooks/volumes.md has the steps by hand";
+const RUNBOOK_HINT = "docs/runbooks/volumes.md shows how to replace the volumes manually";
 const POOLS_REASON =
   "the stack has kafka.pools; add a pool with the new storage and then empty the old pool, as docs/broker-pools.md describes";
 
@@ -56,7 +56,10 @@ function findBlockers(applied: AppliedSettings, settings: Settings): string[] {
     ([volume, size]) => sizeInBytes(size) > sizeInBytes(before.get(volume) ?? size),
   );
   const reasons: readonly (readonly [isSo: boolean, reason: string])[] = [
-    [kafka.replicas < 2, "a single broker has no other replica to copy from; mirror it to a new stack"],
+    [
+      kafka.replicas < 2,
+      "the stack has only one broker, so there is no other replica to copy from; mirror the topics to a new stack instead",
+    ],
     [coordination.mode !== "kraft", `the brokers run on ZooKeeper; ${RUNBOOK_HINT}`],
     [
       controllers.joining === true,
@@ -64,20 +67,23 @@ function findBlockers(applied: AppliedSettings, settings: Settings): string[] {
     ],
     [
       coordination.mode === "kraft" && areVoters && !isDynamicQuorum(applied),
-      "the brokers are voters of a static quorum, which can't start empty; make it dynamic first with `migrate <stack> quorum`",
+      "the brokers are voters of a static quorum, so they cannot start on empty volumes; make the quorum dynamic first with `migrate <stack> quorum`",
     ],
     [
       areVoters && coordination.emptyVoters.length > 0,
-      `coordination.emptyVoters names ${coordination.emptyVoters.join(", ")}, so an empty node may start a new metadata log; take it out by an \`up\` first`,
+      `coordination.emptyVoters lists ${coordination.emptyVoters.join(", ")}, so an empty node may start a new metadata log; remove that setting and run \`up\` first`,
     ],
-    [areVoters && kafka.replicas === 2, "the quorum of two combined nodes needs both; add a third one first"],
+    [
+      areVoters && kafka.replicas === 2,
+      "a quorum of two combined nodes stops if either is down; add a third node first",
+    ],
     [
       grows,
-      "kafka.storage has a larger size than was applied; keep the size for now, and raise it by an `up` afterwards",
+      "a size in kafka.storage is larger than the deployed size; keep the deployed size for now, and raise it with `up` afterwards",
     ],
     [
       storage.class === null && kafka.storage.class !== null,
-      "kafka.storage.class is null, which any claim would match; name the default class",
+      "kafka.storage.class is null, which matches the old claims too; set it to the name of the default StorageClass",
     ],
   ];
   return reasons.filter(([isSo]) => isSo).map(([, reason]) => reason);
@@ -99,12 +105,14 @@ function formatVolumePlan(
   const { claims, bytes: copied, fewestReplicas } = plan;
   const sizes = Object.entries(wanted.sizes).map(([volume, size]) => `${volume} ${size}`);
   return [
-    `These claims are deleted, one broker at a time, for new ones (${sizes.join(", ")}, class ${wanted.class ?? "default"}):`,
+    `These claims will be deleted and replaced with new claims, one broker at a time (${sizes.join(", ")}, class ${wanted.class ?? "default"}):`,
     ...claims.map(({ name, size, class: of }) => `  ${name} (${size}, class ${of ?? "none"})`),
-    `Kafka replicates ${formatBytes(copied)} to them, without a throttle.`,
-    ...(fewestReplicas === 2 ? ["! Partitions with replication factor 2 have a single replica meanwhile."] : []),
+    `Kafka replicates ${formatBytes(copied)} to the new volumes, without a throttle.`,
+    ...(fewestReplicas === 2
+      ? ["! Partitions with replication factor 2 have only one replica during the replacement."]
+      : []),
     ...(claims.some(({ name }) => name.startsWith("logs-"))
-      ? ["! Log files are not copied, nor is the audit log."]
+      ? ["! Log files, including the audit log, are not copied."]
       : []),
   ].join("\n");
 }
@@ -130,7 +138,7 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   };
   const replacing = { ...wanted, action: "replace" } as const;
   if (await cluster.isRunning(replacing)) {
-    say("A Job is replacing the volumes already:");
+    say("A Job is already replacing the volumes. Following its log:");
     expectOutcome(await cluster.run(replacing), "done");
     return [];
   }
@@ -141,7 +149,7 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   const { settingsPlan = [] } = await change.preview();
   const changes = settingsPlan.filter((line) => !line.startsWith("allowUnsafe:"));
   const others = changes.filter((line) => !line.startsWith("kafka.storage."));
-  refuse(others.map((line) => `the stack file also changes ${line}; apply that by an \`up\` of its own`));
+  refuse(others.map((line) => `the stack file also changes ${line}; deploy that change separately with \`up\``));
   const plan = expectOutcome(await cluster.run({ ...wanted, action: "check" }), "planned");
   const set = await cluster.readSet();
   const isDue = plan.claims.length > 0 || changes.length > 0 || set === undefined;
@@ -158,7 +166,7 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
       throw error;
     });
   if (plan.claims.length > 0) {
-    say("Ctrl-C leaves the Job running; the same command follows it again.");
+    say("If you press Ctrl-C, the Job keeps running. To follow it again, run the same command.");
     expectOutcome(await cluster.run(replacing), "done");
   }
   return plan.claims.map(({ name }) => name);

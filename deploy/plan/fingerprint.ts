@@ -18,8 +18,8 @@ import { describeNewStack, sectionsWithEnabledFlag } from "./newStack.ts";
  * steps.
  */
 const DIFFERENCE_MESSAGES = {
-  target: "the cluster or the state backend is another one",
-  versions: "kafka-platform, Pulumi or a provider has another version",
+  target: "the cluster or the state backend differs",
+  versions: "kafka-platform, Pulumi or a provider has a different version",
   settings: "the settings differ",
   state: "the stack was changed after the preview",
   steps: "the planned steps differ",

@@ -73,8 +73,8 @@ function readAccessKeys(dir: string, file: string): JsonObject {
 const accessProblem = (path: string): RefusedProblem => ({
   rule: "unreviewed-access",
   path,
-  found: "another value than in the reviewed stack file",
-  expected: "the same, as it decides what a preview reaches and runs",
+  found: "a value that differs from the reviewed stack file",
+  expected: "the reviewed value, because this key controls what a preview connects to and runs",
   remedy: "have this key reviewed and merged first, then propose the rest",
 });
 
@@ -83,5 +83,5 @@ const schemaProblem = ([subject, path]: readonly [string, string]): RefusedProbl
   path: formatSettingPath(["schemaRegistry", "schemas", subject]),
   found: JSON.stringify(path),
   expected: "a schema, or the path of an .avsc file below the folder of Pulumi.yaml",
-  remedy: "name a file such as schemas/order.avsc",
+  remedy: "use a path such as schemas/order.avsc",
 });

@@ -110,8 +110,8 @@ export function resolveNpmInstallSpec(project: string, release: string, installe
   if (ARCHIVE.test(source) && versionPattern.test(source)) return source.replaceAll(versionPattern, version);
   // The source is a private registry or a fork's own scheme, so the release's location cannot be derived.
   throw new Error(
-    `--release: package.json has ${PACKAGE_NAME} from ${JSON.stringify(stripUrlCredentials(source))}, which doesn't say where ${release} is. ` +
-      "Name the git address or the archive of the release.",
+    `--release: package.json has ${PACKAGE_NAME} from ${JSON.stringify(stripUrlCredentials(source))}, which does not show where to find ${release}. ` +
+      "Specify the git address or the archive of the release.",
   );
 }
 
@@ -148,7 +148,7 @@ async function mergeRelease(project: SubprocessContext, copy: SubprocessContext,
   await gitInCopy("fetch", "--quiet", "--", ...(await resolveGitSource(project, release)));
   if ((await gitInCopy("rev-list", "--count", "HEAD..FETCH_HEAD")) === "0") {
     throw new Error(
-      `--release: this checkout has ${stripUrlCredentials(release)} already, expected a newer release. Preview without --release.`,
+      `--release: this checkout already contains ${stripUrlCredentials(release)}. Choose a newer release, or preview without --release.`,
     );
   }
   await gitInCopy("merge", "--quiet", "--ff", "--no-edit", "--no-verify-signatures", "FETCH_HEAD").catch(
@@ -185,6 +185,6 @@ async function resolveGitSource(
   const remote = (await tryGit("remote", "get-url", "upstream")) ?? (await tryGit("remote", "get-url", "origin"));
   if (remote !== undefined) return [remote, ref];
   throw new Error(
-    `--release: this checkout has no remote upstream or origin to fetch ${ref} from. Name a git address: <url>#${ref}`,
+    `--release: this checkout has no remote named upstream or origin to fetch ${ref} from. Specify a git address: <url>#${ref}`,
   );
 }

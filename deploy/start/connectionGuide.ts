@@ -82,9 +82,9 @@ function clientConfigLines(
   const key = `The key ${file}.properties of Secret ${names.client}-<user>`;
   const login =
     config.clientCa === undefined
-      ? `${key} contains these with the login${more}.`
+      ? `${key} contains these settings, with the login${more}.`
       : config.clientCa === PLATFORM_CLIENT_CA
-        ? `${key}-tls contains these with the user's certificate${more}.`
+        ? `${key}-tls contains these settings, with the user's certificate${more}.`
         : `Clients also need security.protocol=SSL and a certificate from CA ${config.clientCa}.`;
   return [
     `To connect ${whom}, configure:`,

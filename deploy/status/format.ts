@@ -58,7 +58,7 @@ const formatFindings = (findings: readonly StatusFinding[], { faint }: Colors, w
 function formatVerdict({ stack, health }: PlatformStatus, { success, danger, warning }: Colors): string {
   if (health === "healthy") return success(`Stack ${stack} is healthy.`);
   if (health === "unhealthy") return danger(`Stack ${stack} is unhealthy:`);
-  return warning(`The pods of stack ${stack} are ready, but Kafka could not be asked.`);
+  return warning(`The pods of stack ${stack} are ready, but Kafka could not be queried.`);
 }
 
 function formatNodes({ nodes, checkedAt }: PlatformStatus, colors: Colors): string[] {

@@ -136,7 +136,7 @@ describe("balance of two uneven brokers under load", function () {
       ({ metadata, status }) => metadata?.name?.startsWith("kafka-balance-") && status?.phase === "Running",
     );
     await platform.pods.killProcess(mover?.metadata?.name ?? "");
-    await assert.rejects(ended, /the same command goes on/);
+    await assert.rejects(ended, /run the same command again to continue/);
   });
 
   it("gives way to an up, which succeeds", async () => {

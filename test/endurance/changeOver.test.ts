@@ -238,7 +238,7 @@ describe("applications change over between a Kafka of old and a stack", function
 
     await old.brokers.start(0);
     for (const topic of TOPICS) {
-      const [, list = ""] = new RegExp(`${topic} .*missing from offsets (.*) on`).exec(lines) ?? [];
+      const [, list = ""] = new RegExp(`${topic} .*first missing offset of each partition: (.*)`).exec(lines) ?? [];
       const from = list.split(", ").map(Number);
       const [there, own] = [await readTopic(old.login("root"), topic), await readTopic(shop, topic)];
       const copied = new Set(own.map(({ key, value }) => `${key}=${value}`));

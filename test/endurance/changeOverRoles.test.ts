@@ -114,7 +114,7 @@ describe("clients that change over between two clusters", function () {
       await writer.more(50);
       assert.match(await dr(0, "dr-switch"), /already/);
 
-      assert.match(await dr(0, "dr-switch", ["--back"]), /offsets that it lacks/);
+      assert.match(await dr(0, "dr-switch", ["--back"]), /offsets to copy back/);
       await dr(0, "dr-switch", ["--back", "--yes"], move(old));
       assert.equal(await denied(here), 0);
       await writer.more(50);
@@ -180,7 +180,7 @@ describe("clients that change over between two clusters", function () {
     );
     const told = await dr(0, "dr-switch", ["--source-lost", "--yes"]);
     assert.match(told, /^12 offsets of orders missing/m);
-    const [, first = "", second = ""] = /missing from offsets (\d+), (\d+) on/.exec(told) ?? [];
+    const [, first = "", second = ""] = /first missing offset of each partition: (\d+), (\d+)$/m.exec(told) ?? [];
 
     await old.brokers.start(0);
     const records = await readTopic(old.login("root"), TOPIC);

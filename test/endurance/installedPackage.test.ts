@@ -34,7 +34,7 @@ describe("the installed package", function () {
       if (name === "archive") await assertPlainPulumiWorks(folderOf(name), await command("local", "env"));
       assert.match(await command("deploy", "up", "dev", "--local", "--yes"), /^up of stack "dev": .*unchanged/);
       assert.match(await command("deploy", "verify", "dev", "--local"), /topics as declared: 1\/1/);
-      assert.match(await command("deploy", "connections", "dev", "--local"), /^(?:\d+ {2}|Nobody is connected)/);
+      assert.match(await command("deploy", "connections", "dev", "--local"), /^(?:\d+ {2}|No clients are connected)/);
     } finally {
       await command("deploy", "destroy", "dev", "--local", "--yes");
     }

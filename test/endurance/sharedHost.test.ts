@@ -293,7 +293,7 @@ describe("clients outside fail over by name", function () {
     });
     gateways.main.process.kill("SIGSTOP");
     const text = await follow("Failover after a loss");
-    const from = (/missing from offsets (.*) on/.exec(text)?.[1] ?? "").split(", ").map(Number);
+    const from = (/first missing offset of each partition: (.*)/.exec(text)?.[1] ?? "").split(", ").map(Number);
     const named = (await recordsAt("main")).filter(({ partition, offset }) => offset >= (from[partition] ?? Infinity));
     const lost = await lostAt("standby", IN_FLIGHT + REPEATED);
     assert.deepEqual(

@@ -117,7 +117,7 @@ export async function reportDataLoss(
     ...computeTopicDataLoss(row.topic, row.partitions, copied, snapshot),
   }));
   for (const { topic, newest, copied: from } of losses)
-    out.line(`  ${topic}  copied up to ${newest}; missing from offsets ${from.join(", ")} on`);
+    out.line(`  ${topic}  copied up to ${newest}; first missing offset of each partition: ${from.join(", ")}`);
   const missing = losses.filter((loss) => loss.missing > 0);
   const sum = missing.reduce((total, loss) => total + loss.missing, 0);
   const snapshotNote =

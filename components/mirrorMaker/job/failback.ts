@@ -230,7 +230,7 @@ function printFailbackPlan(
 ): void {
   const fresh = forks.reduce((sum, fork) => sum + fork.fresh, 0);
   out.line(
-    `plan: failback from ${flow.to} to ${flow.from}, with ${pluralize(fresh, "offset")} that it lacks: ${topics.join(", ") || "no topic"}`,
+    `plan: failback from ${flow.to} to ${flow.from}, with ${pluralize(fresh, "offset")} to copy back: ${topics.join(", ") || "no topic"}`,
   );
   for (const { topic, index, alone } of forks) {
     const [first, next] = alone;

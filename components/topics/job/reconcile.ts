@@ -181,7 +181,7 @@ export async function reconcileCluster(
     findClusterMismatch(cluster, { clusterId, voters: [] }),
   );
   if (mismatch !== undefined) {
-    const line = `refused: ${mismatch}. Nothing in Kafka was changed. Afterwards, run \`${commandLine("up <stack> --refresh")}\` for the other stack`;
+    const line = `refused: ${mismatch}. Nothing in Kafka was changed. When you have corrected this, run \`${commandLine("up <stack> --refresh")}\` for the stack that owns the running cluster`;
     return finish("refused", EMPTY_PLAN, line);
   }
   for (let round = 0; ; round += 1) {

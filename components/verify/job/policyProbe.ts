@@ -22,7 +22,7 @@ export async function probeNetworkPolicies(target: PolicyProbeTarget, pauseMs = 
     if (obstacle !== undefined) return `network policies: this pod did not reach ${address}, as intended (${obstacle})`;
   }
   return (
-    `${UNENFORCED_POLICIES_PREFIX}the verification reached ${address}, which the policies close to it. Any pod may then ` +
+    `${UNENFORCED_POLICIES_PREFIX}the verification reached ${address}, although the policies should block it. Any pod may therefore ` +
     "reach ports without authentication, such as the REST API of Kafka Connect. Enable enforcement in the cluster's " +
     "network plugin, or remove any other policy that opens this port (docs/security/network-policies.md#enforcement)."
   );

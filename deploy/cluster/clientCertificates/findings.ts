@@ -42,14 +42,14 @@ export function describeCertificateCopies(
       ...finding(
         "missing",
         (secrets) =>
-          `Found no ${secrets} for a client certificate. After this command, the next hourly delivery fills it.`,
+          `Found no ${secrets} for a client certificate. Run the following command, and the next hourly delivery adds the certificate.`,
         command("up", "--refresh"),
       ),
       ...finding("empty", (secrets) => `No client certificate has been delivered to ${secrets}.`, deliver),
       ...finding("expired", (secrets) => `The client certificate in ${secrets} has expired.`, deliver),
       ...finding(
         "superseded",
-        (secrets) => `The client certificate in ${secrets} is not of the user's current generation.`,
+        (secrets) => `The client certificate in ${secrets} does not match the user's current credential.generation.`,
         deliver,
       ),
     ],

@@ -28,7 +28,7 @@ export interface JobResultShape {
 
 export const AGENT_JSON_FLAG = "--json";
 const MISSING_REPORT =
-  "The Job's log lacks its report. If the log is too long for Kubernetes to keep, select less with --only.";
+  "The Job's log contains no report. Kubernetes keeps only the end of a long log, so try a smaller selection with --only.";
 
 /** The agent writes this document for any error that a command throws. */
 const isErrorDocument = (document: unknown): document is { readonly message: string } =>

@@ -61,7 +61,7 @@ function findProblem(served: ServedCertificate, { hostsOf, secret }: TlsListener
   const remedy =
     secret === undefined
       ? "Run `up` if the stack file has changed, and check that `kubectl get certificates` shows each as ready"
-      : `Put a valid certificate in Secret ${secret}. If it has one, the log of the container sidecar shows why it is not used`;
+      : `Put a valid certificate in Secret ${secret}. If the Secret already has one, the log of the broker's sidecar container shows why it is not used`;
   const expiry = new Date(certificate.validTo);
   if (expiry.getTime() <= Date.now()) return `the certificate expired at ${expiry.toISOString()}. ${remedy}`;
   const covers = (host: string) => (isIP(host) === 0 ? certificate.checkHost(host) : certificate.checkIP(host));

@@ -105,10 +105,10 @@ function checkQuorum({ section, pods }: PlacedNodeSet): UntimedCheckResult[] {
   }
   const remedy =
     pods.length < 3
-      ? `That takes at least three voters (${section}.replicas)`
+      ? `To survive that, you need at least three voters (${section}.replicas)`
       : seeSection("Move a pod to another zone");
   const found = `the loss of ${fullest.zone} (${formatNames(fullest.voters)}) would leave ${remaining} of ${pluralize(pods.length, "voter")}`;
-  return [result(id, title, "warn", `${found}, which is no majority. ${remedy}`)];
+  return [result(id, title, "warn", `${found}, which is not a majority. ${remedy}`)];
 }
 
 function warnOfSingleBrokerZone(): UntimedCheckResult {

@@ -41,7 +41,7 @@ async function replaceVolumes(input: StepInput): Promise<void> {
   const { stack } = input;
   if (input.back)
     throw new Error(
-      "A volume migration has no step back. Write the former volumes into the stack file, and migrate to them.",
+      "A volume migration has no step back. To return, restore the previous kafka.storage in the stack file, and migrate again.",
     );
   const { engine, context } = await resolveEngineTarget(stack, input);
   // Only the engine is stopped gracefully. Before and after it runs, a signal exits this process and any Job keeps

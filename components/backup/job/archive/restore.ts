@@ -58,7 +58,7 @@ export interface RestoreRecordsReport {
 }
 
 const REPLACED_TOPIC_HINT =
-  "those records are newer, but no backup lists their topic. If the topic was recreated before the cluster was lost, restore that id instead";
+  "That topic is newer, but no backup lists it. If the topic was recreated before the cluster was lost, restore the newer topic instead";
 
 /** How many objects are counted at once. */
 const COUNT_CONCURRENCY = 2;
@@ -98,8 +98,8 @@ export async function restoreRecords(
   );
   const unknown = backup && generation ? await topicIncarnationsAfterBackup(store, generation, earlier) : [];
   for (const other of found.filter((candidate) => candidate !== generation)) {
-    const line = `without ${pluralize(other.records, "record")} of another topic with the same name, which --id ${other.topicId} restores`;
-    out.line(unknown.includes(other) ? `! ${line}; ${REPLACED_TOPIC_HINT}` : `  ${line}`);
+    const line = `not included: ${pluralize(other.records, "record")} of another topic with the same name. To restore that topic, use --id ${other.topicId}`;
+    out.line(unknown.includes(other) ? `! ${line}. ${REPLACED_TOPIC_HINT}` : `  ${line}`);
   }
   if (!generation || records === 0)
     return finish(

@@ -24,7 +24,7 @@ describe("the archive of records", () => {
     );
     const { lines } = await archive.restore("copy");
     assert.deepEqual(archive.valuesIn("copy"), [[], ["d"]]);
-    assert.match(lines.join("\n"), /without 3 records of another topic with the same name, which --id first restores/);
+    assert.match(lines.join("\n"), /not included: 3 records of another topic with the same name\. .* use --id first/);
     await archive.restore("older", { id: "first" });
     assert.deepEqual(archive.valuesIn("older"), [["a", "b", "c"], []]);
   });
@@ -37,7 +37,7 @@ describe("the archive of records", () => {
       await archive.backUp(`2027-01-0${index + 1}T00-00-00Z-0001`, topicId);
     }
     const { lines } = await archive.restore("copy");
-    assert.match(lines.join("\n"), /without 2 records of another topic with the same name, which --id first restores/);
+    assert.match(lines.join("\n"), /not included: 2 records of another topic with the same name\. .* use --id first/);
   });
 
   it("takes the last topic that a backup or an older one knows, whatever a cluster made after it has written", async () => {
@@ -76,12 +76,9 @@ describe("the archive of records", () => {
     }
     const { lines } = await archive.restore("copy", { backup: before });
     assert.deepEqual(archive.valuesIn("copy"), [["backed up"]]);
-    assert.match(
-      lines.join("\n"),
-      /^! without 1 record of .* --id made anew restores; .* no backup lists their topic/m,
-    );
+    assert.match(lines.join("\n"), /^! not included: 1 record of .* --id made anew\. .* no backup lists it/m);
     await archive.backUp(after ?? "", "made anew");
     const { lines: known } = await archive.restore("copy of known", { backup: before });
-    assert.match(known.join("\n"), /^ {2}without 1 record of .* --id made anew restores$/m);
+    assert.match(known.join("\n"), /^ {2}not included: 1 record of .* --id made anew$/m);
   });
 });

@@ -275,6 +275,6 @@ describe("the report of a Job", () => {
     assert.deepEqual(ended('waiting\n{\n  "outcome": "reset"\n}'), { outcome: "reset" });
     assert.throws(() => ended('{\n  "outcome": "failed",\n  "message": "no broker"\n}', 1), /failed: no broker/);
     assert.throws(() => ended("ImagePullBackOff", 1), /ImagePullBackOff/);
-    assert.throws(() => ended("error: unknown command 'groups'", 64), /run `up` first/);
+    assert.throws(() => ended("error: unknown command 'groups'", 64), /Run `up` first/);
   });
 });

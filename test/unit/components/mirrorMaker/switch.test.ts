@@ -200,7 +200,7 @@ describe("clients that change over to the stack", () => {
       AGENT_EXIT_CODES.ok,
       said.join("\n"),
     );
-    assert.match(said.join("\n"), /with 40 offsets that it lacks/);
+    assert.match(said.join("\n"), /with 40 offsets to copy back/);
     assert.match(said.join("\n"), /settings\/0: old has offsets 90 to 99/);
   });
 
@@ -239,14 +239,14 @@ describe("clients that change over to the stack", () => {
     here.write("native", "n");
     said.length = 0;
     assert.equal(await runFailback(scene, { ...ALL, yes: false, connector: BACK }), AGENT_EXIT_CODES.ok);
-    assert.match(said.join("\n"), /^plan: failback from eu to old, with 1 offset that it lacks: orders$/m);
+    assert.match(said.join("\n"), /^plan: failback from eu to old, with 1 offset to copy back: orders$/m);
     assert.match(
       said.join("\n"),
       /^ {2}native {2}stays at eu, because old never had it\. To include it, add it to --topics$/m,
     );
     const all = { ...ALL, yes: false, connector: BACK, topics: "native" };
     assert.equal(await runFailback(scene, all), AGENT_EXIT_CODES.ok);
-    assert.match(said.join("\n"), /with 2 offsets that it lacks: native, orders$/m);
+    assert.match(said.join("\n"), /with 2 offsets to copy back: native, orders$/m);
     old.before = () => {
       workers.copy();
     };
@@ -312,7 +312,7 @@ describe("clients that change over to the stack", () => {
       workers.copy();
     };
     assert.equal(await runFailback(scene, { ...ALL, connector: BACK }), AGENT_EXIT_CODES.ok, said.join("\n"));
-    assert.match(said.join("\n"), /^plan: .*, with 2 offsets that it lacks: orders$/m);
+    assert.match(said.join("\n"), /^plan: .*, with 2 offsets to copy back: orders$/m);
     assert.equal(old.groups.get("shop")?.get("orders"), 2);
     const found = workers.found.get("old-to-eu.Checkpoint");
     assert.deepEqual([found?.config["groups.exclude"], found?.state], [declared, "RUNNING"]);

@@ -259,12 +259,12 @@ describe("`next volumes`", () => {
     pending.state.otherChanges = ['controllers.storage.data: "10Gi" → "5Gi"'];
     change(behind.brokers, 0, { lags: true });
     const cases = [
-      [stack(combined(1, "dynamic")), /single broker/],
+      [stack(combined(1, "dynamic")), /only one broker/],
       [stack(combined(3, "static")), /static quorum/],
       [stack({ coordination: { mode: "zookeeper" } }), /ZooKeeper/],
-      [recovered, /coordination\.emptyVoters names kafka-0, kafka-1, kafka-2/],
-      [stack({}, storage({ data: "30Gi" })), /larger size/],
-      [stack({}, storage({ class: null })), /name the default class/],
+      [recovered, /coordination\.emptyVoters lists kafka-0, kafka-1, kafka-2/],
+      [stack({}, storage({ data: "30Gi" })), /larger than the deployed size/],
+      [stack({}, storage({ class: null })), /the name of the default StorageClass/],
       [stack({}, storage({ class: "gp4" })), /"gp4", expected a StorageClass/],
       [pending, /also changes controllers\.storage\.data/],
       [behind, /under-replicated/],

@@ -118,7 +118,10 @@ describe("request check", () => {
     appendFileSync(join(dir, "teams", "billing.yaml"), "\nusers: { app: { reads: 7 } }");
     const beside = await run("shop");
     assert.deepEqual([beside.status, beside.stdout], [0, whole], "another team's file is wrong");
-    assert.match(beside.stderr, /^warning {2}the rules may lack this: .*teams\/billing\.yaml:2 users\.app\.reads/);
+    assert.match(
+      beside.stderr,
+      /^warning {2}the rules may be incomplete, because a team's file has an error: .*teams\/billing\.yaml:2 users\.app\.reads/,
+    );
     appendFileSync(join(dir, "Pulumi.prod.yaml"), "  kafka-platform:kafka: { replicationFactor: 9 }\n");
     assert.equal((await run("shop")).status, 1, "the stack file is wrong");
   });

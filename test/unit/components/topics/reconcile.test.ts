@@ -124,7 +124,7 @@ describe("reconcile", () => {
     assert.equal(code, 3);
     assert.match(
       lines.at(-1) ?? "",
-      /^refused: Kafka cluster MkU3OEVBNTcwNTJENDM2Qg is running here.*for the other stack/,
+      /^refused: Kafka cluster MkU3OEVBNTcwNTJENDM2Qg is running here.*for the stack that owns the running cluster/,
     );
   });
 

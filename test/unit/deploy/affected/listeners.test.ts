@@ -98,7 +98,7 @@ describe("the clients of a listener that closes", function () {
       ["billing/api-0", "2 open connections", "#billing"],
     ]);
     assert.equal(isComplete, true);
-    assert.match(notes.join(), /An address is an external client/);
+    assert.match(notes.join(), /An IP address in this list belongs to an external client/);
   });
 
   it("leave out the namespaces that the listener still admits", async () => {

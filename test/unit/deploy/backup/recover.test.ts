@@ -91,7 +91,7 @@ describe("R-BKP-05 backup -- recover", () => {
     await assert.rejects(attempt(), /already has brokers\. .* npx kafka-platform backup restore \S+$/);
     api.objects.clear();
     api.objects.set("persistentvolumeclaims", [{ metadata: { name: "data-kafka-0" } }]);
-    await assert.rejects(attempt(), /has volumes of brokers/);
+    await assert.rejects(attempt(), /still has the brokers' volumes/);
     assert.deepEqual(ups, []);
   });
 
@@ -110,7 +110,10 @@ describe("R-BKP-05 backup -- recover", () => {
       `${empty}  by schedule: 2 topics${PREVIOUS_CLUSTER_SUFFIX}`,
       `${OF_BEFORE}  by schedule: 2 topics${PREVIOUS_CLUSTER_SUFFIX}`,
     ].join("\n");
-    await assert.rejects(attempt(), new RegExp(`--backup ${OF_BEFORE} if an .up. .* else with --backup ${empty}`));
+    await assert.rejects(
+      attempt(),
+      new RegExp(`an empty cluster .* --backup ${OF_BEFORE}\\. Otherwise add --backup ${empty}`),
+    );
     assert.deepEqual(roles(), []);
     await attempt({ backup: OF_BEFORE });
     assert.equal(roles()[0], `restore ${OF_BEFORE} --yes`);
@@ -119,8 +122,11 @@ describe("R-BKP-05 backup -- recover", () => {
 
   it("restores the records of that backup's topics, also after it was cut off between the two", async () => {
     api.pod = () => ({ phase: api.jobs.length > 1 ? "Failed" : "Succeeded" });
-    await assert.rejects(attempt({ backup: OF_BEFORE }), /continues here/);
-    await assert.rejects(attempt({ backup: NEWER }), new RegExp(`expected ${OF_BEFORE}, whose topics`));
+    await assert.rejects(attempt({ backup: OF_BEFORE }), /continues from this step/);
+    await assert.rejects(
+      attempt({ backup: NEWER }),
+      new RegExp(`already restored the topics and offsets of backup ${OF_BEFORE}`),
+    );
     api.pod = () => ({ phase: "Succeeded" });
     api.log = "";
     await attempt();

@@ -32,7 +32,7 @@ describe("connections to brokers", () => {
       formatClientTcpConnections([of(9092, true), of(9192, false)]),
       "9092  shop/orders-0  2  closes\n9192  shop/orders-0  2",
     );
-    assert.match(formatClientTcpConnections([]), /^Nobody/);
+    assert.match(formatClientTcpConnections([]), /^No clients are connected/);
   });
 
   it("have their team and contact in the table", () => {

@@ -28,7 +28,7 @@ describe("why a route is refused", () => {
     assert.deepEqual(
       describeRouteRejection(route({ ResolvedRefs: "BackendNotFound", Accepted: "NotAllowedByListeners" })),
       [
-        "Gateway gateways/edge refuses TLSRoute kafka/kafka-0-external: NotAllowedByListeners. The allowedRoutes of its listener have to admit TLSRoutes of this namespace.",
+        "Gateway gateways/edge refuses TLSRoute kafka/kafka-0-external: NotAllowedByListeners. The allowedRoutes of the Gateway's listener must admit TLSRoutes from this namespace.",
       ],
     );
     assert.match(

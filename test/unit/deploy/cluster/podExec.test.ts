@@ -51,7 +51,7 @@ describe("a pod that a command runs", () => {
     api.disturb = (call) => (call.endsWith("/pods") ? 403 : undefined);
     await assert.rejects(
       run(),
-      /the API server answers 403 not for "you"\. Job kafka-restore-\w+ in namespace kafka may go on/,
+      /the API server answers 403 not for "you"\. Job kafka-restore-\w+ in namespace kafka may still be running/,
     );
   });
 
@@ -59,7 +59,7 @@ describe("a pod that a command runs", () => {
     api.pod = () => ({ phase: "Failed", reason: "DeadlineExceeded" });
     const { succeeded, log, tooLong } = await run();
     assert.deepEqual([succeeded, tooLong], [false, true]);
-    assert.equal(log, "done\nstopped after 1m, the longest that it may take");
+    assert.equal(log, "done\nstopped after 1m, which is the Job's time limit");
   });
 
   it("reports the scheduler's reason if it found no node, although Kubernetes has deleted it", async () => {
@@ -116,7 +116,10 @@ describe("a pod that a command runs", () => {
       const job = api.jobs[0]?.metadata.name ?? "";
       const other = await restore("payments");
       assert.equal(other.code, 1);
-      assert.match(other.stderr, new RegExp(`Job ${job} restores other records into copy.*kubectl delete job ${job}`));
+      assert.match(
+        other.stderr,
+        new RegExp(`Job ${job} is restoring other records into copy.*kubectl delete job ${job}`),
+      );
       const second = restore("orders");
       setTimeout(() => {
         api.pod = () => ({ phase: "Succeeded" });

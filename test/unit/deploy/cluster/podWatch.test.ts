@@ -122,7 +122,7 @@ describe("deploy: pods that are waited for", () => {
     assert.equal(lines.length, 1);
     assert.match(
       lines[0] ?? "",
-      /^Node b is not Ready since 2026-12-22T08:12:30Z, and with it kafka\/kafka-0: Kubelet stopped posting node status\. .*kubectl taint nodes b node\.kubernetes\.io\/out-of-service=nodeshutdown:NoExecute/,
+      /^Kubernetes node b has not been Ready since 2026-12-22T08:12:30Z: Kubelet stopped posting node status\. This affects kafka\/kafka-0\. .*kubectl taint nodes b node\.kubernetes\.io\/out-of-service=nodeshutdown:NoExecute/,
     );
   });
 });

@@ -121,7 +121,10 @@ describe("deploy: verify", () => {
 
   it("warns if it could not look for pods that cannot start", async () => {
     api.disturb = (call) => (call.endsWith("/pods") && api.jobs.length === 1 ? 400 : undefined);
-    assert.match((await run()).warnings.join(), /were not looked for: the API server answers 400/);
+    assert.match(
+      (await run()).warnings.join(),
+      /Could not check for pods that cannot start: the API server answers 400/,
+    );
   });
 
   it("recognizes a dead node by its pods if the account may not read nodes", async () => {
@@ -138,7 +141,7 @@ describe("deploy: verify", () => {
     api.others.push(unreadyPod("kafka-0", "b", "True"), unreadyPod("kafka-1", "c", "False"));
     api.disturb = (call) => (call.includes("/nodes/") ? 403 : undefined);
     const { warnings } = await run();
-    assert.match(warnings.join("\n"), /^Node b is not Ready .* kafka\/kafka-0: .* taint nodes b [^\n]+$/);
+    assert.match(warnings.join("\n"), /^Kubernetes node b has not been Ready .* kafka\/kafka-0\. .* taint nodes b [^\n]+$/);
   });
 
   it("names a dead node with its pods, and does not wait long for what was there", async () => {
@@ -152,7 +155,7 @@ describe("deploy: verify", () => {
     const { warnings, command } = await run();
     assert.match(
       warnings.join("\n"),
-      /^Node b is not Ready since its start, and with it kafka\/kafka-0: it is silent\. /,
+      /^Kubernetes node b has not been Ready since its start: it is silent\. This affects kafka\/kafka-0\. /,
     );
     assert.deepEqual(command?.slice(-2), ["--timeout", "10s"]);
   });

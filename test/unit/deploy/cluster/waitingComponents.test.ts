@@ -48,7 +48,7 @@ describe("deploy: parts that cannot do their work", () => {
   it("are tried by their own pods, which change nothing", async () => {
     const reason = "the Secret of backup.secret has no AWS_ACCESS_KEY_ID; expected a key of that name";
     assert.deepEqual(await found(BACKUP, cluster(false, `waiting\nfailed: ${reason}\n`)), [
-      `Backups cannot be made: ${reason}. Where records of a lost cluster are to come back, their schemas come first: see docs/backup.md before applications write`,
+      `Backups cannot be made: ${reason}. If you plan to restore the records of a lost cluster, restore their schemas before any application writes (docs/backup-recovery.md)`,
     ]);
     assert.deepEqual(asked, [["node", "agent.js", "backup-list", "--timeout", "30s"]]);
     assert.deepEqual(await found(BACKUP, cluster(true, "no backup in kafka-backups/dev/")), []);
@@ -69,7 +69,7 @@ describe("deploy: parts that cannot do their work", () => {
       },
     };
     assert.deepEqual(await found({ enabled: false }, of, { enabled: true, operator: true, notify }), [
-      "Nobody hears of alerts: namespace kafka has no Secret on-call with the key key, so Prometheus Operator leaves out all of monitoring.notify",
+      "Alerts are not delivered: namespace kafka has no Secret on-call with the key key, so Prometheus Operator ignores all receivers in monitoring.notify",
     ]);
     assert.deepEqual(looked, ["kafka/slack-hook:url", "kafka/on-call:key", "kafka/mailbox:password"]);
     looked.length = 0;
@@ -117,7 +117,7 @@ describe("deploy: parts that cannot do their work", () => {
     const problems = await found(BACKUP, silent);
     assert.match(
       formatComponentProblems(problems),
-      /^\nDoes not work yet:\n {2}! Backups cannot be made.*ECONNREFUSED$/,
+      /^\nDoes not work yet:\n {2}! Could not check whether backups work.*ECONNREFUSED$/,
     );
     assert.equal(formatComponentProblems([]), "");
   });

@@ -23,7 +23,7 @@ describe("commands in a stack with pools", () => {
   it("limit a benchmark to a tenth of the smallest volume that a broker has", () => {
     assert.throws(
       () => planBenchmarkJob(WITH_POOLS, { like: "orders", size: 1024, records: 10 ** 9 }),
-      /at most 2097152, which take a tenth of the smallest broker's 20Gi \(2 GiB\)/,
+      /at most 2097152, because that many records fill a tenth of the smallest broker's 20Gi \(2 GiB\)/,
     );
   });
 

@@ -192,7 +192,7 @@ describe("releases", function () {
         releasePreviewToJson("prod", await preview(folder, await own("branch", "--show-current"))),
         expected,
       );
-      await assert.rejects(preview(folder, "v0.9.0"), /this checkout has v0\.9\.0 already/);
+      await assert.rejects(preview(folder, "v0.9.0"), /this checkout already contains v0\.9\.0/);
     });
 
     it("leaves no copy behind where the process exits in the middle, as after a second Ctrl-C", async () => {

@@ -113,7 +113,10 @@ describe("the copies of users' certificates", function () {
     missing: [[], /Found no Secret web\/kafka-client-orders-tls .* up shop --refresh$/],
     empty: [[{ metadata: { name: SECRET } }], /has been delivered to Secret web\/.* create job --from=cronjob\//],
     expired: [[copy(fromNow(-HOUR_MS))], /in Secret web\/\S+ has expired/],
-    superseded: [[copy(EXPIRY, "kafka-user-orders-1")], /in Secret web\/\S+ is not of the user's current generation/],
+    superseded: [
+      [copy(EXPIRY, "kafka-user-orders-1")],
+      /in Secret web\/\S+ does not match the user's current credential\.generation/,
+    ],
   };
   for (const [state, [secrets, says]] of Object.entries(faults)) {
     it(`fail if one is ${state}`, async () => {
