@@ -12,6 +12,7 @@ import { requestValueProblems } from "../../components/teams/request/valueRules.
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { readStackFileSettings } from "../../stacks/settings/files/stackFile.ts";
 import { readTextFile, type TextFile } from "../../stacks/settings/files/textFile.ts";
+import { withParseSummary } from "../../stacks/settings/rules/index.ts";
 import { createTeamFileReader } from "../../stacks/settings/teams/files.ts";
 import { buildTeamRules, resolveIgnoringTeamErrors } from "../../stacks/settings/teams/rules.ts";
 import type { CommandInput } from "../cli/definition.ts";
@@ -79,7 +80,7 @@ function checkRequestText(
 function toFileProblem(file: string, problem: RequestProblem, line: number): SettingsProblem {
   const { at, rule, severity, found, expected, remedy } = problem;
   const path = `${file}:${line}${at.length === 0 ? "" : ` ${formatSettingPath(at)}`}`;
-  return { rule, severity, path, found, expected, remedy };
+  return withParseSummary({ rule, severity, path, found, expected, remedy });
 }
 
 /** Reads and decodes a team's file in the same way as a preview. */

@@ -64,7 +64,9 @@ export function topicAccessProblem(
   const owner = context.elsewhere && createTeamOwnerLookup(context.teams)(topic);
   // The owner is a self-service team, so the request server decides, because only it knows that team's topics.
   if (owner && owner.name !== team.name && context.elsewhere.has(owner.name)) return undefined;
-  const [guess] = suggestSimilarWords(topic, [...Object.keys(teamTopics), ...context.topics.keys()]);
+  // The context may still list topics that this team has just removed from its request.
+  const otherTopics = [...context.topics].filter(([, other]) => other.team !== team.name).map(([name]) => name);
+  const [guess] = suggestSimilarWords(topic, [...Object.keys(teamTopics), ...otherTopics]);
   return requestProblem(UNKNOWN_TOPIC_RULE_ID, at, {
     found: JSON.stringify(topic),
     expected: "a topic that its owner declares",

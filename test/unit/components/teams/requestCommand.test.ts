@@ -96,6 +96,21 @@ describe("request check", () => {
     assert.deepEqual(rulesIn(lines), ["team-name-outside", "team-over-limit"]);
   });
 
+  it("does not suggest a topic that the file has stopped declaring, and states the rule of each problem", async () => {
+    const shop = request("topics: { shop.orders: { purpose: O } }");
+    const defaults = { partitions: 3, retention: 1000, retentionBytes: "unlimited", contact: "#kafka" };
+    const rules = buildTeamRulesFile("shop", around([team("shop")], { shop }), defaults, []);
+    writeFileSync(join(dir, "rules.yaml"), JSON.stringify(rules));
+    const { lines } = await check("users: { app: { writes: [shop.orders] } }\n", "--rules", "rules.yaml");
+    assert.deepEqual(
+      [lines[0], lines.at(-1)],
+      [
+        "error: A role must only refer to topics that are declared and not absent.",
+        "  Fix:      declare it, or correct the name",
+      ],
+    );
+  });
+
   it("has its rules from the stack", async () => {
     writeFileSync(join(dir, "Pulumi.yaml"), "name: kafka-platform\nruntime: nodejs\n");
     const teams = "{ defaults: { limits: { partitions: 4 } }, items: { shop: {}, billing: {} } }";

@@ -141,7 +141,10 @@ describe("deploy: verify", () => {
     api.others.push(unreadyPod("kafka-0", "b", "True"), unreadyPod("kafka-1", "c", "False"));
     api.disturb = (call) => (call.includes("/nodes/") ? 403 : undefined);
     const { warnings } = await run();
-    assert.match(warnings.join("\n"), /^Kubernetes node b has not been Ready .* kafka\/kafka-0\. .* taint nodes b [^\n]+$/);
+    assert.match(
+      warnings.join("\n"),
+      /^Kubernetes node b has not been Ready .* kafka\/kafka-0\. .* taint nodes b [^\n]+$/,
+    );
   });
 
   it("names a dead node with its pods, and does not wait long for what was there", async () => {
