@@ -43,7 +43,10 @@ describe("commands in the documentation", () => {
   });
 
   it("use the current forms", () => {
-    const outdated = commands.filter(({ node, where }) => !isVisible(node) && !where.startsWith("docs/commands.md"));
+    // The list of aliases shows the released forms on purpose, and so does the command for users of an earlier release.
+    const isIntended = (where: string) =>
+      where.startsWith("docs/commands.md") || /^docs\/upgrading\.md: .* deploy preview \w+ --release$/.test(where);
+    const outdated = commands.filter(({ node, where }) => !isVisible(node) && !isIntended(where));
     assert.deepEqual(
       outdated.map(({ where }) => where),
       // The reader runs this command with release 0.4.0, which has no other name for it.
