@@ -1,17 +1,9 @@
 /** Alerts that fire when backups are not being made or cannot be restored. */
 
-import { longestScheduleGapMs } from "../../kafka/values/schedule.ts";
 import { parseDurationMs } from "../../kafka/values/units.ts";
-import { type AlertDefinition, hoursSinceCronJobSuccessQuery } from "../shared/alert.ts";
+import { type AlertDefinition, hoursSinceCronJobSuccessQuery, maxHoursBetweenRuns } from "../shared/alert.ts";
 import { archivedTopics, backupObjectNames } from "./location.ts";
 import type { BackupSettingsView } from "./settings.ts";
-
-/**
- * Returns the schedule's longest gap plus two hours, to allow for a run that waits for a Kubernetes node and for a
- * night that a clock change makes longer.
- */
-export const maxHoursBetweenRuns = (schedule: string): number =>
-  Math.ceil(longestScheduleGapMs(schedule) / 3_600_000) + 2;
 
 const hasArchivedTopics = (stack: BackupSettingsView): boolean =>
   stack.backup.enabled && archivedTopics(stack).length > 0;

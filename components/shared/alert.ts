@@ -3,6 +3,8 @@
  * `monitoring.alerts`.
  */
 
+import { longestScheduleGapMs } from "../../kafka/values/schedule.ts";
+
 export const ALERT_SEVERITIES = ["critical", "warning", "info"] as const;
 export type AlertSeverity = (typeof ALERT_SEVERITIES)[number];
 
@@ -50,6 +52,13 @@ export interface AlertDefinition<View> {
  */
 export const runningPodsQuery = ({ of }: AlertQueryContext, app: string): string =>
   `(count(${of("up", `job="${app}"`)} == 1) or vector(0))`;
+
+/**
+ * Returns the schedule's longest gap plus two hours, to allow for a run that waits for a Kubernetes node and for a
+ * night that a clock change makes longer.
+ */
+export const maxHoursBetweenRuns = (schedule: string): number =>
+  Math.ceil(longestScheduleGapMs(schedule) / 3_600_000) + 2;
 
 /** Returns the PromQL for the hours since a CronJob last succeeded, or since it was created if it never has. */
 export const hoursSinceCronJobSuccessQuery = ({ of }: AlertQueryContext, name: string): string => {

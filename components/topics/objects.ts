@@ -23,6 +23,7 @@ import { shardConfigMapFiles } from "../shared/shards.ts";
 import type { UserVolumeSources } from "../users/objects.ts";
 import { BROKER_CONFIG_FILE, renderBrokerConfigFile } from "./brokerConfigFile.ts";
 import { type ReconcileInput, reconcileCommand } from "./job/index.ts";
+import { driftCronJobName } from "./names.ts";
 
 export interface KafkaTopicsArgs {
   readonly namespace: pulumi.Input<string>;
@@ -175,7 +176,7 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
           {
             kind: "CronJob" as const,
             id: "drift" as const,
-            name: `${name}-drift`,
+            name: driftCronJobName(name),
             labels,
             body: { spec: cronJobSpec(drift.schedule, reconcileJobSpec(scheduled)) },
             after: ["reconcile"],

@@ -1,7 +1,7 @@
 /** Reads the platform's Kubernetes objects, and derives the components, certificates, backups and running changes. */
 import type { V1CronJob, V1Deployment, V1Job, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
-import { maxHoursBetweenRuns } from "../../components/backup/alerts.ts";
 import { backupObjectNames } from "../../components/backup/location.ts";
+import { maxHoursBetweenRuns } from "../../components/shared/alert.ts";
 import { IMAGE_CHECK_APP } from "../../components/shared/labels.ts";
 import { hasZooKeeperCertificate } from "../../components/zookeeper/ensembleTls.ts";
 import { usesTls } from "../../kafka/security/modes.ts";

@@ -88,8 +88,11 @@ const CONDITIONS: Readonly<Record<AlertName, Condition>> = {
     `No delivery of client certificates has succeeded for more than ${hours} hours.`,
 
   KafkaExporterDown: "The exporter is not running, or Prometheus cannot scrape it.",
+  KafkaExporterCannotReachBrokers: "The exporter is running, but its polls of the brokers fail.",
   KafkaMetricsMissing:
     "Prometheus cannot scrape a Kafka node, a ZooKeeper server, or a worker of Kafka Connect or MirrorMaker 2.",
+
+  KafkaDriftCheckFailed: "No drift check has succeeded for the longest gap in `topics.drift.schedule` plus two hours.",
 };
 
 function describeCondition(name: AlertName): string {

@@ -16,6 +16,7 @@ import { isMirrorMakerEnabled } from "../../mirrorMaker/flows.ts";
 import type { AlertDefinition } from "../../shared/alert.ts";
 import { TIERED_STORAGE_ALERTS, type TieredAlertSettingsView } from "../../tieredStorage/alerts.ts";
 import { hasTieredStore } from "../../tieredStorage/settings.ts";
+import { DRIFT_ALERTS, hasDriftCheck } from "../../topics/alerts.ts";
 import type { AlertSettingsView, MonitoringAlert } from "./alert.ts";
 import { CLUSTER_HEALTH_ALERTS } from "./cluster.ts";
 import { INFRASTRUCTURE_ALERTS } from "./infrastructure.ts";
@@ -55,6 +56,7 @@ const ALERTS = {
     (stack: CertificateUsersView) => listCertificateDeliveries(stack).length > 0,
     CLIENT_CERTIFICATE_ALERTS,
   ),
+  ...whileEnabled("topics", hasDriftCheck, DRIFT_ALERTS),
 };
 
 export type AlertName = keyof typeof ALERTS;

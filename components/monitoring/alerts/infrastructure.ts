@@ -221,6 +221,18 @@ export const INFRASTRUCTURE_ALERTS = {
     severity: "warning",
     expr: (query, threshold) => `${runningPodsQuery(query, "kafka-exporter")} < ${threshold}`,
   },
+  KafkaExporterCannotReachBrokers: {
+    summary: "The exporter cannot reach the brokers or log in to them, so consumer lag is not monitored",
+    runbook: "alerts.md#the-exporter-cannot-reach-the-brokers",
+    threshold: 1,
+    unit: "successful polls",
+    below: true,
+    for: "5m",
+    severity: "warning",
+    // Such an exporter still answers scrapes, so KafkaExporterDown does not fire. While its pod is being replaced, one
+    // working pod is enough.
+    expr: ({ of }, threshold) => `max(${of("kafka_exporter_up")}) < ${threshold}`,
+  },
   KafkaMetricsMissing: {
     summary: "Prometheus cannot scrape the metrics of {{ $labels.pod }}",
     runbook: "alerts.md#metrics-that-are-missing",

@@ -6246,12 +6246,34 @@ resources:
                   environment: dev
                   severity: warning
                   system: kafka
+              - alert: KafkaExporterCannotReachBrokers
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#the-exporter-cannot-reach-the-brokers
+                  summary: The exporter cannot reach the brokers or log in to them, so consumer lag is not monitored
+                expr: max(kafka_exporter_up{namespace="kafka"}) < 1
+                for: 5m
+                labels:
+                  namespace: kafka
+                  environment: dev
+                  severity: warning
+                  system: kafka
               - alert: KafkaMetricsMissing
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#metrics-that-are-missing
                   summary: Prometheus cannot scrape the metrics of {{ $labels.pod }}
                 expr: min by (pod) (up{namespace="kafka",job=~"kafka|kafka-controller|zookeeper|kafka-connect|kafka-mirror-maker"}) < 1
                 for: 15m
+                labels:
+                  namespace: kafka
+                  environment: dev
+                  severity: warning
+                  system: kafka
+              - alert: KafkaDriftCheckFailed
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#the-drift-check-fails
+                  summary: The drift check of topics, users and broker configs has not succeeded for {{ $value | humanize }} hours
+                expr: (time() - (max(kube_cronjob_status_last_successful_time{namespace="kafka",cronjob="kafka-topics-init-drift"}) or max(kube_cronjob_created{namespace="kafka",cronjob="kafka-topics-init-drift"}))) / 3600 > 3
+                for: 0s
                 labels:
                   namespace: kafka
                   environment: dev

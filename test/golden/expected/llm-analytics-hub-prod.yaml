@@ -2600,12 +2600,34 @@ resources:
                   environment: prod
                   severity: warning
                   system: llm-analytics-hub
+              - alert: KafkaExporterCannotReachBrokers
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#the-exporter-cannot-reach-the-brokers
+                  summary: The exporter cannot reach the brokers or log in to them, so consumer lag is not monitored
+                expr: max(kafka_exporter_up{namespace="llm-analytics-hub"}) < 1
+                for: 5m
+                labels:
+                  namespace: llm-analytics-hub
+                  environment: prod
+                  severity: warning
+                  system: llm-analytics-hub
               - alert: KafkaMetricsMissing
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#metrics-that-are-missing
                   summary: Prometheus cannot scrape the metrics of {{ $labels.pod }}
                 expr: min by (pod) (up{namespace="llm-analytics-hub",job=~"kafka|kafka-controller|zookeeper|kafka-connect|kafka-mirror-maker"}) < 1
                 for: 15m
+                labels:
+                  namespace: llm-analytics-hub
+                  environment: prod
+                  severity: warning
+                  system: llm-analytics-hub
+              - alert: KafkaDriftCheckFailed
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#the-drift-check-fails
+                  summary: The drift check of topics, users and broker configs has not succeeded for {{ $value | humanize }} hours
+                expr: (time() - (max(kube_cronjob_status_last_successful_time{namespace="llm-analytics-hub",cronjob="kafka-topics-init-drift"}) or max(kube_cronjob_created{namespace="llm-analytics-hub",cronjob="kafka-topics-init-drift"}))) / 3600 > 3
+                for: 0s
                 labels:
                   namespace: llm-analytics-hub
                   environment: prod

@@ -40,6 +40,8 @@ const worker = (metric: string, pod = "kafka-connect-0") =>
   `kafka_connect_connect_${metric}{job="${pod.slice(0, -2)}",pod="${pod}"}`;
 const FAILED =
   'kafka_connect_connect_worker_metrics_connector_failed_task_count{job="kafka-connect",pod="kafka-connect-0",connector="archive"}';
+const EXPORTER_POLL = 'kafka_exporter_up{job="kafka-exporter",pod="kafka-exporter-abc"}';
+const LAST_DRIFT_CHECK = 'kube_cronjob_status_last_successful_time{cronjob="kafka-topics-init-drift"}';
 const CERTIFICATE = 'certmanager_certificate_expiration_timestamp_seconds{name="kafka-tls"}';
 /** What a listener serves, valid from one day to another. */
 export const servedCertificateSeries = (from: number, to: number, listener = "external"): PromtoolSeries => ({
@@ -73,6 +75,8 @@ export const HEALTHY_SERIES: PromtoolSeries = {
     [member("num_alive_connections", pod)]: constantSeries(3),
   })),
   [up("kafka-exporter", "kafka-exporter-abc")]: constantSeries(1),
+  [EXPORTER_POLL]: constantSeries(1),
+  [LAST_DRIFT_CHECK]: constantSeries(0),
   "kafka_brokers{}": constantSeries(3),
   // A certificate of six days, a day before its renewal.
   ...servedCertificateSeries(-3, 3),
@@ -234,6 +238,8 @@ export const FAULT_SERIES_BY_ALERT: Readonly<Record<string, PromtoolSeries>> = {
   KafkaServedCertificateExpiring: servedCertificateSeries(-42, 5),
   KafkaListenerSecretExpiring: servedCertificateSeries(-340, 25, "extra_office"),
   KafkaExporterDown: { [up("kafka-exporter", "kafka-exporter-abc")]: constantSeries(0) },
+  KafkaExporterCannotReachBrokers: { [EXPORTER_POLL]: constantSeries(0), "kafka_brokers{}": null },
+  KafkaDriftCheckFailed: { [LAST_DRIFT_CHECK]: constantSeries(-3600 * 3) },
   KafkaMetricsMissing: { [up("kafka", "kafka-2")]: constantSeries(0) },
   ...Object.fromEntries(COMPONENT_CASES.flatMap(({ alerts = {} }) => Object.entries(alerts))),
 };

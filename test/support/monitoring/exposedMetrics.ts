@@ -5,6 +5,7 @@ import { DiskMetrics } from "../../../components/balance/job/metrics.ts";
 import { MIRROR_METRICS_CONFIG, WORKER_METRICS_PROPERTIES } from "../../../components/connect/config/workerMetrics.ts";
 import type { AlertSettingsView } from "../../../components/monitoring/alerts/alert.ts";
 import type { PrometheusRecordingRule } from "../../../components/monitoring/alerts/recordingRules.ts";
+import { KafkaMetricsExporter } from "../../../components/monitoring/job/exporter.ts";
 import { clusterMetricFamilies } from "../../../components/monitoring/job/families.ts";
 import { EndOffsetHistory } from "../../../components/monitoring/job/history.ts";
 import { restoreDrillMetricFamily } from "../../../components/monitoring/job/provenRestores.ts";
@@ -51,6 +52,7 @@ export function exposedMetricMatcher(
   const own = new Set([
     ...clusterMetricFamilies(nothing, new EndOffsetHistory()).map(({ name }) => name),
     restoreDrillMetricFamily(undefined).name,
+    ...(new KafkaMetricsExporter(0, () => undefined).text().match(/^\w+/gm) ?? []),
     ...teamMetricFamilies(nothing, []).map(({ name }) => name),
     ...new DiskMetrics(() => undefined).families().map(({ name }) => name),
     ...new ServedCertificateMetrics(() => undefined).families().map(({ name }) => name),

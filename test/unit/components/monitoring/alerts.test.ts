@@ -77,6 +77,16 @@ describe("alerts", () => {
     assert.deepEqual([has(true), has(false)], [true, false]);
   });
 
+  it("wait for the drift check as long as its schedule requires, and only if it runs", () => {
+    const exprFor = (schedule: string | null): string | undefined =>
+      ofPreset({ monitoring: { enabled: true }, names: { topicsJob: "topics" }, topics: { drift: { schedule } } }).find(
+        ({ alert }) => alert === "KafkaDriftCheckFailed",
+      )?.expr;
+    assert.match(exprFor("23 * * * *") ?? "", /cronjob="topics-drift".* > 3$/);
+    assert.match(exprFor("@daily") ?? "", / > 26$/);
+    assert.equal(exprFor(null), undefined);
+  });
+
   it("say which one was meant by a wrong name, or by that of another rule set", () => {
     const meant = {
       UnderReplicatedPartitions: "KafkaUnderReplicatedPartitions",
