@@ -3,7 +3,7 @@
  * or groups. Other allowed requests are filtered out, because they would add a line for every client request.
  *
  * Both brokers and controllers need the audit log. Controllers see changes to topics, users and ACLs, but requests to
- * delete records or groups only reach a broker. Each decision costs a broker about 2 µs, mostly because Kafka builds
+ * delete records or groups only reach a broker. Even a decision that is not logged costs CPU time, because Kafka builds
  * the line before a filter can drop it.
  */
 

@@ -1,8 +1,8 @@
 /**
  * The `renew` agent command, which restarts nodes that still use an old certificate. Listeners reload a renewed
  * certificate while they run. A node's connection to the controllers, however, keeps the certificate that the server
- * started with in all releases up to 4.3.1 (KAFKA-20025), and cannot reconnect once that certificate has expired.
- * ZooKeeper members have the same limitation.
+ * started with (KAFKA-20025), and cannot reconnect once that certificate has expired. The restarts do not depend on the
+ * Kafka release. ZooKeeper members have the same limitation.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { retryUntilDeadline } from "../../../../kafka/client/retry.ts";

@@ -1,8 +1,8 @@
 /**
- * Decides which nodes must restart after a certificate renewal, and when. In all releases up to 4.3.1 (KAFKA-20025), a
+ * Decides which nodes must restart after a certificate renewal, and when. Unless Kafka has the fix for KAFKA-20025, a
  * node's connection to the controllers keeps the certificate and the trusted CAs that the server started with. Once
  * that certificate expires, or another CA signs for the controllers, any dropped connection cuts the node off from the
- * quorum.
+ * quorum. The restarts do not depend on the Kafka release.
  * A ZooKeeper member keeps its certificate for all connections, because ZooKeeper watches the files by name, while the
  * kubelet only swaps a symlink next to them.
  */
