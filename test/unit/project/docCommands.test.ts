@@ -43,10 +43,7 @@ describe("commands in the documentation", () => {
   });
 
   it("use the current forms", () => {
-    // The list of aliases shows the released forms on purpose, and so does the command for users of an earlier release.
-    const isIntended = (where: string) =>
-      where.startsWith("docs/commands.md") || /^docs\/upgrading\.md: .* deploy preview \w+ --release$/.test(where);
-    const outdated = commands.filter(({ node, where }) => !isVisible(node) && !isIntended(where));
+    const outdated = commands.filter(({ node, where }) => !isVisible(node) && !where.startsWith("docs/commands.md"));
     assert.deepEqual(
       outdated.map(({ where }) => where),
       // The reader runs this command with release 0.4.0, which has no other name for it.
