@@ -225,12 +225,15 @@ const STAGE_DESCRIPTIONS: Readonly<Record<MigrationStage, string>> = {
   done: "removes ZooKeeper; its volumes stay",
 };
 
+/** The metadata is copied only when the stack first reaches dual-write. */
+const RETURN_TO_DUAL_WRITE = "restarts the brokers in ZooKeeper mode, while the KRaft controllers keep leading";
+
 function kraftProcedure({ coordination }: Settings): MultiStepProcedure {
   const stage = currentMigrationStage(coordination);
   const { forward, back, forGood } = MIGRATION_TRANSITIONS[stage];
   const step = (to: MigrationStage | undefined): ProcedureStep | undefined =>
     to && {
-      does: STAGE_DESCRIPTIONS[to],
+      does: stage === "brokers-kraft" && to === "dual-write" ? RETURN_TO_DUAL_WRITE : STAGE_DESCRIPTIONS[to],
       changes: [
         [["coordination", "mode"], to === "done" ? "kraft" : "zookeeper"],
         [["coordination", "phase"], to === "done" ? undefined : to],

@@ -95,13 +95,14 @@ function validateOverride(
     return {
       rule: "allow-unsafe-unknown",
       severity: "error",
-      message: `There is no rule named ${JSON.stringify(id)}.`,
+      // Some checks of a deployment have a name too, but are not in `rules`.
+      message: `There is no rule named ${JSON.stringify(id)} that can be overridden.`,
       path: `${path}.rule`,
       found: JSON.stringify(id),
       expected: "the name of a rule that can be overridden",
       remedy:
         guess === undefined
-          ? "use the name that the error shows in brackets, or remove the entry"
+          ? "remove the entry, or see in docs/rules.md which rules can be overridden"
           : `did you mean ${guess}?`,
     };
   }

@@ -86,6 +86,12 @@ describe("steps of long changes", () => {
     );
   });
 
+  it("describe the return to dual-write as a restart, because no metadata is copied then", () => {
+    const text = `${FILE}  kafka-platform:coordination: { mode: zookeeper, phase: brokers-kraft }\n  kafka-platform:kafka: { version: 3.9.2 }\n`;
+    const kraft = listMultiStepProcedures(settingsOf(text)).find(({ name }) => name === "kraft");
+    assert.match(kraft?.back?.does ?? "", /^restarts the brokers in ZooKeeper mode/);
+  });
+
   it("have a way back from the middle, which the rules take too", () => {
     const open = editStackFile(
       LOGINS,

@@ -64,6 +64,13 @@ export const PRODUCTION: CasesByRule = {
       at: "allowUnsafe[0].rule",
       says: "did you mean even-quorum?",
     },
+    {
+      what: "an override of a check that only a deployment makes, and that has no override",
+      bad: { allowUnsafe: [{ rule: "platform-moved", reason: "a test" }] },
+      good: { allowUnsafe: [{ rule: "even-quorum", reason: "a test" }] },
+      at: "allowUnsafe[0].rule",
+      says: "which rules can be overridden",
+    },
   ],
   "allow-unsafe-refused": [
     {
