@@ -46,20 +46,22 @@ const CONDITIONS: Readonly<Record<AlertName, Condition>> = {
   KafkaConnectDown: "All workers of Kafka Connect, or all workers of MirrorMaker 2, are down.",
   KafkaConnectWorkerDown: "Fewer than `connect.replicas` or `mirrorMaker.replicas` workers are up.",
   KafkaSinkLate:
-    "A sink that rotates its files by time is more than an hour further behind than the longest rotation interval, rounded up to hours.",
+    "A sink that rotates its files by time is too far behind. The limit is the longest rotation interval, rounded up to whole hours, plus one hour.",
   KafkaMirrorMakerLagHigh: (seconds) => `Records take more than ${seconds} seconds to reach the target cluster.`,
 
-  KafkaBackupJobFailed: "No scheduled backup has succeeded for the longest gap in `backup.schedule` plus two hours.",
-  KafkaArchiveJobFailed: "No scheduled archive run has succeeded for three times `backup.archiveEvery`.",
+  KafkaBackupJobFailed:
+    "The last successful scheduled backup is too old. The limit is the longest interval in `backup.schedule` plus two hours.",
+  KafkaArchiveJobFailed:
+    "The last successful scheduled archive run is too old. The limit is three times `backup.archiveEvery`.",
   KafkaRestoreNotProven:
-    "No restore drill of an archived topic has succeeded for the longest gap in `backup.drill.schedule` plus two hours.",
+    "A topic's last successful restore drill is too old. The limit is the longest interval in `backup.drill.schedule` plus two hours.",
 
   KafkaProducersThrottled: "The disk guard is throttling producers, because a broker's disk is nearly full.",
   KafkaDiskFullBeforeRetention: (seconds) =>
-    `A broker's disk is forecast to be full in less than ${seconds} seconds, even though retention deletes old records.`,
+    `A broker's disk is forecast to be full in less than ${seconds} seconds (one day), even though retention deletes old records.`,
   KafkaDiskGuardDown: "The disk guard has no ready pod.",
   KafkaBrokersUneven:
-    "A broker's disk usage or write rate exceeds the average by more than 1.5 times the percentage in `kafka.rebalance.within`.",
+    "A broker's disk usage or write rate is too far above the average. The limit is 1.5 times `kafka.rebalance.within`, which is 15% by default.",
 
   KafkaTieredCopyFailing: "A broker gets errors when it copies segments to remote storage.",
   KafkaTieredCopyLagHigh: (percent) =>
@@ -79,7 +81,7 @@ const CONDITIONS: Readonly<Record<AlertName, Condition>> = {
   ZookeeperConnectionsHigh: (connections) => `A ZooKeeper server has more than ${connections} connections.`,
 
   KafkaCertificateExpiring:
-    "A certificate's renewal is overdue, and it expires within 14 days, or within half of `certificates.renewBefore` if that is shorter.",
+    "A certificate is overdue for renewal and expires within 14 days. If half of `certificates.renewBefore` is shorter, that is the limit instead.",
   KafkaServedCertificateExpiring:
     "A broker serves a certificate that has less than 16% of its lifetime left. [A short `renewBefore` lowers this limit](#a-broker-serves-an-old-certificate).",
   KafkaListenerSecretExpiring: (days) =>
@@ -92,7 +94,8 @@ const CONDITIONS: Readonly<Record<AlertName, Condition>> = {
   KafkaMetricsMissing:
     "Prometheus cannot scrape a Kafka node, a ZooKeeper server, or a worker of Kafka Connect or MirrorMaker 2.",
 
-  KafkaDriftCheckFailed: "No drift check has succeeded for the longest gap in `topics.drift.schedule` plus two hours.",
+  KafkaDriftCheckFailed:
+    "The last successful drift check is too old. The limit is the longest interval in `topics.drift.schedule` plus two hours.",
 };
 
 function describeCondition(name: AlertName): string {
