@@ -110,15 +110,15 @@ const schedulingSettings = defineSettingsSection({
   schema: z.strictObject({
     antiAffinity: z.enum(["required", "preferred", "none"]).meta({
       description:
-        "Whether brokers must run on separate Kubernetes nodes, or only prefer to. The same applies to controllers and ZooKeeper servers. Default: `required` in the environment `prod`, otherwise `preferred`",
+        "Whether running brokers on separate Kubernetes nodes is a requirement or only a preference. The same applies to controllers and ZooKeeper servers. Default: `required` in the environment `prod`, otherwise `preferred`",
     }),
     zoneSpread: z.enum(["required", "preferred", "none"]).meta({
       description:
-        "Whether brokers must be spread evenly across zones, or only prefer to be. The same applies to controllers and ZooKeeper servers",
+        "Whether spreading brokers evenly across zones is a requirement or only a preference. The same applies to controllers and ZooKeeper servers",
     }),
     nodeSelector: labelsSchema.meta({
       description:
-        "Labels that a Kubernetes node must have to run the platform's pods. Jobs use only the labels for operating system and architecture",
+        "Labels that a Kubernetes node must have to run the platform's pods. Jobs and the exporter ignore all but the labels for operating system and architecture",
     }),
     tolerations: tolerationsSchema.meta({
       description: "Tolerations of all the platform's pods, written as in a pod spec",
@@ -178,7 +178,7 @@ const securitySettings = defineSettingsSection({
             .meta({ description: "Version number of the platform's passwords. Increase it to generate new passwords" }),
           rotation: z.enum(PASSWORD_ROTATION_STEPS).meta({
             description:
-              "Current step of the rotation. `trust` also accepts the new passwords, `use` switches to them, and `done` revokes the old passwords",
+              "Current step of the rotation. `trust` makes the new passwords valid as well, `use` switches to them, and `done` revokes the old passwords",
           }),
         })
         .meta({
@@ -281,7 +281,7 @@ const TYPED_SECTIONS = [
     description: "Revision of the pod templates, 1 or 2. If empty, a running stack keeps its revision",
     schema: z.literal([1, 2]).nullable().meta({
       description:
-        "Revision of the pod templates. Changing it restarts all pods. Default: 2 for a new stack and 1 in `render`. A running stack keeps its revision",
+        "Revision of the platform's default settings for pods. Changing it restarts all pods. Default: 2 for a new stack. A running stack keeps its revision, and `render` uses 1",
     }),
     defaults: null,
   }),
@@ -313,17 +313,17 @@ const TYPED_SECTIONS = [
     schema: z
       .array(
         z.strictObject({
-          rule: z.string().meta({ description: "Id of the rule, which its error message shows in square brackets" }),
+          rule: z.string().meta({ description: "Name of the rule, as shown in square brackets in its error message" }),
           reason: z.string().min(1).meta({ description: "Your reason for overriding the rule" }),
           until: z.iso.date({ error: 'expected a date such as "2027-03-31"' }).optional().meta({
             description:
-              "Last day on which the override applies, as YYYY-MM-DD. Required for rules that check a change. Default: no end date",
+              "Last day on which the override applies, as YYYY-MM-DD. It is required for change rules, which compare the stack file with the previous deployment. Default: no end date",
           }),
         }),
       )
       .meta({
         description:
-          "Safety rules that this stack deliberately overrides. An override turns the rule's errors into warnings, and hides its warnings",
+          "Safety rules that this stack deliberately overrides. An override turns the rule's errors into warnings, and hides any problem that was only a warning",
       }),
     defaults: [],
   }),

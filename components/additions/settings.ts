@@ -164,7 +164,7 @@ const appAdditions = z.strictObject({
   volumeMounts: z.array(mount).optional().meta({ description: "Volumes to mount in the main container" }),
   containers: z.array(container).optional().meta({
     description:
-      "Containers to add to the pods, written as in a pod spec. For Jobs, use a native sidecar in `initContainers` instead",
+      "Containers to add to the pods, written as in a pod spec. Jobs do not support them, so use a native sidecar in `initContainers` there",
   }),
   initContainers: z.array(initContainer).optional().meta({
     description:

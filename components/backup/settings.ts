@@ -65,7 +65,7 @@ export const backupSettings = defineSettingsSection({
       schedule: z.string().meta({ description: "Cron schedule, in UTC, on which the restore drill runs" }),
       sample: quantitySchema.meta({
         description:
-          "Approximate amount of each topic's archive that one drill restores. The next drill continues from there",
+          "Approximate amount of data that one drill restores from each topic's archive. The next drill continues where this one stopped",
       }),
     }),
   }),

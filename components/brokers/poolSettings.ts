@@ -36,7 +36,8 @@ const storage = z.strictObject({
 
 const pool = z.strictObject({
   firstId: countOrZeroSchema.meta({
-    description: "Id of the pool's first broker. The other brokers get the following ids, which must all be below 100",
+    description:
+      "Id of the pool's first broker. The other brokers are numbered consecutively from there, and all ids must be below 100",
   }),
   replicas: countOrZeroSchema.meta({
     description: "Number of brokers in the pool. To remove a pool, first deploy it with 0 brokers",
@@ -49,7 +50,7 @@ const pool = z.strictObject({
   }),
   heap: heapSizeSchema.optional().meta({
     description:
-      "Size of each broker's JVM heap. Default: half of the pool's memory request, up to `6g`. If the pool sets no request, `kafka.heap`",
+      "Size of each broker's JVM heap. Default: half of the pool's memory request, up to `6g`, or `kafka.heap` if the pool sets no request",
   }),
   storage: storage.optional().meta({ description: "Volumes of the pool's brokers" }),
   nodeSelector: labelsSchema.optional().meta({

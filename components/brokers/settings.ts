@@ -51,7 +51,7 @@ const brokers = z.strictObject({
   }),
   replicas: countOrZeroSchema.meta({
     description:
-      "Number of brokers, not counting `kafka.pools`. It may be 0 if a pool has brokers. In combined mode, it is also the number of controllers",
+      "Number of brokers, not counting `kafka.pools`. It may be 0 if a pool has brokers. With `controllers.mode: combined`, it is also the number of controllers",
   }),
   pools: poolsSchema,
   restartFirst: z.string().optional().meta({
@@ -74,7 +74,7 @@ const brokers = z.strictObject({
     }),
     max: quantitySchema.nullable().meta({
       description:
-        "Size up to which the disk guard expands a data volume when it is 75 % full. If null, full volumes are not expanded automatically",
+        "Maximum size of a data volume. The disk guard expands a volume that is 75% full, up to this size. If null, volumes are not expanded automatically",
     }),
   }),
   networkThreads: countSchema.meta({
@@ -163,7 +163,7 @@ const brokers = z.strictObject({
       }),
       producersPerClientId: countSchema.optional().meta({
         description:
-          "Number of producers that can share one user and client id, and still resume within a minute after throttling ends. Default: 4",
+          "Highest number of producers that you expect to share one user and client id. Up to this number, producers resume within a minute after throttling ends. Default: 4",
       }),
     })
     .nullable()
@@ -238,7 +238,7 @@ const controllers = z.strictObject({
   joining: markSharedByNodes(
     z.boolean().optional().meta({
       description:
-        "Set it to true for the first deployment of a move from combined to dedicated controllers. When you remove it again, the brokers stop being controllers. Default: false",
+        "To move from combined to dedicated controllers, deploy once with this set to true. Then remove it and deploy again, so that the brokers stop being controllers. Default: false",
     }),
   ),
   replicas: countSchema.optional().meta({
@@ -308,7 +308,7 @@ export const coordinationSettings = defineSettingsSection({
     ),
     quorum: z.enum(QUORUM_KINDS).nullable().meta({
       description:
-        "Type of the KRaft quorum. A `dynamic` quorum (Kafka 4.1 or later) can be resized and can replace a controller's lost volume. `prepared` is an intermediate step. Default: `dynamic` for a new stack and `static` in `render`. A running stack keeps its quorum",
+        "Type of the KRaft quorum. A `dynamic` quorum (Kafka 4.1 or later) can be resized and can replace a controller's lost volume. `prepared` is the step between `static` and `dynamic`. Default: `dynamic` for a new stack. A running stack keeps its quorum, and `render` uses `static`",
     }),
     clusterId: z
       .string()
@@ -320,7 +320,7 @@ export const coordinationSettings = defineSettingsSection({
       }),
     emptyVoters: z.array(z.string()).meta({
       description:
-        "Pod names of controllers or ZooKeeper servers that have lost their volume, and that may start again with an empty volume",
+        "Controllers or ZooKeeper servers that may start with an empty volume after losing their data. List their pod names",
     }),
   }),
   defaults: { mode: "kraft", quorum: null, emptyVoters: [] },
@@ -338,11 +338,11 @@ export const rackAwarenessSettings = defineSettingsSection({
     }),
     zones: z.array(zoneNameSchema).meta({
       description:
-        "Zones to assign to the brokers in turn, if pods may not read Kubernetes nodes. If empty, each broker looks up the zone of its Kubernetes node",
+        "Zones to assign to the brokers in round-robin order. Set it if pods may not read Node objects. If empty, each broker looks up its Kubernetes node's zone",
     }),
     strict: z.boolean().nullable().meta({
       description:
-        "Whether a broker or controller stays Pending instead of starting in a zone that already has too many of them. Default: true for a new stack that is in production or has three zones, and false in `render`. A running stack keeps its value",
+        "Whether the number of brokers and of controllers per zone is a hard limit. If true, a pod that would exceed the limit stays Pending. Default: true for a new stack that is in production or has three zones. A running stack keeps its value, and `render` uses false",
     }),
   }),
   defaults: { enabled: false, zones: [], strict: null },

@@ -117,7 +117,7 @@ export const CERTIFICATE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Certificates must be valid for at least an hour, and their renewal must be due before they expire, but not immediately after they are issued.",
+      "A certificate must be valid for at least an hour. Its renewal must be due before it expires, but not immediately after it is issued.",
     check: ({ certificates }) => [
       ...lifetimeFindings("certificates", certificates, "90d"),
       ...lifetimeFindings("certificates.clients", clientCertificateSettings(certificates), "365d"),
@@ -149,7 +149,7 @@ export const CERTIFICATE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "To rotate a CA, the CA must be one that the stack created, and its generation must be above 1, because generation 1 has no previous CA.",
+      "You can rotate only a CA that the stack created. The generation must be above 1, because generation 1 has no previous CA.",
     check: ({ certificates }) => [
       ...clusterAuthorityFindings(certificates),
       ...firstGenerationFindings("certificates.clients.authority", clientCertificateSettings(certificates).authority),

@@ -50,7 +50,7 @@ export const certificatesSettings = defineSettingsSection({
             .meta({ description: "Version number of the cluster CA. Increase it to create a new CA" }),
           rotation: z.enum(CA_ROTATION_PHASES).meta({
             description:
-              "Current step of the rotation. `trust` adds trust in the new CA, `sign` makes it sign the certificates, and `done` removes trust in the old CA",
+              "Current step of the rotation. `trust` adds the new CA to the trust stores, `sign` reissues the certificates from it, and `done` removes the old CA",
           }),
         })
         .meta({ description: "Rotates the cluster CA. Each step of a rotation needs a separate deployment" }),

@@ -40,7 +40,7 @@ export const AUTO_RESTART_RULE = defineConnectorRule(
   {
     id: "connector-restart-unused",
     summary:
-      "A connector should set `autoRestart` only if `connect.autoRestart` is true, and never inside its `config`. Otherwise the setting has no effect.",
+      "A connector should set `autoRestart` only if `connect.autoRestart` is true. The setting has no effect otherwise, or if you put it inside the connector's `config`.",
   },
   (name, connector, { connect }) => [
     ...findUnusedFlag(name, connector, connect.autoRestart),

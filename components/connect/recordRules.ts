@@ -148,7 +148,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     {
       id: "sink-without-schemas",
       summary:
-        "A sink that writes to tables, and the sources of its topics, should use a converter with schemas, because the sink needs a schema for each record.",
+        "A sink that writes to tables needs a schema for each record. The sink and the sources that write its topics should therefore use a converter that supports schemas.",
     },
     (name, connector, stack) => {
       if (!SINK_NEEDING_SCHEMAS.test(connector.class)) return [];
@@ -213,7 +213,7 @@ export const CONNECTOR_RECORD_RULES: readonly ComponentRule<ConnectSettingsView>
     {
       id: "source-cannot-register",
       summary:
-        "If a source's converter registers schemas, Schema Registry should allow applications to register schemas. Otherwise the source's registrations are rejected.",
+        "If a source's converter registers schemas, you should declare those schemas or set `schemaRegistry.applicationsRegister`. Otherwise Schema Registry rejects them.",
     },
     (name, connector, stack) => {
       const { enabled, applicationsRegister, schemas } = stack.schemaRegistry;

@@ -72,7 +72,7 @@ const connector = z.strictObject({
   writes: z.array(z.string()).optional().meta({ description: "Topics that a source connector writes to" }),
   config: propertyMapSchema.optional().meta({
     description:
-      "Configuration of the connector, with the keys of Kafka Connect. To insert the key `password` of the Secret `database` in `secrets`, write `${database:password}`",
+      "Kafka Connect properties of the connector. To insert a value from an entry in `secrets`, write `${<entry>:<key>}`, for example `${database:password}`",
   }),
   secrets: z.record(shortName("database"), existingSecretNameSchema).optional().meta({
     description:

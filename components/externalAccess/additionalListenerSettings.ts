@@ -76,7 +76,7 @@ const additionalListener = z.strictObject({
   }),
   clientCa: clientCaNameSchema.optional().meta({
     description:
-      "Requires clients to present a certificate from this CA, which is `platform` or a name in `certificates.clients.companyCas`. If you omit it, clients use SCRAM",
+      "CA from which clients must present a certificate. Use `platform` or a name in `certificates.clients.companyCas`. If you omit it, clients use SCRAM",
   }),
   ...internalKeys.shape,
   ...loadBalancerKeys.shape,

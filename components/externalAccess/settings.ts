@@ -142,7 +142,7 @@ export const externalAccessSettings = defineSettingsSection({
     }),
     gateway: gateway.nullable().meta({
       description:
-        "Gateway to which a TLSRoute for each host name is attached. With another `type`, setting it prepares a later change to `gateway`",
+        "Gateway to which the platform attaches a TLSRoute for each host name. To prepare a switch to `type: gateway`, you can set it in advance",
     }),
     port: listenerPort.meta({
       minimum: FIRST_UNPRIVILEGED_PORT,
@@ -164,11 +164,11 @@ export const externalAccessSettings = defineSettingsSection({
     }),
     mirrorPort: unprivilegedPortSchema.nullable().meta({
       description:
-        "Port of a second external listener with the same host names, to which a standby cluster's MirrorMaker connects, or null for none",
+        "Port of a second external listener, for a standby cluster's MirrorMaker. The listener uses the same host names. If null, it is not created",
     }),
     closed: z.boolean().meta({
       description:
-        "Whether the brokers reject external clients, so that they reconnect to the cluster that `sharedHost` points to. `mirrorPort` and additional listeners stay open",
+        "Whether the brokers reject external clients, which makes those clients reconnect to the cluster that `sharedHost` points to. `mirrorPort` and additional listeners stay open",
     }),
     certificate: listenerCertificateSchema.nullable().meta({
       description:
@@ -181,7 +181,7 @@ export const externalAccessSettings = defineSettingsSection({
         .nullable()
         .meta({ description: "Node port of the bootstrap Service. If null, Kubernetes chooses it" }),
       first: z.int().nullable().meta({
-        description: "Node port of broker 0. The other brokers use the following ports, in the order of their ids",
+        description: "Node port of broker 0. Each other broker uses this port plus its id",
       }),
     }),
     trafficPolicy,

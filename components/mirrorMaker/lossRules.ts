@@ -50,7 +50,7 @@ export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsV
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "If one entry replicates to a cluster and another entry replicates from it, one of them must prefix topic names. Otherwise each record would be copied back and forth forever.",
+      "If two entries in `mirrorMaker.clusters` replicate to and from the same cluster, at least one entry must prefix topic names. Otherwise each record would be copied back and forth forever.",
     check: (stack) => {
       const { mirrorMaker } = stack;
       const keepingNames = remoteClusterEntries(stack).filter(

@@ -246,7 +246,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "If you allow records above 1 MiB, you should set the limit on each replicated topic, because MirrorMaker copies the configs of topics but not those of brokers.",
+      "If the brokers allow records above 1 MiB, you should also set that limit on each replicated topic, because MirrorMaker copies topic configs but not broker configs.",
     check: (stack) => {
       const path = `kafka.config["${MAX_MESSAGE_BYTES_KEYS.brokers}"]`;
       const limit = stack.kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers];
@@ -269,7 +269,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Additional properties must be ones that MirrorMaker or its clients know, and that the platform does not derive from other settings.",
+      "MirrorMaker's `config` must contain only properties of MirrorMaker or its clients. It must not contain properties that the platform derives from other settings.",
     check: ({ mirrorMaker }) => {
       const maps = [
         ["mirrorMaker.config", mirrorMaker.config] as const,

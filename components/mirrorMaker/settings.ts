@@ -32,7 +32,7 @@ const cluster = z.strictObject({
     .meta({ description: "Security protocol for connections to the other cluster. Default: `SASL_SSL`" }),
   secret: existingSecretNameSchema.optional().meta({
     description:
-      "Name of a Secret in the platform's namespace, formatted like a user's Secret. It must contain `sasl.jaas.config`, and also `ca.crt` unless `authority` is `public`",
+      "Name of a Secret in the platform's namespace with the login for the other cluster. Like a user's Secret, it must contain `sasl.jaas.config`, and `ca.crt` unless `authority` is `public`",
   }),
   mechanism: z.enum(CONNECT_SASL_MECHANISMS).optional().meta({
     description:
@@ -56,11 +56,10 @@ const cluster = z.strictObject({
   }),
   state: z.enum(CONNECTOR_STATES).optional().meta({
     description:
-      "State of the connectors for this cluster. `absent` deletes the connectors, but keeps the topics that were already copied. Default: `running`",
+      "State of the connectors for the other cluster. `absent` deletes the connectors, but keeps the topics that were already copied. Default: `running`",
   }),
   config: propertyMapSchema.optional().meta({
-    description:
-      "Additional connector configuration like `mirrorMaker.config`, which applies only to replication to and from this cluster",
+    description: "Same as `mirrorMaker.config`, but only for replication to and from the other cluster",
   }),
 });
 

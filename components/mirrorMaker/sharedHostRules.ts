@@ -20,7 +20,7 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "MirrorMaker must connect to a remote cluster through that cluster's own hosts instead of `sharedHost`, because after a failover `sharedHost` points to this stack.",
+      "MirrorMaker must connect to a remote cluster through that cluster's own host names. It cannot use `sharedHost`, because that name points to this stack after a failover.",
     check: (stack) => {
       const shared = sharedFailoverHost(stack);
       if (!stack.mirrorMaker.enabled || shared === undefined) return [];

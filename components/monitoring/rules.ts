@@ -54,7 +54,7 @@ export const MONITORING_RULES: readonly ComponentRule<
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The scrape interval should be at most two minutes, because with a longer interval alerts fire while a pod restarts.",
+      "The scrape interval should be at most two minutes. With a longer interval, a pod restart can trigger alerts.",
     check: ({ monitoring: { enabled, interval } }) =>
       enabled && interval > MAX_SCRAPE_INTERVAL_MS && interval <= PROMETHEUS_LOOKBACK_MS
         ? [intervalFinding(interval)]
@@ -65,7 +65,7 @@ export const MONITORING_RULES: readonly ComponentRule<
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "An email receiver must have `from` and `smarthost`. If Alertmanager's global configuration also lacks them, Prometheus Operator stops updating Alertmanager for every team.",
+      "An email receiver must have `from` and `smarthost`. If neither the receiver nor Alertmanager's global configuration has them, Prometheus Operator stops updating Alertmanager for the whole cluster.",
     check: ({ monitoring: { enabled, operator, notify } }) =>
       enabled && operator && notify.email && !(notify.email.from && notify.email.smarthost)
         ? [

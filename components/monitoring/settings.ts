@@ -38,7 +38,7 @@ export const monitoringSettings = defineSettingsSection({
       }),
       include: z.array(regexSetting("kafka_log_log_size")).meta({
         description:
-          "Additional metrics to expose, as regular expressions that match metric names, or MBeans with `jmx`. Changes take effect without a restart",
+          "Additional metrics to expose, as regular expressions that match metric names. With `exporter: jmx`, list MBean names instead. Changes take effect without a restart",
       }),
       jmx: z.strictObject({
         image: imageSchema.nullable().meta({

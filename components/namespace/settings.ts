@@ -19,7 +19,7 @@ export const namespaceSettings = defineSettingsSection({
       .meta({ description: "Name of the Kubernetes namespace in which Kafka and the other components run" }),
     create: z.boolean().meta({
       description:
-        "Whether the stack creates the namespace. If it does, `destroy` deletes the namespace with all records. An existing namespace is never deleted",
+        "Whether the stack creates the namespace. If true, `destroy` deletes the namespace with all records. If false, the namespace must exist and is never deleted",
     }),
     clusterDomain: z
       .string()

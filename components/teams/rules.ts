@@ -48,7 +48,7 @@ export const SELF_SERVICE_RULES: readonly ComponentRule<TeamRequestsSettingsView
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A user in the stack file must not have a ServiceAccount from the namespace of a team with `requests`. That team must request the user itself.",
+      "If a team uses `requests`, a user in the stack file must not list a ServiceAccount from that team's namespaces. The team must request such a user itself.",
     check: (stack) => {
       const teamByNamespace = new Map(
         selfServiceTeams(stack).flatMap((team) => team.namespaces.map((namespace) => [namespace, team] as const)),

@@ -72,7 +72,7 @@ const team = z.strictObject({
     .optional()
     .meta({
       description:
-        "Existing names that belong to the team although they lack its prefix. They take precedence over the prefix of another team",
+        "Existing names, for example of topics, that belong to the team although they lack its prefix. They take precedence over another team's prefix",
     }),
   limits: limits.optional().meta({
     description: "Limits for this team. Any limit that you omit is taken from `teams.defaults.limits`",
@@ -88,7 +88,7 @@ const teams = z.strictObject({
   folder: z.string().min(1).meta({ description: "Folder that contains the teams' files, relative to `Pulumi.yaml`" }),
   grace: durationSchema.meta({
     description:
-      "For teams with `requests`, how long the platform waits before it locks a removed user or deletes a topic with `state: absent`",
+      "How long the platform waits before it locks a removed user or deletes a topic with `state: absent`. It applies only to teams with `requests: true`",
   }),
   defaults: z.strictObject({
     contact: contact.meta({

@@ -25,7 +25,7 @@ const topicSchema = z.strictObject({
     .meta({ description: "Number of replicas of each partition. Default: `kafka.replicationFactor`" }),
   minInSyncReplicas: z.int().optional().meta({
     description:
-      "Number of in-sync replicas that a write with `acks=all` requires. Default: `kafka.minInSyncReplicas`, or derived from the topic's replication factor if that differs from `kafka.replicationFactor`",
+      "Number of in-sync replicas that a write with `acks=all` requires. Default: `kafka.minInSyncReplicas`. A topic with a different replication factor gets 2, or 1 if its factor is below 3",
   }),
   retention: retentionSchema.optional().meta({
     description:
@@ -45,7 +45,7 @@ const topicSchema = z.strictObject({
   }),
   critical: z.boolean().optional().meta({
     description:
-      "Whether the topic is used for exactly-once processing. If true, its replication is verified, and unclean leader election is disabled. Default: false",
+      "Whether the topic is used for exactly-once processing. If true, unclean leader election is disabled, and in production the topic must have at least three replicas. Default: false",
   }),
   tiered: z
     .union([z.boolean(), z.enum(["stopped"])], { error: 'expected true, false or "stopped"' })
@@ -60,7 +60,7 @@ const topicSchema = z.strictObject({
   }),
   localRetentionBytes: retentionBytesSchema.optional().meta({
     description:
-      "Amount of each partition of a tiered topic that stays on the brokers' volumes. Default: the topic's `retentionBytes`",
+      "How much data each partition of a tiered topic keeps on the brokers' volumes. Default: the topic's `retentionBytes`",
   }),
   config: propertyMapSchema
     .optional()

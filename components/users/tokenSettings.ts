@@ -56,7 +56,7 @@ export const tokenAuthSchema = markSharedByNodes(
             .optional()
             .meta({
               description:
-                "CA certificates in PEM format with which the brokers verify the server at `keys`. Default: the public CAs",
+                "CA certificates, in PEM format, that the brokers trust when they download the signing keys. Default: the public CAs",
             }),
         })
         .optional()

@@ -3,10 +3,10 @@
 export const SUBJECT_INTRODUCTIONS: Readonly<Record<string, string>> = {
   // The keys of RULES_BY_SUBJECT
   "Additions to pods":
-    "These rules make sure that pods still start with the containers, volumes and variables that you [add](additions.md).",
+    "An [addition](additions.md) is a container, volume, environment variable or other field that you add to the platform's pods. These rules make sure that the pods still start.",
   Backups: "These rules check the bucket and the archived topics of [backups](backup.md).",
   "Balance and disk guard":
-    "This section covers the limit up to which the [disk guard](disk-guard.md) expands volumes.",
+    "This section covers the maximum size to which the [disk guard](disk-guard.md) expands volumes.",
   Benchmark: "This section covers the throughput target of the [benchmark](benchmark.md).",
   "Broker pools": "These rules check the names, ids and zones of [broker pools](broker-pools.md).",
   Brokers: "These rules check the brokers' replication, zones, disk sizes and ports.",
@@ -41,19 +41,21 @@ export const SUBJECT_INTRODUCTIONS: Readonly<Record<string, string>> = {
     "These rules apply only in the `production` profile. See also the [production checklist](guides/production.md).",
   "Schema Registry": "These rules check the schemas that you declare for [Schema Registry](schema-registry.md).",
   "Team requests":
-    "These rules apply if a [team](teams.md) declares its topics and users with requests in its own namespaces.",
+    "These rules apply if a [team](teams.md) declares its topics and users with *requests*, which are ConfigMaps in the team's own namespaces.",
   Teams: "These rules keep [teams](teams.md) apart from each other, and within their limits.",
   "Tiered storage": "These rules check the plugin and the remote store of [tiered storage](tiered-storage.md).",
   Topics: "These rules check the names, partitions and retention of [topics](topics.md).",
   "Unused settings": "These rules find settings that have no effect, usually because another setting is missing.",
   "Users and ACLs":
-    "These rules check [users, roles and ACLs](security/authentication.md), and [tokens](security/tokens.md).",
+    "These rules check [users, roles and ACLs](security/authentication.md), and [tokens](security/tokens.md). A *generation* is the version number of a password or certificate, and a *subject* is the name by which a token identifies its client.",
   "Web UI": "These rules make sure that the [web UI](ui.md) is protected by a login.",
 
   // The keys of CHANGE_RULES_BY_SUBJECT
-  "Changes to broker pools": "These rules make you add and remove [broker pools](broker-pools.md) in a safe order.",
+  "Changes to broker pools":
+    "These rules ensure that you add and remove [broker pools](broker-pools.md) in a safe order.",
   "Changes to listeners": "These rules protect the ports and addresses that clients and Kafka nodes connect to.",
-  "Changes to memory and volumes": "These rules refuse changes that running pods or existing volumes cannot follow.",
+  "Changes to memory and volumes":
+    "These rules refuse changes that cannot be applied to running pods or existing volumes.",
   "Changes to names and namespaces":
     "These rules protect the names and namespaces that volumes and applications depend on.",
   "Changes to scheduling and zones":
@@ -61,7 +63,7 @@ export const SUBJECT_INTRODUCTIONS: Readonly<Record<string, string>> = {
   "Changes to schemas":
     "These rules keep existing records readable when you change [Schema Registry](schema-registry.md).",
   "Changes to security":
-    "These rules make you change the security mode, a CA or the platform's passwords in steps, so that Kafka nodes and clients stay connected.",
+    "You must change the security mode, a CA or the platform's passwords in several steps, so that Kafka nodes and clients stay connected. These rules enforce those steps.",
   "Changes to the quorum":
     "These rules make sure that the [controllers](runbooks/coordination.md) or ZooKeeper servers can elect a leader during and after a change.",
   "Changes to tiered storage":

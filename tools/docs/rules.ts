@@ -95,7 +95,8 @@ ${GENERATED_PAGE_NOTICE}
 A rule is a check that runs before a deployment changes anything. Rules find mistakes in your [stack file](glossary.md#stack-file), and
 changes that would lose data or cut off clients. Use this page to look up a rule that a message mentions, or to learn how to override it.
 
-The following example shows an error. The rule's name is in square brackets, followed by the setting that breaks the rule:
+For example, the following error appears if you scale a stack from one broker to three, because that also raises the default replication factor.
+The rule's name is in square brackets, followed by the setting that breaks the rule:
 
 \`\`\`text
 ${renderExampleError()}
@@ -119,17 +120,17 @@ change and the cluster.
 
 ## Errors and warnings
 
-An error stops the deployment, and a warning does not. Some rules are stricter in production, which means in a stack with the
-[profile](glossary.md#profile) \`production\`. The tables show the highest severity of each rule, so a rule that is listed as an error may report
+An error stops the deployment, and a warning does not. On this page, "in production" means in a stack with the [profile](glossary.md#profile)
+\`production\`, where some rules are stricter. The tables show the highest severity of each rule. A rule that is listed as an error may report
 only a warning if the problem is less certain or less serious.
 
-If a running stack already breaks a stack file rule, for example because a newer release of kafka-platform has added that rule, the error
-usually becomes a warning, so that you can still deploy other changes.
+A running stack may already break a stack file rule, for example because a newer release of kafka-platform has added that rule. In that case the
+error usually becomes a warning, so that you can still deploy other changes.
 
 ## Override a rule
 
 If you understand the risk, you can override many rules with the setting \`allowUnsafe\`. An override applies to every problem that its rule finds
-in the stack. It turns the rule's errors into warnings, and hides the rule's warnings.
+in the stack. It turns the rule's errors into warnings, and hides any problem that was only a warning.
 
 1. Run \`${commandLine("preview <stack>")}\`. If an error can be overridden, the output includes a value for \`allowUnsafe\`.
 2. Paste that value into the stack file, and replace the reason with your own. The value includes the overrides that you already have, so
@@ -157,7 +158,7 @@ ${renderSubjects(RULES_BY_SUBJECT)}
 ## Change rules
 
 Change rules compare the stack file with the previous deployment. If a deployment was interrupted, some Kafka nodes may already run with its
-settings, so the settings that all Kafka nodes must share are compared with that deployment too.
+settings. Any setting that must be the same on all Kafka nodes is therefore also compared with the interrupted deployment.
 
 ${renderSubjects(CHANGE_RULES_BY_SUBJECT)}
 

@@ -122,10 +122,17 @@ config:
 \`\`\`
 
 In a path, \`<name>\` stands for a name that you choose, and \`[]\` stands for an item of a list. A key that is marked as required must be present
-whenever you write the mapping that contains it. If the column "Default" is empty, the key is not set by default, or the keys below it have
+whenever you write the mapping that contains it. If the column "Default" is empty, either the key is not set by default, or its nested keys have
 their own defaults.
 
-The defaults apply to a stack without a preset. To see the values that your stack uses, run \`npx kafka-platform explain <stack>\`.
+The defaults apply to a stack without a [preset](glossary.md#preset). To see the values that your stack uses, run
+\`npx kafka-platform explain <stack>\`.
+
+A few defaults are chosen at a stack's first deployment and then kept, so the tables distinguish a *new stack* from a *running stack*. The
+command \`render\`, which [writes plain manifests](gitops.md), cannot see that choice and uses a fixed value instead.
+
+The descriptions mention [commands](commands.md) such as \`check\` and \`destroy\` by name. *The platform* is everything that the stack deploys.
+The [glossary](glossary.md) defines the other terms.
 
 Sections: ${contents.join(", ")}.
 

@@ -40,7 +40,7 @@ export const SECTION_INTRODUCTIONS: Readonly<Record<string, string>> = {
     "These settings let clients connect from outside the Kubernetes cluster. See [External access](external-access.md). " +
     "For `sharedHost`, `mirrorPort` and `closed`, see [Failover by name](failover-by-name.md).",
   rackAwareness:
-    "With rack awareness, the cluster keeps working when one zone is lost. See [Zones](platforms/zones.md).",
+    "Rack awareness spreads replicas across zones, so that the cluster can survive the loss of one zone. See [Zones](platforms/zones.md).",
   monitoring:
     "The platform provides metrics, alerts and dashboards for a Prometheus and a Grafana that you run. See [Monitoring](monitoring.md) and " +
     "[Alerts](runbooks/alerts.md).",

@@ -38,7 +38,7 @@ export const EXISTING_OBJECT_RULES = [
   ),
   warning(
     "voters-without-volumes",
-    "If a new stack reuses existing volumes, a majority of the voters should have one. Otherwise the quorum elects no leader, or a leader without metadata.",
+    "If a new stack reuses existing volumes, a majority of the voters should still have their volumes. Otherwise the quorum elects no leader, or a leader without metadata.",
   ),
   warning(
     "brokers-without-volumes",

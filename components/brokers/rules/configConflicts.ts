@@ -132,7 +132,7 @@ export const CONFIG_CONFLICT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The largest record should fit into a request, because brokers close the connection on a larger request and the producer retries without success.",
+      "The largest allowed record should fit within `socket.request.max.bytes`. Brokers close the connection if a request is larger, so every retry fails too.",
     check: (settings) => {
       const limit = brokerMaxRequestBytes(settings);
       const request = formatSettingPath(["kafka", "config", MAX_REQUEST_BYTES_KEY]);

@@ -94,7 +94,7 @@ export const COORDINATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "`coordination.emptyVoters` must list only a minority of the voters, because a majority with empty volumes could elect a leader that has no metadata, and every topic would be lost.",
+      "`coordination.emptyVoters` must list only a minority of the voters. A majority with empty volumes could elect a leader that has no metadata, and every topic would be lost.",
     check: (settings) => {
       const { emptyVoters } = settings.coordination;
       if (isDynamicQuorum(settings)) return dynamicQuorumFindings(voterPodNames(settings), emptyVoters);

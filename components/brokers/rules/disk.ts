@@ -87,7 +87,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "A log volume should have room for all rotated log files of a Kafka node, because log lines are lost when the volume is full, including those of the audit log.",
+      "A log volume should have room for all rotated log files of a Kafka node. If the volume fills up, log lines are lost, including audit log entries.",
     check: (settings) => {
       const needed = maxLogFileBytes(usesSasl(settings));
       // ZooKeeper is excluded, because it uses this volume for its transaction log.
@@ -111,8 +111,7 @@ export const DISK_RULES: readonly SettingsRule[] = [
     id: "disk-too-small",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary:
-      "At the expected load, the records that all topics retain, including their replicas, should fit into 80% of the data volumes.",
+    summary: "At the expected load, all retained records and their replicas should fit into 80% of the data volumes.",
     check: (settings) => {
       const { load } = settings.kafka;
       if (!load) return [];

@@ -64,7 +64,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary:
-      "In production, there must be at least three controllers or ZooKeeper servers, because with fewer, the loss of one would stop the cluster.",
+      "In production, there must be at least three controllers or ZooKeeper servers. With fewer, a single failure would stop the cluster.",
     check: (settings) =>
       quorums(settings)
         // Skip combined nodes, because another rule already requires three brokers.
@@ -76,7 +76,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     severity: PRODUCTION_ONLY_ERROR,
     overridable: true,
     summary:
-      "In production, there must be at least three brokers, because with fewer a rolling restart or a failure stops writes or risks data.",
+      "In production, there must be at least three brokers. With fewer, a rolling restart or a failure either stops writes or puts data at risk.",
     check: (settings) => {
       const count = countBrokers(settings);
       if (count >= 3) return [];
@@ -108,8 +108,7 @@ export const QUORUM_RULES: readonly SettingsRule[] = [
     id: "partitions-per-broker",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary:
-      "A broker should hold at most 4,000 partition replicas, because with more, recovery and failover take minutes.",
+    summary: "A broker should hold at most 4,000 partition replicas. With more, recovery and failover take minutes.",
     check: (settings) => {
       const total = listNonAbsentTopics(settings).reduce((sum, t) => sum + t.partitions * t.replicationFactor, 0);
       const brokers = countBrokers(settings);

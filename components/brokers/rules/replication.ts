@@ -39,7 +39,7 @@ export const REPLICATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "The reassignment throttle should be above the write rate, because otherwise moving replicas never catch up.",
+      "The reassignment throttle should be above the write rate. Otherwise the replicas that are being moved never catch up.",
     check: (settings) => {
       const { load, rebalance, replicationFactor } = settings.kafka;
       if (!load || rebalance.throttle === "unlimited") return [];

@@ -118,7 +118,7 @@ export const TIERED_STORAGE_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Brokers with tiered storage must be able to create and reach its metadata topic, because they exit otherwise.",
+      "Brokers that use tiered storage must be able to create and reach the topic for remote log metadata. Otherwise they exit.",
     check: (settings) => {
       if (!hasRemoteStorage(settings)) return [];
       const { config } = settings.kafka;

@@ -239,7 +239,7 @@ export const EXTERNAL_ANNOTATION_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "Annotations for external-dns should also have a key without `alpha` in its prefix, because external-dns 0.22 and later ignore the old prefix by default.",
+      "If an annotation for external-dns has `alpha` in its prefix, you should add a copy without `alpha`. By default, external-dns 0.22 and later ignore the old prefix.",
     check: forEachExternalListener((listener) =>
       listExternalAnnotations(listener).flatMap(({ path, annotations }) =>
         Object.keys(annotations).flatMap((key) => {

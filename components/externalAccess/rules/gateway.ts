@@ -127,7 +127,7 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "If the network policies allow only the source ranges, you must set `gateway.podNamespace`, so that the gateway's pods can also reach the brokers.",
+      "If the network policies admit only clients in `sourceRanges`, you must set `gateway.podNamespace`, so that the gateway's pods can also reach the brokers.",
     check: withGateway(({ externalAccess: { type, gateway, sourceRanges, trafficPolicy }, security }) => {
       const limited = security.networkPolicies && trafficPolicy === "Local" && sourceRanges.length > 0;
       return limited && type === "loadBalancer" && gateway?.podNamespace === undefined

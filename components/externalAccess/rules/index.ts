@@ -109,7 +109,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "If you list addresses for the brokers' load balancers, you must list exactly one different address for each broker.",
+      "If you list addresses for the brokers' load balancers, the list must contain exactly one unique address per broker.",
     check: forEachExternalListener((listener, settings) => {
       // The rule `pool-unsupported` reports the addresses of brokers in a stack with pools.
       if (hasPools(settings)) return [];
@@ -157,7 +157,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Source ranges must be CIDR blocks, and something must enforce them: either load balancers, or network policies that can see the client's address.",
+      "Source ranges must be CIDR blocks. With node ports, you must also enable network policies and set `trafficPolicy: Local`, because nothing else enforces the ranges.",
     check: forEachExternalListener((listener, { security: { networkPolicies } }) => {
       const { sourceRanges, type, trafficPolicy } = listener;
       // The rule gateway-hides-clients covers the case of a gateway.
@@ -179,7 +179,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "With node ports, `trafficPolicy` should be `Cluster`. With `Local`, a broker is reachable only through its own Kubernetes node, so you would need a load balancer that finds that node.",
+      "With node ports, `trafficPolicy` should be `Cluster`. With `Local`, a broker is reachable only through its own Kubernetes node, so you would need a load balancer that routes to that node.",
     check: whenEnabled(({ externalAccess: { type, trafficPolicy, sourceRanges } }) =>
       type === "nodePort" && trafficPolicy === "Local"
         ? [

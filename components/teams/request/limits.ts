@@ -18,7 +18,7 @@ export const TEAM_LIMIT_RULES = {
   "team-over-limit":
     "A team must stay within its limits. If a limit is lowered, existing topics are kept but cannot grow.",
   "team-topic-unbounded":
-    "If a team has a storage limit, each topic that deletes old records must have a size limit, from which the team's storage is calculated.",
+    "If a team has a storage limit, each topic that deletes old records must have a size limit, because the team's storage is calculated from those size limits.",
 } as const;
 
 interface TopicUsage {

@@ -68,5 +68,5 @@ export const describeAllowedTeamNames = ({ prefixes }: Team): string =>
 /** The id and summary that the topic rule and the application id rule share. */
 export const NAME_OUTSIDE_TEAM_RULE = {
   id: "team-name-outside",
-  summary: "A team's topics and application ids must begin with one of its prefixes, or be listed in its names.",
+  summary: "A team's topics and application ids must begin with one of its `prefixes`, or be listed in its `names`.",
 } as const;

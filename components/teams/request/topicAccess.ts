@@ -12,7 +12,7 @@ export const TOPIC_NOT_SHARED_RULE_ID = "team-topic-not-shared";
 export const UNKNOWN_TOPIC_RULE_ID = "user-topic-unknown";
 export const TEAM_TOPIC_ACCESS_RULES: Readonly<Record<string, string>> = {
   [TOPIC_NOT_SHARED_RULE_ID]:
-    "To read or write another team's topic, a team must list the topic, and the topic's owner must list the team.",
+    "A team can use another team's topic only if both agree. The team must list the topic, and the topic's owner must list the team as a reader or writer.",
   [UNKNOWN_TOPIC_RULE_ID]: "A role must only refer to topics that are declared and not absent.",
 };
 

@@ -170,7 +170,7 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
   },
   {
     id: "team-unknown",
-    summary: "Readers and writers must be teams of this platform.",
+    summary: "A topic's `readers` and `writers` must be teams of this platform.",
     check: ({ item, around }) => {
       const known = around.teams.map(({ name }) => name);
       return (["readers", "writers"] as const).flatMap((key) =>

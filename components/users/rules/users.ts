@@ -132,7 +132,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "A user name, or a client id that has a quota, must be usable in the name of a Secret or file, and must not be reserved by the platform.",
+      "A user name must be valid as part of a Secret's name or a file name, and must not be reserved by the platform. The same applies to a client id that has a quota.",
     check: (settings) =>
       listUsers(settings).flatMap(({ name, user: { quotas } }) => {
         const problem = (at: string, found: string, expected: string | undefined) =>
@@ -284,7 +284,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "No declared topic, and no other user's application id, may start with a stream processor's application id and a hyphen, because the processor can write to and delete all such topics.",
+      "A stream processor can write to and delete every topic that starts with `<applicationId>-`. Declared topics and other users' application ids must therefore not start with that prefix.",
     check: (settings) => {
       const applications = listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ applicationId }, index) =>

@@ -99,7 +99,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     // The volume may contain a full copy of the folder, and a custom image may have another layout.
     overridable: true,
     summary:
-      "An added mount must not hide the programs and libraries of the image, because the container cannot start without them.",
+      "An added mount must not hide the image's programs and libraries, because the container cannot start without them.",
     check: forEachApp((app, podAdditions, _, settings) =>
       findHiddenImageFolders(app, podAdditions, settings).filter(({ path }) => !isAdditionTaken(settings, path)),
     ),
@@ -164,8 +164,7 @@ export const POD_ADDITION_RULES: readonly SettingsRule[] = [
     id: "addition-container-in-job",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary:
-      "A Job's pod must not get an additional container, because a Job finishes only when all its containers exit.",
+    summary: "You must not add a container to a Job's pod, because a Job finishes only when all its containers exit.",
     check: forEachApp((app, { containers = [] }, workloads) =>
       containers.length > 0 && workloads.every(({ isJob }) => isJob)
         ? [

@@ -200,7 +200,7 @@ export const CLIENT_CA_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "If the platform issues client certificates, it should have a dedicated namespace, because anyone who may request a certificate there can impersonate any certificate user.",
+      "If the platform issues client certificates, it should run in a dedicated namespace. Anyone who may request a certificate in that namespace can impersonate any user that logs in with a certificate.",
     check: sharedNamespaceFindings,
   },
 ];

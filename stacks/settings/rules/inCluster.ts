@@ -79,7 +79,7 @@ export const CLUSTER_RULES = [
     severity: "error",
     overridable: true,
     summary:
-      "Each new PersistentVolumeClaim must have an existing StorageClass, the cluster's default StorageClass or a free PersistentVolume. Otherwise its pod cannot start.",
+      "Each new PersistentVolumeClaim must be able to get a volume, from its StorageClass, the default StorageClass or an unbound PersistentVolume. Otherwise its pod cannot start.",
   },
   {
     id: "storage-class-immediate",
@@ -159,7 +159,7 @@ export const CLUSTER_RULES = [
     severity: "error",
     overridable: true,
     summary:
-      "You must keep the remote store and its encryption keys while a topic that a team has requested is tiered, because its remote records would be lost.",
+      "If a team has requested a tiered topic, you must keep the remote store and its encryption keys. Otherwise the topic's remote records would be lost.",
   },
   {
     id: "cluster-check-skipped",

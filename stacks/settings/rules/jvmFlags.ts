@@ -233,7 +233,7 @@ export const JVM_FLAG_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: true,
     summary:
-      "A JVM flag must have the right form, and must be unlocked if it is experimental or diagnostic. Java does not start otherwise.",
+      "A JVM flag must have valid syntax, and an experimental or diagnostic flag must be unlocked first. Otherwise Java does not start.",
     check: (settings) => [
       ...findFaultsOfKind(settings, "malformed", "locked", "stray"),
       ...listStackJvms(settings).flatMap(findUnmatchedQuotes),
@@ -260,7 +260,7 @@ export const JVM_FLAG_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "You should not set a flag that secures JMX or replaces the logging configuration if the start script overrides that flag, because it would have no effect.",
+      "You should not set a JVM flag that the start script overrides, because the flag has no effect. This applies to flags that secure JMX or replace the logging configuration.",
     check: (settings) => [
       ...findOverriddenLogging(settings),
       ...listStackJvms(settings).flatMap(findOverriddenJmxProtection),
@@ -286,7 +286,7 @@ export const JVM_FLAG_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "You should set a port for JMX or a Java agent in `jvmOptions`. Kafka's tools also read environment variables, and would fail under `kubectl exec` because the port is in use.",
+      "A port for JMX or a Java agent should be set in `jvmOptions`, not in an environment variable. Kafka's tools would inherit the variable under `kubectl exec`, and fail because the port is in use.",
     check: findPortsInVariables,
   },
 ];

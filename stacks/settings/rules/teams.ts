@@ -112,7 +112,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     id: "team-config-owned",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "A team's `configs` must not allow topic configs that the platform manages itself.",
+    summary: "A team's `configs` must not list topic configs that the platform manages itself.",
     check: (settings) =>
       listTeams(settings).flatMap(({ name, configs }) =>
         configs.flatMap((key) => {

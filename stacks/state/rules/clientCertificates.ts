@@ -217,7 +217,7 @@ export const CLIENT_CERTIFICATE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "certificate-not-revoked",
     severity: ALWAYS_WARNING,
     summary:
-      "You should not reuse a user's name and generation, or a subject from a company CA, until the old certificates have expired. Otherwise those certificates can still be used to log in.",
+      "You should not reuse a user's name and generation until its old certificates have expired, because they would work again. To revoke a certificate from a company CA, remove its subject.",
     check: (previous, next) =>
       listUserChanges(previous, next).flatMap((change) => [
         ...forgottenGenerationFindings(change),
@@ -230,7 +230,7 @@ export const CLIENT_CERTIFICATE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "client-ca-in-use",
     severity: ALWAYS_ERROR,
     summary:
-      "Before you remove the last listener that trusts a CA, you must remove the ACLs of that CA's certificates in an earlier deployment.",
+      "Before you remove the last listener that trusts a CA, you must remove that CA's certificates from all users and deploy that change. Otherwise their ACLs could stay in Kafka.",
     check: lastListenerFindings,
   },
   {

@@ -61,7 +61,7 @@ export const MEMORY_CHANGE_RULES: readonly ChangeRule[] = [
     id: "heap-lowered-too-soon",
     severity: ALWAYS_ERROR,
     summary:
-      "If the log cleaner's buffer would not fit into a smaller heap, you must lower the buffer in an earlier deployment, because brokers restart with the new heap before the buffer changes.",
+      "If the log cleaner's buffer would not fit into a smaller heap, you must lower the buffer in an earlier deployment. Otherwise brokers restart with the new heap and the old buffer size.",
     check: heapFindings,
   },
 ];

@@ -135,7 +135,7 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "You must deploy a pool with 0 replicas before you remove it. Otherwise a Job would wait for its brokers to leave, but Pulumi deletes them only after that Job.",
+      "Before you remove a pool, you must deploy it with 0 replicas. Otherwise the deployment would get stuck waiting for brokers that it deletes only at the end.",
     check: removedPoolFindings,
     checkInterrupted: removedPoolFindings,
     appliesBeforeFirstSuccess: true,
@@ -147,7 +147,7 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
     id: "pool-shrinks-alone",
     severity: ALWAYS_ERROR,
     summary:
-      "In a stack with pools, a deployment that removes brokers must not also add or restart Kafka nodes. Brokers are drained first, and could receive new replicas during a restart.",
+      "In a stack with pools, a deployment that removes brokers must not also add or restart Kafka nodes. The brokers are drained before any new broker exists, and they could receive new replicas during a restart.",
     check: (previous, next) =>
       notAloneFindings(previous, next, () => describeGrowth(previous, next) ?? describeRestarts(previous, next)),
     // Restarts are allowed, because undoing a deployment that added brokers and broke others needs both at once.

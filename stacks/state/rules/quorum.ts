@@ -122,7 +122,7 @@ export const QUORUM_CHANGE_RULES: readonly ChangeRule[] = [
     id: "voters-changed",
     severity: ALWAYS_ERROR,
     summary:
-      "The voters of a static quorum must not change. In a dynamic quorum, you can move the voters only from combined nodes to dedicated controllers, which takes two deployments.",
+      "The voters of a static quorum must not change. You can resize a dynamic quorum, or move it from combined nodes to dedicated controllers in two deployments, but you cannot move it back.",
     check: (previous, next) => {
       if (!hasKraftVoters(previous) || !hasKraftVoters(next)) return [];
       const [before, after] = [previous.controllers.mode, next.controllers.mode];

@@ -44,7 +44,7 @@ export const TOKEN_CHANGE_RULES: readonly ChangeRule[] = [
     id: "tokens-in-use",
     severity: ALWAYS_ERROR,
     summary:
-      "Before you remove a token issuer, you must remove its ServiceAccounts or subjects from all users in an earlier deployment, because brokers would reject their tokens.",
+      "Before you remove a token issuer, you must remove its ServiceAccounts or subjects from all users and deploy that change. Otherwise brokers would reject tokens that are still in use.",
     check: (previous, next) => [
       ...TOKEN_KINDS.flatMap(({ of, key }) => {
         const before = previous.security.tokens?.[of];
@@ -71,7 +71,7 @@ export const TOKEN_CHANGE_RULES: readonly ChangeRule[] = [
     id: "password-before-token",
     severity: ALWAYS_ERROR,
     summary:
-      "Before you revoke a user's password, you must deploy the user with a token or certificate as well, so that its clients have time to switch.",
+      "Before you revoke a user's password, you must give the user a token or certificate and deploy that change, so that its clients have time to switch.",
     check: (previous, next) =>
       Object.entries(next.users.items).flatMap(([name, user]) => {
         const { state, password } = user;

@@ -190,7 +190,7 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
     id: COMPACTION_ENDED_RULE_ID,
     severity: ALWAYS_ERROR,
     summary:
-      "A compacted topic must stay compacted, because brokers would otherwise delete even the latest record of a key when it exceeds the retention. If you override this rule, the deployment turns compaction off.",
+      "A compacted topic must stay compacted. Otherwise retention would delete even the latest record of each key. If you override this rule, the deployment turns compaction off.",
     check: (previous, next) => [
       ...defaultPolicyFindings(previous, next, startsDeletingCompactedRecords),
       ...remainingTopics(previous, next)

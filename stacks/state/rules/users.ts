@@ -85,7 +85,7 @@ export const USER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "password-replaced-at-once",
     severity: ALWAYS_ERROR,
     summary:
-      "When you replace a password or certificate that is in use, the old one must stay valid for one more deployment, so that clients have time to switch.",
+      "When you replace a password or certificate that is in use, the old credential must stay valid for one more deployment, so that clients have time to switch.",
     check: (previous, next) =>
       remainingUsers(previous, next).flatMap(({ name, before, after, isInUse, credential }) => {
         const validGenerations = validPasswordGenerations(after);

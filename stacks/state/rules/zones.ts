@@ -184,7 +184,7 @@ export const ZONE_CHANGE_RULES: readonly ChangeRule[] = [
     id: "zone-limit-narrowed",
     severity: ALWAYS_WARNING,
     summary:
-      "A new limit of pods per zone should allow for the pods that already run. A pod that exceeds the limit cannot return to its volume, and blocks the rolling restart.",
+      "A new limit of pods per zone should not be below the number of pods that already run in a zone. Otherwise a pod cannot return to the zone of its volume, which blocks the rolling restart.",
     check: narrowedZoneLimits,
   },
   {
