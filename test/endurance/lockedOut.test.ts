@@ -1,4 +1,4 @@
-/** Users who are locked out of real brokers, by the stack file and by hand: they stay out, whatever else an `up` changes. */
+/** Checks on real brokers that a user who is locked out, in the stack file or by hand, stays locked out after later deployments. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin } from "@platformatic/kafka";
@@ -13,8 +13,8 @@ import { SECURED_PLATFORM } from "../support/cluster/platforms.ts";
 import { usePlatform } from "../support/cluster/sharedPlatform.ts";
 
 const TOPIC = "user.events";
-/** Locking takes a minute on an idle machine. */
-const SOON = 120_000;
+/** The time in which a lock must take effect. It takes a minute on an idle machine. */
+const LOCK_TIMEOUT_MS = 120_000;
 type State = "present" | "locked";
 const users = (states: Readonly<Record<string, State>>): SettingsInput => ({
   users: {
@@ -24,52 +24,55 @@ const users = (states: Readonly<Record<string, State>>): SettingsInput => ({
   },
 });
 
-describe("users who are locked out", function () {
+describe("locking out a user", function () {
   this.timeout(900_000);
   const platform = usePlatform(SECURED_PLATFORM);
   const login = (user: string) => platform().login(`kafka-client-${user}`);
   const asAdmin = async <T>(work: (admin: Admin) => Promise<T>) =>
     withAdmin(await platform().login("kafka-admin", platform().stack.namespace), work);
-  const pods = async () => (await platform().pods.list("kafka")).map(({ metadata }) => metadata?.uid);
+  const brokerUids = async () => (await platform().pods.list("kafka")).map(({ metadata }) => metadata?.uid);
   const denials = async (user: string) =>
     (await asAdmin((admin) => admin.describeAcls({ filter: { ...MATCH_ALL_ACLS_FILTER, principal: `User:${user}` } })))
       .flatMap(({ acls, ...target }) => acls.map((acl) => `${target.resourceName} ${acl.host} ${acl.permissionType}`))
       .filter((line) => line.endsWith(" 2"))
       .sort();
 
-  it("end with an `up`, connections that are open too, stay out through three more, and get everything back", async () => {
+  it("blocks open connections, lasts through three more deployments, and is fully undone by unlocking", async () => {
     await platform().up(users({ partner: "present" }));
-    const before = await pods();
+    const before = await brokerUids();
     const partner = await login("partner");
-    const load = await startLoad({ ...partner, topic: TOPIC });
+    // Rejected records count towards the load's limit, so a higher rate would end the load before the user is unlocked.
+    const load = await startLoad({ ...partner, topic: TOPIC, ratePerSecond: 100 });
     const reader = startGroupReader(partner, TOPIC, "load-partner");
     await load.more(300);
-    await pollUntil("the open consumer to read", 60, () => Promise.resolve(reader.delivered() > 300));
+    await pollUntil("the consumer has read records", 60, () => Promise.resolve(reader.delivered() > 300));
 
     const { userPlan = [] } = await platform().preview(users({ partner: "locked" }));
     assert.match(userPlan.join("\n"), /^partner: locked/);
-    const begin = Date.now();
-    let last = begin;
+    const start = Date.now();
+    let lastActivity = start;
     let seen = load.acknowledged() + reader.delivered();
     const watch = setInterval(() => {
       const now = load.acknowledged() + reader.delivered();
-      if (now > seen) last = Date.now();
+      if (now > seen) lastActivity = Date.now();
       seen = now;
     }, 200);
     await platform().up(users({ partner: "locked" }));
     await sleep(10_000);
     clearInterval(watch);
-    assert.ok(last - begin < SOON, `read and wrote for ${(last - begin) / 1000} s`);
-    assert.ok(Date.now() - last > 8_000, "still reads or writes");
+    assert.ok(
+      lastActivity - start < LOCK_TIMEOUT_MS,
+      `the user kept reading and writing for ${(lastActivity - start) / 1000} s`,
+    );
+    assert.ok(Date.now() - lastActivity > 8_000, "the user still reads or writes");
 
     for (const other of ["first", "second", "third"]) {
       await platform().up(users({ partner: "locked", [other]: "present" }));
       platform().keep(users({ [other]: "present" }));
-      await assert.rejects(withAdmin({ ...partner, retries: 0 } as typeof partner, (one) => one.listTopics()));
+      await assert.rejects(withAdmin({ ...partner, retries: 0 } as typeof partner, (admin) => admin.listTopics()));
     }
-    const still = load.acknowledged() + reader.delivered();
-    assert.equal(still, seen, "read or wrote again");
-    assert.deepEqual(await login("partner"), partner, "its Secret is as it was");
+    assert.equal(load.acknowledged() + reader.delivered(), seen, "the user read or wrote again");
+    assert.deepEqual(await login("partner"), partner, "the user's Secret is unchanged");
 
     await platform().up(users({ partner: "present" }));
     await load.more(300);
@@ -77,15 +80,15 @@ describe("users who are locked out", function () {
     assert.deepEqual(lost, []);
     await reader.stop();
     assert.deepEqual(await denials("partner"), []);
-    assert.deepEqual(await pods(), before, "no node restarts");
+    assert.deepEqual(await brokerUids(), before, "no broker restarts");
   });
 
-  it("stay out where somebody did it by hand, until he lets them in again", async () => {
+  it("keeps a DENY ACL that was added by hand until it is deleted by hand", async () => {
     await platform().up(users({ partner: "present" }));
     const partner = await login("partner");
-    const listing = () => withAdmin(partner, (one) => one.listTopics());
-    assert.deepEqual(await listing(), [TOPIC]);
-    const entry = {
+    const listTopics = () => withAdmin(partner, (admin) => admin.listTopics());
+    assert.deepEqual(await listTopics(), [TOPIC]);
+    const denyAcl = {
       ...encodeAcl({
         permission: "deny",
         operation: "All",
@@ -96,13 +99,13 @@ describe("users who are locked out", function () {
       }),
       principal: "User:partner",
     };
-    await asAdmin((admin) => admin.createAcls({ creations: [entry] }));
+    await asAdmin((admin) => admin.createAcls({ creations: [denyAcl] }));
     for (const other of ["fourth", "fifth", "sixth"]) {
       await platform().up(users({ partner: "present", [other]: "present" }));
       assert.deepEqual(await denials("partner"), ["* * 2"]);
-      assert.deepEqual(await listing(), []);
+      assert.deepEqual(await listTopics(), []);
     }
-    await asAdmin((admin) => admin.deleteAcls({ filters: [entry] }));
-    await pollUntil("the topic to be seen again", 30, async () => (await listing()).includes(TOPIC));
+    await asAdmin((admin) => admin.deleteAcls({ filters: [denyAcl] }));
+    await pollUntil("the topic is visible again", 30, async () => (await listTopics()).includes(TOPIC));
   });
 });

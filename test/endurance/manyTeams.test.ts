@@ -1,6 +1,6 @@
 /**
- * Two hundred teams of fifty topics on one broker: each is answered within a minute, also while one of them changes all the time. The
- * program that answers them runs here, with a real broker and a real API server.
+ * Checks that 200 teams with 50 topics each get an answer within a minute, even while one team changes its request constantly. The
+ * request server runs in the test's process, against a real broker and a real API server.
  */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -33,58 +33,61 @@ import { ADMIN_CREDENTIALS, SecuredBroker } from "../support/processes/securedBr
 
 const TOPICS = 50;
 const TEAMS = teamNames(200);
-const [RESTLESS = "", ...OTHERS] = TEAMS;
+const [BUSY_TEAM = "", ...OTHER_TEAMS] = TEAMS;
 const ANSWER_SECONDS = 60;
-const PLACE = "test-many-teams";
-const namespaceOf = (name: string): string => `${PLACE}-${name}`;
-const PLATFORM = singleBrokerPlatform(TEAMS, PLACE, namespaceOf);
+const NAMESPACE = "test-many-teams";
+const namespaceOf = (name: string): string => `${NAMESPACE}-${name}`;
+const PLATFORM = singleBrokerPlatform(TEAMS, NAMESPACE, namespaceOf);
 
 describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
   this.timeout(1_800_000);
-  const access = mkdtempSync(join(tmpdir(), "many-teams-"));
+  const credentialsFolder = mkdtempSync(join(tmpdir(), "many-teams-"));
   const stopped = new AbortController();
   let broker: SecuredBroker;
   let core: CoreV1Api;
   let rbac: RbacAuthorizationV1Api;
   let serving: Promise<void> | undefined;
 
-  /** What an `up` makes of a stack with these teams, as far as the program needs it. */
+  /** Creates the objects that the request server needs, which a deployment would normally create. */
   const prepare = async (): Promise<void> => {
-    const at = (name: string): unknown => ({ metadata: { name } });
-    await core.createNamespace({ body: at(PLACE) as V1Namespace });
-    await core.createNamespacedServiceAccount({ namespace: PLACE, body: at("requests") as V1ServiceAccount });
+    const named = (name: string): unknown => ({ metadata: { name } });
+    await core.createNamespace({ body: named(NAMESPACE) as V1Namespace });
+    await core.createNamespacedServiceAccount({ namespace: NAMESPACE, body: named("requests") as V1ServiceAccount });
     const binding: unknown = {
-      metadata: { name: PLACE },
+      metadata: { name: NAMESPACE },
       roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "ClusterRole", name: "admin" },
-      subjects: [{ kind: "ServiceAccount", name: "requests", namespace: PLACE }],
+      subjects: [{ kind: "ServiceAccount", name: "requests", namespace: NAMESPACE }],
     };
     await rbac.createClusterRoleBinding({ body: binding as V1ClusterRoleBinding });
     await forEachConcurrently(TEAMS, 10, async (name) => {
       const namespace = namespaceOf(name);
-      await core.createNamespace({ body: at(namespace) as V1Namespace });
-      await core.createNamespacedConfigMap({ namespace, body: at(teamReplyConfigMapName("kafka")) as V1ConfigMap });
-      await core.createNamespacedSecret({ namespace, body: at(teamSecretName("kafka")) as V1Secret });
+      await core.createNamespace({ body: named(namespace) as V1Namespace });
+      await core.createNamespacedConfigMap({ namespace, body: named(teamReplyConfigMapName("kafka")) as V1ConfigMap });
+      await core.createNamespacedSecret({ namespace, body: named(teamSecretName("kafka")) as V1Secret });
       await core.createNamespacedConfigMap({
-        namespace: PLACE,
-        body: at(catalogueConfigMapName("kafka", name)) as V1ConfigMap,
+        namespace: NAMESPACE,
+        body: named(catalogueConfigMapName("kafka", name)) as V1ConfigMap,
       });
     });
   };
-  /** The API server as the program's pod finds it. */
-  const api = async (kubeconfig: KubeConfig) => {
+  /** Returns an API client with the credentials that the request server's pod would have. */
+  const createApiClient = async (kubeconfig: KubeConfig) => {
     const { server = "", caData = "" } = kubeconfig.getCurrentCluster() ?? {};
-    const asked: unknown = { spec: { audiences: [], expirationSeconds: 7_200 } };
-    const body = asked as AuthenticationV1TokenRequest;
-    const made = await core.createNamespacedServiceAccountToken({ name: "requests", namespace: PLACE, body });
-    const files = { namespace: PLACE, "ca.crt": Buffer.from(caData, "base64"), token: made.status?.token ?? "" };
-    for (const [name, content] of Object.entries(files)) writeFileSync(join(access, name), content);
+    const tokenRequest: unknown = { spec: { audiences: [], expirationSeconds: 7_200 } };
+    const body = tokenRequest as AuthenticationV1TokenRequest;
+    const issued = await core.createNamespacedServiceAccountToken({ name: "requests", namespace: NAMESPACE, body });
+    const files = { namespace: NAMESPACE, "ca.crt": Buffer.from(caData, "base64"), token: issued.status?.token ?? "" };
+    for (const [name, content] of Object.entries(files)) writeFileSync(join(credentialsFolder, name), content);
     const { hostname, port } = new URL(server);
-    return createInClusterApiClient({ KUBERNETES_SERVICE_HOST: hostname, KUBERNETES_SERVICE_PORT: port }, access);
+    return createInClusterApiClient(
+      { KUBERNETES_SERVICE_HOST: hostname, KUBERNETES_SERVICE_PORT: port },
+      credentialsFolder,
+    );
   };
 
-  const ask = async (name: string, topics: number, purpose: string): Promise<void> => {
+  const submitRequest = async (name: string, topics: number, purpose: string): Promise<void> => {
     const request: unknown = {
-      metadata: { name: "all", labels: { [TEAM_REQUEST_LABEL]: PLACE } },
+      metadata: { name: "all", labels: { [TEAM_REQUEST_LABEL]: NAMESPACE } },
       data: { [TEAM_REQUEST_DATA_KEY]: teamRequestText(name, topics, purpose) },
     };
     const body = request as V1ConfigMap;
@@ -94,8 +97,8 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
       .catch(() => core.createNamespacedConfigMap({ namespace, body }));
   };
   const answer = async (name: string): Promise<string> => {
-    const place = { name: teamReplyConfigMapName("kafka"), namespace: namespaceOf(name) };
-    return (await core.readNamespacedConfigMap(place)).data?.["all"] ?? "";
+    const reply = { name: teamReplyConfigMapName("kafka"), namespace: namespaceOf(name) };
+    return (await core.readNamespacedConfigMap(reply)).data?.["all"] ?? "";
   };
   const isDone = async (name: string, topics: number) => (await answer(name)).includes(`: ${topics + 1} done`);
 
@@ -111,7 +114,7 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
       key: () => "only-for-this-test",
       clusterId: undefined,
       interval: 15_000,
-      objects: createTeamObjectsClient(await api(kubeconfig), PLACE),
+      objects: createTeamObjectsClient(await createApiClient(kubeconfig), NAMESPACE),
       say: () => undefined,
     };
     const endpoint = broker.options(ADMIN_CREDENTIALS.username, ADMIN_CREDENTIALS.password);
@@ -125,47 +128,47 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
   after(async () => {
     stopped.abort();
     await serving;
-    await rbac.deleteClusterRoleBinding({ name: PLACE });
-    await forEachConcurrently([PLACE, ...TEAMS.map(namespaceOf)], 10, async (name) => {
+    await rbac.deleteClusterRoleBinding({ name: NAMESPACE });
+    await forEachConcurrently([NAMESPACE, ...TEAMS.map(namespaceOf)], 10, async (name) => {
       await core.deleteNamespace({ name });
     });
     await broker.stop();
-    rmSync(access, { recursive: true });
+    rmSync(credentialsFolder, { recursive: true });
   });
 
-  it("all get what they ask for", async () => {
-    const begin = Date.now();
-    await forEachConcurrently(TEAMS, 10, (name) => ask(name, TOPICS, "first"));
+  it("all get the topics that they request", async () => {
+    const start = Date.now();
+    await forEachConcurrently(TEAMS, 10, (name) => submitRequest(name, TOPICS, "first"));
     const waiting = [...TEAMS];
     await pollUntil("every team has its answer", 1_200, async () => {
       while (waiting[0] !== undefined && (await isDone(waiting[0], TOPICS))) waiting.shift();
       return waiting.length === 0;
     });
-    console.log(`      ${TEAMS.length * TOPICS} topics in ${Math.round((Date.now() - begin) / 1000)} s`);
+    console.log(`      ${TEAMS.length * TOPICS} topics in ${Math.round((Date.now() - start) / 1000)} s`);
     const { topics } = await broker.admin.call("any", "Metadata", null, false, false);
     assert.equal(topics.filter(({ name }) => /^team\d+\.t\d+$/.test(name ?? "")).length, TEAMS.length * TOPICS);
   });
 
-  it(`are answered within ${ANSWER_SECONDS} s while one of them changes every second`, async () => {
-    const over = new AbortController();
+  it(`are answered within ${ANSWER_SECONDS} s while one team changes its request every second`, async () => {
+    const finished = new AbortController();
     let rounds = 0;
-    const restless = (async () => {
-      while (!over.signal.aborted) {
-        await ask(RESTLESS, TOPICS, `round-${++rounds}`);
+    const constantChanges = (async () => {
+      while (!finished.signal.aborted) {
+        await submitRequest(BUSY_TEAM, TOPICS, `round-${++rounds}`);
         await sleep(1_000);
       }
     })();
     try {
-      for (const name of OTHERS.filter((_, index) => index % 40 === 0)) {
-        const begin = Date.now();
-        await ask(name, TOPICS + 1, "second");
+      for (const name of OTHER_TEAMS.filter((_, index) => index % 40 === 0)) {
+        const start = Date.now();
+        await submitRequest(name, TOPICS + 1, "second");
         await pollUntil(`an answer to ${name}`, ANSWER_SECONDS, () => isDone(name, TOPICS + 1));
-        console.log(`      ${name}: ${Math.round((Date.now() - begin) / 1000)} s`);
+        console.log(`      ${name}: ${Math.round((Date.now() - start) / 1000)} s`);
       }
       assert.ok(rounds > 20, String(rounds));
     } finally {
-      over.abort();
-      await restless;
+      finished.abort();
+      await constantChanges;
     }
   });
 });
