@@ -1,4 +1,4 @@
-/** What Prometheus gets on real pods: from a broker, a controller and the exporter, and what a change of it does. */
+/** Checks the metrics of a broker, a controller and the exporter on real pods, and the effect of changing the monitoring settings. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { SettingsInput } from "../../components/schema.ts";
@@ -8,13 +8,13 @@ import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
-const [NODES, EXPORTER] = [7071, 9308];
-/** The embedded cluster has no Prometheus Operator. */
+const [NODE_METRICS_PORT, EXPORTER_PORT] = [7071, 9308];
+/** The local cluster has no Prometheus Operator. */
 const monitored = (nodes: { include?: string[] } = {}): SettingsInput => ({
   monitoring: { enabled: true, operator: false, nodes },
 });
 
-describe("monitoring of a broker and a controller where everybody logs in", function () {
+describe("monitoring of a broker and a controller with SCRAM", function () {
   this.timeout(600_000);
   let platform: PlatformUnderTest;
 
@@ -29,30 +29,30 @@ describe("monitoring of a broker and a controller where everybody logs in", func
   });
   after(() => platform.close());
 
-  /** Names of the series that the one pod of an app tells, with the lines that have them. */
-  const scrape = async (app: string, port = NODES): Promise<Map<string, string[]>> => {
+  /** Scrapes the only pod of an app, and returns the lines of the response by metric name. */
+  const scrape = async (app: string, port = NODE_METRICS_PORT): Promise<Map<string, string[]>> => {
     const [pod] = await platform.pods.list(app);
     const answer = await fetch(`http://${pod?.status?.podIP ?? ""}:${port}/metrics`);
     assert.equal(answer.status, 200);
     const lines = (await answer.text()).split("\n").filter((line) => line !== "" && !line.startsWith("#"));
-    const told = new Map<string, string[]>();
+    const metrics = new Map<string, string[]>();
     for (const line of lines) {
       const [name = ""] = /^\w+/.exec(line) ?? [];
-      told.set(name, [...(told.get(name) ?? []), line]);
+      metrics.set(name, [...(metrics.get(name) ?? []), line]);
     }
-    return told;
+    return metrics;
   };
-  const assertTold = (told: ReadonlyMap<string, unknown>, names: readonly string[]) => {
+  const assertExposes = (metrics: ReadonlyMap<string, unknown>, names: readonly string[]) => {
     assert.deepEqual(
-      names.filter((name) => !told.has(name)),
+      names.filter((name) => !metrics.has(name)),
       [],
     );
   };
   const uids = async () => (await platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
 
-  it("R-BRK-24 R-MON-01 R-MON-09 R-MON-10 a broker tells what is asked of it, in less than two thousand series", async () => {
-    const told = await scrape("kafka");
-    assertTold(told, [
+  it("R-BRK-24 R-MON-01 R-MON-09 R-MON-10 a broker exposes the required metrics in fewer than 2,000 series", async () => {
+    const metrics = await scrape("kafka");
+    assertExposes(metrics, [
       "kafka_server_replicamanager_underreplicatedpartitions",
       "kafka_server_replicamanager_isrshrinkspersec_total",
       "kafka_server_brokertopicmetrics_messagesinpersec_total",
@@ -64,12 +64,12 @@ describe("monitoring of a broker and a controller where everybody logs in", func
       "jvm_memory_used_bytes",
       "jvm_gc_collection_seconds_sum",
     ]);
-    const series = [...told.values()].flat().length;
+    const series = [...metrics.values()].flat().length;
     assert.ok(series < 2_000, `${series} series`);
   });
 
-  it("R-MON-10 a controller tells of offline partitions and of who leads", async () => {
-    assertTold(await scrape("kafka-controller"), [
+  it("R-MON-10 a controller reports offline partitions and the current leader", async () => {
+    assertExposes(await scrape("kafka-controller"), [
       "kafka_controller_kafkacontroller_offlinepartitionscount",
       "kafka_controller_kafkacontroller_activecontrollercount",
       "kafka_controller_controllerstats_uncleanleaderelectionspersec_total",
@@ -77,22 +77,22 @@ describe("monitoring of a broker and a controller where everybody logs in", func
     ]);
   });
 
-  it("the server still starts from the archive of its classes that the image brings", async () => {
+  it("the broker still starts from the image's class archive", async () => {
     const maps = readFileSync(`/proc/${await platform.pods.mainProcess("kafka-0")}/maps`, "utf8");
     assert.match(maps, /\/opt\/kafka\/kafka\.jsa$/m);
   });
 
-  it("R-MON-03 R-MON-04 R-MON-11 R-MON-18 the exporter logs in, and tells brokers, topics and lag of groups", async () => {
+  it("R-MON-03 R-MON-04 R-MON-11 R-MON-18 the exporter authenticates, and reports brokers, topics and consumer lag", async () => {
     const admin = await platform.login("kafka-admin", platform.stack.namespace);
     const load = await startLoad({ ...admin, topic: TOPIC });
     await load.more(300, 120);
-    // The exporter looks every half a minute, and the load's group goes with it.
-    const told = await pollUntil("the exporter to have seen the group", 120, async () => {
-      const found = await scrape("kafka-exporter", EXPORTER);
+    // The exporter polls every 30 seconds, so the load and its consumer group must keep running until then.
+    const metrics = await pollUntil("the exporter has seen the group", 120, async () => {
+      const found = await scrape("kafka-exporter", EXPORTER_PORT);
       return found.has("kafka_consumergroup_lag") && found;
     });
     await load.stop();
-    assertTold(told, [
+    assertExposes(metrics, [
       "kafka_brokers",
       "kafka_topic_partitions",
       "kafka_log_size",
@@ -100,22 +100,22 @@ describe("monitoring of a broker and a controller where everybody logs in", func
       "kafka_consumergroup_members",
       "kafka_consumergroup_state",
     ]);
-    assert.deepEqual(told.get("kafka_brokers"), ["kafka_brokers 1"]);
-    assert.ok(told.get("kafka_topic_partitions")?.includes(`kafka_topic_partitions{topic="${TOPIC}"} 12`));
+    assert.deepEqual(metrics.get("kafka_brokers"), ["kafka_brokers 1"]);
+    assert.ok(metrics.get("kafka_topic_partitions")?.includes(`kafka_topic_partitions{topic="${TOPIC}"} 12`));
   });
 
-  it("running nodes take over what else they are to tell", async () => {
+  it("Kafka nodes expose additional metrics without a restart", async () => {
     const before = await uids();
     await platform.up(monitored({ include: ["kafka_log_log_size"] }));
     for (const app of ["kafka", "kafka-controller"]) {
-      await pollUntil(`${app} to tell the sizes of logs`, 30, async () =>
+      await pollUntil(`${app} reports the sizes of its logs`, 30, async () =>
         (await scrape(app)).has("kafka_log_log_size"),
       );
     }
     assert.deepEqual(await uids(), before);
   });
 
-  it("switched off, it leaves no pod, and no port that anything listens on", async () => {
+  it("disabling monitoring removes the exporter and closes the metrics port", async () => {
     await platform.up();
     assert.deepEqual(await platform.pods.list("kafka-exporter"), []);
     await platform.pods.untilReady("kafka", 1);

@@ -1,4 +1,4 @@
-/** A running stack goes over to another security mode by `deploy next` alone, with writes all along: nobody types a setting. */
+/** Changes the security mode of a running stack under load with the steps of `migrate security`, which edit the stack file themselves. */
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { loadRoles, startLoad } from "../support/clients/load.ts";
 import type { KafkaTestClient } from "../support/clients/topicReader.ts";
@@ -7,7 +7,7 @@ import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 
-describe("a running stack goes from plaintext to logins over TLS by its next steps", function () {
+describe("`migrate security` on a running stack", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
 
@@ -20,26 +20,26 @@ describe("a running stack goes from plaintext to logins over TLS by its next ste
   });
   after(() => platform.close());
 
-  it("R-LSN-02 in three steps, while clients move in between: nothing lost", async () => {
+  it("R-LSN-02 goes from plaintext to SCRAM over TLS in three steps, and loses no records while the clients switch over", async () => {
     const step = () => platform.next("security", "scram-tls");
     const start = (client: KafkaTestClient) =>
       startLoad({ ...client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
-    const former = await start(platform.client);
-    await former.more(300);
+    const plaintextLoad = await start(platform.client);
+    await plaintextLoad.more(300);
     await step();
     await step();
-    await former.more(300, 120);
-    const moved = await start(await platform.login("kafka-client-app"));
-    await moved.more(300);
+    await plaintextLoad.more(300, 120);
+    const securedLoad = await start(await platform.login("kafka-client-app"));
+    await securedLoad.more(300);
     assertIntactDelivery(
-      await former.stop(),
+      await plaintextLoad.stop(),
       600,
       "`migrate security` adds and uses SCRAM over TLS, while the client uses plaintext",
     );
     await step();
-    await moved.more(300, 120);
+    await securedLoad.more(300, 120);
     assertIntactDelivery(
-      await moved.stop(),
+      await securedLoad.stop(),
       600,
       "`migrate security` closes the plaintext listeners, while the client uses SCRAM over TLS",
     );

@@ -1,4 +1,4 @@
-/** SelfMonitor's development case on real pods: one broker that is voter too, and how it comes back. */
+/** Runs SelfMonitor's development environment on real pods, and checks that its only Kafka node recovers from failures. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -13,10 +13,10 @@ import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
-/** `npm start` takes those before it. */
+/** `npm start` uses the ports below this one. */
 const NODE_PORT = 30_080;
 
-describe("one broker: SelfMonitor's development case", function () {
+describe("one broker: SelfMonitor's development environment", function () {
   this.timeout(600_000);
   let platform: PlatformUnderTest;
 
@@ -26,18 +26,18 @@ describe("one broker: SelfMonitor's development case", function () {
   });
   after(() => platform.close());
 
-  it("R-ENV-03 R-BRK-01 R-LOC-02 R-VAL-29 the broker's pod is Ready, the only one of its kind", async () => {
+  it("R-ENV-03 R-BRK-01 R-LOC-02 R-VAL-29 has one Ready broker and no dedicated controller", async () => {
     const [pod] = await platform.pods.untilReady("kafka", 1);
     assert.equal(pod?.metadata?.name, "kafka-0");
     assert.deepEqual(await platform.pods.list("kafka-controller"), []);
   });
 
-  it("R-TOP-03 R-TOP-05 the 11 topics exist with exactly their configs, and no other", async () => {
+  it("R-TOP-03 R-TOP-05 has exactly the 11 topics, with exactly their configs", async () => {
     assert.deepEqual(await topicNames(platform.client), SELFMONITOR_TOPIC_NAMES.toSorted());
     assert.deepEqual(await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(1));
   });
 
-  it("R-BRK-11 R-BRK-12 R-BRK-15 R-BRK-29 the running broker has the settings, capped by the one broker that there is", async () => {
+  it("R-BRK-11 R-BRK-12 R-BRK-15 R-BRK-29 the broker runs with the preset's settings, with replication limited to one broker", async () => {
     const wanted = {
       "auto.create.topics.enable": "false",
       "unclean.leader.election.enable": "false",
@@ -52,7 +52,7 @@ describe("one broker: SelfMonitor's development case", function () {
     assert.deepEqual(await brokerSettings(platform.client, 0, Object.keys(wanted)), wanted);
   });
 
-  it("a program on this machine writes and reads at localhost, by the port-forward that npm start prints", async () => {
+  it("a program on this machine writes and reads at localhost, through the port-forward that npm start prints", async () => {
     const target = ["--namespace", platform.stack.namespace, "port-forward", "kafka-0", `${NODE_PORT}:9094`];
     const env = { ...process.env, KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig };
     const forward = spawn(findKubectl(cacheFolder()), target, { env, stdio: ["ignore", "pipe", "inherit"] });
@@ -67,12 +67,12 @@ describe("one broker: SelfMonitor's development case", function () {
     }
   });
 
-  it("R-BRK-27 a broker whose process is killed under load comes back by itself with everything it acknowledged", async () => {
+  it("R-BRK-27 a broker whose process is killed under load restarts and keeps every acknowledged record", async () => {
     const load = await startLoad({ ...platform.client, topic: "user.events" });
     await load.more(300);
     const before = (await platform.pods.get("kafka-0")).status?.containerStatuses?.[0]?.restartCount ?? 0;
     await platform.pods.killProcess("kafka-0");
-    await pollUntil("the container is started again", 60, async () => {
+    await pollUntil("the container has restarted", 60, async () => {
       const [container] = (await platform.pods.get("kafka-0")).status?.containerStatuses ?? [];
       return (container?.restartCount ?? 0) > before;
     });
@@ -80,12 +80,12 @@ describe("one broker: SelfMonitor's development case", function () {
     assertIntactDelivery(await load.stop(), 600, "The only broker's process is killed");
   });
 
-  it("R-BRK-27 a broker pod that is lost under load is made again on its volume, with everything it acknowledged", async () => {
+  it("R-BRK-27 a broker pod that is lost under load is recreated on its volume and keeps every acknowledged record", async () => {
     const load = await startLoad({ ...platform.client, topic: "fraud.alerts" });
     await load.more(300);
     const before = (await platform.pods.get("kafka-0")).metadata?.uid;
     await platform.pods.kill("kafka-0");
-    await pollUntil("another pod is Ready", 120, async () => {
+    await pollUntil("a new pod is Ready", 120, async () => {
       const [pod] = await platform.pods.untilReady("kafka", 1);
       return pod?.metadata?.uid !== before;
     });

@@ -1,4 +1,4 @@
-/** Other passwords for the platform itself on real pods under `scram-tls`, with writes all along: nodes keep their rights by certificates. */
+/** Rotates the platform's own passwords on real pods under load. With `scram-tls`, Kafka nodes authenticate each other with certificates. */
 import assert from "node:assert/strict";
 import type { PlatformPasswordRotation } from "../../kafka/access/platformLogins.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
@@ -12,7 +12,7 @@ import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from 
 const TOPIC = "user.events";
 const USERS = { users: { items: { app: { roles: loadRoles(TOPIC) } } } };
 
-describe("other passwords for the nodes", function () {
+describe("rotating the platform's passwords", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
   let search: SecretSearch;
@@ -20,8 +20,8 @@ describe("other passwords for the nodes", function () {
     await search.up({ ...USERS, security: { mode: "scram-tls", platformPasswords: { generation, rotation } } });
   };
   const admin = () => platform.login("kafka-admin", platform.stack.namespace);
-  const listing = (client: KafkaTestClient) =>
-    withAdmin({ ...client, retries: 0 } as KafkaTestClient, (one) => one.listTopics());
+  const listTopics = (client: KafkaTestClient) =>
+    withAdmin({ ...client, retries: 0 } as KafkaTestClient, (connection) => connection.listTopics());
   const pods = async () => [...(await platform.pods.list("kafka")), ...(await platform.pods.list("kafka-controller"))];
   const quorum = (pod: string, ...access: string[]) =>
     platform.pods.exec(pod, ["/opt/kafka/bin/kafka-metadata-quorum.sh", ...access, "describe", "--status"]);
@@ -33,14 +33,14 @@ describe("other passwords for the nodes", function () {
   });
   after(() => platform.close());
 
-  it("R-USR-11 are refused at once, with the next step named", async () => {
+  it("R-USR-11 refuses a rotation in a single deployment, and shows the next step", async () => {
     await assert.rejects(step(2, "done"), /generation 2, trust/);
   });
 
-  it("R-USR-11 R-OPS-01 take over by their steps, a roll each, under load: nothing is lost, and the first ones open nothing", async () => {
-    const first = await admin();
+  it("R-USR-11 R-OPS-01 takes three steps under load, loses no records, and revokes the old passwords", async () => {
+    const oldAdmin = await admin();
     const before = (await pods()).map(({ metadata }) => metadata?.uid);
-    // Three rolls of six nodes take a while, and a load has an end.
+    // The rolling restarts of six Kafka nodes outlast a load with the default limits.
     const load = await startLoad({
       ...(await platform.login("kafka-client-app")),
       topic: TOPIC,
@@ -51,25 +51,25 @@ describe("other passwords for the nodes", function () {
     await step(2, "trust");
     assert.equal((await admin()).sasl?.username, "kafka-admin");
     await step(2, "use");
-    const next = await admin();
-    assert.equal(next.sasl?.username, "kafka-admin.2");
-    assert.ok((await listing(first)).includes(TOPIC), "the first ones open for as long as they are trusted");
+    const newAdmin = await admin();
+    assert.equal(newAdmin.sasl?.username, "kafka-admin.2");
+    assert.ok((await listTopics(oldAdmin)).includes(TOPIC), "the old password works until the last step");
     await step(2, "done");
     await load.more(300, 120);
     assertIntactDelivery(await load.stop(), 600, "The platform's own passwords are rotated");
-    await assert.rejects(listing(first));
-    assert.deepEqual(await topicFacts(next, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
-    await untilInSync(next, SELFMONITOR_TOPIC_NAMES);
+    await assert.rejects(listTopics(oldAdmin));
+    assert.deepEqual(await topicFacts(newAdmin, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
+    await untilInSync(newAdmin, SELFMONITOR_TOPIC_NAMES);
     const now = (await pods()).map(({ metadata }) => metadata?.uid);
     assert.equal(now.length, 6);
     assert.deepEqual(
       now.filter((uid) => before.includes(uid)),
       [],
-      "every node was rolled",
+      "every Kafka node was restarted",
     );
   });
 
-  it("R-LSN-10 Kafka's own tools get in by the new ones, at brokers and at controllers", async () => {
+  it("R-LSN-10 Kafka's tools authenticate to brokers and controllers with the new passwords", async () => {
     const config = (file: string) => ["--command-config", `/etc/kafka-platform/${file}`];
     const answers = [
       await quorum("kafka-0", "--bootstrap-server", "localhost:9092", ...config("admin.properties")),
@@ -84,9 +84,9 @@ describe("other passwords for the nodes", function () {
     }
   });
 
-  it("R-USR-02 none of them is in manifests, state, logs, arguments or environments", () => {
+  it("R-USR-02 no password appears in manifests, state, logs, arguments or environments", () => {
     const { found, secrets } = search.report();
     assert.deepEqual(found, []);
-    assert.ok(secrets.length >= 7, `looked for ${secrets.join(", ")}`);
+    assert.ok(secrets.length >= 7, `searched for ${secrets.join(", ")}`);
   });
 });
