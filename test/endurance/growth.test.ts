@@ -1,4 +1,4 @@
-/** A stack of one broker becomes one of three on real pods, by one `up`, as docs/runbooks/scaling.md says. */
+/** Grows a stack from one broker to three in one deployment, as docs/runbooks/scaling.md describes. */
 import assert from "node:assert/strict";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { topicFacts, untilInSync } from "../support/clients/kafkaAdmin.ts";
@@ -7,9 +7,9 @@ import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { allowUntilTomorrow } from "../support/settings/overrides.ts";
 import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
-const THREE = { replicas: 3, replicationFactor: 3, minInSyncReplicas: 2 };
+const THREE_BROKERS = { replicas: 3, replicationFactor: 3, minInSyncReplicas: 2 };
 
-describe("one broker that becomes three", function () {
+describe("a stack that grows from one broker to three", function () {
   this.timeout(900_000);
   let platform: PlatformUnderTest;
 
@@ -23,13 +23,13 @@ describe("one broker that becomes three", function () {
   });
   after(() => platform.close());
 
-  it("R-OPS-02 R-TOP-16 has three copies of everything after one up, and nothing is lost", async () => {
+  it("R-OPS-02 R-TOP-16 has three replicas of every partition after one deployment, and loses no records", async () => {
     assert.deepEqual(await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(1));
     const load = await startLoad({ ...platform.client, topic: "user.events" });
     await load.more(300);
     await platform.up({
-      kafka: THREE,
-      ...allowUntilTomorrow("two brokers more", "replication-factor-changed"),
+      kafka: THREE_BROKERS,
+      ...allowUntilTomorrow("the stack gets two more brokers", "replication-factor-changed"),
     });
     await load.more(600);
     assertIntactDelivery(
@@ -39,6 +39,6 @@ describe("one broker that becomes three", function () {
     );
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     assert.deepEqual(await topicFacts(platform.client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
-    await platform.preview({ kafka: THREE });
+    await platform.preview({ kafka: THREE_BROKERS });
   });
 });

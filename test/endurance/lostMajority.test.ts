@@ -1,4 +1,4 @@
-/** Controllers that start late, and most of them without their volumes: no empty log is elected, and the runbook's page brings the cluster back. */
+/** Tests a quorum in which one controller starts late, and the runbook for a majority that has lost its volumes. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
@@ -26,34 +26,40 @@ describe("a quorum of three controllers", function () {
   });
   after(() => platform.close());
 
-  it("R-CRD-34 begins whole where one of them cannot start for two minutes", async () => {
+  it("R-CRD-34 starts with all voters, even if one controller cannot start for two minutes", async () => {
     const late = "kafka-controller-0";
-    const done = platform.up();
+    const deployment = platform.up();
     let end = 0;
-    const kept = (async () => {
-      await pollUntil(`${late} is there`, 300, () => platform.pods.get(late));
+    const keepingDown = (async () => {
+      await pollUntil(`${late} exists`, 300, () => platform.pods.get(late));
       end = Date.now() + LATE_MS;
       while (Date.now() < end) {
         await platform.pods.kill(late).catch(() => undefined);
         await sleep(500);
       }
     })();
-    await Promise.all([done, kept]);
-    assert.ok(Date.now() > end, "it was late");
+    await Promise.all([deployment, keepingDown]);
+    assert.ok(Date.now() > end, "the controller was not delayed");
     assert.deepEqual(await readVoterIds(platform.client), VOTERS);
     await platform.preview({}, { expectNoChanges: true });
   });
 
-  it("R-CRD-34 comes back by docs/runbooks/coordination.md after two of them lost their volumes, with all topics and records", async () => {
+  it("R-CRD-34 recovers all topics and records with docs/runbooks/coordination.md after two controllers lose their volumes", async () => {
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const topics = await topicNames(platform.client);
     const load = await startLoad({ ...platform.client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
     await load.more(200);
-    const ran = await runRecipes("coordination", "A lost majority", platform.stack.namespace, { kinds: ["by-hand"] });
-    for (const { recipe, code, output } of ran) assert.equal(code, 0, `${recipe}\n${output}`);
-    assert.match(ran.map(({ output }) => output).join(""), /had the directory \S{22}$/m);
+    const results = await runRecipes("coordination", "A lost majority", platform.stack.namespace, {
+      kinds: ["by-hand"],
+    });
+    for (const { recipe, code, output } of results) assert.equal(code, 0, `${recipe}\n${output}`);
+    assert.match(results.map(({ output }) => output).join(""), /had the directory \S{22}$/m);
     await platform.pods.untilReady("kafka-controller", 3, 300);
-    await pollUntil("all three vote", 120, async () => String(await readVoterIds(platform.client)) === String(VOTERS));
+    await pollUntil(
+      "all three controllers are voters",
+      120,
+      async () => String(await readVoterIds(platform.client)) === String(VOTERS),
+    );
     await load.more(200, 120);
     assertIntactDelivery(
       await load.stop(),

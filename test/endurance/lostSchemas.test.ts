@@ -1,4 +1,4 @@
-/** A whole cluster is lost, with its registry and its state; records that come back from the bucket can still be read. */
+/** Checks that restored records can still be decoded after a cluster was lost with its registry and its state. */
 import assert from "node:assert/strict";
 import { SchemaRegistry, SchemaType } from "@kafkajs/confluent-schema-registry";
 import type { V1Namespace, V1Secret } from "@kubernetes/client-node";
@@ -10,12 +10,12 @@ import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 
 const TOPIC = "orders";
 const SUBJECT = `${TOPIC}-value`;
-const KEYS = "backup-keys";
+const KEYS_SECRET = "backup-keys";
 const ID = { name: "id", type: "string" };
 const schema = (...fields: object[]) => JSON.stringify({ type: "record", name: "Order", fields });
 const [FIRST, SECOND] = [schema(ID), schema(ID, { name: "amount", type: "long", default: 0 })];
 
-describe("schemas of a cluster that was lost", function () {
+describe("the schemas of a lost cluster", function () {
   this.timeout(900_000);
   let platform: PlatformUnderTest;
   let s3: S3Server;
@@ -27,25 +27,25 @@ describe("schemas of a cluster that was lost", function () {
       controllers: { mode: "combined" },
       kafka: { replicas: 1 },
       topics: { items: { [TOPIC]: { partitions: 1 } } },
-      backup: { enabled: true, endpoint: s3.endpoint, bucket: s3.bucket, secret: KEYS, topics: [TOPIC] },
+      backup: { enabled: true, endpoint: s3.endpoint, bucket: s3.bucket, secret: KEYS_SECRET, topics: [TOPIC] },
     });
-  /** As docs/backup.md has it: the namespace and the bucket's keys first. */
-  const up = async (of: string) => {
+  /** Creates the namespace and the Secret with the access key before it deploys, as docs/backup-recovery.md describes. */
+  const up = async (declaredSchema: string) => {
     const { core } = platform.pods;
     const { namespace } = platform.stack;
-    const [own, keys]: unknown[] = [
+    const [namespaceBody, secretBody]: unknown[] = [
       { metadata: { name: namespace } },
-      { metadata: { name: KEYS }, stringData: s3.secret },
+      { metadata: { name: KEYS_SECRET }, stringData: s3.secret },
     ];
-    await core.createNamespace({ body: own as V1Namespace });
-    await core.createNamespacedSecret({ namespace, body: keys as V1Secret });
+    await core.createNamespace({ body: namespaceBody as V1Namespace });
+    await core.createNamespacedSecret({ namespace, body: secretBody as V1Secret });
     const { outputs } = await platform.up({
       schemaRegistry: {
         enabled: true,
         replicas: 1,
         resources: { requests: { cpu: "100m", memory: "512Mi" }, limits: { memory: "1Gi" } },
         applicationsRegister: true,
-        schemas: { [SUBJECT]: of },
+        schemas: { [SUBJECT]: declaredSchema },
       },
     });
     registry = new SchemaRegistry({ host: String(outputs["schemaRegistry"]), retry: { retries: 5 } });
@@ -60,9 +60,10 @@ describe("schemas of a cluster that was lost", function () {
     await s3.stop();
   });
 
-  it("R-BKP-05 keep their ids, so that records by each version can be read", async () => {
+  it("R-BKP-05 keep their ids, so that the records of each schema version can be decoded", async () => {
     await up(FIRST);
-    // Between the two versions, so that a registry which counts anew gives the second one another id.
+    // Register another schema between the two versions, so that an empty registry would give the second version a
+    // different id.
     const other = { type: SchemaType.AVRO, schema: schema({ name: "other", type: "string" }) } as const;
     await registry.register(other, { subject: "other-value" });
     const { id } = await registry.register({ type: SchemaType.AVRO, schema: SECOND }, { subject: SUBJECT });

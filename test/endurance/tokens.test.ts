@@ -1,7 +1,9 @@
 /**
- * Clients go on past the end of their tokens, of which each lives for ten minutes: a pod with Kafka's own producer, through a roll of all
- * brokers, and a client beside it, through a change of the signing key. A whole run takes 40 minutes; TOKEN_MINUTES has them write for
- * another time than 30 minutes, of which the first renewal is in the ninth.
+ * Checks that clients keep working when their tokens expire, which happens every ten minutes. A pod with Kafka's own
+ * producer writes during a rolling restart, and a client on this machine also writes while the signing key changes.
+ *
+ * A whole run takes 40 minutes, of which the clients write for 30. Set TOKEN_MINUTES to change that time. The first token
+ * is renewed in the ninth minute.
  */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
@@ -18,32 +20,32 @@ import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const MINUTES = Number(process.env["TOKEN_MINUTES"] ?? 30);
-const A_SECOND = 20;
+const RECORDS_PER_SECOND = 20;
 const ACCOUNT = "test-tokens-app/writer";
 const APP = { roles: loadRoles(TOPIC) };
-const BY_PASSWORD: SettingsInput = { security: { mode: "scram-tls" }, users: { items: { app: APP } } };
-const SETTINGS: SettingsInput = {
+const PASSWORDS_ONLY: SettingsInput = { security: { mode: "scram-tls" }, users: { items: { app: APP } } };
+const WITH_TOKENS: SettingsInput = {
   security: { mode: "scram-tls", tokens: { client: { issuer: "kubernetes" } } },
   users: { items: { app: APP, pods: { roles: loadRoles(TOPIC), serviceAccounts: [ACCOUNT], password: false } } },
 };
 
-describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
+describe(`clients that use ten-minute tokens for ${MINUTES} minutes`, function () {
   this.timeout((MINUTES + 30) * 60_000);
   let platform: PlatformUnderTest;
   const audience = "kafka.test-tokens";
 
   before(async () => {
     platform = await PlatformUnderTest.open("tokens", SELFMONITOR_STAGING);
-    await platform.up(BY_PASSWORD);
+    await platform.up(PASSWORDS_ONLY);
   });
   after(() => platform.close());
 
-  /** Has every broker know these keys beside those of Kubernetes, or in their place, as after a change there. */
-  const publish = async (own: SigningKey, besideOthers: boolean) => {
+  /** Adds a signing key to the keys of Kubernetes on every broker, or removes it again, as a key rotation does. */
+  const setKeyTrusted = async (key: SigningKey, isTrusted: boolean) => {
     const script = `const fs = require("fs"); const file = ${JSON.stringify(tokenKeysFilePath("client"))};
-      const { keys } = JSON.parse(fs.readFileSync(file)); const own = ${JSON.stringify(own.jwk)};
+      const { keys } = JSON.parse(fs.readFileSync(file)); const own = ${JSON.stringify(key.jwk)};
       const others = keys.filter(({ kid }) => kid !== own.kid);
-      fs.writeFileSync(file + ".test", JSON.stringify({ keys: ${besideOthers ? "[...others, own]" : "others"} }));
+      fs.writeFileSync(file + ".test", JSON.stringify({ keys: ${isTrusted ? "[...others, own]" : "others"} }));
       fs.renameSync(file + ".test", file);`;
     for (const { metadata } of await platform.pods.list("kafka")) {
       const place = { namespace: platform.stack.namespace, pod: metadata?.name ?? "", container: "sidecar" };
@@ -52,18 +54,18 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
     }
   };
 
-  it("brokers take tokens after a roll that clients with passwords don't notice", async () => {
+  it("brokers accept tokens after a rolling restart, which does not affect clients with passwords", async () => {
     const load = await startLoad({ ...(await platform.login("kafka-client-app")), topic: TOPIC, ratePerSecond: 40 });
     await load.more(300);
-    await platform.up(SETTINGS);
+    await platform.up(WITH_TOKENS);
     await load.more(300);
     assertIntactDelivery(await load.stop(), 600, "Token authentication is enabled");
     await createServiceAccount(platform.pods.core, ACCOUNT);
   });
 
-  it("no write fails, while tokens end, keys change and brokers roll", async () => {
-    const records = MINUTES * 60 * A_SECOND;
-    const script = `./kafka-producer-perf-test.sh $at --topic ${TOPIC} --num-records ${records} --record-size 100 --throughput ${A_SECOND}`;
+  it("no write fails while tokens expire, the signing key changes and the brokers restart", async () => {
+    const records = MINUTES * 60 * RECORDS_PER_SECOND;
+    const script = `./kafka-producer-perf-test.sh $at --topic ${TOPIC} --num-records ${records} --record-size 100 --throughput ${RECORDS_PER_SECOND}`;
     const [namespace = ""] = ACCOUNT.split("/");
     const pod = platform.runPod(
       "writer",
@@ -72,8 +74,8 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
       (MINUTES + 10) * 60,
     );
 
-    // The client beside it asks for a token at each login, as the file of a pod would have one.
-    const own = signingKey("another");
+    // The second client reads the current token whenever it authenticates, just as a pod reads its token file.
+    const newKey = signingKey("another");
     const [real, rotated] = [{ text: await requestAccountToken(platform.pods.core, ACCOUNT, audience) }, { on: false }];
     const claims = jwtIdentity(real.text);
     const renewal = setInterval(() => {
@@ -85,43 +87,48 @@ describe(`tokens of ten minutes, for ${MINUTES} minutes`, function () {
       brokers: text("bootstrap.servers").split(","),
       tls: { ca: text("ca.crt") },
       tlsServerName: true,
-      sasl: { mechanism: "OAUTHBEARER", token: () => (rotated.on ? signJwt(own, claims, 30) : real.text) },
+      sasl: { mechanism: "OAUTHBEARER", token: () => (rotated.on ? signJwt(newKey, claims, 30) : real.text) },
     };
     const seconds = MINUTES * 60;
     try {
-      const load = await startLoad({ ...client, topic: TOPIC, ratePerSecond: A_SECOND, maxSeconds: seconds + 600 });
+      const load = await startLoad({
+        ...client,
+        topic: TOPIC,
+        ratePerSecond: RECORDS_PER_SECOND,
+        maxSeconds: seconds + 600,
+      });
       await load.more(300);
-      await publish(own, true);
+      await setKeyTrusted(newKey, true);
       rotated.on = true;
-      // Sessions by the former key end with their tokens; these live for half a minute.
-      await load.more(A_SECOND * 75, 300);
+      // A session ends when its token expires, and the tokens of the new key are valid for 30 seconds.
+      await load.more(RECORDS_PER_SECOND * 75, 300);
       rotated.on = false;
-      await load.more(A_SECOND * 45, 300);
-      await publish(own, false);
+      await load.more(RECORDS_PER_SECOND * 45, 300);
+      await setKeyTrusted(newKey, false);
       await load.more(300);
-      await platform.up({ ...SETTINGS, kafka: { jvmOptions: ["-Dkafka-platform.roll=1"] } });
+      await platform.up({ ...WITH_TOKENS, kafka: { jvmOptions: ["-Dkafka-platform.roll=1"] } });
       const { succeeded, log } = await pod;
       assert.equal(succeeded, true, log);
-      // The last line counts all that were acknowledged.
+      // The last line of the log counts all acknowledged records.
       assert.match(log, new RegExp(`^${records} records sent`, "m"), log);
       assertIntactDelivery(await load.stop(), 600, "Tokens expire, the signing key changes and the brokers restart");
     } finally {
       clearInterval(renewal);
     }
-    await pollUntil("the brokers' own keys are back", 60, async () => {
+    await pollUntil("the brokers trust only the keys of Kubernetes", 60, async () => {
       const found = await platform.pods.exec("kafka-0", ["cat", tokenKeysFilePath("client")]);
-      return found.code === 0 && !found.output.includes(own.id);
+      return found.code === 0 && !found.output.includes(newKey.id);
     });
   });
 
-  it("brokers take none after another roll, which the preview announces and clients with passwords don't notice", async () => {
-    await platform.up(SETTINGS);
+  it("disabling tokens causes a rolling restart, which the preview shows and which does not affect clients with passwords", async () => {
+    await platform.up(WITH_TOKENS);
     const load = await startLoad({ ...(await platform.login("kafka-client-app")), topic: TOPIC, ratePerSecond: 40 });
     await load.more(300);
-    // For one `up` nobody has a token, and brokers still take them.
-    await platform.up({ ...BY_PASSWORD, security: SETTINGS.security });
-    assert.match((await platform.preview(BY_PASSWORD)).restartPlan.join("\n"), /security\.tokens/);
-    await platform.up(BY_PASSWORD);
+    // The rule tokens-in-use requires a deployment in which no user has tokens, but brokers still accept them.
+    await platform.up({ ...PASSWORDS_ONLY, security: WITH_TOKENS.security });
+    assert.match((await platform.preview(PASSWORDS_ONLY)).restartPlan.join("\n"), /security\.tokens/);
+    await platform.up(PASSWORDS_ONLY);
     await load.more(300);
     assertIntactDelivery(await load.stop(), 600, "Token authentication is disabled");
   });

@@ -1,4 +1,4 @@
-/** From Kafka 3.9 to 4.x on real pods, with writes all along: the binaries first, and the metadata version after them. */
+/** Upgrades Kafka from 3.9 to 4.x under load. The binaries are upgraded first, and the metadata version afterwards. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError } from "../../deploy/index.ts";
@@ -17,17 +17,17 @@ import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from 
 const OLD = { kafka: { version: "3.9.2" } } as const;
 const OLD_METADATA = "3.9-IV0";
 const NEW = defaultKafkaVersion("kraft");
-const BACK: SettingsInput = { kafka: { ...OLD.kafka, metadataVersion: OLD_METADATA } };
-const BINARIES: SettingsInput = { kafka: { version: NEW, metadataVersion: OLD_METADATA } };
+const DOWNGRADED: SettingsInput = { kafka: { ...OLD.kafka, metadataVersion: OLD_METADATA } };
+const NEW_BINARIES: SettingsInput = { kafka: { version: NEW, metadataVersion: OLD_METADATA } };
 
 const TOPIC = "user.events";
 
 for (const mode of AUTH_MODES)
-  describe(`Kafka 3.9 becomes 4.x: ${mode.title}`, function () {
+  describe(`an upgrade from Kafka 3.9 to 4.x: ${mode.title}`, function () {
     this.timeout(1_200_000);
     let platform: PlatformUnderTest;
     let admin: KafkaTestClient;
-    let rights: string[];
+    let aclsAndCredentials: string[];
     const start = async () => startLoad({ ...(await mode.app(platform)), topic: TOPIC });
 
     before(async () => {
@@ -35,7 +35,7 @@ for (const mode of AUTH_MODES)
       await platform.up(OLD);
       admin = await mode.admin(platform);
       await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
-      rights = await listAclsAndCredentials(platform, mode);
+      aclsAndCredentials = await listAclsAndCredentials(platform, mode);
     });
     after(() => platform.close());
 
@@ -45,24 +45,24 @@ for (const mode of AUTH_MODES)
       return /metadata\.version.*FinalizedVersionLevel: (\S+)/.exec(features)?.[1];
     };
 
-    it("R-OPS-17 the release and the metadata version in one step are refused, and nothing is touched", async () => {
+    it("R-OPS-17 refuses to upgrade the release and the metadata version together, and changes nothing", async () => {
       const before = await uids("kafka");
       await assert.rejects(platform.up({ kafka: { version: NEW } }), /upgrade-in-one-step/);
       assert.deepEqual(await uids("kafka"), before);
       assert.equal(await finalised(), OLD_METADATA);
     });
 
-    it("R-OPS-17 R-VAL-21 every node comes to run the new release, one at a time, with writes all along and nothing lost", async () => {
+    it("R-OPS-17 R-VAL-21 restarts the Kafka nodes on the new release one at a time, and loses no records", async () => {
       const load = await start();
       await load.more(300);
       const before = [...(await uids("kafka-controller")), ...(await uids("kafka"))];
-      await platform.up(BINARIES);
+      await platform.up(NEW_BINARIES);
       const after = [...(await uids("kafka-controller")), ...(await uids("kafka"))];
       assert.equal(after.length, 6);
       assert.deepEqual(
         after.filter((uid) => before.includes(uid)),
         [],
-        "every node was replaced",
+        "these Kafka nodes were not replaced",
       );
       await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
       await load.more(300);
@@ -75,16 +75,16 @@ for (const mode of AUTH_MODES)
         await kafkaTool(platform, "kafka-topics.sh", "--version"),
         new RegExp(`^${NEW.replaceAll(".", "\\.")}`, "m"),
       );
-      assert.equal(await finalised(), OLD_METADATA, "the way back is open");
+      assert.equal(await finalised(), OLD_METADATA, "a downgrade must still be possible");
       assert.deepEqual(await topicFacts(admin, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     });
 
-    it("R-OPS-17 back to the old release while the metadata allows it, and forth again: nothing lost", async () => {
+    it("R-OPS-17 downgrades while the metadata version allows it, upgrades again, and loses no records", async () => {
       const load = await start();
       await load.more(300);
-      await platform.up(BACK);
+      await platform.up(DOWNGRADED);
       await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
-      await platform.up(BINARIES);
+      await platform.up(NEW_BINARIES);
       await untilInSync(admin, SELFMONITOR_TOPIC_NAMES);
       await load.more(300);
       assertIntactDelivery(
@@ -94,7 +94,7 @@ for (const mode of AUTH_MODES)
       );
     });
 
-    it("R-OPS-17 the metadata version is raised by an up of its own, which restarts nothing; cut short it leads on alone", async () => {
+    it("R-OPS-17 raises the metadata version in a separate deployment without a restart, which cannot be reverted after an interruption", async () => {
       const load = await start();
       await load.more(300);
       const before = await uids("kafka");
@@ -109,9 +109,9 @@ for (const mode of AUTH_MODES)
       });
       stop.abort();
       await interrupted;
-      // What was applied last still allows it; the cluster does not any more.
+      // The last finished deployment still allows the downgrade, so only the preflight Job can refuse it.
       await assert.rejects(
-        platform.up(BACK),
+        platform.up(DOWNGRADED),
         /finalised metadata version \S+, but the requested Kafka release supports at most 3\.9-IV0/,
       );
       await platform.up({ kafka: { version: NEW } });
@@ -120,10 +120,10 @@ for (const mode of AUTH_MODES)
       await load.more(300);
       assertIntactDelivery(await load.stop(), 600, `The metadata version is raised after the upgrade${mode.suffix}`);
       assert.equal((await platform.pods.jobLog("kafka-verify")).succeeded, true);
-      assert.deepEqual(await listAclsAndCredentials(platform, mode), rights, "rights and logins came along");
+      assert.deepEqual(await listAclsAndCredentials(platform, mode), aclsAndCredentials, "ACLs or credentials changed");
     });
 
-    it("R-OPS-17 nothing leads back from there", async () => {
-      await assert.rejects(platform.up(BACK), /kafka-downgraded/);
+    it("R-OPS-17 refuses a downgrade after the metadata version was raised", async () => {
+      await assert.rejects(platform.up(DOWNGRADED), /kafka-downgraded/);
     });
   });

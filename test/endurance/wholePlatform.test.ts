@@ -1,4 +1,4 @@
-/** One record on its way through all parts, where everybody logs in and every connection is encrypted. */
+/** Follows one record through all components of a platform that uses SCRAM over TLS. */
 import assert from "node:assert/strict";
 import { SchemaRegistry } from "@kafkajs/confluent-schema-registry";
 import type { V1Secret } from "@kubernetes/client-node";
@@ -13,9 +13,9 @@ import { type PluginServer, startPluginServer } from "../support/processes/plugi
 import { type S3Server, startS3Server } from "../support/processes/s3Server.ts";
 
 const TOPIC = "user.events";
-const KEYS = "backup-keys";
-/** Where the sink writes, in its worker's pod. */
-const SEEN = "/tmp/seen";
+const KEYS_SECRET = "backup-keys";
+/** The file that the sink connector writes, in its worker's pod. */
+const SINK_FILE = "/tmp/seen";
 const JVM_FLAG = "-Dkafka-platform.test=workers";
 const SMALL = { requests: { cpu: "50m", memory: "640Mi" }, limits: { memory: "1Gi" } };
 const EVENT = { event_id: "e-1", event_type: "login", user_id: "u-1", timestamp: 1, data: "{}" };
@@ -38,7 +38,7 @@ describe("a whole platform", function () {
       plugins.stop();
     });
     const { namespace } = platform().stack;
-    const keys: unknown = { metadata: { name: KEYS }, stringData: s3.secret };
+    const keys: unknown = { metadata: { name: KEYS_SECRET }, stringData: s3.secret };
     await platform().pods.core.createNamespacedSecret({ namespace, body: keys as V1Secret });
     const workers = { enabled: true, replicas: 1, heap: "256m", jvmOptions: [JVM_FLAG], resources: SMALL };
     const asText = "org.apache.kafka.connect.storage.StringConverter";
@@ -52,7 +52,7 @@ describe("a whole platform", function () {
             class: "org.apache.kafka.connect.file.FileStreamSinkConnector",
             plugin: "file",
             topics: [TOPIC],
-            config: { file: SEEN, "value.converter": asText },
+            config: { file: SINK_FILE, "value.converter": asText },
           },
         },
       },
@@ -61,19 +61,19 @@ describe("a whole platform", function () {
         alias: "here",
         tasks: 1,
         topics: [TOPIC],
-        // The same brokers stand in for those of another place: what is copied has a name of its own.
+        // The same brokers serve as the remote cluster. This works because a mirrored topic gets a prefix.
         clusters: {
           there: { brokers: String(platform().outputs["brokers"]), protocol: "SASL_SSL", secret: "kafka-admin" },
         },
       },
-      backup: { enabled: true, endpoint: s3.endpoint, bucket: s3.bucket, secret: KEYS },
+      backup: { enabled: true, endpoint: s3.endpoint, bucket: s3.bucket, secret: KEYS_SECRET },
     }));
   });
   after(async () => {
     for (const stop of toStop) await stop();
   });
 
-  it("R-VAL-28 R-SR-07 a user who logs in writes a record by its registered schema", async () => {
+  it("R-VAL-28 R-SR-07 an authenticated user writes a record with its registered schema", async () => {
     const registry = new SchemaRegistry({ host: String(outputs["schemaRegistry"]), retry: { retries: 5 } });
     record = await registry.encode(await registry.getLatestSchemaId(`${TOPIC}-value`), EVENT);
     const { brokers, ...access } = await platform().login("kafka-client-app");
@@ -83,10 +83,10 @@ describe("a whole platform", function () {
     assert.deepEqual({ ...((await registry.decode(record)) as object) }, EVENT);
   });
 
-  it("R-CON-09 it reaches a connector", async () => {
+  it("R-CON-09 the record reaches a sink connector", async () => {
     const [worker] = await platform().pods.untilReady("kafka-connect", 1);
-    await pollUntil("the sink has it", 120, async () => {
-      const seen = await platform().pods.exec(worker?.metadata?.name ?? "", ["cat", SEEN]);
+    await pollUntil("the sink has written the record", 120, async () => {
+      const seen = await platform().pods.exec(worker?.metadata?.name ?? "", ["cat", SINK_FILE]);
       return seen.output.includes(EVENT.event_id);
     });
   });
@@ -99,16 +99,16 @@ describe("a whole platform", function () {
     }
   });
 
-  it("R-DR-01 it is mirrored", async () => {
-    await pollUntil("the copy has it", 180, async () => {
+  it("R-DR-01 the record is mirrored", async () => {
+    await pollUntil("the mirrored topic has the record", 180, async () => {
       const copies = await readTopic(await admin(), `here.${TOPIC}`).catch(() => []);
       return copies.some(({ value }) => value.includes(EVENT.event_id));
     });
   });
 
-  it("R-MON-12 it shows in the metrics, with who has read it", async () => {
+  it("R-MON-12 the exporter reports the offset of the sink's consumer group", async () => {
     const [exporter] = await platform().pods.untilReady("kafka-exporter", 1);
-    await pollUntil("the exporter tells of it", 60, async () => {
+    await pollUntil("the exporter reports the offset", 60, async () => {
       const answer = await fetch(`http://${exporter?.status?.podIP ?? ""}:9308/metrics`);
       return /^kafka_consumergroup_current_offset\{[^}]*connect-seen[^}]*user\.events[^}]*\} [1-9]/m.test(
         await answer.text(),
@@ -116,31 +116,31 @@ describe("a whole platform", function () {
     });
   });
 
-  it("R-MON-05 workers tell how their connectors do, and how late a copy is", async () => {
-    const told = async (app: string) => {
+  it("R-MON-05 the workers report the state of their connectors and the replication latency", async () => {
+    const readMetrics = async (app: string) => {
       const [worker] = await platform().pods.untilReady(app, 1);
       return (await fetch(`http://${worker?.status?.podIP ?? ""}:7071/metrics`)).text();
     };
-    const tasks = (connector: string) =>
+    const oneRunningTask = (connector: string) =>
       new RegExp(
         `^kafka_connect_connect_worker_metrics_connector_running_task_count\\{connector="${connector}"\\} 1`,
         "m",
       );
-    assert.match(await told("kafka-connect"), tasks("seen"));
-    const copies = await told("kafka-mirror-maker");
-    assert.match(copies, tasks("here-to-there\\.Source"));
+    assert.match(await readMetrics("kafka-connect"), oneRunningTask("seen"));
+    const mirrorMetrics = await readMetrics("kafka-mirror-maker");
+    assert.match(mirrorMetrics, oneRunningTask("here-to-there\\.Source"));
     assert.match(
-      copies,
+      mirrorMetrics,
       /^kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg\{.*target="there",topic="here\.user\.events"/m,
     );
   });
 
-  it("R-BKP-04 its topic is in the backup", async () => {
+  it("R-BKP-04 the record's topic is in the backup", async () => {
     await runBackupCli(platform(), "now");
     assert.match(await runBackupCli(platform(), "show"), /user\.events/);
   });
 
-  it("`status` logs in over TLS, and sees its consumer groups, certificates, backups and components", async () => {
+  it("`status` authenticates over TLS, and reports the consumer groups, certificates, backups and components", async () => {
     const { unseen, lag, certificates, backups, components } = await platform().stack.status();
     assert.deepEqual(unseen, []);
     assert.ok(lag && lag.groups > 0, "no consumer group");
