@@ -38,4 +38,5 @@ export const EXIT_CODE_ROWS: readonly (readonly [code: number, meaning: string])
 
 export const EXIT_CODE_EXCEPTIONS =
   "`exec` exits with the code of the tool that it runs. `benchmark`, `backup recover` and `local` exit with 1 for every error. " +
-  "So do the command forms of earlier releases, except `deploy <verb>`. `benchmark` has additional codes, which its help lists.";
+  "The commands of earlier releases, except `deploy <verb>`, also exit with 1 for every error. " +
+  "`benchmark` reports its result with additional codes, which `benchmark --help` lists.";

@@ -117,7 +117,7 @@ const recover: CommandDefinition = {
   name: "recover",
   summary: "Rebuild a lost platform in an empty cluster",
   details:
-    "The recovery needs only the stack file and the bucket. Without --yes, it shows the steps and changes nothing.",
+    "The recovery needs only the stack file and the bucket. The command never asks for confirmation. Without --yes, it shows the steps and changes nothing.",
   stack: {},
   options: [
     new Option("--backup <id>", "the backup to restore (default: the lost cluster's newest backup)").argParser(

@@ -23,7 +23,7 @@ function validateDuration(text: string): string {
 
 const WITHIN_OPTION = new Option(
   "--within <duration>",
-  "the longest time to block writes, after which the clients stay where they are (default: 2m)",
+  "give up and leave the clients on their current cluster if writes are blocked for this long (default: 2m)",
 ).argParser(validateDuration);
 
 const status: CommandDefinition = {
@@ -44,7 +44,7 @@ const compare: CommandDefinition = {
   details: "Records are compared by count, key and checksum. The command exits with 4 if the clusters differ.",
   options: [
     TOPICS_OPTION,
-    countOption("--records <n>", "compare this many of each partition's last records (default: 10000)"),
+    countOption("--records <n>", "the number of records to compare at the end of each partition (default: 10000)"),
     ...SOURCE_OPTIONS,
   ],
   examples: ["dr compare standby --topics orders"],
@@ -73,7 +73,7 @@ const failover: CommandDefinition = {
   name: "failover",
   summary: "Move clients to this stack after the source cluster is lost",
   details:
-    "Clients continue with the records that were replicated, and the command lists the records that are missing. " +
+    "Clients see only the records that were replicated before the loss, and the command reports which records are missing. " +
     "Because the missing records are abandoned, you must type the stack's name or add --allow-data-loss.",
   options: [
     ...CONFIRMATION_OPTIONS,
@@ -90,7 +90,7 @@ const failback: CommandDefinition = {
   summary: "Return clients and new records to the source cluster",
   details: "If you must first close a listener for external clients, the command lists the steps and exits with 4.",
   options: [
-    new Option("--topics <patterns>", "also replicate these topics, which the source cluster never had"),
+    new Option("--topics <patterns>", "also replicate these topics, which exist only in this stack"),
     WITHIN_OPTION,
     ...CONFIRMATION_OPTIONS,
     ...SOURCE_OPTIONS,

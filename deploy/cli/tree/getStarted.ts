@@ -2,7 +2,7 @@
 import { InvalidArgumentError, Option } from "commander";
 import { PRESET_NAMES } from "../../../components/shared/settings/presetNames.ts";
 import type { CommandDefinition, CommandSection } from "../definition.ts";
-import { collectValues, countOption, DATA_LOSS_OPTION, JSON_OPTION, VERBOSE_OPTION } from "../options.ts";
+import { collectValues, countOption, JSON_OPTION, VERBOSE_OPTION } from "../options.ts";
 
 /** Applies Pulumi's rule for stack names. The name is also used in namespace names. */
 function parseStackName(text: string): string {
@@ -16,10 +16,11 @@ const init: CommandDefinition = {
   name: "init",
   summary: "Create a stack file",
   details:
-    "Outside a checkout, `init` also creates a Pulumi project for the stack file, and GitHub workflows that preview and deploy it. " +
+    "Outside a clone of the kafka-platform repository, `init` also creates a Pulumi project for the stack file, and GitHub workflows that preview and deploy it. " +
     "It never changes an existing file, and writes nothing in the folder of another Pulumi project.",
   stack: {
-    description: "the new stack's name, in which a word such as prod or staging selects the environment",
+    description:
+      "the new stack's name, which also selects the environment if it contains a word such as prod or staging",
     default: "dev",
     parse: parseStackName,
   },
@@ -34,7 +35,7 @@ const init: CommandDefinition = {
     ]),
     new Option(
       "--workflows",
-      "add the GitHub workflows to an existing project, and list the existing files that differ",
+      "add missing GitHub workflows to an existing project, and list those that differ from the current version",
     ),
     new Option("--no-workflows", "create the project without GitHub workflows"),
     JSON_OPTION,
@@ -93,7 +94,7 @@ const start: CommandDefinition = {
     countOption("--records <n>", "the number of test records").default(10),
     new Option("--kubeconfig <path>", "deploy to this cluster instead, and keep the state on this machine"),
     new Option("--context <name>", "the context of that kubeconfig (default: its current context)"),
-    DATA_LOSS_OPTION,
+    new Option("--allow-data-loss", "allow a change that deletes records"),
     VERBOSE_OPTION,
     JSON_OPTION,
   ],

@@ -55,7 +55,7 @@ const commands: readonly CommandDefinition[] = [
     options: [
       new Option(
         "--nodes <count>",
-        "3 to add the hosts a, b and c in three zones, or 1 to remove them with their volumes",
+        "use 3 to add the hosts a, b and c in three zones, or 1 to remove these hosts and their volumes",
       ).choices(["1", "3"]),
     ],
     examples: ["local up", "local up --nodes 3"],

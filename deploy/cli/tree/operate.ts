@@ -26,7 +26,7 @@ export const BACK_OPTION = new Option("--back", "undo the last step of an unfini
 
 export const SECURITY_MODE_OPTION = new Option(
   "--to <mode>",
-  "the security mode to migrate to (default: scram-tls)",
+  "the security mode to migrate to, which you must repeat at every step (default: scram-tls)",
 ).choices(["plaintext", "scram", "scram-tls"]);
 
 const STEP_DETAILS =
@@ -53,8 +53,8 @@ const rotate: CommandDefinition = {
   name: "rotate",
   summary: "Take the next step of a CA or password rotation",
   details:
-    "`ca` is the CA of the Kafka nodes, and `client-ca` is the CA of the users' certificates. `passwords` are the passwords of the " +
-    `platform's own users, and \`user/<name>\` is the password or certificate of one user. ${STEP_DETAILS}`,
+    "`ca` rotates the CA of the Kafka nodes, and `client-ca` rotates the CA of the users' certificates. `passwords` rotates the passwords of the " +
+    `platform's own users, and \`user/<name>\` rotates the password or certificate of one user. ${STEP_DETAILS}`,
   stack: {},
   arguments: [
     new Argument("<credentials>", "what to rotate: ca, client-ca, passwords or user/<name>").argParser(
@@ -72,7 +72,8 @@ const migrate: CommandDefinition = {
   summary: "Take the next step of a move to KRaft, TLS or new volumes",
   details:
     "`security` changes the security mode, and `kraft` migrates from ZooKeeper to KRaft. `quorum` makes a static quorum dynamic, and `controllers` " +
-    `moves the quorum to dedicated controllers. \`volumes\` moves the brokers to the volumes that the stack file describes. ${STEP_DETAILS}`,
+    `moves the quorum to dedicated controllers. ${STEP_DETAILS} \`volumes\` is different, because it needs only one run. ` +
+    "It moves the brokers to the volumes that the stack file describes.",
   stack: {},
   arguments: [
     new Argument("<migration>", "the migration to continue").choices([
