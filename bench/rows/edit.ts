@@ -63,9 +63,9 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
     });
     const medianOf = (what: keyof typeof figures): number => median(figures[what] ?? []);
     const how =
-      "The deploy library deploys each change to a platform with three combined nodes, and each time includes the library's own preview. " +
-      `The results that are compared with \`pulumi preview\` of the same stack are medians of ${ROUNDS} rounds. A deployment continues after ` +
-      "the change is usable, because it then verifies the platform.";
+      "The deploy library deploys each change to a platform with three combined nodes. The times include the library's own preview, " +
+      "but not the verification that runs after a change is usable. " +
+      `Each comparison with \`pulumi preview\` uses the same stack, and shows the medians of ${ROUNDS} rounds.`;
     const compareWithPreview = (what: string, figure: number, goal: number): BenchMeasurement => ({
       what: `${what}, compared with \`pulumi preview\``,
       figure: formatTimeRatio(figure, medianOf("preview")),

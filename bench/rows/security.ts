@@ -205,7 +205,7 @@ function rows(figures: Readonly<Record<ListenerName, readonly Figures[]>>): Benc
     "One KRaft broker has a listener of each kind, and shares its cores with one client. " +
     `Each result is the median of ${ROUNDS} alternating rounds, after one round to warm up. Kafka's own performance tools write and read ` +
     `${RECORDS.toLocaleString("en")} records of 1 KiB, with six partitions and \`acks=all\`. In each round, the agent's client also opens ` +
-    `${CONNECTIONS} connections one after another, and the median of their times counts.`;
+    `${CONNECTIONS} connections one after another, and the median connection time is recorded.`;
   return [
     { what: "Write throughput", figure: listeners.map(rate("written")).join(", "), how },
     { what: "Read throughput", figure: listeners.map(rate("read")).join(", "), how },
