@@ -1,4 +1,4 @@
-/** The production of the other systems on real pods, smaller in memory alone, each with its own parts as far as their images run here. */
+/** Deploys the production environments of three presets on real pods, with less memory and with the components whose images are available. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { PRESETS_BY_NAME } from "../../stacks/presets/index.ts";
@@ -12,7 +12,7 @@ const memory = (request: string, limit: string) => ({
   requests: { cpu: "50m", memory: request },
   limits: { memory: limit },
 });
-/** There is one machine, without the kinds of Prometheus Operator. */
+/** The local cluster has one Kubernetes node and no Prometheus Operator. */
 const SMALL: SettingsInput = {
   deletionProtection: false,
   monitoring: { operator: false },
@@ -27,25 +27,25 @@ const SMALL: SettingsInput = {
   },
   zookeeper: { heap: "96m", resources: memory("256Mi", "320Mi"), storage: { class: null } },
 };
-/** As these systems have it; SelfMonitor runs here as this project's own stack files have it, on KRaft. */
+/** VoiceCore and Amazon API use ZooKeeper. SelfMonitor runs on KRaft, as in this project's stack files. */
 const ON_ZOOKEEPER = { mode: "zookeeper" } as const;
-const PARTS: SettingsInput = {
+const COMPONENTS: SettingsInput = {
   schemaRegistry: { enabled: true, resources: memory("384Mi", "768Mi") },
   connect: { enabled: true, replicas: 1, heap: "320m", resources: memory("640Mi", "1Gi") },
 };
 
 const CASES: readonly {
   preset: "selfmonitor" | "voicecore" | "amazon-api";
-  parts: readonly string[];
-  own: SettingsInput;
+  apps: readonly string[];
+  settings: SettingsInput;
 }[] = [
-  // Nobody can make the images of ksqlDB and the web UI here.
+  // The local cluster cannot build the images of ksqlDB and the web UI.
   {
     preset: "selfmonitor",
-    parts: ["schema-registry", "kafka-connect", "kafka-exporter"],
-    // Its namespace of applications would outlive the test, which has one of its own.
-    own: {
-      ...PARTS,
+    apps: ["schema-registry", "kafka-connect", "kafka-exporter"],
+    // The preset's client namespace is omitted, because it would outlive the test.
+    settings: {
+      ...COMPONENTS,
       ksqldb: { enabled: false },
       ui: { enabled: false },
       clients: { namespaces: { selfmonitor: null } },
@@ -53,13 +53,13 @@ const CASES: readonly {
   },
   {
     preset: "voicecore",
-    parts: ["schema-registry", "kafka-connect", "kafka-exporter"],
-    own: { ...PARTS, coordination: ON_ZOOKEEPER },
+    apps: ["schema-registry", "kafka-connect", "kafka-exporter"],
+    settings: { ...COMPONENTS, coordination: ON_ZOOKEEPER },
   },
   {
     preset: "amazon-api",
-    parts: [],
-    own: {
+    apps: [],
+    settings: {
       coordination: ON_ZOOKEEPER,
       namespace: { create: true },
       clients: { namespaces: { "amazon-api": null } },
@@ -67,8 +67,8 @@ const CASES: readonly {
   },
 ];
 
-for (const { preset, parts, own } of CASES) {
-  describe(`production of ${preset}`, function () {
+for (const { preset, apps, settings } of CASES) {
+  describe(`the production environment of ${preset}`, function () {
     this.timeout(1_200_000);
     let platform: PlatformUnderTest;
     const { items = {} } = PRESETS_BY_NAME[preset].base.always.topics ?? {};
@@ -76,26 +76,26 @@ for (const { preset, parts, own } of CASES) {
     let client: KafkaTestClient;
 
     before(async () => {
-      platform = await PlatformUnderTest.open("preset", { preset, environment: "prod", ...SMALL, ...own });
+      platform = await PlatformUnderTest.open("preset", { preset, environment: "prod", ...SMALL, ...settings });
       await platform.up();
       const { namespace } = platform.stack;
       client = await platform.login("kafka-admin", namespace).catch(() => platform.client);
     });
     after(() => platform.close());
 
-    it("R-PRG-03 is up with its topics and its parts, and the verification is green", async () => {
+    it("R-PRG-03 deploys its topics and components, and passes the verification", async () => {
       const found = await topicFacts(client, topics);
       assert.deepEqual([...new Set(Object.values(found).map(({ replicationFactor }) => replicationFactor))], [3]);
       const { succeeded, log } = await platform.pods.jobLog("kafka-verify");
       assert.ok(succeeded, log);
-      for (const app of parts) {
+      for (const app of apps) {
         const pods = await platform.pods.list(app);
         assert.ok(pods.length > 0, app);
         await platform.pods.untilReady(app, pods.length);
       }
     });
 
-    it("loses nothing with a broker", async () => {
+    it("loses no records when a broker's pod is killed", async () => {
       const [topic = ""] = topics;
       const load = await startLoad({ ...client, topic });
       await load.more(300);
@@ -105,7 +105,7 @@ for (const { preset, parts, own } of CASES) {
       await untilInSync(client, topics);
     });
 
-    it("has nothing left to change", async () => {
+    it("has no changes in the next preview", async () => {
       const { steps } = await platform.preview();
       assert.deepEqual(
         steps.filter(({ op }) => op !== "same").map(({ op, name }) => `${op} ${name}`),

@@ -1,4 +1,4 @@
-/** A running stack gets a certificate for clients outside, from a CA that stands in for a public one, and loses it again. */
+/** Adds, renews and removes the external listener's certificate on a running stack. A test CA stands in for a public CA. */
 import assert from "node:assert/strict";
 import { CustomObjectsApi, PatchStrategy, setHeaderOptions, type V1Secret } from "@kubernetes/client-node";
 import { EXPORTER_ENDPOINT } from "../../components/monitoring/job/endpoint.ts";
@@ -19,15 +19,17 @@ import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 const FIRST_PORT = 30_192;
-const [OUTSIDE, NODES] = ["kafka-outside-certificate", "kafka-certificate"];
+const [EXTERNAL_CERTIFICATE, BROKER_CERTIFICATE] = ["kafka-outside-certificate", "kafka-certificate"];
 const KEYSTORE = "listener.name.external.ssl.keystore.location";
 const hostOf = (broker: number) => `b${broker}.public.test`;
 
-const ON: SettingsInput = { externalAccess: { certificate: { issuer: { name: "public", kind: "Issuer" } } } };
-const TRUSTED = allowUntilTomorrow("the test's clients trust both", "outside-authority-changed");
+const PUBLIC_ISSUER: SettingsInput = {
+  externalAccess: { certificate: { issuer: { name: "public", kind: "Issuer" } } },
+};
+const ALLOW_CA_CHANGE = allowUntilTomorrow("the test's clients trust both", "outside-authority-changed");
 const MERGE = setHeaderOptions("Content-Type", PatchStrategy.MergePatch);
 
-describe("a certificate for clients outside", function () {
+describe("a certificate for external clients", function () {
   this.timeout(900_000);
   const root = createTestCa("a public root");
   let platform: PlatformUnderTest;
@@ -41,8 +43,8 @@ describe("a certificate for clients outside", function () {
     ] as const;
   };
   const clusterCa = () => String(platform.outputs["ca"]);
-  /** What a client outside gets that trusts this CA alone. */
-  const shown = (broker: number, ca: string) =>
+  /** Returns the result of a handshake by an external client that trusts only this CA. */
+  const externalHandshake = (broker: number, ca: string) =>
     tryHandshake(EMBEDDED_NETWORK.node, FIRST_PORT + broker, { servername: hostOf(broker), ca });
   const loadTrusting = async (ca: string) =>
     startLoad({
@@ -56,7 +58,7 @@ describe("a certificate for clients outside", function () {
     const { metadata, status } = await platform.pods.get("kafka-0");
     return [metadata?.uid, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount)];
   };
-  /** Does something, and waits until each of the ports serves another certificate than before. */
+  /** Runs `cause`, and waits until each port serves a new certificate. */
   const untilRenewed = async (
     ports: readonly (() => ReturnType<typeof tryHandshake>)[],
     cause: () => Promise<unknown>,
@@ -66,7 +68,7 @@ describe("a certificate for clients outside", function () {
     assert.ok(!before.includes(undefined));
     await cause();
     await pollUntil("each port serves a new certificate", 180, async () => {
-      // The kubelet updates the files of a pod at once when that changes.
+      // Changing a pod makes the kubelet update the pod's mounted files immediately.
       const body = { metadata: { annotations: { "test/looked": String(Math.floor(Date.now() / 5_000)) } } };
       for (const name of ["kafka-0", "kafka-controller-0"])
         await platform.pods.core.patchNamespacedPod({ name, namespace: platform.stack.namespace, body }, MERGE);
@@ -84,7 +86,7 @@ describe("a certificate for clients outside", function () {
         replicas: 1,
         replicationFactor: 1,
         minInSyncReplicas: 1,
-        // A broker starts with the configs of its last snapshot, before it has read what came after.
+        // A starting broker uses the configs of its last snapshot until it has read the later records.
         config: { "metadata.log.max.snapshot.interval.ms": "5000" },
       },
       externalAccess: {
@@ -93,7 +95,7 @@ describe("a certificate for clients outside", function () {
         hostTemplate: "b{id}.public.test",
         nodePorts: { first: FIRST_PORT },
       },
-      // The embedded cluster has no Prometheus Operator.
+      // The local cluster has no Prometheus Operator.
       monitoring: { enabled: true, operator: false },
       users: { items: { app: { roles: loadRoles(TOPIC) } } },
     });
@@ -110,21 +112,21 @@ describe("a certificate for clients outside", function () {
     restoreHosts();
   });
 
-  it("R-TLS-04 is served when the up that brings it ends, also by a broker that has stored the nodes' key store", async () => {
-    // As the sidecar of earlier releases did.
+  it("R-TLS-04 is served as soon as the deployment ends, even by a broker whose dynamic config refers to the internal key store", async () => {
+    // The sidecar of earlier releases stored this config.
     const stored = `${KEYSTORE}=/run/secrets/kafka-platform/certificates/tls-combined.pem`;
     await kafkaTool(platform, "kafka-configs.sh", "--alter", "--broker", "0", "--add-config", stored);
-    await assert.rejects(platform.preview(ON), /outside-authority-changed/);
-    await platform.up({ ...ON, ...TRUSTED });
-    assert.equal((await shown(0, root.cert)).refused, undefined);
-    assert.match((await shown(0, clusterCa())).refused ?? "", /UNABLE_TO_VERIFY_LEAF_SIGNATURE/);
+    await assert.rejects(platform.preview(PUBLIC_ISSUER), /outside-authority-changed/);
+    await platform.up({ ...PUBLIC_ISSUER, ...ALLOW_CA_CHANGE });
+    assert.equal((await externalHandshake(0, root.cert)).refused, undefined);
+    assert.match((await externalHandshake(0, clusterCa())).refused ?? "", /UNABLE_TO_VERIFY_LEAF_SIGNATURE/);
     const inside = await platform.login("kafka-admin", platform.stack.namespace);
     assert.match((await brokerSettings(inside, 0, [KEYSTORE]))[KEYSTORE] ?? "", /outside\.pem$/);
   });
 
-  it("R-TLS-03 is renewed beside the nodes', and with another subject, while clients that trust its root alone write on", async () => {
-    const running = await starts();
-    const outside = () => shown(0, root.cert);
+  it("R-TLS-03 is renewed together with the internal certificates and then with a new subject, while clients that trust only its root keep writing", async () => {
+    const startsBefore = await starts();
+    const outside = () => externalHandshake(0, root.cert);
     const inside = (pod: string, port: number) => async () =>
       tryHandshake((await platform.pods.get(pod)).status?.podIP ?? "", port, {
         servername: "localhost",
@@ -132,22 +134,23 @@ describe("a certificate for clients outside", function () {
       });
     const load = await loadTrusting(root.cert);
     await untilRenewed([outside, inside("kafka-0", 9092), inside("kafka-controller-0", 9093)], async () => {
-      for (const name of [OUTSIDE, NODES, "kafka-controller-certificate"]) await renewCertificate(platform.stack, name);
+      for (const name of [EXTERNAL_CERTIFICATE, BROKER_CERTIFICATE, "kafka-controller-certificate"])
+        await renewCertificate(platform.stack, name);
     });
     await load.more(100);
     const [api, certificates] = certManager("certificates");
     const body = { spec: { subject: { organizations: ["another subject"] } } };
     await untilRenewed([outside], () =>
-      api.patchNamespacedCustomObject({ ...certificates, name: OUTSIDE, body }, MERGE),
+      api.patchNamespacedCustomObject({ ...certificates, name: EXTERNAL_CERTIFICATE, body }, MERGE),
     );
     await load.more(100);
     assertIntactDelivery(await load.stop(), 200, "The public certificate of the external listener is renewed");
-    assert.deepEqual(await starts(), running);
+    assert.deepEqual(await starts(), startsBefore);
   });
 
-  it("R-TLS-10 has its expiry reported by the exporter, as it is served", async () => {
+  it("R-TLS-10 is monitored by the exporter, which reports the expiry of the served certificate", async () => {
     const [api, certificates] = certManager("certificates");
-    const { status } = (await api.getNamespacedCustomObject({ ...certificates, name: OUTSIDE })) as {
+    const { status } = (await api.getNamespacedCustomObject({ ...certificates, name: EXTERNAL_CERTIFICATE })) as {
       status: { notAfter: string };
     };
     const line = `not_after_timestamp_seconds{broker="0",listener="external"} ${Date.parse(status.notAfter) / 1000}\n`;
@@ -160,19 +163,19 @@ describe("a certificate for clients outside", function () {
     });
   });
 
-  it("R-OPS-02 has the host of a new broker before partitions move to it", async () => {
-    const running = await starts();
+  it("R-OPS-02 includes the host name of a new broker before partitions move to that broker", async () => {
+    const startsBefore = await starts();
     const load = await loadTrusting(root.cert);
-    await platform.up({ ...ON, kafka: { replicas: 2 } });
-    assert.equal((await shown(1, root.cert)).refused, undefined);
+    await platform.up({ ...PUBLIC_ISSUER, kafka: { replicas: 2 } });
+    assert.equal((await externalHandshake(1, root.cert)).refused, undefined);
     await load.more(100);
     assertIntactDelivery(await load.stop(), 100);
-    assert.deepEqual(await starts(), running);
+    assert.deepEqual(await starts(), startsBefore);
   });
 
-  it("R-TLS-04 can be taken away: brokers start without its file, and serve the nodes' certificate", async () => {
-    await platform.up({ kafka: { replicas: 2 }, ...TRUSTED });
-    for (const broker of [0, 1]) assert.equal((await shown(broker, clusterCa())).refused, undefined);
+  it("R-TLS-04 can be removed, after which the brokers start without its file and serve the internal certificate", async () => {
+    await platform.up({ kafka: { replicas: 2 }, ...ALLOW_CA_CHANGE });
+    for (const broker of [0, 1]) assert.equal((await externalHandshake(broker, clusterCa())).refused, undefined);
     const load = await loadTrusting(clusterCa());
     await load.more(100);
     assertIntactDelivery(await load.stop(), 100);

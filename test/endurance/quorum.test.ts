@@ -1,4 +1,4 @@
-/** A dynamic quorum on real pods, with records and metadata written all along: it grows, shrinks and replaces a lost voter by itself. */
+/** Grows, shrinks and repairs a dynamic quorum on real pods, while clients write records and change metadata. */
 
 import assert from "node:assert/strict";
 import { registerControllerRequest } from "../../components/brokers/job/sidecar/protocol/featureRequests.ts";
@@ -17,33 +17,33 @@ import { allowUntilTomorrow } from "../support/settings/overrides.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
-/** Milliseconds that a change of metadata may take while a majority of voters runs. */
-const PROMPT = 5_000;
-/** The same while each controller restarts: brokers learn of another leader once a fetch has timed out. */
-const ELECTIONS = 10_000;
+/** How long a metadata change may take while a majority of the voters runs. */
+const METADATA_LIMIT_MS = 5_000;
+/** The limit while every controller restarts, because brokers learn of a new leader only after a fetch has timed out. */
+const METADATA_LIMIT_WITH_ELECTIONS_MS = 10_000;
 const CONTROLLERS = [100, 101, 102, 103, 104];
 const controllers = (replicas: number) => ({ controllers: { ...SELFMONITOR_STAGING.controllers, replicas } });
 
 /**
- * Something that happens while clients write, and then is over.
- * @param longest for a change of metadata; endless where no other node is there to serve meanwhile
+ * Runs `work` under load, and asserts that no records were lost and that metadata changes stayed fast.
+ * @param limitMs the limit for a metadata change, or infinity if no other Kafka node can serve in the meantime
  */
-async function under(
+async function underLoad(
   platform: PlatformUnderTest,
   event: EventName,
   work: () => Promise<unknown>,
-  longest = PROMPT,
+  limitMs = METADATA_LIMIT_MS,
 ): Promise<void> {
-  const load = await startLoad({ ...platform.client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 900 });
+  const load = await startLoad({ ...platform.client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
   const metadata = await startMetadataWrites(platform.client);
   await load.more(200);
   await work();
   await load.more(200, 120);
   const { longestMs, attempts, errors } = await metadata.stop();
   assertIntactDelivery(await load.stop(), 400, event);
-  if (!Number.isFinite(longest)) return;
+  if (!Number.isFinite(limitMs)) return;
   assert.deepEqual(errors, []);
-  assert.ok(longestMs < longest, `a change of metadata took ${longestMs} ms: ${attempts.join("; ")}`);
+  assert.ok(longestMs < limitMs, `a change of metadata took ${longestMs} ms: ${attempts.join("; ")}`);
 }
 
 describe("a dynamic quorum", function () {
@@ -62,20 +62,20 @@ describe("a dynamic quorum", function () {
   });
   after(() => platform.close());
 
-  it("begins with the controllers of the stack", () => assertVoters(1));
+  it("starts with the stack's controllers as its voters", () => assertVoters(1));
 
   it("R-CRD-28 grows from one controller to three, and no broker restarts", async () => {
-    const restarts = () => platform.pods.list("kafka").then((pods) => pods.map(({ metadata }) => metadata?.uid));
-    const before = await restarts();
+    const brokerUids = () => platform.pods.list("kafka").then((pods) => pods.map(({ metadata }) => metadata?.uid));
+    const before = await brokerUids();
     platform.keep(controllers(3));
-    await under(platform, "The quorum grows from one controller to three", () => platform.up());
+    await underLoad(platform, "The quorum grows from one controller to three", () => platform.up());
     await assertVoters(3);
-    assert.deepEqual(await restarts(), before);
+    assert.deepEqual(await brokerUids(), before);
   });
 
-  it("R-CRD-34 has a controller back that has lost its volume, without an up", async () => {
+  it("R-CRD-34 readmits a controller that has lost its volume, without a deployment", async () => {
     const lost = "kafka-controller-1";
-    await under(platform, "A controller loses its volume", async () => {
+    await underLoad(platform, "A controller loses its volume", async () => {
       const { namespace } = platform.stack;
       await platform.pods.core.deleteNamespacedPersistentVolumeClaim({ namespace, name: `data-${lost}` });
       await platform.pods.remove(lost);
@@ -84,12 +84,12 @@ describe("a dynamic quorum", function () {
     await assertVoters(3);
   });
 
-  it("grows to five and shrinks to three, the leader among those that go or not", async () => {
-    await under(platform, "The quorum grows from three controllers to five", () => platform.up(controllers(5)));
+  it("grows to five controllers and shrinks to three, whichever controller is the leader", async () => {
+    await underLoad(platform, "The quorum grows from three controllers to five", () => platform.up(controllers(5)));
     await assertVoters(5);
-    await under(platform, "The quorum shrinks from five controllers to three", () => platform.up());
+    await underLoad(platform, "The quorum shrinks from five controllers to three", () => platform.up());
     await assertVoters(3);
-    await pollUntil("the controllers that left are gone", 120, async () => {
+    await pollUntil("the removed controllers are gone", 120, async () => {
       return (await platform.pods.list("kafka-controller")).length === 3;
     });
     await platform.preview({}, { expectNoChanges: true });
@@ -110,24 +110,24 @@ describe("a static quorum", function () {
   });
   after(() => platform.close());
 
-  it("becomes dynamic in two steps, each of them refused where it comes too early, and grows", async () => {
+  it("becomes dynamic in two steps that cannot be skipped, and then grows", async () => {
     await assert.rejects(platform.preview({ coordination: { quorum: "dynamic" } }), /quorum-kind-changed/);
     await platform.preview();
     const bothSteps = async () => {
       await platform.next("quorum");
       await platform.next("quorum");
     };
-    await under(platform, "A static quorum becomes dynamic", bothSteps, ELECTIONS);
+    await underLoad(platform, "A static quorum becomes dynamic", bothSteps, METADATA_LIMIT_WITH_ELECTIONS_MS);
     platform.keep({ coordination: { quorum: "dynamic" } });
-    await under(platform, "A quorum that used to be static grows", () => platform.up(controllers(5)));
+    await underLoad(platform, "A quorum that used to be static grows", () => platform.up(controllers(5)));
     assert.deepEqual(await readVoterIds(platform.client), CONTROLLERS);
   });
 });
 
-describe("a node that is broker and controller", function () {
+describe("a combined broker and controller", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
-  const FORMER = "4.2-IV1";
+  const OLD_METADATA_VERSION = "4.2-IV1";
   const nodes = (replicas: number) => ({ kafka: { replicas, replicationFactor: replicas, heap: "256m" } });
 
   before(async () => {
@@ -136,17 +136,17 @@ describe("a node that is broker and controller", function () {
       controllers: { ...SELFMONITOR_STAGING.controllers, mode: "combined" },
       ...nodes(1),
     });
-    platform.keep({ kafka: { metadataVersion: FORMER } });
+    platform.keep({ kafka: { metadataVersion: OLD_METADATA_VERSION } });
     await platform.up();
   });
   after(() => platform.close());
 
-  it("gets two more, and its partitions replicas on them, by one up", async () => {
+  it("grows to three Kafka nodes and three replicas per partition in one deployment", async () => {
     const change = {
       ...nodes(3),
-      ...allowUntilTomorrow("two more nodes hold them, too", "replication-factor-changed"),
+      ...allowUntilTomorrow("the new nodes get replicas too", "replication-factor-changed"),
     };
-    await under(
+    await underLoad(
       platform,
       "The cluster grows from one combined node to three",
       () => platform.up(change),
@@ -159,7 +159,7 @@ describe("a node that is broker and controller", function () {
   });
 
   it("hands the quorum over to dedicated controllers, in two steps", async () => {
-    await under(platform, "Dedicated controllers take over from combined nodes", async () => {
+    await underLoad(platform, "Dedicated controllers take over from combined nodes", async () => {
       await platform.next("controllers");
       assert.deepEqual(await readVoterIds(platform.client), CONTROLLERS.slice(0, 3));
       await platform.next("controllers");
@@ -173,21 +173,23 @@ describe("a node that is broker and controller", function () {
     assert.deepEqual(await readVoterIds(platform.client), CONTROLLERS.slice(0, 3));
   });
 
-  it("raises its metadata version afterwards, though Kafka knows the brokers as controllers of an older release", async () => {
+  it("raises its metadata version afterwards, although Kafka still lists the brokers as controllers of an older release", async () => {
     const pods = await platform.pods.list("kafka-controller");
-    // As that release registered them. The controller that leads takes it, and the others refuse.
-    const asBefore = new Map([[METADATA_VERSION_FEATURE, [7, metadataVersionLevel(FORMER) ?? 0]]] as const);
+    // Register the brokers as the older release did. Only the active controller accepts these requests.
+    const oldFeatures = new Map([
+      [METADATA_VERSION_FEATURE, [7, metadataVersionLevel(OLD_METADATA_VERSION) ?? 0]],
+    ] as const);
     const registered = pods.flatMap(({ status }) =>
       [0, 1, 2].map((id) =>
-        sendSidecarRequest({ host: status?.podIP ?? "", port: 9093 }, registerControllerRequest(id, asBefore)),
+        sendSidecarRequest({ host: status?.podIP ?? "", port: 9093 }, registerControllerRequest(id, oldFeatures)),
       ),
     );
     const answers = await Promise.allSettled(registered);
     assert.equal(answers.filter(({ status }) => status === "fulfilled").length, 3);
-    // A new release restarts them all.
+    // An upgrade would restart all controllers.
     for (const { metadata } of pods) {
       await platform.pods.remove(metadata?.name ?? "");
-      await pollUntil("another pod", 120, async () => {
+      await pollUntil("the pod is replaced", 120, async () => {
         const pod = await platform.pods.get(metadata?.name ?? "");
         return pod.metadata?.uid !== metadata?.uid;
       });

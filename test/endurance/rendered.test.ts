@@ -1,6 +1,6 @@
 /**
- * Real servers take what is rendered: ZooKeeper, a broker and a controller as processes on loopback, through every phase of
- * the way to KRaft, with the very files of the ConfigMaps and a load all along. Minutes less than pods, and no cluster.
+ * Runs ZooKeeper, a broker and a controller with the files of the generated ConfigMaps, through every phase of the migration to KRaft
+ * under load. The servers are processes on loopback, which is minutes faster than pods and needs no cluster.
  */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,15 +10,15 @@ import { startLoad } from "../support/clients/load.ts";
 import { LoopbackCluster, type RenderedFiles, renderedFiles } from "../support/processes/loopback.ts";
 
 const VERSION = "3.9.2";
-const filesOf = (at: MigrationPhase | "done"): Promise<RenderedFiles> =>
+const filesOf = (phase: MigrationPhase | "done"): Promise<RenderedFiles> =>
   renderedFiles({
     kafka: { version: VERSION, replicas: 1 },
     controllers: { mode: "dedicated", replicas: 1 },
     zookeeper: { replicas: 1, chroot: "/kafka" },
-    coordination: at === "done" ? { mode: "kraft" } : { mode: "zookeeper", phase: at },
+    coordination: phase === "done" ? { mode: "kraft" } : { mode: "zookeeper", phase },
   });
 
-describe("rendered files of a cluster on its way from ZooKeeper to KRaft", function () {
+describe("the generated files of a cluster that migrates from ZooKeeper to KRaft", function () {
   this.timeout(600_000);
   let pods: LoopbackCluster;
   const client = () => ({ brokers: pods.brokers(1) });
@@ -32,44 +32,44 @@ describe("rendered files of a cluster on its way from ZooKeeper to KRaft", funct
   });
   after(() => pods.close());
 
-  const restart = async (set: "kafka" | "kafka-controller", at: MigrationPhase | "done"): Promise<string> => {
+  const restart = async (set: "kafka" | "kafka-controller", phase: MigrationPhase | "done"): Promise<string> => {
     await pods.stop(set, 0);
-    const prepared = await pods.start(set, 0, await filesOf(at));
+    const prepared = await pods.start(set, 0, await filesOf(phase));
     await untilInSync(client(), ["events"]);
     return prepared;
   };
-  const copied = async (): Promise<void> => {
+  const untilMetadataCopied = async (): Promise<void> => {
     for (let tries = 0; !/"kraft_metadata_offset":\d/.test(pods.zookeeper("get /kafka/migration")); tries++) {
       assert.ok(tries < 60, pods.log("kafka-controller", 0).slice(-2000));
       await sleep(1000);
     }
   };
-  const makeTopic = (name: string) =>
+  const createTopic = (name: string) =>
     withAdmin(client(), (admin) => admin.createTopics({ topics: [name], partitions: 1, replicas: 1 }));
 
   it("R-CRD-26 ZooKeeper gets the stack's cluster id from the first broker", () => {
     assert.match(pods.zookeeper("get /kafka/cluster/id"), /"id":"4L6g3nShT-eMCtK--X86sw"/);
   });
 
-  it("R-CRD-30 R-CRD-33 there, back, and there for good: nothing lost, nothing twice", async () => {
+  it("R-CRD-30 R-CRD-33 migrates, rolls back and migrates completely, without lost or duplicate records", async () => {
     const load = await startLoad({ ...client(), topic: "events", ratePerSecond: 100 });
     await load.more(100);
     await pods.start("kafka-controller", 0, await filesOf("controllers"));
     await restart("kafka", "dual-write");
-    await copied();
+    await untilMetadataCopied();
     await restart("kafka", "brokers-kraft");
-    await makeTopic("made.on.kraft");
+    await createTopic("made.on.kraft");
     await restart("kafka", "dual-write");
     await pods.stop("kafka-controller", 0);
     pods.zookeeper("deleteall /kafka/controller", "deleteall /kafka/migration");
-    const back = await restart("kafka", "rollback");
-    assert.match(back, /removed the metadata of a quorum that was given up/);
-    await makeTopic("made.on.zookeeper");
+    const rollbackLog = await restart("kafka", "rollback");
+    assert.match(rollbackLog, /removed the metadata of a quorum that was given up/);
+    await createTopic("made.on.zookeeper");
 
-    const again = await pods.start("kafka-controller", 0, await filesOf("controllers"));
-    assert.match(again, /removed the metadata of an attempt that was given up/);
+    const secondAttemptLog = await pods.start("kafka-controller", 0, await filesOf("controllers"));
+    assert.match(secondAttemptLog, /removed the metadata of an attempt that was given up/);
     await restart("kafka", "dual-write");
-    await copied();
+    await untilMetadataCopied();
     await restart("kafka", "brokers-kraft");
     await restart("kafka-controller", "kraft");
     await pods.stop("zookeeper", 0);
@@ -77,7 +77,7 @@ describe("rendered files of a cluster on its way from ZooKeeper to KRaft", funct
     await load.more(100);
     assert.deepEqual(await topicNames(client()), ["events", "made.on.kraft", "made.on.zookeeper"]);
     const { acknowledged, lost, duplicates, outOfOrder, missed } = await load.stop();
-    // The one broker is away while it restarts, so that a producer may give up; what it was told is there, is there.
+    // A producer may give up while the only broker restarts, so send errors are not checked.
     assert.deepEqual({ lost, duplicates, outOfOrder, missed }, { lost: [], duplicates: [], outOfOrder: [], missed: 0 });
     assert.ok(acknowledged >= 200, String(acknowledged));
   });

@@ -1,6 +1,6 @@
 /**
- * Real servers take what is rendered where an ensemble speaks TLS: three members and a broker as processes on loopback, the
- * members from plain text to TLS alone and back, one at a time, without an end of service.
+ * Runs three ZooKeeper servers with TLS and a broker as processes on loopback, with the files of the generated ConfigMaps. The ensemble
+ * moves from TLS to plaintext and back, one server at a time, and keeps serving.
  */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -34,15 +34,15 @@ const NODE = serverCertificate(AUTHORITY, NODE_CERTIFICATE_COMMON_NAME, [...doma
 const CERTIFICATES = { [TLS_FILES.keystore]: `${NODE.key}${NODE.cert}`, [TLS_FILES.ca]: AUTHORITY.cert };
 const REFUSED = /ALERT|ECONNRESET|BAD_CERTIFICATE|EPIPE|closed/i;
 
-/** What Kafka 3.9 brings along. */
-const MOVES = "3.8.4";
+/** The ZooKeeper version that Kafka 3.9 ships with. */
+const BUNDLED_VERSION = "3.8.4";
 
-/** It, and what a preset states. */
-for (const version of ["3.8.3", MOVES])
-  describe(`rendered files of an ensemble that speaks TLS: ZooKeeper ${version}`, function () {
+// A preset specifies 3.8.3.
+for (const version of ["3.8.3", BUNDLED_VERSION])
+  describe(`the generated files of an ensemble with TLS on ZooKeeper ${version}`, function () {
     this.timeout(600_000);
     let pods: LoopbackCluster;
-    let only: RenderedFiles;
+    let tlsOnly: RenderedFiles;
     const admin = () => ({
       brokers: pods.brokers(1),
       sasl: { mechanism: "SCRAM-SHA-512", username: "kafka-admin", password: SECRET["admin-password"] } as const,
@@ -52,14 +52,14 @@ for (const version of ["3.8.3", MOVES])
     const filesAt = (tls: ZooKeeperTlsStage): RenderedFiles => {
       const { settings } = loadTestSettings(INPUT);
       const cfg = renderZooCfg(settings, Boolean(settings.zookeeper.storage.logs), tls);
-      return { ...only, zookeeper: { ...only.zookeeper, "zoo.cfg": cfg } };
+      return { ...tlsOnly, zookeeper: { ...tlsOnly.zookeeper, "zoo.cfg": cfg } };
     };
     const start = (files: RenderedFiles) =>
       Promise.all(MEMBERS.map((member) => pods.start("zookeeper", member, files, "96m")));
     const host = (member: number) => pods.address("zookeeper", member);
-    const word = (member: number, asked: string) => sendFourLetterWord(host(member), asked);
+    const sendWord = (member: number, word: string) => sendFourLetterWord(host(member), word);
     const leader = async (): Promise<number> => {
-      for (const member of MEMBERS) if ((await word(member, "srvr")).includes("Mode: leader")) return member;
+      for (const member of MEMBERS) if ((await sendWord(member, "srvr")).includes("Mode: leader")) return member;
       throw new Error("no member leads");
     };
     const outcome = (member: number, port: number, options: ConnectionOptions) =>
@@ -76,14 +76,14 @@ for (const version of ["3.8.3", MOVES])
         { secret: SECRET, certificates: CERTIFICATES },
         version,
       );
-      only = await renderedFiles(INPUT);
-      await start(only);
-      await pods.start("kafka", 0, only);
+      tlsOnly = await renderedFiles(INPUT);
+      await start(tlsOnly);
+      await pods.start("kafka", 0, tlsOnly);
       await untilBrokersKnown(admin(), 1);
     });
     after(() => pods.close());
 
-    it("R-TLS-02 R-USR-04 a broker is connected by 2281, its first users' passwords written by the same way", async () => {
+    it("R-TLS-02 R-USR-04 a broker connects to port 2281, and writes the initial users' passwords through that port", async () => {
       assert.match(pods.properties("kafka", 0).text, /^zookeeper\.connect=zookeeper-0[^,]*:2281,/m);
       const ids = pods.zookeeperAsBroker(0, "ls /brokers/ids", "get /config/users/kafka-admin");
       assert.match(ids, /^\[0\]$/m);
@@ -93,11 +93,11 @@ for (const version of ["3.8.3", MOVES])
       await withAdmin(admin(), (client) => client.createTopics({ topics: ["events"], partitions: 2, replicas: 1 }));
     });
 
-    it("R-TLS-02 R-TLS-06 every port takes certificates of the authority by TLS 1.3 or 1.2, and nobody without one or with a foreign one", async () => {
-      const leads = await leader();
+    it("R-TLS-02 R-TLS-06 every TLS port accepts the CA's certificates over TLS 1.3 and 1.2, and rejects clients with no certificate or a foreign certificate", async () => {
+      const leaderIndex = await leader();
       const ports = [
         ...MEMBERS.flatMap((member) => [[member, 2281] as const, [member, 3888] as const]),
-        [leads, 2888] as const,
+        [leaderIndex, 2888] as const,
       ];
       for (const [member, port] of ports) {
         const where = `zookeeper-${member}:${port}`;
@@ -117,7 +117,7 @@ for (const version of ["3.8.3", MOVES])
           assert.match(
             await outcome(member, port, { ...foreign, minVersion, maxVersion }),
             REFUSED,
-            `${where}: a foreign one`,
+            `${where}: a foreign certificate`,
           );
         }
         assert.equal(await outcome(member, port, NODE), "open", where);
@@ -128,10 +128,10 @@ for (const version of ["3.8.3", MOVES])
       }
     });
 
-    it("R-CRD-14 R-TLS-02 plain text on 2181 gets four-letter words answered, and nothing else", async () => {
+    it("R-CRD-14 R-TLS-02 the plaintext port 2181 answers only four-letter words", async () => {
       for (const member of MEMBERS) {
-        assert.equal(await word(member, "ruok"), "imok");
-        assert.match(await word(member, "mntr"), /zk_server_state\t(leader|follower)/);
+        assert.equal(await sendWord(member, "ruok"), "imok");
+        assert.match(await sendWord(member, "mntr"), /zk_server_state\t(leader|follower)/);
       }
       const answers = pods.zookeeper("ls /brokers/ids", "get /config/users/kafka-admin", "addauth digest a:b", "ls /");
       assert.doesNotMatch(answers, /SCRAM|^\[.*\]$/m);
@@ -141,33 +141,33 @@ for (const version of ["3.8.3", MOVES])
       assert.doesNotMatch(pods.zookeeperAsBroker(0, "ls /"), /mine/);
     });
 
-    // One of them is enough to see the ensemble move.
-    if (version !== MOVES) return;
+    // The remaining tests restart the ensemble, so they run for only one version.
+    if (version !== BUNDLED_VERSION) return;
 
-    it("R-CRD-12 loses its leader, and elects another one over TLS", async () => {
+    it("R-CRD-12 elects a new leader over TLS after the leader is killed", async () => {
       const lost = await leader();
       await pods.stop("zookeeper", lost, "SIGKILL");
       for (let tries = 0; ; tries++) {
-        assert.ok(tries < 60, "another leader");
+        assert.ok(tries < 60, "no new leader was elected");
         await sleep(500);
         const others = await Promise.all(
-          MEMBERS.filter((one) => one !== lost).map((one) => word(one, "srvr").catch(() => "")),
+          MEMBERS.filter((member) => member !== lost).map((member) => sendWord(member, "srvr").catch(() => "")),
         );
         if (others.some((answer) => answer.includes("Mode: leader"))) break;
       }
-      await pods.start("zookeeper", lost, only, "96m");
+      await pods.start("zookeeper", lost, tlsOnly, "96m");
       await withAdmin(admin(), (client) => client.createTopics({ topics: ["after"], partitions: 1, replicas: 1 }));
     });
 
-    it("goes from TLS alone to plain text and back again, one member at a time: two of three go on all along", async () => {
+    it("moves from TLS to plaintext and back one member at a time, and always has a leader", async () => {
       for (const state of ["speaks", "accepts", "off", "accepts", "speaks", "only"] as const) {
-        // The broker goes ahead on the way back, and follows on the way there; here it speaks TLS as long as there is a port.
+        // A deployment would reconfigure the broker too. Here the broker keeps using TLS whenever that port is open.
         for (const member of [...MEMBERS].reverse()) {
           await pods.stop("zookeeper", member);
           await pods.start("zookeeper", member, filesAt(state), "96m");
           assert.equal(typeof (await leader()), "number", `${state}: member ${member}`);
         }
-        const followers = /zk_synced_followers\t(\d)/.exec(await word(await leader(), "mntr"))?.[1];
+        const followers = /zk_synced_followers\t(\d)/.exec(await sendWord(await leader(), "mntr"))?.[1];
         assert.equal(followers, "2", state);
         const plain = pods.zookeeper("ls /brokers");
         assert.equal(/^\[.*ids.*\]$/m.test(plain), state !== "only", `${state}: ${plain.slice(-300)}`);

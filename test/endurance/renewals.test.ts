@@ -1,4 +1,4 @@
-/** Nodes on real pods are restarted over certificates that were renewed since they began, with writes all along. */
+/** Checks on real pods, under load, that Kafka nodes are restarted after their certificates have been renewed. */
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -13,7 +13,7 @@ import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 
-describe("restarts over renewed certificates", function () {
+describe("restarts after a certificate renewal", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
 
@@ -38,32 +38,33 @@ describe("restarts over renewed certificates", function () {
       return (await platform.pods.core.readNamespacedSecret({ name, namespace })).data?.["tls.crt"];
     };
     const uids = async () => (await pods()).map(({ metadata }) => metadata?.uid);
-    const restarts = async () => {
+    const runCronJob = async () => {
       const pod = await platform.pods.podOfCronJob("kafka-renewals");
       amendCommandInput(certificateRestartCommand, pod, { grace: 0, settle: 0 });
       const run = await platform.runPod("renewals", pod, platform.stack.namespace, 600);
       assert.ok(run.succeeded, run.log);
       return run.log;
     };
-    const away = new Set<string>();
+    const unreadyPods = new Set<string>();
     let watching = true;
     const watch = async () => {
       while (watching) {
         const ready = (await pods()).filter(isPodReady).map(({ metadata }) => metadata?.name);
-        away.add(all.filter((name) => !ready.includes(name)).join(" and "));
+        unreadyPods.add(all.filter((name) => !ready.includes(name)).join(" and "));
         await sleep(250);
       }
     };
     for (const name of ["kafka-certificate", "kafka-controller-certificate"]) {
-      const former = await certificate(name);
+      const previous = await certificate(name);
       await renewCertificate(platform.stack, name);
-      await pollUntil(`${name} is renewed`, 120, async () => (await certificate(name)) !== former);
+      await pollUntil(`${name} is renewed`, 120, async () => (await certificate(name)) !== previous);
     }
     const before = await uids();
-    const load = await startLoad({ ...(await platform.login("kafka-client-app")), topic: TOPIC });
+    // On a slow machine, six restarts can outlast the default number of records.
+    const load = await startLoad({ ...(await platform.login("kafka-client-app")), topic: TOPIC, maxRecords: 250_000 });
     await load.more(300);
     const watcher = watch();
-    const log = await restarts().finally(() => {
+    const log = await runCronJob().finally(() => {
       watching = false;
     });
     await watcher;
@@ -72,8 +73,8 @@ describe("restarts over renewed certificates", function () {
     const after = await uids();
     assert.deepEqual([...log.matchAll(/^~ restart (\S+)/gm)].map(([, name]) => name).sort(), all);
     assert.equal(after.filter((uid) => before.includes(uid)).length, 0, "every node was replaced");
-    assert.deepEqual([...away].sort(), ["", ...all], "one at a time");
-    assert.match(await restarts(), /^nothing to restart: all 6 have their newest certificate$/m);
+    assert.deepEqual([...unreadyPods].sort(), ["", ...all], "one at a time");
+    assert.match(await runCronJob(), /^nothing to restart: all 6 have their newest certificate$/m);
     assert.deepEqual(await uids(), after);
   });
 });

@@ -1,4 +1,4 @@
-/** Everything secret of a platform, by value and in base64, from its first `up` over other passwords and a roll to its end. */
+/** Searches for leaked passwords and keys, as text and in base64, during a first deployment, a password rotation, a restart and `destroy`. */
 import type { SettingsInput } from "../../components/schema.ts";
 import { loadRoles } from "../support/clients/load.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
@@ -11,9 +11,9 @@ const app = (credential: { generation: number; keepPrevious?: boolean }): Settin
 
 interface Case {
   readonly settings: SettingsInput;
-  /** What must have been looked for, by Secret and key. */
+  /** The Secrets and keys whose values the search must include. */
   readonly of: readonly RegExp[];
-  /** Where, beside the places that every platform has. */
+  /** The places that must be searched, in addition to those that every platform has. */
   readonly at: readonly RegExp[];
 }
 
@@ -32,7 +32,7 @@ const CASES: Readonly<Record<string, Case>> = {
     ],
     at: [/^Certificate kafka-certificate$/, /^CertificateRequest kafka-certificate-/, /^ConfigMap kafka-trust-1$/],
   },
-  "scram-tls on ZooKeeper, with passwords among nodes": {
+  "scram-tls on ZooKeeper, with SCRAM between Kafka nodes": {
     settings: { ...STAGING_ON_ZOOKEEPER, security: { mode: "scram-tls", betweenNodes: "scram" } },
     of: [/^kafka-nodes /, /^zookeeper-certificate tls.key$/, /^kafka-client-app client.properties$/],
     at: [/^log of zookeeper-0 /, /^Pod zookeeper-0$/],
@@ -40,7 +40,7 @@ const CASES: Readonly<Record<string, Case>> = {
 };
 
 for (const [title, { settings, ...places }] of Object.entries(CASES)) {
-  describe(`what is secret under ${title}`, function () {
+  describe(`passwords and keys with ${title}`, function () {
     this.timeout(1_800_000);
     let platform: PlatformUnderTest;
     let search: SecretSearch;
@@ -52,7 +52,7 @@ for (const [title, { settings, ...places }] of Object.entries(CASES)) {
     });
     after(() => platform.close());
 
-    it("R-USR-02 no password and no key is in manifests, state, previews, events, logs, arguments or environments, up to the end", async () => {
+    it("R-USR-02 never appear in manifests, state, previews, events, logs, arguments or environments", async () => {
       const rotated = app({ generation: 2, keepPrevious: true });
       await search.preview({ ...rotated, kafka: { heap: "260m" } });
       await search.up(rotated);

@@ -30,13 +30,15 @@ export function describeReleasedStack(commit: string): void {
       release.remove();
     });
 
-    it("goes on under today's program: nothing replaced, no restart that the preview does not tell, every record there", async () => {
+    it("continues under the current program with no replaced object, no unannounced restart and no lost record", async () => {
       const load = await startLoad({ ...platform.client, topic: TOPIC });
       await load.more(300);
       const pods = await uids();
       const { steps, restartPlan } = await platform.preview();
-      const held = steps.filter(({ op, type }) => /replace|delete/.test(op) && !/:(?:Job|ConfigMap)$/.test(type));
-      assert.deepEqual(held, []);
+      const destructive = steps.filter(
+        ({ op, type }) => /replace|delete/.test(op) && !/:(?:Job|ConfigMap)$/.test(type),
+      );
+      assert.deepEqual(destructive, []);
       await platform.up();
       const restarted = JSON.stringify(await uids()) !== JSON.stringify(pods);
       assert.equal(
@@ -48,7 +50,7 @@ export function describeReleasedStack(commit: string): void {
       assertIntactDelivery(await load.stop(), 600);
     });
 
-    it("has nothing left to change then", async () => {
+    it("has no changes in the next preview", async () => {
       assert.deepEqual((await platform.preview({}, { expectNoChanges: true })).steps, []);
     });
   });
