@@ -1,14 +1,16 @@
 /**
- * What people on call hear, from a real Prometheus and Alertmanager: nothing while a stack with every part is installed, restarted and
- * well; and for each cause its own alert. `npm run alerts` writes the times into docs/monitoring.md. `KAFKA_ALERTS_QUIET` is the length of
- * the time in which nothing happens, in minutes.
+ * Tests the alerts with a real Prometheus and Alertmanager. No alert may fire while a stack with all components is
+ * deployed, restarted or healthy, and each fault must fire its own alert.
+ *
+ * `npm run alerts` writes the measured times into docs/monitoring.md. `KAFKA_ALERTS_QUIET` sets the number of minutes for
+ * which the healthy stack is observed.
  */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { AlertLatency, FalseAlarmCheckPeriod } from "../../tools/docs/alertTimes.ts";
 import { type RunningLoad, startLoad } from "../support/clients/load.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
-import { alertCauses } from "../support/monitoring/alertCauses.ts";
+import { alertCauses, lockedOutExporter } from "../support/monitoring/alertCauses.ts";
 import {
   SHORTENED_ALERT_SETTINGS,
   SHORTENED_ALERT_TIMING,
@@ -24,7 +26,7 @@ import {
 } from "../support/monitoring/monitoredStack.ts";
 
 const QUIET_MINUTES = Number(process.env["KAFKA_ALERTS_QUIET"] ?? 10);
-const TELLING = { kafka: 3, "kafka-exporter": 1, "kafka-connect": 1, "kafka-mirror-maker": 1 };
+const SCRAPED_PODS = { kafka: 3, "kafka-exporter": 1, "kafka-connect": 1, "kafka-mirror-maker": 1 };
 
 describe("alerts of a whole stack", function () {
   this.timeout(3_600_000);
@@ -33,7 +35,7 @@ describe("alerts of a whole stack", function () {
   const quiet: FalseAlarmCheckPeriod[] = [];
   const times: AlertLatency[] = [];
 
-  /** Fails where an alert has fired since a time, or where silence means nothing as nobody is asked. */
+  /** Asserts that no alert has fired since a time, and that Prometheus scrapes all pods, so that one could have fired. */
   const assertQuiet = async (cause: string, since: number): Promise<void> => {
     const { watch } = stack;
     assert.deepEqual(
@@ -41,14 +43,14 @@ describe("alerts of a whole stack", function () {
       [],
     );
     assert.equal(await watch.value("kafka_available"), 1);
-    for (const [job, pods] of Object.entries(TELLING)) {
+    for (const [job, pods] of Object.entries(SCRAPED_PODS)) {
       const up = `count(up{job="${job}"} == 1)`;
       // One scrape may fail on a busy machine.
-      await pollUntil(`${pods} pods of ${job} to tell their metrics`, 60, async () => (await watch.value(up)) === pods);
+      await pollUntil(`${pods} pods of ${job} to be scraped`, 60, async () => (await watch.value(up)) === pods);
     }
     quiet.push({ cause, minutes: Math.floor((Date.now() - since) / 60_000) });
   };
-  const nodes = async () => (await stack.platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
+  const brokerUids = async () => (await stack.platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
 
   let opened: number;
   before(async () => {
@@ -57,7 +59,7 @@ describe("alerts of a whole stack", function () {
     await stack.up();
     const { platform, watch } = stack;
     await pollUntil("the rules to be loaded", 60, () => Promise.resolve(watch.hasRules()));
-    // So few that a consumer which looks for its new coordinator is not late.
+    // The rate is so low that a consumer does not build up lag while it looks for its new coordinator.
     const rate = { ratePerSecond: 3, maxSeconds: 3_600 };
     load = await startLoad({
       ...(await platform.login("kafka-admin", platform.stack.namespace)),
@@ -71,41 +73,46 @@ describe("alerts of a whole stack", function () {
     await (stack as MonitoredTestStack | undefined)?.close();
   });
 
-  it("an install fires none", () => assertQuiet("A first deployment with all components enabled", opened));
+  it("the first deployment fires no alert", () =>
+    assertQuiet("A first deployment with all components enabled", opened));
 
-  it("an up that restarts all nodes fires none", async () => {
-    const [since, old] = [Date.now(), await nodes()];
-    // Kept, so that the next `up` restarts none.
+  it("a deployment that restarts all Kafka nodes fires no alert", async () => {
+    const [since, old] = [Date.now(), await brokerUids()];
+    // Keep the change, so that the next deployment does not restart the brokers again.
     stack.platform.keep({ kafka: { heap: "260m" } });
     await stack.up();
-    const restarted = await nodes();
+    const restarted = await brokerUids();
     assert.ok(!restarted.some((uid) => old.includes(uid)));
     await assertQuiet("A deployment that restarts all Kafka nodes", since);
   });
 
-  it(`${QUIET_MINUTES} minutes in which all is well fire none`, async () => {
+  it(`a healthy stack fires no alert in ${QUIET_MINUTES} minutes`, async () => {
     const since = Date.now();
     await sleep(QUIET_MINUTES * 60_000);
     await assertQuiet("A healthy platform with all components enabled", since);
     assert.deepEqual(await stack.watch.pending(QUIET_MINUTES / 2), []);
   });
 
-  describe("with a cause", () => {
+  describe("with a fault", () => {
     before(async () => {
       await stack.up(SHORTENED_ALERT_SETTINGS);
       const changed = `for: ${SHORTENED_ALERT_TIMING.forSeconds}s`;
       await pollUntil("the changed rules to be loaded", 60, () => Promise.resolve(stack.watch.hasRules(changed)));
     });
 
-    it("connectors that fail fire their alerts, and no other that is critical", async () => {
+    it("failing connectors fire their alerts, and no other critical alert", async () => {
       times.push(...(await timeAlerts(stack.watch, await connectorCauses(stack.platform))));
     });
 
-    it("each other cause fires its alert, and no other that is critical", async () => {
+    it("an exporter that cannot authenticate fires its alert, and no critical alert", async () => {
+      times.push(...(await timeAlerts(stack.watch, [await lockedOutExporter(stack.platform)])));
+    });
+
+    it("each other fault fires its alert, and no other critical alert", async () => {
       times.push(...(await timeAlerts(stack.watch, await alertCauses(stack.platform))));
     });
 
-    it("docs/monitoring.md gets what was measured", () => {
+    it("records the measured times for docs/monitoring.md", () => {
       console.table([...times, ...quiet]);
       writeAlertTimes({
         ...SHORTENED_ALERT_TIMING,

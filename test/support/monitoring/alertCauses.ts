@@ -9,6 +9,7 @@ import { Producer } from "@platformatic/kafka";
 import { startGroupReader } from "../clients/groupReader.ts";
 import { withAdmin } from "../clients/kafkaAdmin.ts";
 import type { KafkaTestClient } from "../clients/topicReader.ts";
+import { kafkaTool } from "../cluster/kafkaTool.ts";
 import { pollUntil } from "../cluster/kube.ts";
 import type { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
 import type { AlertCause } from "./alertTimes.ts";
@@ -26,6 +27,28 @@ export async function alertCauses(platform: PlatformUnderTest): Promise<AlertCau
     stoppedBackups(platform),
     oldCertificate(platform),
   ];
+}
+
+/** The lag alerts cannot fire without the exporter, so this cause must not be combined with the other causes. */
+export async function lockedOutExporter(platform: PlatformUnderTest): Promise<AlertCause> {
+  const { pods, stack } = platform;
+  const { data = {} } = await pods.core.readNamespacedSecret({
+    name: "kafka-platform-exporter-login",
+    namespace: stack.namespace,
+  });
+  const text = (key: string) => Buffer.from(data[key] ?? "", "base64").toString();
+  const user = ["--entity-type", "users", "--entity-name", text("username")];
+  const setPassword = (password: string) =>
+    kafkaTool(platform, "kafka-configs.sh", "--alter", ...user, "--add-config", `SCRAM-SHA-512=[password=${password}]`);
+  return {
+    tells: { KafkaExporterCannotReachBrokers: "The brokers reject the exporter's password" },
+    begin: async () => {
+      await setPassword("changed-by-hand");
+      // Brokers check a password only when a client connects, so the running exporter would not notice the change.
+      for (const { metadata } of await pods.list("kafka-exporter")) await pods.remove(metadata?.name ?? "");
+    },
+    end: () => setPassword(text("password")),
+  };
 }
 
 async function lostBroker({ pods }: PlatformUnderTest, client: KafkaTestClient): Promise<AlertCause> {

@@ -34,6 +34,7 @@ export const SHORTENED_ALERT_SETTINGS: SettingsInput = {
       KafkaConnectorFailed: lasting,
       KafkaConnectorNotStarted: lasting,
       KafkaCertificateExpiring: lasting,
+      KafkaExporterCannotReachBrokers: lasting,
       KafkaBackupJobFailed: { threshold: SHORTENED_ALERT_TIMING.maxBackupAgeMinutes / 60 },
     },
   },
