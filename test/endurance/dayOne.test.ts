@@ -1,4 +1,4 @@
-/** What production asks for on its first day, on one platform of three small combined nodes. */
+/** Tests additions, offset resets, tiered storage and new volumes on one platform of three small combined nodes. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -29,9 +29,9 @@ import { loadTestSettings } from "../support/settings/load.ts";
 
 const DEFAULTS = loadTestSettings({}).settings;
 const BROKERS = ["kafka-0", "kafka-1", "kafka-2"];
-/** Of a kilobyte each, in one partition. */
+/** The number of records that a test writes to a partition. Each record has one kilobyte. */
 const RECORDS = 3000;
-/** As the offset up to which records are deleted: all of them. */
+/** The offset that makes `deleteRecords` delete all records. */
 const HIGH_WATERMARK = -1n;
 
 const STACK = {
@@ -90,8 +90,8 @@ describe("a platform on its first day in production", function () {
   let platform: PlatformUnderTest;
   let plugins: PluginServer;
   let teamsFolder: string;
-  /** Record n of `events` and of `history` is dated n milliseconds after it. */
-  const written = Date.now();
+  /** The timestamp of record n is n milliseconds after this time. */
+  const firstTimestamp = Date.now();
 
   before(async () => {
     plugins = await startPluginServer("tiered");
@@ -104,7 +104,7 @@ describe("a platform on its first day in production", function () {
       teams: { folder: teamsFolder, items: { shop } },
       tieredStorage: { claim: "store", cache: "64Mi", plugin: { archives: [plugins.archive("tiered")] } },
     });
-    // The cluster has one node, on which any volume is one that all brokers can write to.
+    // The local cluster has only one Kubernetes node, so all brokers can share a ReadWriteOnce volume.
     const spec = { accessModes: ["ReadWriteOnce"], resources: { requests: { storage: "1Gi" } } };
     const claim = { namespace: platform.stack.namespace, body: { metadata: { name: "store" }, spec } };
     const claimed = pollUntil("the stack's namespace", 300, () =>
@@ -133,7 +133,7 @@ describe("a platform on its first day in production", function () {
           topic,
           key: String(first + index),
           value: randomBytes(750).toString("base64"),
-          timestamp: BigInt(written + first + index),
+          timestamp: BigInt(firstTimestamp + first + index),
         }));
         await producer.send({ messages });
       }
@@ -142,56 +142,61 @@ describe("a platform on its first day in production", function () {
     }
   }
 
-  it("has its additions in the pods of brokers and Jobs, under the restricted standard", async () => {
+  it("applies its additions to the pods of brokers and Jobs, under the restricted Pod Security Standard", async () => {
     for (const pod of BROKERS) {
-      const said = await pollUntil(`the added container of ${pod} has written`, 30, async () => {
+      const greeting = await pollUntil(`the added container of ${pod} has written its file`, 30, async () => {
         const { output } = await platform.pods.exec(pod, ["sh", "-c", 'echo "$GREETING $(cat /notes/user)"']);
         return /\d/.test(output) && !output.includes("No such file") && output.trim();
       });
-      assert.equal(said, "hello 1000");
+      assert.equal(greeting, "hello 1000");
     }
     const jobs = await platform.pods.list("kafka-agent");
     assert.deepEqual([...new Set(jobs.map(({ metadata }) => metadata?.labels?.["tier"]))], ["jobs"]);
   });
 
-  const assertWhole = async (topic: string) => {
+  const assertAllRecords = async (topic: string) => {
     const keys = (await readTopic(platform.client, topic)).map(({ key }) => Number(key));
     assert.deepEqual(keys, [...Array(RECORDS).keys()]);
   };
 
-  /** What commands need to find the stack's Jobs. */
-  const place = () => ({
+  /** Returns the access and the settings that a command needs to run a Job in the stack's namespace. */
+  const deployedStack = () => ({
     access: { kubeconfig: embeddedClusterPaths(cacheFolder()).kubeconfig },
     settings: { ...DEFAULTS, namespace: { ...DEFAULTS.namespace, name: platform.stack.namespace } },
   });
 
   it("resets a consumer group to a time once it has no members, and shows its lag", async () => {
-    const agent = createConsumerGroupsAgent(place());
+    const agent = createConsumerGroupsAgent(deployedStack());
     const group = "my-group";
-    const lag = async () => (await listGroupLags(agent, DEFAULTS)).find((one) => one.group === group)?.topics[0]?.lag;
-    const plan = () => planOffsetReset(agent, { group, topics: [], to: { time: written + 500 } });
+    const lag = async () =>
+      (await listGroupLags(agent, DEFAULTS)).find((entry) => entry.group === group)?.topics[0]?.lag;
+    const plan = () => planOffsetReset(agent, { group, topics: [], to: { time: firstTimestamp + 500 } });
     const reader = startGroupReader(platform.client, "events", group);
     try {
-      await pollUntil("the group has read all", 60, async () => reader.delivered() === RECORDS && (await lag()) === 0);
+      await pollUntil(
+        "the group has read all records",
+        60,
+        async () => reader.delivered() === RECORDS && (await lag()) === 0,
+      );
       await assert.rejects(plan(), /has active members/);
     } finally {
       await reader.stop();
     }
     const { partitions: planned } = await pollUntil("the group has no members", 60, plan);
-    const again = RECORDS - 500;
+    const rereadCount = RECORDS - 500;
     assert.deepEqual(planned, [
-      { topic: "events", partition: 0, from: RECORDS, to: 500, readTwice: again, skipped: 0, lag: again },
+      { topic: "events", partition: 0, from: RECORDS, to: 500, readTwice: rereadCount, skipped: 0, lag: rereadCount },
     ]);
     await applyOffsetReset(agent, group, planned);
-    const ran = await runRecipes("consumer-groups", "Reset offsets", platform.stack.namespace);
-    for (const { recipe, code, output } of ran) assert.equal(code, 0, `${recipe}\n${output}`);
-    const printed = ran.map(({ output }) => output).join("");
-    assert.match(printed, new RegExp(`my-group +Empty +0 +events +${again}$[^]*up to 500 records twice`, "m"));
+    const results = await runRecipes("consumer-groups", "Reset offsets", platform.stack.namespace);
+    for (const { recipe, code, output } of results) assert.equal(code, 0, `${recipe}\n${output}`);
+    const printed = results.map(({ output }) => output).join("");
+    assert.match(printed, new RegExp(`my-group +Empty +0 +events +${rereadCount}$[^]*up to 500 records twice`, "m"));
   });
 
   describe("with a tiered topic", () => {
     const TIERED_TOPICS = ["history", "shop.history"];
-    // The later cases are not to depend on the store: a new replica of a topic with remote records would.
+    // Delete the remote records, because the new replicas of later tests would otherwise depend on the remote storage.
     after(() => {
       const topics = TIERED_TOPICS.map((name) => ({ name, partitions: [{ partition: 0, offset: HIGH_WATERMARK }] }));
       return withAdmin(platform.client, (admin) => admin.deleteRecords({ topics }));
@@ -204,16 +209,17 @@ describe("a platform on its first day in production", function () {
           const { output } = await platform.pods.exec(pod, ["ls", `/var/lib/kafka/data/kafka-log0/${topic}-0`]);
           return /\.log$/m.test(output) && !/^0{20}\.log$/m.test(output);
         });
-      await assertWhole(topic);
+      await assertAllRecords(topic);
     };
 
-    it("serves the records that no broker has any more", () => assertServedFromStore("history"));
+    it("serves records that exist only in the remote storage", () => assertServedFromStore("history"));
 
-    it("serves more of a team's topic than the team may store on brokers", () => assertServedFromStore("shop.history"));
+    it("serves a team's topic that is larger than the team may store on the brokers", () =>
+      assertServedFromStore("shop.history"));
   });
 
-  describe("whose brokers are to get smaller volumes of another class", () => {
-    const OTHER = { kafka: { storage: { class: "gp3", data: "1Gi" } } };
+  describe("whose brokers move to smaller volumes of another StorageClass", () => {
+    const NEW_STORAGE = { kafka: { storage: { class: "gp3", data: "1Gi" } } };
     let report: LoadReport | undefined;
     const dataClaims = async () => {
       const { items } = await platform.pods.core.listNamespacedPersistentVolumeClaim({
@@ -225,7 +231,7 @@ describe("a platform on its first day in production", function () {
     };
 
     it("refuses while a topic has a single replica", async () => {
-      const { access, settings } = place();
+      const { access, settings } = deployedStack();
       const wanted = { set: "kafka", replicas: 3, votes: true, class: "gp3", sizes: { data: "1Gi" } };
       await withAdmin(platform.client, (admin) =>
         admin.createTopics({ topics: ["single"], partitions: 1, replicas: 1 }),
@@ -242,28 +248,28 @@ describe("a platform on its first day in production", function () {
       assert.deepEqual(await dataClaims(), Array(3).fill("standard 2Gi"));
     });
 
-    it("moves them under load, with their records and their votes", async () => {
+    it("moves the brokers under load, and keeps their records and the voters", async () => {
       const traffic = await startLoad({ ...platform.client, topic: "orders", ratePerSecond: 30, maxSeconds: 900 });
       try {
         await traffic.more(60);
-        assert.deepEqual(await platform.nextVolumes(OTHER), ["data-kafka-2", "data-kafka-1", "data-kafka-0"]);
+        assert.deepEqual(await platform.nextVolumes(NEW_STORAGE), ["data-kafka-2", "data-kafka-1", "data-kafka-0"]);
         await traffic.more(60);
       } finally {
         report = await traffic.stop();
       }
       assert.deepEqual(await dataClaims(), Array(3).fill("gp3 1Gi"));
       assert.deepEqual(await readVoterIds(platform.client), [0, 1, 2]);
-      await assertWhole("events");
+      await assertAllRecords("events");
     });
 
-    it("has lost no record of that load, and failed no write", () => {
+    it("loses no record of that load, and fails no write", () => {
       assert.ok(report, "no load has run");
       assertIntactDelivery(report, 120);
     });
 
-    it("has nothing to do a second time", async () => {
+    it("has nothing to do in a second run", async () => {
       assert.deepEqual(await dataClaims(), Array(3).fill("gp3 1Gi"));
-      assert.deepEqual(await platform.nextVolumes(OTHER), []);
+      assert.deepEqual(await platform.nextVolumes(NEW_STORAGE), []);
     });
   });
 });

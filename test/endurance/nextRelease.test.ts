@@ -1,4 +1,4 @@
-/** `deploy preview --release` for users of 12e4443, which has no such flag: by the commands of docs/upgrading.md. */
+/** Tests `deploy preview --release` from release 12e4443, which has no such flag, with the command in docs/upgrading.md. */
 import assert from "node:assert/strict";
 import {
   cpSync,
@@ -31,10 +31,10 @@ const NAMESPACE = "test-next-release";
 const STACK_FILE = "Pulumi.shop.yaml";
 const NPX = ["--yes", `--package=${ARCHIVE}`, "kafka-platform"];
 
-type Seen = OperationResult & Pick<ReleasePreview, "release">;
+type PreviewResult = OperationResult & Pick<ReleasePreview, "release">;
 
-/** Every file with the time of its last change. */
-const stamps = (cwd: string): string[] =>
+/** Lists every file with its modification time. */
+const listFileTimes = (cwd: string): string[] =>
   globSync(["**", "**/.*", "{.git,.pulumi}/**"], { cwd })
     .map((file) => [file, statSync(join(cwd, file))] as const)
     .flatMap(([file, stats]) => (stats.isFile() ? [`${file} ${stats.mtimeMs}`] : []))
@@ -53,22 +53,22 @@ describe(`the preview of the next release, for a stack of ${RELEASED}`, function
   let home: string;
   let [project, checkout, backend] = ["", "", ""];
   let core: CoreV1Api | undefined;
-  let told: Seen;
+  let projectPreview: PreviewResult;
 
-  const installed = async (...args: string[]): Promise<string> => {
+  const runInstalled = async (...args: string[]): Promise<string> => {
     const command = join("node_modules", "kafka-platform", "deploy", "command.mjs");
     const { code, stdout, stderr } = await runSubprocess({ cwd: project }, process.execPath, [command, ...args]);
     assert.equal(code, 0, stderr);
     return stdout;
   };
 
-  async function previewed(cwd: string, release: string): Promise<Seen> {
-    const before = [cwd, backend].map(stamps);
+  async function previewRelease(cwd: string, release: string): Promise<PreviewResult> {
+    const before = [cwd, backend].map(listFileTimes);
     const args = [...NPX, "deploy", "preview", "shop", "--json", "--release", release];
     const { code, stdout, stderr } = await runSubprocess({ cwd }, "npx", args);
     assert.equal(code, 0, stderr);
-    assert.deepEqual([cwd, backend].map(stamps), before);
-    return JSON.parse(stdout) as Seen;
+    assert.deepEqual([cwd, backend].map(listFileTimes), before);
+    return JSON.parse(stdout) as PreviewResult;
   }
 
   before(async () => {
@@ -84,11 +84,11 @@ describe(`the preview of the next release, for a stack of ${RELEASED}`, function
     // Scripts of Pulumi's packages would download plugins.
     process.env["npm_config_ignore_scripts"] = "true";
     await runNpm({ cwd: project }, "install", join(home, "kafka-platform-0.1.0.tgz"));
-    await installed("init", "--stack", "shop");
-    // The preset's namespace of applications would outlast this test, and other stacks want it.
+    await runInstalled("init", "--stack", "shop");
+    // Omit the preset's client namespace, because it would outlast this test and conflict with other stacks.
     const clients = { namespaces: { selfmonitor: null } };
-    const own = { namespace: { name: NAMESPACE }, clients, kafka: { version: EMBEDDED_VERSIONS.kafka.at(-1) } };
-    const settings = Object.entries(deepMergeSettings(SMALL_STACK_SETTINGS, own));
+    const overrides = { namespace: { name: NAMESPACE }, clients, kafka: { version: EMBEDDED_VERSIONS.kafka.at(-1) } };
+    const settings = Object.entries(deepMergeSettings(SMALL_STACK_SETTINGS, overrides));
     const config = Object.fromEntries(settings.map(([key, value]) => [`kafka-platform:${key}`, value]));
     writeFileSync(join(project, STACK_FILE), stringify({ config }));
     assert.equal(
@@ -102,7 +102,7 @@ describe(`the preview of the next release, for a stack of ${RELEASED}`, function
     rmSync(home, { recursive: true, force: true });
   });
 
-  it("names what restarts, and the upgrade notes, in a project with the package, and touches nothing", async () => {
+  it("shows the restarts and the upgrade notes in a project that uses the package, and changes no file", async () => {
     const { kubeconfig } = await ensureEmbeddedCluster({ progress: () => undefined });
     const { env } = await ensurePulumiEngine({ progress: () => undefined });
     const access = new KubeConfig();
@@ -111,27 +111,33 @@ describe(`the preview of the next release, for a stack of ${RELEASED}`, function
     const state = { PULUMI_BACKEND_URL: `file://${backend}`, PULUMI_CONFIG_PASSPHRASE: "test" };
     Object.assign(process.env, env, state, { KUBECONFIG: kubeconfig });
     await runSubprocess({ cwd: project }, "pulumi", ["stack", "init", "shop"]);
-    await installed("deploy", "up", "shop", "--yes");
-    // The update by itself may restart nothing, and two empty plans would always agree.
+    await runInstalled("deploy", "up", "shop", "--yes");
+    // Change the heap too, because the update alone may restart nothing, and two empty plans would always agree.
     const file = join(project, STACK_FILE);
     writeFileSync(file, readFileSync(file, "utf8").replace("heap: 256m", "heap: 288m"));
 
-    told = await previewed(project, ARCHIVE);
-    assert.match(told.restartPlan.join("\n"), / restarts?, /);
+    projectPreview = await previewRelease(project, ARCHIVE);
+    assert.match(projectPreview.restartPlan.join("\n"), / restarts?, /);
     for (const version of ["0.4.0", manifest.version])
-      assert.match(told.release.notes?.find((note) => note.version === version)?.text ?? "", /^### What restarts$/m);
+      assert.match(
+        projectPreview.release.notes?.find((note) => note.version === version)?.text ?? "",
+        /^### What restarts$/m,
+      );
   });
 
-  it("tells the same in a checkout, with a stack file that is not committed", async () => {
+  it("shows the same plan in a checkout with an uncommitted stack file", async () => {
     cpSync(join(project, STACK_FILE), join(checkout, STACK_FILE));
-    const seen = await previewed(checkout, `git+file://${ROOT}#${await runGit({ cwd: ROOT }, "rev-parse", "HEAD")}`);
-    assert.deepEqual(planOf(seen), planOf(told));
+    const checkoutPreview = await previewRelease(
+      checkout,
+      `git+file://${ROOT}#${await runGit({ cwd: ROOT }, "rev-parse", "HEAD")}`,
+    );
+    assert.deepEqual(planOf(checkoutPreview), planOf(projectPreview));
   });
 
-  it("agrees with the preview after the update, so that its fingerprint approves the `up`", async () => {
+  it("agrees with the preview after the update, so that its fingerprint approves the deployment", async () => {
     await runNpm({ cwd: project }, "install", ARCHIVE);
-    const real = JSON.parse(await installed("deploy", "preview", "shop", "--json")) as OperationResult;
-    assert.deepEqual(planOf(told), planOf(real));
-    assert.equal(told.fingerprint, real.fingerprint);
+    const updatedPreview = JSON.parse(await runInstalled("deploy", "preview", "shop", "--json")) as OperationResult;
+    assert.deepEqual(planOf(projectPreview), planOf(updatedPreview));
+    assert.equal(projectPreview.fingerprint, updatedPreview.fingerprint);
   });
 });

@@ -1,6 +1,6 @@
 /**
- * A stack of one broker becomes one of three, as docs/runbooks/scaling.md says: the files of its ConfigMaps and the command
- * lines of its Jobs, on processes on loopback.
+ * Grows a stack from one broker to three, as docs/runbooks/scaling.md describes. Instead of pods, the test runs processes on
+ * loopback with the files of the stack's ConfigMaps and the command lines of its Jobs.
  */
 import assert from "node:assert/strict";
 import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
@@ -15,18 +15,18 @@ import { LoopbackCluster, type RenderedFiles, renderedFiles } from "../support/p
 
 const MIN_ISR = "min.insync.replicas";
 const TOPICS = ["__consumer_offsets", "__transaction_state", "user.events"];
-const ONE: SettingsInput = {
+const ONE_BROKER: SettingsInput = {
   kafka: { replicas: 1 },
   topics: { items: { "user.events": { partitions: 3 } } },
 };
-const THREE: SettingsInput = {
-  ...ONE,
+const THREE_BROKERS: SettingsInput = {
+  ...ONE_BROKER,
   kafka: { replicas: 3 },
   controllers: { replicas: 1 },
   allowUnsafe: [{ rule: "replication-factor-changed", reason: "one broker becomes three", until: "2027-01-31" }],
 };
 
-describe("rendered files of one broker that becomes three", function () {
+describe("the rendered files of a stack that grows from one broker to three", function () {
   this.timeout(600_000);
   let pods: LoopbackCluster;
   const client = (brokers: number) => ({ brokers: pods.brokers(brokers) });
@@ -34,15 +34,15 @@ describe("rendered files of one broker that becomes three", function () {
     await pods.stop(set, 0);
     await pods.start(set, 0, files);
   };
-  /** Copies of each topic's partitions, and how many of them have to be in sync. */
-  const state = async () => {
+  /** Returns each topic's name, its lowest number of in-sync replicas, and its `min.insync.replicas`. */
+  const readReplication = async () => {
     const cluster = createKafkaClusterClient({ ...client(1), security: { protocol: "PLAINTEXT" } });
     try {
       const { partitions } = await readClusterState(cluster);
       const facts = await topicFacts(client(1), TOPICS);
       return TOPICS.map((name) => {
-        const copies = partitions.filter(({ topic }) => topic === name).map(({ isr }) => isr.length);
-        return [name, Math.min(...copies), facts[name]?.config[MIN_ISR]];
+        const inSyncReplicas = partitions.filter(({ topic }) => topic === name).map(({ isr }) => isr.length);
+        return [name, Math.min(...inSyncReplicas), facts[name]?.config[MIN_ISR]];
       });
     } finally {
       await cluster.close();
@@ -51,33 +51,37 @@ describe("rendered files of one broker that becomes three", function () {
 
   before(async () => {
     pods = await LoopbackCluster.of(defaultKafkaVersion("kraft"), "kafka");
-    const files = await renderedFiles(ONE);
+    const files = await renderedFiles(ONE_BROKER);
     await Promise.all([pods.start("kafka-controller", 0, files), pods.start("kafka", 0, files)]);
     await untilBrokersKnown(client(1), 1);
-    await runAgentJob(ONE, "topics-reconcile");
+    await runAgentJob(ONE_BROKER, "topics-reconcile");
     await runTransactions(client(1), "user.events");
   });
   after(() => pods.close());
 
-  it("R-OPS-02 R-TOP-16 by one up, and nothing is lost", async () => {
+  it("R-OPS-02 R-TOP-16 add the brokers and replicas in one deployment, and lose no records", async () => {
     const load = await startLoad({ ...client(1), topic: "user.events", ratePerSecond: 100 });
     await load.more(100);
     assert.deepEqual(
-      (await state()).map(([, copies]) => copies),
+      (await readReplication()).map(([, inSyncReplicas]) => inSyncReplicas),
       [1, 1, 1],
     );
-    const files = await renderedFiles(THREE);
+    const files = await renderedFiles(THREE_BROKERS);
     await restart("kafka-controller", files);
     await Promise.all([1, 2].map((ordinal) => pods.start("kafka", ordinal, files)));
     await restart("kafka", files);
     await untilBrokersKnown(client(3), 3);
-    assert.equal((await brokerSettings(client(1), 0, [MIN_ISR]))[MIN_ISR], "1", "what its file says must wait");
-    await runAgentJob(THREE, "settle-run");
+    assert.equal(
+      (await brokerSettings(client(1), 0, [MIN_ISR]))[MIN_ISR],
+      "1",
+      "the value in server.properties must not apply before the replicas exist",
+    );
+    await runAgentJob(THREE_BROKERS, "settle-run");
     await load.more(100);
-    const said = await runAgentJob(THREE, "topics-reconcile");
-    assert.match(said, /^~ replication factor of user\.events {2}1 → 3$/m);
+    const log = await runAgentJob(THREE_BROKERS, "topics-reconcile");
+    assert.match(log, /^~ replication factor of user\.events {2}1 → 3$/m);
     await untilInSync(client(3), ["user.events"]);
-    assert.deepEqual(await state(), [
+    assert.deepEqual(await readReplication(), [
       ["__consumer_offsets", 3, undefined],
       ["__transaction_state", 3, "2"],
       ["user.events", 3, "2"],
@@ -85,7 +89,7 @@ describe("rendered files of one broker that becomes three", function () {
     assert.equal((await brokerSettings(client(1), 0, [MIN_ISR]))[MIN_ISR], "2");
     await load.more(100);
     const { lost, duplicates, outOfOrder, missed } = await load.stop();
-    // The one broker is away while it restarts, so that a producer may give up; what it was told is there, is there.
+    // A producer may give up while the only broker restarts, so ignore send errors. No acknowledged record may be lost.
     assert.deepEqual({ lost, duplicates, outOfOrder, missed }, { lost: [], duplicates: [], outOfOrder: [], missed: 0 });
   });
 });

@@ -1,7 +1,7 @@
 /**
- * Failover by name, by the commands of docs/failover-by-name.md: two stacks behind a gateway each, and applications
- * outside that follow one DNS record. The records are ExternalName Services, which the cluster's DNS serves to pods and
- * applications alike.
+ * Tests failover by name with the commands of docs/failover-by-name.md. Each of the two stacks is behind a gateway, and
+ * external applications follow one DNS record. The records are ExternalName Services, which the cluster's DNS serves to
+ * both pods and applications.
  */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -26,18 +26,18 @@ import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 type Site = "main" | "standby";
 const TOPIC = "orders";
 const [PORT, MIRROR_PORT] = [19_443, 19_095];
-/** The standby's pods connect to the main cluster's gateway, so that one can't be on loopback. */
+/** The standby's pods connect to the main cluster's gateway, so that gateway cannot be on loopback. */
 const ADDRESS = { main: EMBEDDED_NETWORK.node, standby: "127.0.0.47" } as const;
 const edgeOf = (site: Site) => `test-name-${site}-edge`;
 const hostOf = (name: string, site: Site) => `${name}.${edgeOf(site)}.svc.cluster.local`;
 const SHARED = hostOf("shared", "standby");
 
-/** Of both applications, which write five records a second each. */
+/** The most records that can be in flight from both applications, which each write five records per second. */
 const IN_FLIGHT = 50;
-/** What MirrorMaker can replicate twice when the standby's only broker restarts, with time to spare. */
+/** The most records that MirrorMaker can replicate twice when the standby's only broker restarts, with a margin. */
 const REPEATED = 200;
 
-/** Records of each partition that the main cluster has deleted before the standby replicates it. */
+/** The number of records in each partition that the main cluster has deleted before the standby replicates it. */
 const DELETED = 1_000n;
 
 const SHOP = {
@@ -78,11 +78,11 @@ function commandsOf(heading: string): { readonly words: string[]; readonly comme
   }));
 }
 
-function say(line: string): void {
+function log(line: string): void {
   console.log(`      ${new Date().toISOString().slice(11, 19)} ${line}`);
 }
 
-describe("clients outside fail over by name", function () {
+describe("external clients that fail over by name", function () {
   this.timeout(1_200_000);
   this.bail(true);
   const folder = mkdtempSync(join(tmpdir(), "shared-host-"));
@@ -98,7 +98,7 @@ describe("clients outside fail over by name", function () {
     const body: unknown = { metadata: { name }, spec: { type: "ExternalName", externalName: target } };
     await core.createNamespacedService({ namespace, body: body as V1Service });
   }
-  const lead = (target: string) => setRecord("standby", "shared", target);
+  const pointSharedHostTo = (target: string) => setRecord("standby", "shared", target);
 
   async function secretOf(site: Site, name: string): Promise<Record<string, string>> {
     const { pods, clientNamespace: namespace } = stacks[site];
@@ -109,7 +109,7 @@ describe("clients outside fail over by name", function () {
   const recordsAt = async (site: Site) =>
     readTopic(await admin(site), TOPIC, "read_uncommitted", 60, site === "main" ? DELETED : 0n);
 
-  /** The state of a test's stack is in a folder of its own, so its name becomes that stack's namespace. */
+  /** Runs a `dr` command. It selects the standby by its namespace, because the test's stack file is in a temporary folder. */
   async function dr(...words: readonly string[]) {
     const args = words.filter((word) => word !== "standby");
     const place = [
@@ -122,14 +122,14 @@ describe("clients outside fail over by name", function () {
     const lines: string[] = [];
     for (const input of [child.stdout, child.stderr])
       createInterface({ input }).on("line", (line) => {
-        say(`  ${line}`);
+        log(`  ${line}`);
         lines.push(line);
       });
     await once(child, "close");
     return { code: child.exitCode, text: lines.join("\n") };
   }
 
-  /** Waits until each application has written further records, and has read those of both. */
+  /** Waits until each application has written further records, and has read the records of both applications. */
   async function untilBothWork(): Promise<void> {
     const goals = apps.map(({ acked }) => acked.length + 10);
     await pollUntil("both applications write and read", 150, () => {
@@ -138,44 +138,53 @@ describe("clients outside fail over by name", function () {
       return Promise.resolve(hasRead || apps.some(({ failed }) => failed.length > 0));
     });
     assert.deepEqual(apps.flatMap(({ failed }) => failed).slice(0, 5), []);
-    say("both applications write and read");
+    log("both applications write and read");
   }
 
-  /** Does what the page says under a heading. @returns what the last `dr` has printed */
+  /**
+   * Follows the steps under a heading of the page.
+   * @returns the output of the last `dr` command
+   */
   async function follow(heading: string): Promise<string> {
     let text = "";
     for (const { words, comment } of commandsOf(heading)) {
-      say(words.join(" "));
+      log(words.join(" "));
       const [script, ...args] = words;
       if (script === "up") {
         await stacks[args[0] as Site].up({ externalAccess: { closed: comment.includes("closed: true") } });
         continue;
       }
-      const ended = await dr(...args);
-      text = ended.text;
-      assert.equal(ended.code, comment.includes("exits with 4") ? 4 : 0);
+      const result = await dr(...args);
+      text = result.text;
+      assert.equal(result.code, comment.includes("exits with 4") ? 4 : 0);
       if (!comment.includes("DNS record")) continue;
       const [, name, target = ""] = /set the DNS record: (\S+) CNAME (.+)$/.exec(text) ?? [];
       assert.equal(name, SHARED);
-      await lead(target.replace("<externalAccess.bootstrapHost of main>", hostOf("kafka", "main")));
+      await pointSharedHostTo(target.replace("<externalAccess.bootstrapHost of main>", hostOf("kafka", "main")));
       await untilBothWork();
     }
     return text;
   }
 
-  /** Asserts that nothing failed and that groups missed nothing. @returns acknowledged values that the cluster lacks */
-  async function lostAt(site: Site, mostTwice: number): Promise<string[]> {
+  /**
+   * Asserts that no write failed, and that the groups missed no record.
+   * @returns the acknowledged values that are missing from the cluster
+   */
+  async function lostAt(site: Site, maxDuplicates: number): Promise<string[]> {
     const acked = apps.flatMap((app, index) => app.acked.slice(unread[index]));
     const values = (await recordsAt(site)).map(({ value }) => value);
-    const there = new Set(values);
-    const missed = () => apps.flatMap(({ read }) => acked.filter((value) => there.has(value) && !read.includes(value)));
-    await pollUntil("groups read all", 60, () => Promise.resolve(missed().length === 0)).catch(() => undefined);
+    const present = new Set(values);
+    const missed = () =>
+      apps.flatMap(({ read }) => acked.filter((value) => present.has(value) && !read.includes(value)));
+    await pollUntil("the groups have read all records", 60, () => Promise.resolve(missed().length === 0)).catch(
+      () => undefined,
+    );
     const twice = (list: readonly string[]) => list.length - new Set(list).size;
-    const lost = acked.filter((value) => !there.has(value));
-    say(`${acked.length} acknowledged, ${lost.length} lost, ${twice(values)} written twice`);
-    for (const { name, read } of apps) say(`${name} has read ${twice(read)} records twice`);
+    const lost = acked.filter((value) => !present.has(value));
+    log(`${acked.length} acknowledged, ${lost.length} lost, ${twice(values)} written twice`);
+    for (const { name, read } of apps) log(`${name} has read ${twice(read)} records twice`);
     assert.deepEqual([...apps.flatMap(({ failed }) => failed), ...missed()], []);
-    assert.ok(twice(values) <= mostTwice, "more records were written twice than the page says");
+    assert.ok(twice(values) <= maxDuplicates, "more records were written twice than the page allows");
     return lost;
   }
 
@@ -225,11 +234,11 @@ describe("clients outside fail over by name", function () {
       const gateway = `${ADDRESS[site].replaceAll(".", "-")}.default.pod.cluster.local`;
       for (const name of ["kafka", "b0"]) await setRecord(site, name, gateway);
     }
-    await lead(hostOf("kafka", "main"));
+    await pointSharedHostTo(hostOf("kafka", "main"));
     const resolver = new Resolver();
     resolver.setServers([EMBEDDED_NETWORK.node]);
     await pollUntil("the shared host resolves", 30, () => resolver.resolve4(SHARED));
-    say("deploy up main");
+    log("up main");
     await stacks.main.up();
 
     const [shop, mirror] = [await secretOf("main", "kafka-client-shop"), await secretOf("main", "kafka-client-mirror")];
@@ -243,17 +252,17 @@ describe("clients outside fail over by name", function () {
       await pods.core.createNamespacedSecret({ namespace: stack.namespace, body: body as V1Secret });
     }
     await deleteEarlyRecords();
-    say("deploy up standby");
+    log("up standby");
     await stacks.standby.up();
-    const own = await secretOf("standby", "kafka-client-shop");
-    assert.equal(own["password"], shop["password"]);
+    const standbyShop = await secretOf("standby", "kafka-client-shop");
+    assert.equal(standbyShop["password"], shop["password"]);
 
-    apps = await startFailoverApps(folder, TOPIC, shop, `${shop["ca.crt"]}${own["ca.crt"]}`);
+    apps = await startFailoverApps(folder, TOPIC, shop, `${shop["ca.crt"]}${standbyShop["ca.crt"]}`);
     await pollUntil("both applications read", 120, () => Promise.resolve(apps.every(({ read }) => read.length > 20)));
     unread = apps.map(({ acked }) => acked.length);
   });
 
-  /** As retention does: the same record then has another offset in each cluster. */
+  /** Deletes records as retention does, so that a record has a different offset in each cluster. */
   async function deleteEarlyRecords(): Promise<void> {
     const { brokers, ...access } = await admin("main");
     const producer = new Producer({ clientId: "early", bootstrapBrokers: [...brokers], ...access });
@@ -264,40 +273,44 @@ describe("clients outside fail over by name", function () {
     }));
     await producer.send({ messages }).finally(() => producer.close());
     const partitions = [0, 1].map((partition) => ({ partition, offset: DELETED }));
-    await withAdmin(await admin("main"), (one) => one.deleteRecords({ topics: [{ name: TOPIC, partitions }] }));
+    await withAdmin(await admin("main"), (client) => client.deleteRecords({ topics: [{ name: TOPIC, partitions }] }));
   }
 
   after(async () => {
     for (const app of apps) app.stop();
-    await Promise.all([...Object.values(gateways), ...Object.values(stacks).reverse()].map((one) => one.close()));
+    await Promise.all(
+      [...Object.values(gateways), ...Object.values(stacks).reverse()].map((resource) => resource.close()),
+    );
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("R-DR-02 a switchover fails and loses no record", async () => {
+  it("R-DR-02 a switchover fails no write and loses no record", async () => {
     await follow("Switchover by name");
     assert.deepEqual(await lostAt("standby", IN_FLIGHT), []);
   });
 
-  it("R-DR-02 a failback fails and loses no record", async () => {
+  it("R-DR-02 a failback fails no write and loses no record", async () => {
     apps[1]?.restartProducer();
     await follow("Failback by name");
     assert.deepEqual(await lostAt("main", IN_FLIGHT + REPEATED), []);
   });
 
-  it("R-DR-05 where the main site falls silent, only records from the printed offsets on are lost", async () => {
+  it("R-DR-05 if the main cluster stops responding, only records from the printed offsets on are lost", async () => {
     apps[1]?.restartProducer();
     await pollUntil("the standby is ready", 120, async () => (await dr("status")).code === 0);
     await pollUntil("the standby has the offsets of both groups", 150, async () => {
-      const groups = await withAdmin(await admin("standby"), (one) => one.listGroups());
+      const groups = await withAdmin(await admin("standby"), (client) => client.listGroups());
       return apps.every(({ name }) => groups.has(name));
     });
     gateways.main.process.kill("SIGSTOP");
     const text = await follow("Failover after a loss");
     const from = (/first missing offset of each partition: (.*)/.exec(text)?.[1] ?? "").split(", ").map(Number);
-    const named = (await recordsAt("main")).filter(({ partition, offset }) => offset >= (from[partition] ?? Infinity));
+    const reportedMissing = (await recordsAt("main")).filter(
+      ({ partition, offset }) => offset >= (from[partition] ?? Infinity),
+    );
     const lost = await lostAt("standby", IN_FLIGHT + REPEATED);
     assert.deepEqual(
-      lost.filter((value) => !named.some((record) => record.value === value)),
+      lost.filter((value) => !reportedMissing.some((record) => record.value === value)),
       [],
     );
   });

@@ -1,4 +1,4 @@
-/** Platforms in programs of one's own, on real pods: two in one program, and the example of docs/package.md. */
+/** Deploys platforms from a user's own Pulumi program: two platforms in one program, and the example of docs/package.md. */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -14,7 +14,7 @@ import { Pods } from "../support/cluster/kube.ts";
 import { SMALL_STACK_SETTINGS } from "../support/engine/stackUnderTest.ts";
 import type { Variant } from "../support/engine/twoPlatformsProgram.ts";
 
-/** An empty folder with a backend of its own, and a shell in it. Its `after` deletes the namespaces. */
+/** Creates an empty folder with a separate backend and a shell. The namespaces are deleted after the tests of the block. */
 function project(namespaces: readonly string[]) {
   const home = mkdtempSync(join(tmpdir(), "kafka-platform-own-"));
   const folder = join(home, "project");
@@ -39,11 +39,11 @@ function project(namespaces: readonly string[]) {
     for (const name of namespaces) await core.deleteNamespace({ name }).catch(() => undefined);
     rmSync(home, { recursive: true, force: true });
   });
-  const shell = async (script: string, more: NodeJS.ProcessEnv = {}): Promise<string> => {
-    const options = { cwd: folder, env: { ...env, ...more }, maxBuffer: 2 ** 26 };
+  const shell = async (script: string, extraEnv: NodeJS.ProcessEnv = {}): Promise<string> => {
+    const options = { cwd: folder, env: { ...env, ...extraEnv }, maxBuffer: 2 ** 26 };
     const { stdout } = await promisify(execFile)("bash", ["-ec", script], options).catch((error: unknown) => {
-      const { stdout: said, stderr } = error as { stdout: string; stderr: string };
-      throw new Error(`${script}\n${said}\n${stderr}`);
+      const { stdout: output, stderr } = error as { stdout: string; stderr: string };
+      throw new Error(`${script}\n${output}\n${stderr}`);
     });
     return stdout;
   };
@@ -67,13 +67,13 @@ describe("a program with two platforms", function () {
     await pulumi("stack init dev");
   });
 
-  it("brings up both, and has nothing to change the second time", async () => {
+  it("deploys both platforms, and has nothing to change in a second deployment", async () => {
     assert.doesNotMatch(await pulumi("up --yes --skip-preview"), /volumes-not-seen/);
     for (const namespace of NAMESPACES) await new Pods(kubeconfig, namespace).untilReady("kafka", 1);
     await pulumi("up --yes --skip-preview --expect-no-changes");
   });
 
-  it("refuses a change of the platform that it is wrong for, and leaves the other untouched", async () => {
+  it("refuses an unsafe change of one platform, and does not change the other platform", async () => {
     const refused = pulumi("up --yes --skip-preview", {
       east: { kafka: { heap: "300m" } },
       west: { kafka: { storage: { data: "512Mi" } } },
@@ -85,7 +85,7 @@ describe("a program with two platforms", function () {
     });
   });
 
-  it("refuses another name, and is as it was afterwards", async () => {
+  it("refuses a new name for a platform, and changes nothing", async () => {
     await assert.rejects(
       pulumi("up --yes --skip-preview", { westName: "north" }),
       /\[platform-moved\] name\s+Found: .*"west"/,
@@ -93,12 +93,12 @@ describe("a program with two platforms", function () {
     assert.doesNotMatch(await pulumi("preview"), /kubernetes:|Stash/);
   });
 
-  it("takes both down", async () => {
+  it("destroys both platforms", async () => {
     await pulumi("destroy --yes --skip-preview");
   });
 });
 
-describe("the example of a program of one's own", function () {
+describe("the example of a user's own program", function () {
   this.timeout(900_000);
   const { kubeconfig, shell } = project(["shop", "shop-kafka"]);
 
@@ -107,8 +107,8 @@ describe("the example of a program of one's own", function () {
     const page = readFileSync(join(PROJECT_ROOT, "docs", "package.md"), "utf8");
     const [, commands = ""] = /## In your own program.*?```sh\n(.*?)```/s.exec(page) ?? [];
     const archive = join(PROJECT_ROOT, "dist", `kafka-platform-${manifest.version}.tgz`);
-    const said = await shell(commands, { archive });
-    assert.match(said, /brokers: "kafka-0\.\S*shop-kafka/);
+    const output = await shell(commands, { archive });
+    assert.match(output, /brokers: "kafka-0\.\S*shop-kafka/);
     const { items } = await kubeconfig.makeApiClient(CoreV1Api).listNamespacedPod({ namespace: "shop" });
     assert.deepEqual(
       items.map(({ status }) => status?.phase),
