@@ -1,8 +1,8 @@
 /**
  * The tool scripts that the official image has in /opt/kafka/bin. `before4` is the main class before Kafka 4, if it
- * differs.
+ * differs. `since` is the first release that has the script.
  */
-const launchers: { script: string; main: string; before4?: string }[] = [
+const launchers: { script: string; main: string; before4?: string; since?: string }[] = [
   { script: "kafka-storage.sh", main: "kafka.tools.StorageTool" },
   { script: "kafka-topics.sh", main: "org.apache.kafka.tools.TopicCommand" },
   { script: "kafka-configs.sh", main: "kafka.admin.ConfigCommand" },
@@ -13,6 +13,8 @@ const launchers: { script: string; main: string; before4?: string }[] = [
   },
   { script: "kafka-console-consumer.sh", main: "org.apache.kafka.tools.consumer.ConsoleConsumer" },
   { script: "kafka-consumer-groups.sh", main: "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand" },
+  { script: "kafka-share-groups.sh", main: "org.apache.kafka.tools.consumer.group.ShareGroupCommand", since: "4.1" },
+  { script: "kafka-streams-groups.sh", main: "org.apache.kafka.tools.streams.StreamsGroupCommand", since: "4.1" },
   { script: "kafka-metadata-quorum.sh", main: "org.apache.kafka.tools.MetadataQuorumCommand" },
   { script: "kafka-acls.sh", main: "org.apache.kafka.tools.AclCommand", before4: "kafka.admin.AclCommand" },
   {
@@ -133,7 +135,8 @@ export function kafkaInstallationFiles(version: string): Record<string, string> 
     [`config/${logFile}`]: logConfig[0] ?? "",
     [`config/tools-${logFile}`]: logConfig[1] ?? "",
   };
-  for (const { script, main, before4: mainBefore4 } of launchers) {
+  for (const { script, main, before4: mainBefore4, since } of launchers) {
+    if (since !== undefined && version.localeCompare(since, "en", { numeric: true }) < 0) continue;
     files[`bin/${script}`] = toolScript(before4 && mainBefore4 !== undefined ? mainBefore4 : main, heaps[script]);
   }
   if (before4) {
