@@ -28,6 +28,8 @@ export class EnduranceUsageError extends Error {}
 
 const FOLDER = "test/endurance";
 const PAGE = "test/endurance.md";
+/** The files to which a run writes its own results. A change to them is not a change to the code under test. */
+const RESULT_FILES = [PAGE, "tools/docs/alertTimes.json"];
 const SUFFIX = ".test.ts";
 const TIMEOUT_MS = 1_800_000;
 const MOCHA = join(import.meta.dirname, "../../node_modules/mocha/bin/mocha.js");
@@ -122,7 +124,7 @@ function checkoutState(root: string): Pick<EnduranceFileResult, "commit" | "modi
   const git = (...args: string[]): string => execFileSync("git", args, { cwd: root, encoding: "utf8" }).trim();
   return {
     commit: git("rev-parse", "--short=8", "HEAD"),
-    modified: git("status", "--porcelain", "--", ".", `:!${PAGE}`) !== "",
+    modified: git("status", "--porcelain", "--", ".", ...RESULT_FILES.map((file) => `:!${file}`)) !== "",
   };
 }
 

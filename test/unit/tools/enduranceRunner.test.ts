@@ -3,8 +3,9 @@ import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
+import { ALERT_MEASUREMENTS_FILE } from "../../../tools/docs/alertTimes.ts";
 import { listEnduranceTests } from "../../../tools/endurance/run.ts";
 import { formatEnduranceResults, parseEnduranceResults } from "../../../tools/endurance/table.ts";
 import { projectPath } from "../../support/paths.ts";
@@ -79,6 +80,18 @@ describe("the runner of the endurance tests", () => {
     assert.match(page(), /^\| bad \| passed \| 1 of 1 \| `\w+` with changes \|/m);
     assert.match(page(), /^\| good \| not run \|/m);
     assert.deepEqual(remaining(head), ["bad", "crashing", "good"]);
+  });
+
+  it("counts the pass of a test that writes the measured times of alerts", () => {
+    const measurements = join(root, relative(PROJECT_ROOT, ALERT_MEASUREMENTS_FILE));
+    mkdirSync(dirname(measurements), { recursive: true });
+    writeFileSync(measurements, "old");
+    const write = `process.getBuiltinModule("node:fs").writeFileSync(${JSON.stringify(measurements)}, "new")`;
+    writeTest("good", `it("measures", () => ${write});`);
+    const head = commit();
+    run({ files: ["good"] });
+    assert.equal(readFileSync(measurements, "utf8"), "new");
+    assert.deepEqual(remaining(head), ["bad", "crashing"]);
   });
 
   it("rejects an unknown file or commit before it runs anything", () => {
