@@ -42,8 +42,8 @@ export function renderAlertTimesTable(): string {
   ]);
   const quietRows = quietPeriods.map(({ cause, minutes }) => [cause, `${minutes} min`]);
   return `The following times were measured with \`npm run alerts\` on three brokers, with a real Prometheus and Alertmanager. To keep the run short,
-\`for\` was ${forSeconds} seconds, the scrape interval was ${scrapeIntervalSeconds} seconds, and a backup counted as too old after ${maxBackupAgeMinutes} minutes. If your settings are longer,
-your alerts fire correspondingly later. The faults raised no other critical alert.
+\`for\` was ${forSeconds} seconds, the scrape interval was ${scrapeIntervalSeconds} seconds, and a backup counted as too old after ${maxBackupAgeMinutes} minutes. With longer settings,
+alerts take longer to fire. The faults raised no other critical alert.
 
 ${renderMarkdownTable(["Fault", "Alert", "Fires after", "Resolves after"], faultRows)}
 

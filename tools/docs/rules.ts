@@ -109,7 +109,7 @@ change and the cluster.
 |---|---|
 | [Stack file rules](#stack-file-rules) | Whether the settings can work together |
 | [Change rules](#change-rules) | Whether it is safe to go from the previous deployment to the new settings |
-| [Checks of the cluster](#checks-of-the-cluster) | Whether the Kubernetes cluster can run the stack |
+| [Cluster checks](#cluster-checks) | Whether the Kubernetes cluster can run the stack |
 | [Existing objects and volumes](#existing-objects-and-volumes) | Whether the stack may take over objects that already exist |
 | [Manual changes](#manual-changes) | Whether somebody has edited the stack's Kubernetes objects |
 | [The preflight check](#the-preflight-check) | Whether Kafka is healthy enough for a rolling restart |
@@ -162,9 +162,9 @@ settings. Any setting that must be the same on all Kafka nodes is therefore also
 
 ${renderSubjects(CHANGE_RULES_BY_SUBJECT)}
 
-## Checks of the cluster
+## Cluster checks
 
-The preview [asks the Kubernetes API server](install.md#checks-of-the-cluster) whether the cluster can run the objects that the deployment adds.
+The preview [asks the Kubernetes API server](install.md#cluster-checks) whether the cluster can run the objects that the deployment adds.
 If the platform runs [inside your own Pulumi program](package.md), most of these errors are only warnings, because your program may create the
 missing objects itself.
 
