@@ -34,6 +34,7 @@ import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../../local/index.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
+import { SHORT_LIVED_JVM_OPTIONS } from "../settings/jvmOptions.ts";
 
 /** One small broker of SelfMonitor's development case, with nothing around it. */
 export const SMALL_STACK_SETTINGS: SettingsInput = {
@@ -46,6 +47,7 @@ export const SMALL_STACK_SETTINGS: SettingsInput = {
   ui: { enabled: false },
   kafka: {
     heap: "256m",
+    jvmOptions: SHORT_LIVED_JVM_OPTIONS,
     // Kafka's own tools run beside the server now and then, with 100 MB of their own.
     resources: { requests: { cpu: "100m", memory: "640Mi" }, limits: { memory: "1Gi" } },
     storage: { data: "1Gi" },

@@ -1,5 +1,6 @@
 /** The eleven topics of SelfMonitor as its guide states them, written out: the yardstick for what a broker says. */
 import type { TopicFacts } from "../clients/kafkaAdmin.ts";
+import { SHORT_LIVED_JVM_OPTIONS } from "./jvmOptions.ts";
 
 const DAY_MS = 86_400_000;
 
@@ -46,6 +47,7 @@ export const SELFMONITOR_STAGING = {
   monitoring: { enabled: false },
   controllers: {
     heap: "128m",
+    jvmOptions: SHORT_LIVED_JVM_OPTIONS,
     resources: { requests: { cpu: "50m", memory: "384Mi" }, limits: { memory: "448Mi" } },
     storage: { data: "1Gi" },
   },

@@ -1,0 +1,5 @@
+/**
+ * Turns off the JVM's optimizing compiler. Tests run up to ten Kafka nodes on two cores and restart them every few
+ * minutes, so the compiler would use much of the CPU time and never earn it back. Benchmarks do not use these options.
+ */
+export const SHORT_LIVED_JVM_OPTIONS = ["-XX:TieredStopAtLevel=1"];
