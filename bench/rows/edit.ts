@@ -4,9 +4,11 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import type { SettingsInput } from "../../components/schema.ts";
+import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { settingsOfBroker, untilInSync, withAdmin } from "../../test/support/clients/kafkaAdmin.ts";
 import { pollUntil } from "../../test/support/cluster/kube.ts";
 import { PlatformUnderTest } from "../../test/support/cluster/platformUnderTest.ts";
+import { DEFAULT_JVM_SETTINGS } from "../../test/support/settings/jvmOptions.ts";
 import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, formatTimeRatio, median } from "../row.ts";
 
 const ROUNDS = 5;
@@ -30,7 +32,7 @@ const PLATFORM: SettingsInput = {
 export const stackEditBenchmark: BenchScenario = { name: "edit", run: measure };
 
 async function measure(log: (line: string) => void): Promise<BenchMeasurement[]> {
-  const platform = await PlatformUnderTest.open("edit", PLATFORM);
+  const platform = await PlatformUnderTest.open("edit", deepMergeSettings(PLATFORM, DEFAULT_JVM_SETTINGS));
   try {
     await platform.up();
     const figures = { preview: [], idle: [], topic: [], live: [] } as Record<string, number[]>;

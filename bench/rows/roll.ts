@@ -4,9 +4,11 @@
  */
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
+import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { acceptsConnections, untilInSync } from "../../test/support/clients/kafkaAdmin.ts";
 import { isPodReady, pollUntil } from "../../test/support/cluster/kube.ts";
 import { PlatformUnderTest } from "../../test/support/cluster/platformUnderTest.ts";
+import { DEFAULT_JVM_SETTINGS } from "../../test/support/settings/jvmOptions.ts";
 import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../../test/support/settings/selfMonitor.ts";
 import {
   type BenchMeasurement,
@@ -25,7 +27,7 @@ const POLL_INTERVAL_MS = 50;
 export const rollingRestartBenchmark: BenchScenario = { name: "roll", run: measure };
 
 async function measure(log: (line: string) => void): Promise<BenchMeasurement[]> {
-  const platform = await PlatformUnderTest.open("roll", SELFMONITOR_STAGING);
+  const platform = await PlatformUnderTest.open("roll", deepMergeSettings(SELFMONITOR_STAGING, DEFAULT_JVM_SETTINGS));
   try {
     await platform.up();
     const deploymentTimes: number[] = [];

@@ -1,5 +1,8 @@
 /**
  * Turns off the JVM's optimizing compiler. Tests run up to ten Kafka nodes on two cores and restart them every few
- * minutes, so the compiler would use much of the CPU time and never earn it back. Benchmarks do not use these options.
+ * minutes, so the compiler would use much of the CPU time and never earn it back.
  */
 export const SHORT_LIVED_JVM_OPTIONS = ["-XX:TieredStopAtLevel=1"];
+
+/** Settings that restore the JVM options that users get, for benchmarks. */
+export const DEFAULT_JVM_SETTINGS = { kafka: { jvmOptions: [] }, controllers: { jvmOptions: [] } };
