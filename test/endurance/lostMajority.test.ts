@@ -34,7 +34,11 @@ describe("a quorum of three controllers", function () {
       await pollUntil(`${late} exists`, 300, () => platform.pods.get(late));
       end = Date.now() + LATE_MS;
       while (Date.now() < end) {
-        await platform.pods.kill(late).catch(() => undefined);
+        // Waiting for the first container keeps the test from creating pods faster than the kubelet can remove them.
+        const pod = await platform.pods.get(late).catch(() => undefined);
+        if (pod?.status?.initContainerStatuses?.some(({ state }) => state?.waiting === undefined)) {
+          await platform.pods.kill(late);
+        }
         await sleep(500);
       }
     })();
