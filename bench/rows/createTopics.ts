@@ -191,11 +191,11 @@ async function measure(folder: string, say: (line: string) => void): Promise<Ben
     onNewBroker("requests", createWithRequests),
   );
   const how =
-    `The baseline is \`createTopics\` of Java's admin client. It creates the same topics, but no users, and sends the largest requests that the controller accepts. ` +
-    `${ROUNDS === 1 ? "Each side ran once" : `Each result is the median of ${ROUNDS} alternating runs`}, on a new KRaft broker with SCRAM and ACLs. ` +
+    `The baseline is the \`createTopics\` method of Java's admin client. It creates the same topics, but no users, and sends the largest requests that the controller accepts. ` +
+    `${ROUNDS === 1 ? "Each measurement ran once" : `Each result is the median of ${ROUNDS} alternating runs`}, on a new KRaft broker with SCRAM and ACLs. ` +
     "Each topic has one partition and four configs. The topics are usable when the client has finished and the broker returns an offset " +
-    "for every partition. The broker is idle when it has also processed the topics' configs. Both times exclude the start of Node.js or " +
-    "the JVM. The CPU time covers the broker and the client until the broker is idle, and includes the start of the JVM. For the teams' " +
+    "for every partition. The broker is idle when it has also processed the topics' configs. These two elapsed times exclude the startup of Node.js or " +
+    "the JVM. The CPU time covers the broker and the client until the broker is idle, and includes the startup of the JVM. For the teams' " +
     "requests, the measurement also waits until every team has its answer. The teams' ConfigMaps and Secrets are simulated in memory.";
   const rows = (what: string, subject: string, runs: typeof jobRuns): BenchMeasurement[] => {
     const both = (key: "time" | "idle" | "processor") =>

@@ -65,8 +65,8 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
     });
     const medianOf = (what: keyof typeof figures): number => median(figures[what] ?? []);
     const how =
-      "The deploy library deploys each change to a platform with three combined nodes. The times include the library's own preview, " +
-      "but not the verification that runs after a change is usable. " +
+      "The deploy library deploys each change to a platform with three combined nodes. The times include the library's own preview. " +
+      "They exclude the final `kafka-verify` Job, which runs after the change has taken effect. " +
       `Each comparison with \`pulumi preview\` uses the same stack, and shows the medians of ${ROUNDS} rounds.`;
     const compareWithPreview = (what: string, figure: number, goal: number): BenchMeasurement => ({
       what: `${what}, compared with \`pulumi preview\``,
@@ -86,7 +86,7 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
         goal: "≤ 0.5×",
         met: manyTopicsMs <= STRIMZI_MS / 2,
         how:
-          "The comparison with Strimzi is a single run. The benchmark does not run Strimzi, whose time was measured once on the same kind " +
+          "The comparison with Strimzi is a single run. The benchmark does not run Strimzi itself. Strimzi's time was measured once on the same kind " +
           "of machine, with the same number of brokers and topics.",
       },
       {

@@ -44,7 +44,7 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
         figure: formatMsAsSeconds(median(figures)),
         goal: `≤ ${GOAL_MS / 1000} s`,
         met: median(figures) <= GOAL_MS,
-        how: `The result is the median of ${ROUNDS} runs of the agent, including its start, against one KRaft broker with small segments.`,
+        how: `The result is the median of ${ROUNDS} runs of the agent, including its startup, against one KRaft broker with small segments.`,
       },
     ];
   } finally {

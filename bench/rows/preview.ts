@@ -75,7 +75,7 @@ async function measure(folder: string, kubeconfig: string, log: (line: string) =
   const [programMs, baselineMs] = (await runContendersInTurns(ROUNDS, program, plain)).map(median) as [number, number];
   const how =
     `Each result is the median of ${ROUNDS} alternating runs of the whole \`pulumi\` process, for a stack that has not been deployed yet. ` +
-    `The first baseline contains all ${resources} objects as literals, except for long texts, which it reads from files.`;
+    `The baseline in the first row contains all ${resources} objects as literals, except for long strings, which it reads from files.`;
   return [
     {
       what: "`pulumi preview` of a production stack with all components, compared with a program that only lists the same objects",

@@ -112,9 +112,9 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
       met: agentMs / toolMs <= GOAL,
       how:
         `Each result is the median of ${ROUNDS} alternating rounds on three new KRaft brokers, without a throttle. The ${PARTITIONS} partitions have ` +
-        `two replicas each, and contain ${Math.round((BYTES * RECORDS) / 1e6)} MB in total. The times include the start of each process, the checks of the preflight ` +
-        "Job and the elections of the settle Job. Kafka's tool receives the agent's plan, and runs once with `--execute` and once with " +
-        "`--verify`. In between, the benchmark checks five times a second whether the moves have finished.",
+        `two replicas each, and contain ${Math.round((BYTES * RECORDS) / 1e6)} MB in total. The times include the startup of each process, the checks of the preflight ` +
+        "Job and the elections of the settle Job. Kafka's tool receives the same reassignment plan as the agent, and runs once with `--execute` and once with " +
+        "`--verify`. Between the two runs, the benchmark checks five times a second whether the moves have finished.",
     };
   };
   return [

@@ -56,8 +56,8 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
       median,
     ) as [number, number];
     const how =
-      `The results are medians of ${ROUNDS} rolling restarts on the local cluster, each caused by a change of the heap size. They alternate with ` +
-      `${ROUNDS} rounds of the baseline. A rolling restart lasts from the moment when the first pod is told to stop until the last pod is ready ` +
+      `The results are medians of ${ROUNDS} rolling restarts on the local cluster, each triggered by changing the heap size. The restarts alternate with ` +
+      `${ROUNDS} rounds of the baseline. A rolling restart lasts from the moment the first pod is told to stop until the last pod is ready ` +
       "and in sync. The baseline is the sum of the three brokers' shutdown and startup times. A shutdown lasts from SIGTERM until the " +
       "process exits, and a startup lasts until the broker's port answers.";
     return [

@@ -202,7 +202,7 @@ function rows(figures: Readonly<Record<ListenerName, readonly Figures[]>>): Benc
     `${LISTENER_LABELS[listener]} ${medianOf(listener, "connected").toFixed(0)} ms`;
   const listeners = Object.keys(LISTENER_PROTOCOLS) as ListenerName[];
   const how =
-    "One KRaft broker has a listener of each kind, and shares its cores with one client. " +
+    "One KRaft broker has one listener for each of the three security modes, and shares its cores with one client. " +
     `Each result is the median of ${ROUNDS} alternating rounds, after one warm-up round. Kafka's own performance tools write and read ` +
     `${RECORDS.toLocaleString("en")} records of 1 KiB, with six partitions and \`acks=all\`. In each round, the agent's client also opens ` +
     `${CONNECTIONS} connections one after another, and the median connection time is recorded.`;

@@ -43,7 +43,7 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
       goal: `≤ ${GOAL}×`,
       met: toRecords <= GOAL * toNode,
       how:
-        "Each side runs once, on a machine that has no local cluster. The programs and images are already in the cache. The control plane, " +
+        "`start` and the baseline each run once, on a machine that has no local cluster. The programs and images are already in the cache. The control plane, " +
         "Pulumi's state and the stack are recreated, and the images are loaded again.",
     },
   ];
