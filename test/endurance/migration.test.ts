@@ -14,6 +14,7 @@ import type { KafkaTestClient } from "../support/clients/topicReader.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { AUTH_MODES, listAclsAndCredentials } from "../support/settings/authModes.ts";
+import { SHORT_LIVED_JVM_OPTIONS } from "../support/settings/jvmOptions.ts";
 import { SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
 const small = (memory: string) => ({ requests: { cpu: "50m", memory }, limits: { memory } });
@@ -31,6 +32,7 @@ const baseSettings = (voters: number): SettingsInput => ({
     mode: "dedicated",
     replicas: voters,
     heap: "128m",
+    jvmOptions: SHORT_LIVED_JVM_OPTIONS,
     resources: small("448Mi"),
     storage: { data: "1Gi" },
   },
@@ -81,8 +83,18 @@ for (const mode of AUTH_MODES)
       await deploy(settings, { dataLoss: "allow" });
     };
     const uids = async (app: string) => (await platform.pods.list(app)).map(({ metadata }) => metadata?.uid);
-    const createTopic = (name: string) =>
-      withAdmin(admin, (client) => client.createTopics({ topics: [name], partitions: 2, replicas: 3 }));
+    /**
+     * Sends the request to the controller, as Kafka's own client does. Other brokers would forward it, and Kafka 3.9 can
+     * lose its forwarding thread during a rollback. See "Roll back" in docs/guides/zookeeper-to-kraft.md.
+     */
+    const createTopic = async (name: string) => {
+      const { brokers, controllerId } = await withAdmin(admin, (client) => client.metadata({ topics: [] }));
+      const controller = brokers.get(controllerId);
+      assert.ok(controller, "the cluster has no controller");
+      await withAdmin({ ...admin, brokers: [`${controller.host}:${controller.port}`] }, (client) =>
+        client.createTopics({ topics: [name], partitions: 2, replicas: 3 }),
+      );
+    };
 
     it("R-CRD-31 refuses to skip a phase, and changes nothing", async () => {
       const before = await uids("kafka");
