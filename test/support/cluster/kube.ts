@@ -74,12 +74,12 @@ export class Pods {
     return execInContainer(this.#kubeconfig, { namespace: this.#namespace, pod, container }, command, seconds);
   }
 
-  /** Takes a pod away at once, as a lost node does: no controlled shutdown. */
+  /** Deletes a pod immediately, so that Kafka has no time for a controlled shutdown. */
   async kill(name: string): Promise<void> {
     await this.core.deleteNamespacedPod({ namespace: this.#namespace, name, gracePeriodSeconds: 0 });
   }
 
-  /** Asks for a pod to leave as any controller would, with its time to stop. */
+  /** Deletes a pod, and allows it its normal termination grace period. */
   async remove(name: string): Promise<void> {
     await this.core.deleteNamespacedPod({ namespace: this.#namespace, name });
   }

@@ -1,6 +1,6 @@
 /**
- * Turns off the JVM's optimizing compiler. Tests run up to ten Kafka nodes on two cores and restart them every few
- * minutes, so the compiler would use much of the CPU time and never earn it back.
+ * Turns off the JVM's optimizing compiler. Tests run several Kafka nodes on two cores and restart them every few
+ * minutes, so the compiler would use more CPU time than the optimized code saves.
  */
 export const SHORT_LIVED_JVM_OPTIONS = ["-XX:TieredStopAtLevel=1"];
 
