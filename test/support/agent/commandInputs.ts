@@ -1,4 +1,4 @@
-/** Orders of the agent's roles: those that pods carry, and those that tests give. */
+/** Reads the inputs of agent commands from pod specs, and builds such inputs for tests. */
 import assert from "node:assert/strict";
 import {
   type PostRolloutInput,
@@ -12,7 +12,7 @@ interface Container {
   command?: string[];
 }
 
-/** Every container that runs the agent, at any depth of an object or a recorded resource's inputs. */
+/** Returns every container that runs the agent, at any depth of an object or of a recorded resource's inputs. */
 export function agentContainers(value: unknown): Required<Container>[] {
   if (typeof value !== "object" || value === null) return [];
   const { command } = value as Container;
@@ -26,13 +26,13 @@ function commandOf(name: string, holder: unknown): string[] {
   return container.command;
 }
 
-/** The order of the one container in a resource that runs this role. */
+/** Returns the input that a resource passes to an agent command. Exactly one container must run the command. */
 export const readCommandInput = <Order, Flags>(
   role: JsonAgentCommand<Order, Flags>,
   { inputs }: { inputs: unknown },
 ): Order => JSON.parse(commandOf(role.name, inputs)[3] ?? "") as Order;
 
-/** Changes the order in a pod. */
+/** Changes the input of an agent command in a pod spec, in place. */
 export function amendCommandInput<Order>(role: JsonAgentCommand<Order>, pod: unknown, change: Partial<Order>): void {
   const command = commandOf(role.name, pod);
   command[3] = JSON.stringify({ ...readCommandInput(role, { inputs: pod }), ...change });
@@ -41,7 +41,7 @@ export function amendCommandInput<Order>(role: JsonAgentCommand<Order>, pod: unk
 /** Returns the agent's arguments for the result of a command's `withInput()`. */
 export const agentArgv = ({ role, args }: { role: string; args: string[] }): [string, ...string[]] => [role, ...args];
 
-/** Arguments of a preflight for brokers on loopback, which have no Service and no names. */
+/** Returns the arguments of a preflight for brokers on loopback, which have no Service and no DNS names. */
 export const preflightArgs = (replicas: number, change: Partial<PreflightInput> = {}, timeout?: number) =>
   agentArgv(
     preflightCommand.withInput(

@@ -6,7 +6,10 @@ import { runPreflight } from "../../../components/rollout/job/preflight/prefligh
 import type { FakeBrokers } from "../fakes/fakeBrokers.ts";
 import { runAgentCommand } from "./runCommand.ts";
 
-/** For a `describe`, whose tests find a port that answers as a broker's does. */
+/**
+ * Returns a function that runs the preflight. Call it inside a `describe`, because it registers hooks that open and
+ * close a TCP port, which stands in for a broker's port.
+ */
 export function usePreflightRunner() {
   let server: Server;
   let port: number;
@@ -46,6 +49,6 @@ export function usePreflightRunner() {
     );
 }
 
-/** Configs of a broker whose replicas a run that was cut short has throttled. */
+/** Returns the configs of a broker on which an interrupted run has left a replication throttle. */
 export const throttledConfigs = (): Map<string, string> =>
   new Map(["leader.replication.throttled.rate", "follower.replication.throttled.rate"].map((rate) => [rate, "1"]));

@@ -1,4 +1,4 @@
-/** Describes brokers in pools as the preflight and settle Jobs get them. */
+/** Describes brokers in pools in the form that the preflight and settle Jobs receive. */
 import type { RemainingBrokerOptions } from "../../../components/rollout/job/reassign/remaining.ts";
 
 const POOL_PATHS = ["kafka", "kafka.pools.a", "kafka.pools.b", "kafka.pools.c"];

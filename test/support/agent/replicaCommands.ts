@@ -1,4 +1,4 @@
-/** Runs the roles that move replicas against an in-memory cluster. */
+/** Runs the agent commands that move replicas against an in-memory cluster. */
 import { type BalanceReport, rebalanceCluster } from "../../../components/balance/job/balance.ts";
 import type { BalanceInput } from "../../../components/balance/job/input.ts";
 import { type PostRolloutOptions, runPostRolloutTasks } from "../../../components/rollout/job/settle/settle.ts";
@@ -13,7 +13,7 @@ export const testRetryOptions = (milliseconds = 10_000): RetryOptions => ({
   say: () => undefined,
 });
 
-/** The replicas of a topic's partitions, as `fakeBrokers` takes them. */
+/** Returns the replicas of a topic's partitions, in the form that `fakeBrokers` expects. */
 export const topicLayout = (
   topic: string,
   partitions: number,

@@ -1,8 +1,8 @@
-/** Runs a role of the agent in this process, against an in-memory cluster. */
+/** Runs an agent command in this process, against an in-memory cluster. */
 import { createReporter } from "../../../components/shared/runtime/reporter.ts";
 import type { FakeBrokers } from "../fakes/fakeBrokers.ts";
 
-/** The role's exit code, the lines that it told people, and its JSON document. */
+/** Runs a command, and returns its exit code, its log lines and its JSON report. */
 export async function runAgentCommand(role: (out: ReturnType<typeof createReporter>) => Promise<number>) {
   let [stdout, stderr] = ["", ""];
   const out = createReporter(true, {
@@ -13,10 +13,10 @@ export async function runAgentCommand(role: (out: ReturnType<typeof createReport
   return { code, lines: stderr.trimEnd().split("\n"), report: JSON.parse(stdout) as Record<string, unknown> };
 }
 
-/** The brokers of each partition, by `topic-partition`. */
+/** Returns the replicas of each partition, by `topic-partition`. */
 export const replicaLayout = (fake: FakeBrokers) =>
   Object.fromEntries([...fake.partitions].map(([name, { replicas }]) => [name, replicas]));
 
-/** How many brokers and topics still have settings of their own, such as a throttle. */
+/** Counts the brokers and topics that still have dynamic configs, such as a throttle. */
 export const countLeftoverConfigs = (fake: FakeBrokers) =>
   [...fake.configs.values()].filter((configs) => configs.size > 0).length;

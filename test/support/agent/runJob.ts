@@ -1,4 +1,7 @@
-/** The agent's Jobs of a stack, run in this process with what their pods mount: it knows the names of pods on loopback. */
+/**
+ * Runs a stack's agent Jobs with the ConfigMaps that their pods mount. The Jobs run in the test's process, because this
+ * process can resolve the host names of the pods on loopback.
+ */
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -28,9 +31,9 @@ interface Pod {
 }
 
 /**
- * Runs a Job to its end.
- * @param name its resource's, such as `topics-reconcile`
- * @returns what it said
+ * Runs a Job to completion.
+ * @param name the name of the Job's Pulumi resource, such as `topics-reconcile`
+ * @returns the Job's output
  */
 export async function runAgentJob(input: SettingsInput, name: string): Promise<string> {
   const { settings } = loadTestSettings(input);

@@ -1,20 +1,20 @@
-/** A producer that writes as fast as brokers let it, up to a number of bytes. */
+/** A producer that writes as fast as the brokers allow, up to a limit of bytes. */
 import { randomBytes } from "node:crypto";
 import { Producer } from "@platformatic/kafka";
 import type { KafkaTestClient } from "./topicReader.ts";
 
-/** Of one request; each is another, so that brokers cannot compress them. */
+/** The records of one request. Each has different random bytes, so that the brokers cannot compress them. */
 const RECORDS = Array.from({ length: 8 }, () => randomBytes(64 * 1024));
 
 export interface BulkWriter {
-  /** Acknowledged so far. */
+  /** Returns the number of bytes that have been acknowledged so far. */
   readonly bytes: () => number;
-  /** Resolves at the last byte, or when it is stopped. */
+  /** Resolves when the writer has reached its limit or has been stopped. */
   readonly done: Promise<void>;
   stop(): void;
 }
 
-/** @param partitions it writes to them in turn */
+/** @param partitions the number of partitions, to which the producer writes in turn */
 export function startBulkWriter(
   { brokers, ...access }: KafkaTestClient,
   topic: string,
@@ -45,7 +45,7 @@ export function startBulkWriter(
     done,
     stop: () => {
       stopped.abort();
-      // A throttled connection would keep it waiting.
+      // The close is forced, because a throttled connection would otherwise keep the producer waiting.
       void producer.close(true).catch(() => undefined);
     },
   };

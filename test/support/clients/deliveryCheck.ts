@@ -1,25 +1,25 @@
-/** What a log says about what was acknowledged: nothing lost, nothing twice, in order per key. */
+/** Checks a topic's log against the acknowledged records, to find lost, duplicated and reordered records. */
 import assert from "node:assert/strict";
 import type { EventName } from "../../../tools/docs/reliabilityEvents.ts";
 import { recordEvent } from "../reporting/reliability.ts";
 import type { LoadReport } from "./load.ts";
 import type { LogRecord } from "./topicReader.ts";
 
-/** A record that a producer sent; values of a key are numbers that grow. */
+/** A record that a producer sent. The values of each key are increasing numbers. */
 export type SentRecord = Pick<LogRecord, "key" | "value">;
 
 export interface DeliveryFindings {
-  /** Acknowledged and not in the log, as `key=value`. */
+  /** The records that were acknowledged but are not in the log, as `key=value`. */
   readonly lost: readonly string[];
-  /** More than once in the log, acknowledged or not. */
+  /** The records that are in the log more than once, whether or not they were acknowledged. */
   readonly duplicates: readonly string[];
-  /** After a later record of their key. */
+  /** The records that follow a later record with the same key in the log. */
   readonly outOfOrder: readonly string[];
 }
 
 /**
- * Compares what was acknowledged with what is there.
- * @param log in offset order within each partition
+ * Compares the acknowledged records with the records in the log.
+ * @param log the records of the topic, in offset order within each partition
  */
 export function checkDelivery(acknowledged: readonly SentRecord[], log: readonly LogRecord[]): DeliveryFindings {
   const present = new Set<string>();
@@ -39,8 +39,9 @@ export function checkDelivery(acknowledged: readonly SentRecord[], log: readonly
 }
 
 /**
- * Asserts that a load went through unharmed: at least so many records, none lost, doubled, out of order or unseen.
- * @param event what the load went through, as test/reliability.md lists it
+ * Asserts that at least `atLeast` records were acknowledged, and that no record was lost, duplicated, reordered or
+ * missed by the consumer. Send errors and producer resets also fail the assertion.
+ * @param event the event during which the load ran, as listed in test/reliability.md
  */
 export function assertIntactDelivery(report: LoadReport, atLeast: number, event?: EventName): void {
   if (event !== undefined) recordEvent(event, report);

@@ -1,6 +1,7 @@
 /**
- * A Java and a librdkafka application outside the cluster, configured by a user's Secret. Each writes ten records a second, reads the
- * topic in a group, and prints a line for each record: `written`, `read` or `failed`. They resolve names by a hosts file of their own.
+ * A Java and a librdkafka application outside the cluster, configured from a user's Secret. Each writes ten records a
+ * second, reads the topic in a consumer group, and prints a line for each record (`written`, `read` or `failed`). They
+ * resolve host names through a dedicated hosts file.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -17,22 +18,22 @@ import { PYTHON, pythonPackage } from "../processes/programs.ts";
 import { checkDelivery, type DeliveryFindings, type SentRecord } from "./deliveryCheck.ts";
 import type { LogRecord } from "./topicReader.ts";
 
-/** For each application: half an hour. */
+/** The limit for each application, which takes half an hour to reach. */
 const MOST_RECORDS = "18000";
 
 export interface ExternalClientsReport extends DeliveryFindings {
   readonly client: string;
   readonly acknowledged: number;
-  /** Errors that the application was given since the last report. */
+  /** The errors that the application has received since the last report. */
   readonly failed: readonly string[];
   /** Longest time without an acknowledgement. */
   readonly longestGapMs: number;
 }
 
 export interface RunningExternalClients {
-  /** Changes the DNS records: host → address. */
+  /** Replaces the DNS records with these addresses by host name. */
   resolve(hosts: ReadonlyMap<string, string>): void;
-  /** Waits until each application has written so many more records, and has read all that it had written by then. */
+  /** Waits until each application has written this many more records, and has read back everything it had written. */
   more(records: number): Promise<ExternalClientsReport[]>;
   /** Stops writing, and waits for the last records. */
   stop(): Promise<ExternalClientsReport[]>;
@@ -40,10 +41,10 @@ export interface RunningExternalClients {
 }
 
 export interface ExternalClientsArgs {
-  /** The `data` of the user's Secret, which may use groups that begin with `load-`. */
+  /** The `data` of the user's Secret. The user must have access to the groups that begin with `load-`. */
   readonly secret: Readonly<Record<string, string>>;
   readonly topic: string;
-  /** What stands for the root certificates of their system, in PEM. */
+  /** The PEM certificates that the applications use in place of the system's root certificates. */
   readonly roots: string;
   readonly hosts: ReadonlyMap<string, string>;
 }
@@ -58,7 +59,7 @@ export async function startExternalClients({
   const file = (name: string) => join(folder, name);
   for (const [key, value] of Object.entries(secret)) writeFileSync(file(key), Buffer.from(value, "base64"));
   writeFileSync(file("roots.pem"), roots);
-  // Lines of one length, written over the old ones: a lookup never finds the file empty.
+  // The addresses are padded to a fixed width and the file is overwritten in place, so a lookup never finds it empty.
   const resolve = (now: ExternalClientsArgs["hosts"], flag = "r+") => {
     const lines = [...now].map(([host, address]) => `${address.padEnd(15)} ${host}\n`);
     writeFileSync(file("hosts"), `127.0.0.1 localhost ${hostname()}\n${lines.join("")}`, { flag });
@@ -109,7 +110,9 @@ function application(client: string, command: readonly string[], folder: string,
   closeSync(errors);
   const written: SentRecord[] = [];
   const failed: string[] = [];
-  /** By position: a consumer may get a record again after a rebalance, which is no second record in the log. */
+  /**
+   * The consumed records by partition and offset, so that a redelivery after a rebalance does not count as a duplicate.
+   */
   const read = new Map<string, LogRecord>();
   let [isFlushed, last, longestGapMs] = [false, 0, 0];
   const ended = once(child, "exit").then(() => failed.push(`it has ended, see ${log}`));

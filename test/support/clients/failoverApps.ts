@@ -1,4 +1,7 @@
-/** Applications outside the cluster, in Java and on librdkafka, that write and read one topic and resolve names by the cluster's DNS. */
+/**
+ * A Java and a librdkafka application outside the cluster that write and read one topic. They resolve host names
+ * through the cluster's DNS server.
+ */
 import { spawn } from "node:child_process";
 import { createWriteStream, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -11,12 +14,12 @@ import { projectPath } from "../paths.ts";
 import { PYTHON, pythonPackage } from "../processes/programs.ts";
 
 export interface FailoverApp {
-  /** Of its group, and the beginning of its values. */
+  /** The name of the application's consumer group, which is also the prefix of the values that it writes. */
   readonly name: string;
   readonly acked: readonly string[];
   readonly read: readonly string[];
   readonly failed: readonly string[];
-  /** Makes the one on librdkafka create a new producer. */
+  /** Makes the librdkafka application create a new producer. The Java application ignores this call. */
   restartProducer(): void;
   stop(): void;
 }
@@ -40,8 +43,8 @@ function start(name: string, folder: string, command: readonly string[], env: No
 }
 
 /**
- * @param secret the keys of a user's Secret
- * @param cas certificates of both clusters' CAs
+ * @param secret the content of a user's Secret, by key
+ * @param cas the CA certificates of both clusters
  */
 export async function startFailoverApps(
   folder: string,
@@ -54,7 +57,7 @@ export async function startFailoverApps(
     return join(folder, name);
   };
   const properties = `${secret["external.properties"]}${formatPropertyLine(["ssl.truststore.certificates", cas])}\n`;
-  // The column "librdkafka" of docs/external-access.md.
+  // These settings follow the column "librdkafka" in docs/external-access.md.
   const settings = {
     "bootstrap.servers": secret["external.bootstrap.servers"],
     "security.protocol": "SASL_SSL",

@@ -1,25 +1,25 @@
-/** Applications that change over from one cluster to another when they are told to: a producer, and consumers of groups. */
+/** A producer and group consumers that switch from one cluster to another when the test changes their target. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Consumer, ProduceAcks, Producer, stringDeserializers, stringSerializers } from "@platformatic/kafka";
 import { pollUntil } from "../cluster/kube.ts";
 import type { SentRecord } from "./deliveryCheck.ts";
 import type { KafkaTestClient } from "./topicReader.ts";
 
-/** Where applications are told to connect; whoever tells them changes it. */
+/** The cluster to which the clients connect. A test changes `at` to make them switch. */
 export interface FailoverClientTarget {
   at: KafkaTestClient;
 }
 
 export interface FailoverProducer {
-  /** Acknowledged records of each partition: numbers from 0 on. */
+  /** The acknowledged records of each partition. The records of a partition are numbered from 0. */
   readonly acknowledged: readonly (readonly number[])[];
-  /** How many records have no answer: they may be there or not. */
+  /** Counts the records whose send failed without an authorization error. They may or may not be in the log. */
   unsure(): number;
-  /** Longest time in which a partition took nothing, since this was asked last. */
+  /** Returns the longest time between two acknowledgements in one partition since the previous call. */
   pauseMs(): number;
-  /** Resolves when each partition has taken so many more. */
+  /** Resolves when each partition has acknowledged this many more records. */
   more(records: number): Promise<void>;
-  /** All that was acknowledged, as the log has it. */
+  /** Returns the keys and values of all acknowledged records. */
   sent(): SentRecord[];
   stop(): Promise<void>;
 }
@@ -35,7 +35,7 @@ const refuses = (error: unknown): boolean => {
   return /authori[sz]/i.test(error.message) || inner.some(refuses);
 };
 
-/** Writes to each partition of a topic, a few records at a time. What a broker refuses is sent again. */
+/** Writes to each partition of a topic in small batches. A batch that gets an authorization error is sent again. */
 export function startFailoverProducer(
   where: FailoverClientTarget,
   topic: string,
@@ -115,16 +115,16 @@ const open = ({ brokers, ...access }: KafkaTestClient, clientId: string) =>
   });
 
 export interface FailoverConsumer {
-  /** Numbers that came, partition by partition, in their order. */
+  /** The numbers that the consumer has received from each partition, in the order of arrival. */
   readonly seen: readonly (readonly number[])[];
-  /** Time between two records. */
+  /** The pause after each record. */
   restMs: number;
-  /** How many records it commits at a time. */
+  /** The number of records between two commits. */
   commitEvery: number;
   stop(): Promise<void>;
 }
 
-/** Reads a topic as a group that commits each record. */
+/** Reads a topic in a consumer group. By default, the consumer commits after each record. */
 export function startFailoverConsumer(
   where: FailoverClientTarget,
   { topic, partitions, group, restMs = 0 }: { topic: string; partitions: number; group: string; restMs?: number },
@@ -185,7 +185,7 @@ export function startFailoverConsumer(
   return reader;
 }
 
-/** What a group was given wrongly: records that it never got, and those that came twice. */
+/** Returns the records that a group skipped, and the records that it received more than once. */
 export function findDeliveryErrors(seen: readonly number[]): { readonly missed: number[]; readonly twice: number[] } {
   const once = new Set(seen);
   const last = Math.max(-1, ...seen);

@@ -1,22 +1,22 @@
 /**
- * A consumer of a group that stays on a topic through whatever happens to its brokers, commits as it goes and starts
- * again from its commits when its stream ends.
+ * A group consumer that keeps reading a topic while brokers fail or restart. It commits periodically, and resumes from
+ * the committed offsets whenever its stream ends.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { Consumer, stringDeserializers } from "@platformatic/kafka";
 import type { KafkaTestClient } from "./topicReader.ts";
 
 export interface GroupReader {
-  /** Whether the record at this place was delivered at least once. */
+  /** Returns whether the record at this offset was delivered at least once. */
   has(partition: number, offset: number): boolean;
-  /** Records delivered so far, redelivered ones counted once. */
+  /** Counts the records that have been delivered so far. A redelivered record counts once. */
   delivered(): number;
-  /** How often the stream had to be made anew. */
+  /** Returns how often the stream had to be recreated. */
   restarts(): number;
   stop(): Promise<void>;
 }
 
-/** Starts reading the topic from its beginning, and commits every so many milliseconds. */
+/** Starts reading the topic from its beginning, and commits every `commitMs` milliseconds. */
 export function startGroupReader(client: KafkaTestClient, topic: string, group: string, commitMs = 500): GroupReader {
   const seen = new Set<string>();
   let consumer: Consumer<string, string, string, string> | undefined;

@@ -1,14 +1,14 @@
-/** The example for Java, run as its page says. */
+/** Runs the Java client example in the way that the documentation describes. */
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { projectPath } from "../paths.ts";
 
 /**
- * @param libs folder of Kafka's jars
- * @param options of the JVM
- * @param args folder, topic and group
- * @returns what it wrote; rejects with the rest where it fails
+ * @param libs the folder of Kafka's jars
+ * @param options the options of the JVM
+ * @param args the folder, the topic and the group
+ * @returns the standard output. If the example fails, the promise rejects with an error that contains standard error.
  */
 export async function javaExample(
   libs: string,

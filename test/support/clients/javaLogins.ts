@@ -1,4 +1,4 @@
-/** Properties and logins as Java's and Kafka's own classes read them: many files by one JVM. */
+/** Parses properties files and their JAAS configs with the classes of Java and Kafka. One JVM parses many files. */
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { projectPath } from "../paths.ts";

@@ -1,4 +1,4 @@
-/** A copy's settings as Kafka's own classes take them, on a JVM beside the test; nothing is connected to. */
+/** Parses a MirrorMaker connector's config with Kafka's own classes, in a local JVM that opens no connections. */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,9 +7,9 @@ import { type KafkaProperty, renderProperties } from "../../../kafka/properties.
 import { projectPath } from "../paths.ts";
 
 export interface ParsedMirrorConfig {
-  /** Certificates that the producer trusts; undefined where it trusts what Java does. */
+  /** The number of certificates that the producer trusts, or undefined if it uses Java's default truststore. */
   readonly trusted: number | undefined;
-  /** Largest record that the producer sends. */
+  /** The producer's `max.request.size`, which limits the size of a record. */
   readonly largest: number;
   readonly copied: readonly string[];
 }
@@ -18,15 +18,15 @@ export interface MirrorConfigInput {
   /** Properties file of the workers. */
   readonly worker: string;
   readonly connector: Readonly<Record<string, string>>;
-  /** Mounted Secrets: alias → file → text. */
+  /** The content of the mounted Secrets, by cluster alias and file name. */
   readonly logins: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** Topics at the cluster that is copied. */
+  /** The topics of the source cluster. */
   readonly topics: readonly string[];
 }
 
 /**
- * @param libs folder of Kafka's jars
- * @param folder where files may be written
+ * @param libs the folder of Kafka's jars
+ * @param folder a folder for temporary files
  */
 export function parseMirrorConfigInJava(
   libs: string,

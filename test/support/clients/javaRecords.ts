@@ -1,4 +1,4 @@
-/** Records written and read by Kafka's own clients, on a JVM beside the test. */
+/** Writes and reads records with Kafka's Java clients, in a local JVM. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -6,9 +6,9 @@ import { text } from "node:stream/consumers";
 import { projectPath } from "../paths.ts";
 
 /**
- * @param libs folder of Kafka's jars
- * @param args as test/support/java/Records.java has them
- * @returns what it has written, a line each
+ * @param libs the folder of Kafka's jars
+ * @param args the arguments of test/support/java/Records.java
+ * @returns the lines of the program's standard output
  */
 export async function javaRecords(libs: string, ...args: readonly string[]): Promise<string[]> {
   const source = projectPath("test/support/java/Records.java");

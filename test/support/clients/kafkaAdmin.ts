@@ -1,4 +1,4 @@
-/** What brokers themselves say about topics and settings, in plain form. */
+/** Queries the brokers for topics and configs, and returns the results as plain objects. */
 import { once } from "node:events";
 import { connect } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -16,7 +16,7 @@ export interface TopicFacts {
 /** `DescribeConfigs` source of a value that was set on the topic itself. */
 const SET_ON_TOPIC = 1;
 
-/** Gives an admin client to some work and closes it. */
+/** Runs `work` with a new admin client, and closes the client afterwards. */
 export async function withAdmin<T>(
   { brokers, ...access }: KafkaTestClient,
   work: (admin: Admin) => Promise<T>,
@@ -36,7 +36,7 @@ export async function withAdmin<T>(
   }
 }
 
-/** Names of all topics that clients see; internal ones and the platform's own are left out. */
+/** Returns the names of the topics that the client can see, except Kafka's and the platform's internal topics. */
 export async function topicNames(client: KafkaTestClient): Promise<string[]> {
   const names = await withAdmin(client, (admin) => admin.listTopics());
   return names.filter((name) => !name.startsWith("_")).sort();
@@ -73,7 +73,7 @@ export async function topicFacts(
   });
 }
 
-/** Settings that a running broker works with. */
+/** Returns the effective values of these configs on a running broker. */
 export async function brokerSettings(
   client: KafkaTestClient,
   broker: number,
@@ -95,7 +95,7 @@ export async function settingsOfBroker(
   return Object.fromEntries((described?.configs ?? []).map(({ name, value }) => [name, String(value)]));
 }
 
-/** Sets one config of a topic behind the program's back. */
+/** Sets one config of a topic directly in Kafka, bypassing the Pulumi program. */
 export async function setTopicConfig(
   client: KafkaTestClient,
   topic: string,
@@ -118,7 +118,7 @@ export async function untilInSync(client: KafkaTestClient, topics: readonly stri
   );
 }
 
-/** Waits until brokers know of each other and of a controller: a server's port opens before that. */
+/** Waits until the metadata lists `count` brokers and a controller. A broker opens its port before that point. */
 export async function untilBrokersKnown(client: KafkaTestClient, count: number, seconds = 60): Promise<void> {
   await withAdmin(client, (admin) =>
     pollUntil(`${count} brokers and a controller`, seconds, async () => {
@@ -129,8 +129,8 @@ export async function untilBrokersKnown(client: KafkaTestClient, count: number, 
 }
 
 /**
- * Watches how few replicas any partition of the topic comes to have that are in sync and there: a cluster that lost its
- * quorum cannot take a broker that is gone out of the in-sync replicas any more.
+ * Tracks the lowest number of replicas of any partition that are both in sync and reachable. The ISR alone is not
+ * enough, because a cluster that has lost its quorum cannot remove a stopped broker from the ISR.
  * @param ids the id of each broker in `client.brokers`, which must list every broker that exists during the watch
  */
 export function watchIsr(
@@ -147,7 +147,8 @@ export function watchIsr(
       ]);
       const partitions = found?.topics.get(topic)?.partitions ?? [];
       const now = Math.min(...partitions.map(({ isr }) => isr.filter((id) => present[ids.indexOf(id)]).length));
-      // A look takes in two things that change apart, and a busy machine answers late: two in a row have to agree.
+      // The ISR and the ports change independently, and a busy machine responds late. A low value therefore counts only
+      // if two consecutive samples show it.
       fewest = Math.min(fewest, Math.max(before, now));
       before = now;
       await sleep(200);
@@ -162,7 +163,7 @@ export function watchIsr(
   };
 }
 
-/** Whether something listens there; an address that does not exist does not. */
+/** Returns whether the address accepts a TCP connection. Returns false if the host does not exist. */
 export async function acceptsConnections(address: string): Promise<boolean> {
   const [host = "", port] = address.split(":");
   const socket = connect({ host, port: Number(port), timeout: 1_000 });

@@ -1,12 +1,12 @@
-/** The first question of any client of Kafka, encrypted or in plain text, and what a server says to it. */
+/** Sends the first request of any Kafka client (ApiVersions), over TLS or in plaintext, and collects the response. */
 import { connect as connectPlain } from "node:net";
 import { type ConnectionOptions, connect } from "node:tls";
 
-/** First byte of what a server of TLS says to somebody whom it does not understand. */
+/** The first byte of a TLS alert, with which a TLS server responds to data that it does not understand. */
 export const TLS_ALERT = 21;
 
 const CORRELATION = 20_261_130;
-/** Asks which requests are known, in its oldest form: header with an empty client id, and no body. */
+/** Builds an ApiVersions request of version 0, which has a header with an empty client id and no body. */
 function versionsRequest(): Buffer {
   const request = Buffer.alloc(14);
   request.writeInt32BE(10, 0);
@@ -18,11 +18,11 @@ function versionsRequest(): Buffer {
 export interface KafkaProbeOptions {
   readonly host: string;
   readonly port: number;
-  /** Default in plain text. */
+  /** The TLS options. By default, the connection is in plaintext. */
   readonly tls?: ConnectionOptions;
 }
 
-/** What a server says to the first question of any client of Kafka, until it has answered or closed. */
+/** Sends an ApiVersions request, and returns the bytes received until Kafka responds or the connection closes. */
 export const probeKafka = ({ host, port, tls }: KafkaProbeOptions): Promise<Buffer> =>
   new Promise((resolve, reject) => {
     let said = Buffer.alloc(0);
@@ -40,7 +40,7 @@ export const probeKafka = ({ host, port, tls }: KafkaProbeOptions): Promise<Buff
       said = Buffer.concat([said, chunk]);
       if (isKafkaAnswering(said)) end();
     });
-    // A connection that is cut off is closed too.
+    // A connection that the server has reset counts as closed.
     socket.on("error", (error: NodeJS.ErrnoException) => {
       if (error.code === "ECONNRESET" || error.code === "EPIPE") end();
       else reject(error);
@@ -48,5 +48,5 @@ export const probeKafka = ({ host, port, tls }: KafkaProbeOptions): Promise<Buff
     socket.on("close", end);
   });
 
-/** Whether Kafka has answered the question. */
+/** Returns whether the bytes are Kafka's response to the probe's request. */
 export const isKafkaAnswering = (said: Buffer): boolean => said.length >= 8 && said.readInt32BE(4) === CORRELATION;

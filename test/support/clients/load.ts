@@ -1,6 +1,7 @@
 /**
- * The acceptance instrument of whatever happens to a cluster: an idempotent producer with acks=all and a consumer run
- * through it, and afterwards the log itself says whether every acknowledged record is there once and in order per key.
+ * A load that shows whether a cluster loses data during an event. An idempotent producer with acks=all and a consumer
+ * run throughout the event. Afterwards the topic is read back, to check that every acknowledged record is in the log
+ * exactly once and in order for its key.
  */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -13,13 +14,13 @@ import { type KafkaTestClient, readTopic } from "./topicReader.ts";
 export interface LoadOptions extends KafkaTestClient {
   /** A topic that exists. */
   readonly topic: string;
-  /** Records a second over all partitions; default 300. */
+  /** The records per second, summed over all partitions. Defaults to 300. */
   readonly ratePerSecond?: number;
-  /** Keys a partition; default 5. */
+  /** The number of keys per partition. Defaults to 5. */
   readonly keys?: number;
-  /** The load ends by itself after so many records; default 100,000. */
+  /** The load stops after this many records. Defaults to 100,000. */
   readonly maxRecords?: number;
-  /** The load ends by itself after so many seconds; default 900. */
+  /** The load stops after this many seconds. Defaults to 900. */
   readonly maxSeconds?: number;
   /** How many milliseconds the producers wait for a response, like `request.timeout.ms`; default 30,000. */
   readonly requestTimeout?: number;
@@ -27,24 +28,27 @@ export interface LoadOptions extends KafkaTestClient {
 
 export interface LoadReport extends DeliveryFindings {
   readonly acknowledged: number;
-  /** Records that were sent and given up: they may be in the log or not. */
+  /** The number of records that were sent but never acknowledged. They may or may not be in the log. */
   readonly unacknowledged: number;
   /** Records of this load in the log. */
   readonly readBack: number;
-  /** Records of this load in the log that the consumer which ran through it never got. */
+  /** The number of this load's records that are in the log but that the load's consumer never received. */
   readonly missed: number;
   readonly consumerRestarts: number;
   /** Longest time in which one partition acknowledged nothing. */
   readonly longestGapMs: number;
-  /** Sends that ended in an error after the client's own retries, each with its time, as in the logs of pods. */
+  /** The sends that failed after the client's retries. Each has a timestamp in the same format as the pod logs. */
   readonly sendErrors: readonly string[];
-  /** How often a broker no longer knew the producer's sequence: it lost what it had acknowledged. Java's producer does not report this. */
+  /**
+   * How often a broker no longer knew the producer's sequence number, which means that it had lost acknowledged
+   * records. The Java producer does not report this.
+   */
   readonly producerResets?: number;
 }
 
 export interface RunningLoad {
   acknowledged(): number;
-  /** Resolves when so many more records were acknowledged; rejects after the given seconds (default 60). */
+  /** Resolves when this many more records have been acknowledged. Rejects after `seconds`, which defaults to 60. */
   more(records: number, seconds?: number): Promise<void>;
   /** Ends the load, reads the topic back and reports. */
   stop(): Promise<LoadReport>;
@@ -52,7 +56,7 @@ export interface RunningLoad {
 
 const STOP_MS = 60_000;
 
-/** What a user needs who is to run a load on a topic: it writes, and reads in a group of the load's own. */
+/** Returns the roles that a user needs to run a load, which writes to the topic and reads it in a `load-` group. */
 export const loadRoles = (topic: string) => [
   { role: "producer" as const, topics: [topic] },
   { role: "consumer" as const, topics: [topic], groupPrefixes: ["load-"] },
@@ -67,7 +71,7 @@ export interface LoadProducers {
   stop(): Promise<Pick<LoadReport, "unacknowledged" | "longestGapMs" | "sendErrors" | "producerResets">>;
 }
 
-/** What the producers of a load write. Every key starts with `run`, and its values are growing numbers. */
+/** The description of the records that a load writes. Every key starts with `run`, and its values increase. */
 export interface LoadPlan extends Required<Omit<LoadOptions, keyof KafkaTestClient | "requestTimeout">> {
   readonly client: KafkaTestClient & Pick<LoadOptions, "requestTimeout">;
   readonly run: string;
@@ -101,7 +105,8 @@ export async function startLoad(
     const limit = Date.now() + STOP_MS;
     const read = async () => (await readTopic(client, topic)).filter((record) => record.key.startsWith(run));
     let log = await read();
-    // A leader that has just started gives records up to the high watermark that it had written down, and a moment later all.
+    // A leader that has just started serves records only up to its checkpointed high watermark. It serves the remaining
+    // records a moment later.
     while (checkDelivery(sent, log).lost.length > 0 && Date.now() < limit) {
       await sleep(500);
       log = await read();

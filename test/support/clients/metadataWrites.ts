@@ -12,7 +12,7 @@ const TOPIC = "metadata.writes";
 export interface MetadataWrites {
   stop(): Promise<{
     readonly count: number;
-    /** Milliseconds that the slowest of them took, and how each of its attempts ended. */
+    /** The duration of the slowest change. `attempts` lists the duration and the error of each attempt at it. */
     readonly longestMs: number;
     readonly attempts: readonly string[];
     readonly errors: readonly string[];
@@ -23,7 +23,7 @@ export async function startMetadataWrites(client: KafkaTestClient): Promise<Meta
   if (!(await topicNames(client)).includes(TOPIC))
     await withAdmin(client, (admin) => admin.createTopics({ topics: [TOPIC], partitions: 1, replicas: 1 }));
   const state = { running: true, count: 0, longestMs: 0, attempts: [] as string[], errors: [] as string[] };
-  // Retries of the client's own stay at the broker that it has asked first, which may be stopping.
+  // The client's own retries are disabled, because they go to the same broker again, which may be stopping.
   const impatient = { ...client, retries: 0 };
   const write = async () => {
     while (state.running) {
@@ -55,7 +55,7 @@ export async function startMetadataWrites(client: KafkaTestClient): Promise<Meta
   };
 }
 
-/** Node ids of those that vote, as the leader of the quorum says. */
+/** Returns the node ids of the voters, as reported by the quorum leader. */
 export async function readVoterIds({ brokers }: KafkaTestClient): Promise<number[]> {
   const cluster = createKafkaClusterClient({ brokers, security: { protocol: "PLAINTEXT" } });
   try {

@@ -1,11 +1,11 @@
-/** One connection of a client that stays the same: a library's client would open another one without a word. */
+/** A single connection that is never reopened. The library's clients would silently reconnect. */
 import { Base, type Connection, kGetBootstrapConnection, metadataV12 } from "@platformatic/kafka";
 import type { KafkaTestClient } from "./topicReader.ts";
 
 export interface OpenConnection {
   /**
-   * Asks for the cluster's metadata.
-   * @throws the library's error where the connection is open no more
+   * Requests the cluster's metadata.
+   * @throws the library's error if the connection is no longer open
    */
   ask(): Promise<void>;
   close(): Promise<void>;

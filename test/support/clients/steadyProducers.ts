@@ -1,4 +1,4 @@
-/** Java producers with default settings that write at a steady rate, in one JVM beside the test. */
+/** Java producers with default settings that write at a steady rate, in one local JVM. */
 import { type ChildProcessByStdio, spawn } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -25,7 +25,11 @@ export class SteadyProducers {
   readonly #jvm: ChildProcessByStdio<Writable, Readable, null>;
   readonly #lines: AsyncIterator<string, undefined>;
 
-  /** @param libs folder of Kafka's jars @param address of a listener with SASL/PLAIN @param password of all users */
+  /**
+   * @param libs the folder of Kafka's jars
+   * @param address the address of a listener with SASL/PLAIN
+   * @param password the password of all users
+   */
   constructor(libs: string, address: string, password: string) {
     const source = projectPath("test/support/java/SteadyProducers.java");
     const args = ["-Xmx768m", "-XX:TieredStopAtLevel=1", "-cp", join(libs, "*"), source, address, password];

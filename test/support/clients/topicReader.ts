@@ -1,7 +1,7 @@
 /**
- * Reads a whole topic partition by partition, without a group: what is in the log decides, not what some consumer says.
- * It filters aborted transactions as Kafka's own client does; the library's stream lets some through where two of one
- * producer lie in one answer.
+ * Reads a whole topic with Fetch requests and without a consumer group, so that tests check the log itself. It filters
+ * aborted transactions in the same way as Kafka's Java client. The library's stream lets some aborted records through
+ * if one response contains two transactions of the same producer.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import {
@@ -15,7 +15,7 @@ import {
   type RecordsBatch,
 } from "@platformatic/kafka";
 
-/** Where a cluster is and how to get in. */
+/** The addresses of a cluster's brokers, and the credentials and TLS options with which to connect. */
 export type KafkaTestClient = Pick<ConnectionOptions, "sasl" | "tls" | "tlsServerName"> & {
   readonly brokers: readonly string[];
 };
@@ -36,10 +36,10 @@ const CONTROL = 0b100000;
 const SESSIONLESS = -1;
 
 /**
- * All records of a topic up to its end at the time of the call, in offset order within each partition.
- * @param seconds after which it gives up; default 60
- * @param start first offset of each partition, where earlier records are deleted
- * @throws Error with the last failure, where brokers do not answer in that time
+ * Returns all records of a topic up to its current end, in offset order within each partition.
+ * @param seconds the timeout. Defaults to 60.
+ * @param start the first offset to read in each partition, for a topic whose earlier records have been deleted
+ * @throws the last error if the brokers do not respond in time
  */
 export async function readTopic(
   client: KafkaTestClient,
@@ -63,12 +63,15 @@ export async function readTopic(
 
 export interface FetchSource {
   readonly leader: number;
-  /** Broker that gave the records. */
+  /** The broker that served the records. */
   readonly broker: number;
   readonly records: number;
 }
 
-/** Reads a partition's first records as a consumer with this `client.rack` does: from where its leader sends it (KIP-392). */
+/**
+ * Fetches a partition's first records like a consumer whose `client.rack` is `zone`. If the leader returns a preferred
+ * read replica, the records are fetched from that replica (KIP-392).
+ */
 export async function fetchAsRack(
   zone: string,
   client: KafkaTestClient,
@@ -117,7 +120,7 @@ async function readPartition(
   return records;
 }
 
-/** Marks the batches that a consumer sees: no control batches, and none of an aborted transaction. */
+/** Marks the batches that a consumer sees, which excludes control batches and batches of aborted transactions. */
 function visibleBatches(
   batches: readonly RecordsBatch[],
   aborted: NonNullable<Fetched["abortedTransactions"]>,

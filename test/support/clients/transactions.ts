@@ -1,4 +1,4 @@
-/** Exactly-once as a client sees it: a committed and an aborted transaction, and offsets committed by hand. */
+/** Exercises exactly-once features as a client, with a committed and an aborted transaction and a manual commit. */
 import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Consumer, ProduceAcks, stringDeserializers, stringSerializers } from "@platformatic/kafka";
@@ -42,7 +42,7 @@ export async function runTransactions(client: KafkaTestClient, topic: string): P
       .filter((record) => record.key === run)
       .map((record) => record.value)
       .sort();
-  // The end of a transaction is written to its partitions after the answer to the producer.
+  // The coordinator writes the transaction markers to the partitions after it has responded to the producer.
   const limit = Date.now() + 20_000;
   let committed = await values("read_committed");
   while (committed.length < 3 && Date.now() < limit) {
@@ -53,9 +53,10 @@ export async function runTransactions(client: KafkaTestClient, topic: string): P
 }
 
 /**
- * Reads records of a topic with a new group, commits only the first one by hand, and reads again with the same group.
- * @param topic one whose partition 0 holds at least two committed records
- * @returns offsets of the record that was committed and of the one that the second reader got first, in partition 0
+ * Reads a topic with a new group, manually commits the first record of partition 0, and reads again with the same
+ * group.
+ * @param topic a topic whose partition 0 contains at least two committed records
+ * @returns the offset of the committed record, and the first offset that the second consumer received from partition 0
  */
 export async function resumeAfterCommit(
   client: KafkaTestClient,

@@ -1,13 +1,13 @@
-/** What a real API server lets accounts do. */
+/** Asks a real API server whether a ServiceAccount has a permission. */
 import { AuthorizationV1Api, type KubeConfig, type V1SubjectAccessReview } from "@kubernetes/client-node";
 
 export interface AccessQuery {
   readonly verb: string;
-  /** `pods`, `pods/eviction`, `certificates.cert-manager.io`. */
+  /** The resource, such as `pods`, `pods/eviction` or `certificates.cert-manager.io`. */
   readonly resource: string;
-  /** Default any. */
+  /** The object's name. By default, the query applies to all objects. */
   readonly name?: string;
-  /** Default that of the account. */
+  /** Defaults to the namespace of the ServiceAccount. */
   readonly namespace?: string;
 }
 

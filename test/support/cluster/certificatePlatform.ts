@@ -1,4 +1,7 @@
-/** One broker with the first example of the page on client certificates, and a folder in which the page's commands run. */
+/**
+ * A platform of one broker that uses the first example in the documentation of client certificates, and a folder in
+ * which the commands of that page run.
+ */
 import { X509Certificate } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

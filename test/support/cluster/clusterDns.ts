@@ -1,6 +1,6 @@
 /**
- * Lets this process find pods by the names that a cluster's DNS gives them: brokers advertise
- * `<pod>.<service>.<namespace>.svc.cluster.local`, and a client follows what they advertise.
+ * Lets this process resolve the cluster's DNS names of pods. This is needed because brokers advertise
+ * `<pod>.<service>.<namespace>.svc.cluster.local`, and clients connect to the advertised names.
  */
 import dns, { type LookupAddress } from "node:dns";
 import { isIP } from "node:net";
@@ -11,9 +11,9 @@ type Lookup = (hostname: string, options: dns.LookupOptions | Callback, callback
 const CLUSTER_NAME = /\.svc\.cluster\.local\.?$/;
 
 /**
- * Sends lookups of `*.svc.cluster.local` to the cluster's DNS server; all other names go the usual way.
- * @param server address of the DNS server, such as `10.244.0.1`
- * @returns puts the usual way back
+ * Sends lookups of `*.svc.cluster.local` to the cluster's DNS server. All other names are resolved as before.
+ * @param server the address of the DNS server, such as `10.244.0.1`
+ * @returns a function that restores the previous lookup
  */
 export function useClusterDns(server: string): () => void {
   const resolver = new dns.Resolver({ timeout: 1_000, tries: 3 });
@@ -40,7 +40,7 @@ export function useClusterDns(server: string): () => void {
   };
 }
 
-/** Lets this process find hosts at addresses that no name server knows; gives back how to undo that. */
+/** Makes this process resolve host names to fixed addresses, and returns a function that undoes the change. */
 export function useHosts(addresses: ReadonlyMap<string, string>): () => void {
   const usual = dns.lookup;
   const lookup: Lookup = (hostname, options, callback) => {

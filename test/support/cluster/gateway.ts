@@ -20,7 +20,7 @@ const KUBECONFIG = embeddedClusterPaths(cacheFolder()).kubeconfig;
 const control = (...args: string[]) =>
   runHostCommand(findKubectl(cacheFolder()), ["--kubeconfig", KUBECONFIG, ...args]);
 
-/** Installs the standard channel. It stays, as tests that run side by side share it. */
+/** Installs the CRDs of the standard channel. They are never removed, because concurrent tests share them. */
 export async function installGatewayApi(): Promise<void> {
   const module = await runHostCommand("go", [
     "mod",
@@ -71,24 +71,27 @@ export const passthroughListener = (name: string, port: number, routesOf: string
 
 export interface GatewayArgs {
   readonly name: string;
-  /** Made for it, and deleted with it. */
+  /** A namespace that is created for the gateway and deleted with it. */
   readonly namespace: string;
-  /** On loopback, such as `127.0.0.21`; each gateway needs its own. */
+  /** A loopback address, such as `127.0.0.21`. Each gateway needs a different address. */
   readonly address: string;
   readonly listeners: readonly GatewayListener[];
-  /** Namespaces whose routes its controller watches; they may be made later. */
+  /** The namespaces whose routes the controller watches. They may be created later. */
   readonly watches: readonly string[];
 }
 
 export interface RunningGateway {
-  /** Traefik itself: SIGSTOP makes a site fall silent. */
+  /** The Traefik process. Send it SIGSTOP to simulate a site that stops responding. */
   readonly process: ChildProcess;
-  /** File with its log. */
+  /** The path of Traefik's log file. */
   readonly log: string;
   close(): Promise<void>;
 }
 
-/** Resolves once the Gateway is programmed. Several may run at once: each controller sees its own class and namespaces alone. */
+/**
+ * Starts a gateway, and resolves once the Gateway is programmed. Several gateways can run at once, because each
+ * controller watches only its own GatewayClass and namespaces.
+ */
 export async function startGateway({
   name,
   namespace,

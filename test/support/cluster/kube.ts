@@ -1,4 +1,4 @@
-/** What the cluster tier does to a running platform from outside: look at pods, run commands in them, take them away. */
+/** Lets cluster tests inspect the pods of a running platform, run commands in them and delete them. */
 import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
@@ -14,7 +14,10 @@ import {
 import { type ExecResult, execInContainer } from "../../../deploy/cluster/podExec.ts";
 import { CLIENT_SECRETS_DIR } from "../../../kafka/security/tokens.ts";
 
-/** Asks again until something is there; what it waits for and the last answer are in the error. */
+/**
+ * Polls until `ask` returns a value other than undefined or false. On timeout, it throws an error that contains `what`
+ * and has the last exception of `ask` as its cause.
+ */
 export async function pollUntil<T>(
   what: string,
   seconds: number,
@@ -38,7 +41,7 @@ export const isPodReady = (pod: V1Pod): boolean =>
   !pod.metadata?.deletionTimestamp &&
   (pod.status?.conditions ?? []).some(({ type, status }) => type === "Ready" && status === "True");
 
-/** Pods of one namespace, as tests see and handle them. */
+/** The operations that tests perform on the pods of one namespace. */
 export class Pods {
   readonly core: CoreV1Api;
   readonly #kubeconfig: KubeConfig;
@@ -50,7 +53,7 @@ export class Pods {
     this.core = kubeconfig.makeApiClient(CoreV1Api);
   }
 
-  /** Pods with this label `app`, by name. */
+  /** Returns the pods whose `app` label has this value, sorted by name. */
   async list(app: string): Promise<V1Pod[]> {
     const { items } = await this.core.listNamespacedPod({ namespace: this.#namespace, labelSelector: `app=${app}` });
     return items.sort((a, b) => (a.metadata?.name ?? "").localeCompare(b.metadata?.name ?? ""));
@@ -60,7 +63,7 @@ export class Pods {
     return this.core.readNamespacedPod({ namespace: this.#namespace, name });
   }
 
-  /** Waits until exactly so many pods of the label exist and are all Ready. */
+  /** Waits until exactly `count` pods have this `app` label and all of them are Ready. */
   async untilReady(app: string, count: number, seconds = 180): Promise<V1Pod[]> {
     return pollUntil(`${count} Ready pods with app=${app}`, seconds, async () => {
       const pods = await this.list(app);
@@ -68,7 +71,7 @@ export class Pods {
     });
   }
 
-  /** Runs a command in the pod's first container, to its end. */
+  /** Runs a command in the pod's first container, and waits until it exits. */
   async exec(pod: string, command: readonly string[], seconds = 60): Promise<ExecResult> {
     const container = (await this.get(pod)).spec?.containers[0]?.name ?? "";
     return execInContainer(this.#kubeconfig, { namespace: this.#namespace, pod, container }, command, seconds);
@@ -85,8 +88,8 @@ export class Pods {
   }
 
   /**
-   * Evicts a pod, as a drain of its node does.
-   * @returns false where its disruption budget does not allow it now
+   * Evicts a pod, as a drain of its Kubernetes node does.
+   * @returns false if the PodDisruptionBudget does not currently allow the eviction
    */
   async evict(name: string): Promise<boolean> {
     const body: unknown = { metadata: { name, namespace: this.#namespace } };
@@ -100,7 +103,7 @@ export class Pods {
     }
   }
 
-  /** Takes the way to stop safely out of a StatefulSet's pods, as if the program had not put it there. */
+  /** Removes the lifecycle hooks from a StatefulSet's pod template, so that new pods stop without the shutdown gate. */
   async withoutGate(name: string): Promise<void> {
     const apps = this.#kubeconfig.makeApiClient(AppsV1Api);
     const place = { name, namespace: this.#namespace };
@@ -109,12 +112,12 @@ export class Pods {
     await apps.replaceNamespacedStatefulSet({ ...place, body });
   }
 
-  /** Sends a signal to the first container's main process from the node; the kubelet starts it again in its place. */
+  /** Signals the first container's main process from the host. If it exits, the kubelet restarts the container. */
   async killProcess(name: string, signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
     process.kill(await this.mainProcess(name), signal);
   }
 
-  /** Process id, on this machine, of a container's main process; by default of the first container. */
+  /** Returns the host's process id of a container's main process. `container` defaults to the first container. */
   async mainProcess(name: string, container?: string): Promise<number> {
     const statuses = (await this.get(name)).status?.containerStatuses;
     const status = statuses?.find((candidate) => container === undefined || candidate.name === container);
@@ -125,7 +128,7 @@ export class Pods {
     return main;
   }
 
-  /** Sets the replicas of a StatefulSet behind the program's back. */
+  /** Scales a StatefulSet directly, bypassing the Pulumi program. */
   async scale(name: string, replicas: number): Promise<void> {
     const apps = this.#kubeconfig.makeApiClient(AppsV1Api);
     const place = { name, namespace: this.#namespace };
@@ -134,7 +137,7 @@ export class Pods {
     await apps.replaceNamespacedStatefulSetScale({ ...place, body });
   }
 
-  /** The pod that a CronJob would run now. */
+  /** Returns the pod spec that a CronJob would run now. */
   async podOfCronJob(name: string): Promise<V1PodSpec> {
     const batch = this.#kubeconfig.makeApiClient(BatchV1Api);
     const { spec } = await batch.readNamespacedCronJob({ name, namespace: this.#namespace });
@@ -143,7 +146,7 @@ export class Pods {
     return pod;
   }
 
-  /** What the newest Job `<name>-<hash>` wrote, and whether it succeeded. */
+  /** Returns the log of the newest Job `<name>-<hash>`, and whether that Job succeeded. */
   async jobLog(name: string): Promise<{ readonly succeeded: boolean; readonly log: string }> {
     const batch = this.#kubeconfig.makeApiClient(BatchV1Api);
     const { items } = await batch.listNamespacedJob({ namespace: this.#namespace });
@@ -160,7 +163,10 @@ export class Pods {
   }
 }
 
-/** Process ids of a container on this machine, the oldest first: the kubelet puts each into a control group of its name. */
+/**
+ * Returns the host's process ids of a container in ascending order. They are found by their cgroup, whose name contains
+ * the container id.
+ */
 function processesOf(containerId: string): number[] {
   return readdirSync("/proc")
     .filter((entry) => /^\d+$/.test(entry) && cgroupOf(entry).includes(containerId))
@@ -176,17 +182,17 @@ function cgroupOf(entry: string): string {
   }
 }
 
-/** What a script's pod gets from its namespace. */
+/** The objects that a script's pod uses from its namespace. */
 export interface ScriptInputs {
-  /** ConfigMap whose keys are its environment. */
+  /** The ConfigMap whose keys become environment variables. */
   readonly environment?: string;
-  /** Secret whose keys are files in /etc/kafka-client; with a token beside it in /run/secrets/kafka. */
+  /** The Secret that is mounted at /etc/kafka-client. With `token`, it is mounted at /run/secrets/kafka instead. */
   readonly files?: string;
-  /** The token that the pod gets beside them, and the ServiceAccount that it runs under. */
+  /** The token that is projected next to the Secret's files, and the ServiceAccount under which the pod runs. */
   readonly token?: { readonly account: string; readonly audience: string; readonly seconds: number };
 }
 
-/** A pod that a namespace with the `restricted` standard takes: one shell script in an image. */
+/** Returns a pod that runs one shell script in an image, and that meets the `restricted` Pod Security Standard. */
 export function scriptPod(image: string, script: string, { environment, files, token }: ScriptInputs = {}): V1PodSpec {
   const secret = { name: files };
   const sources = token && [

@@ -1,13 +1,13 @@
 /**
- * Stands in for a cloud's load balancers: gives each Service of that type an address, which kube-proxy then serves. The
- * addresses are of the cluster's own range for Services, so that no packet leaves this machine.
+ * Stands in for a cloud's load balancers. It gives each LoadBalancer Service an address, which kube-proxy then serves.
+ * The addresses are in the cluster's Service range, so that no packet leaves this machine.
  */
 import { execFileSync } from "node:child_process";
 import type { CoreV1Api, V1ServiceStatus } from "@kubernetes/client-node";
 
 const address = (index: number): string => `10.96.250.${index + 1}`;
 
-/** The address of this machine that packets to a load balancer come from. */
+/** Returns the source address of the packets that this machine sends to a load balancer. */
 export function sourceAddress(): string {
   const [route] = JSON.parse(execFileSync("ip", ["-json", "route", "get", address(0)], { encoding: "utf8" })) as {
     prefsrc: string;
@@ -16,7 +16,7 @@ export function sourceAddress(): string {
   return route.prefsrc;
 }
 
-/** @returns address by name of the Service */
+/** @returns the assigned addresses, by Service name */
 export async function assignLoadBalancerAddresses(core: CoreV1Api, namespace: string): Promise<Map<string, string>> {
   const { items } = await core.listNamespacedService({ namespace });
   const balanced = items.filter(({ spec }) => spec?.type === "LoadBalancer");

@@ -1,10 +1,10 @@
-/** Cuts a pod off from others, as a broken network does: they get no answer, and no refusal either. */
+/** Simulates a network partition between a pod and other pods. Packets are dropped, so connections hang. */
 import { execFileSync } from "node:child_process";
 import type { Pods } from "./kube.ts";
 
 const TABLE = "ip partition";
 
-/** @returns puts the connection back; the pod's network must still be there */
+/** @returns a function that ends the partition. The pod's network namespace must still exist when it is called. */
 export async function isolatePod(pods: Pods, name: string, others: readonly string[]): Promise<() => void> {
   const addresses = await Promise.all(others.map(async (other) => (await pods.get(other)).status?.podIP ?? ""));
   const network = `--net=/proc/${await pods.mainProcess(name)}/ns/net`;

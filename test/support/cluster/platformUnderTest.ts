@@ -1,4 +1,4 @@
-/** A running platform of the cluster tier: a stack of its own, its pods, and a client on this machine that finds them. */
+/** A running platform for cluster tests, with a dedicated stack, its pods, and client settings for this machine. */
 import { isDeepStrictEqual } from "node:util";
 import { type KubernetesObject, RbacAuthorizationV1Api, type V1PodSpec } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../../components/schema.ts";
@@ -12,19 +12,22 @@ import { StackUnderTest } from "../engine/stackUnderTest.ts";
 import { useClusterDns } from "./clusterDns.ts";
 import { Pods, pollUntil } from "./kube.ts";
 
-/** Seconds; nodes that are stopped at once without their gate use all of their time, as no controller is left to let them go. */
+/**
+ * The time in seconds to wait for a namespace's deletion. Kafka nodes that all stop at once without the shutdown gate
+ * use their whole grace period, because no controller is left to approve a controlled shutdown.
+ */
 const LONGEST_GRACE = 330;
 
 export class PlatformUnderTest {
   readonly stack: StackUnderTest;
   readonly pods: Pods;
-  /** A namespace of applications that the stack makes. */
+  /** A namespace for client applications, which the stack creates. */
   readonly clientNamespace: string;
-  /** What every operation on the stack has said. */
+  /** The events of all deployments, previews and destroy operations. */
   readonly events: DeployEvent[] = [];
   readonly #restoreDns: () => void;
   #base: SettingsInput;
-  /** Settings of the last `up`; undefined before the first one, and where one has failed. */
+  /** The settings of the last deployment. Undefined before the first deployment and after a failed one. */
   #applied: SettingsInput | undefined;
   #outputs: UpResult["outputs"] = {};
 
@@ -32,7 +35,8 @@ export class PlatformUnderTest {
     this.stack = stack;
     this.pods = new Pods(stack.kubeconfig, stack.namespace);
     this.clientNamespace = `${stack.namespace}-app`;
-    // SelfMonitor's own namespace of applications may be another stack's; other presets have none.
+    // The default preset has the client namespace `selfmonitor`, which may belong to another stack. The other presets
+    // have no client namespace.
     const another = base.preset === undefined ? { selfmonitor: null } : {};
     this.#base = deepMergeSettings(base, {
       clients: { namespaces: { ...another, [this.clientNamespace]: { create: true } } },
@@ -40,14 +44,14 @@ export class PlatformUnderTest {
     this.#restoreDns = useClusterDns(EMBEDDED_NETWORK.node);
   }
 
-  /** Opens the stack and takes away what an earlier run that was cut short left of it. */
+  /** Opens the stack, and deletes the objects that an interrupted earlier run has left behind. */
   static async open(name: string, base: SettingsInput): Promise<PlatformUnderTest> {
     const platform = new PlatformUnderTest(await StackUnderTest.open(name), base);
     await platform.#removeObjects();
     return platform;
   }
 
-  /** Brings the stack to its settings, with `change` laid over them. */
+  /** Deploys the base settings, merged with `change`. */
   async up(
     change: SettingsInput = {},
     options: UpOptions = {},
@@ -61,36 +65,43 @@ export class PlatformUnderTest {
     return result;
   }
 
-  /** Takes the next step of a long change, which writes the stack file by itself. */
+  /** Applies the next step of a multi-step procedure. The step edits the stack file itself. */
   async next(...step: Parameters<StackUnderTest["next"]>): Promise<void> {
     this.#applied = undefined;
     this.#outputs = (await this.stack.next(...step)).outputs;
   }
 
-  /** Moves the brokers to the volumes that `change` names. @returns the claims that were replaced */
+  /**
+   * Moves the brokers to the volumes that `change` specifies.
+   * @returns the claims that were replaced
+   */
   nextVolumes(change: SettingsInput): Promise<readonly string[]> {
     this.#applied = undefined;
     return this.stack.nextVolumes(deepMergeSettings(this.#base, change));
   }
 
-  /** Brings the platform back from its bucket alone. @param env has the keys to it @returns what was said */
+  /**
+   * Recovers the platform from its backup bucket alone.
+   * @param env the environment with the bucket's access keys
+   * @returns the lines that the recovery printed
+   */
   async recover(env: NodeJS.ProcessEnv): Promise<string[]> {
     const said = await this.stack.recover(this.#base, env);
     this.#outputs = await this.stack.outputs();
     return said;
   }
 
-  /** Makes a change part of the settings, as nothing leads back from it: more partitions, another password. */
+  /** Adds a change to the base settings. Use it for irreversible changes, such as more partitions or a new password. */
   keep(change: SettingsInput): void {
     this.#base = deepMergeSettings(this.#base, change);
   }
 
-  /** Brings the stack to its settings where it is not there already. */
+  /** Deploys the base settings, unless they are already deployed. */
   async settle(): Promise<void> {
     if (!isDeepStrictEqual(this.#applied, this.#base)) await this.up();
   }
 
-  /** What an `up` to its settings, with `change` laid over them, would do. */
+  /** Previews a deployment of the base settings, merged with `change`. */
   async preview(change: SettingsInput = {}, options: DeployOptions = {}): Promise<OperationResult> {
     return this.stack.preview(deepMergeSettings(this.#base, change), this.#heard(options));
   }
@@ -107,17 +118,17 @@ export class PlatformUnderTest {
     return { ...options, onEvent };
   }
 
-  /** How to connect from this machine, by the addresses that the stack gives to applications. */
+  /** The client settings for this machine, with the broker addresses from the stack's outputs. */
   get client(): KafkaTestClient {
     return { brokers: String(this.#outputs["brokers"]).split(",") };
   }
 
-  /** Outputs of the last `up`. */
+  /** The outputs of the last deployment. */
   get outputs(): UpResult["outputs"] {
     return this.#outputs;
   }
 
-  /** How to connect from this machine as the user whose Secret has this name. */
+  /** Returns the client settings with which this machine connects as the user whose Secret has this name. */
   async login(secret: string, namespace = this.clientNamespace): Promise<KafkaTestClient> {
     const { data = {} } = await this.pods.core.readNamespacedSecret({ name: secret, namespace });
     const text = (key: string) => Buffer.from(data[key] ?? "", "base64").toString();
@@ -130,7 +141,7 @@ export class PlatformUnderTest {
     };
   }
 
-  /** Runs a pod to its end and gives what it wrote. */
+  /** Runs a pod to completion, and returns its result and output. */
   async runPod(name: string, pod: V1PodSpec, namespace = this.stack.namespace, seconds = 120): Promise<PodRunResult> {
     return runOneOffJob(
       { kubeconfig: embeddedClusterPaths(cacheFolder()).kubeconfig },
@@ -155,7 +166,7 @@ export class PlatformUnderTest {
     for (const name of (await rbac.listClusterRole()).items.flatMap(own)) await rbac.deleteClusterRole({ name });
     for (const name of [this.stack.namespace, this.clientNamespace]) {
       await core.deleteNamespace({ name }).catch(() => undefined);
-      // Nobody is served any more, so that nothing has to wait for a peer.
+      // The pods need no grace period to wait for their peers, because no client is served any more.
       await core.deleteCollectionNamespacedPod({ namespace: name, gracePeriodSeconds: 0 }).catch(() => undefined);
       await pollUntil(`namespace ${name} is gone`, LONGEST_GRACE, () =>
         core.readNamespace({ name }).then(

@@ -1,4 +1,4 @@
-/** The platforms that files of the cluster tier share, each in the folder of its name. */
+/** The platforms that cluster test files share. The files that use a platform are in the folder with its name. */
 
 import { loadRoles } from "../clients/load.ts";
 import { allowUntilTomorrow } from "../settings/overrides.ts";
@@ -9,7 +9,7 @@ import type { SharedPlatform } from "./sharedPlatform.ts";
 /** Domain of the brokers' load balancers. */
 export const LOAD_BALANCER_DOMAIN = "outside.test";
 
-/** SelfMonitor's staging case, with load balancers for clients outside. */
+/** SelfMonitor's staging settings, with load balancers for external clients. */
 export const PLAINTEXT_PLATFORM: SharedPlatform = {
   name: "plaintext",
   settings: () => ({
@@ -26,14 +26,14 @@ export const PLAINTEXT_PLATFORM: SharedPlatform = {
 };
 
 export const ZONES = ["a", "b", "c"];
-/** Name of the nodes for clients outside, and the first of the ports that lead to brokers there. */
+/** The host name of the Kubernetes nodes for external clients. `NODE_PORT` is the first of the brokers' node ports. */
 export const EXTERNAL_NODE_HOST = "nodes.outside.test";
 export const NODE_PORT = 30_092;
 
-/** ServiceAccount whose pods log in by their tokens: a test makes it. */
+/** The ServiceAccount whose pods authenticate with their tokens. A test creates it. */
 export const TOKEN_ACCOUNT = "test-secured-app/writer";
 
-/** The same case where everybody logs in and every connection is encrypted, with stated zones, through ports of the nodes. */
+/** The same staging settings with authentication, TLS on every connection, explicit zones and NodePort access. */
 export const SECURED_PLATFORM: SharedPlatform = {
   name: "secured",
   settings: () => ({
@@ -53,11 +53,11 @@ export const SECURED_PLATFORM: SharedPlatform = {
         pods: { roles: loadRoles("user.events"), serviceAccounts: [TOKEN_ACCOUNT], password: false },
       },
     },
-    // The embedded cluster has no Prometheus Operator.
+    // The local cluster has no Prometheus Operator.
     monitoring: { enabled: true, operator: false },
     ...allowUntilTomorrow("teams of a test go with their namespaces", "address-removed"),
   }),
 };
 
-/** The same case on ZooKeeper, in plaintext. */
+/** The same staging settings on ZooKeeper, in plaintext. */
 export const ZOOKEEPER_PLATFORM: SharedPlatform = { name: "zookeeper", settings: () => STAGING_ON_ZOOKEEPER };

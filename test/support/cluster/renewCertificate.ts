@@ -1,4 +1,4 @@
-/** Renewals ahead of time. */
+/** Triggers the early renewal of a certificate. */
 import { CustomObjectsApi, type KubeConfig } from "@kubernetes/client-node";
 
 interface Place {
@@ -6,7 +6,7 @@ interface Place {
   readonly namespace: string;
 }
 
-/** Has cert-manager issue a certificate anew, as `cmctl renew` does. */
+/** Makes cert-manager reissue a certificate, as `cmctl renew` does. */
 export async function renewCertificate({ kubeconfig, namespace }: Place, name: string): Promise<void> {
   const api = kubeconfig.makeApiClient(CustomObjectsApi);
   const place = { group: "cert-manager.io", version: "v1", plural: "certificates", namespace, name };

@@ -1,6 +1,7 @@
 /**
- * Platforms that many files use, one at a time: each is brought up when the first file that uses it begins, and taken away when
- * one that uses another begins or none is left. Files of one platform therefore lie in one folder, and run in one process.
+ * Platforms that several test files share. Only one platform runs at a time. It is deployed when the first file that
+ * uses it starts, and is removed when a file needs another platform or the last file has finished. The files of one
+ * platform must therefore be in one folder and run in one process.
  */
 import type { SettingsInput } from "../../../components/schema.ts";
 import { PlatformUnderTest } from "./platformUnderTest.ts";
@@ -13,15 +14,16 @@ export interface SharedPlatform {
 interface Running {
   readonly name: string;
   readonly platform: Promise<PlatformUnderTest>;
-  /** Fails with its reason for every file, so that none waits for it again. */
+  /** The first deployment. If it fails, every file gets the same error and does not wait for another attempt. */
   readonly ready: Promise<void>;
 }
 
 let running: Running | undefined;
 
 /**
- * Has the tests of a block run against a platform. It is as its settings say when they begin; what they change is taken back
- * before the next file, but for topics and records, and for what they `keep`.
+ * Runs the tests of a `describe` block against a shared platform, which matches its settings when the tests begin.
+ * Settings that the tests change are reverted before the next file, unless the tests `keep` them. Topics and records
+ * are not reverted.
  */
 export function usePlatform({ name, settings }: SharedPlatform): () => PlatformUnderTest {
   let platform: PlatformUnderTest | undefined;
@@ -48,7 +50,7 @@ async function takeAway(): Promise<void> {
   await (await last?.platform.catch(() => undefined))?.close();
 }
 
-// Outside of every block it runs once, after the last file.
+// This hook is outside any `describe`, so it runs once, after the last file.
 after(async function () {
   this.timeout(600_000);
   await takeAway();

@@ -1,4 +1,4 @@
-/** A PersistentVolume of a real size of its own: those of the embedded cluster are folders on this machine's disk. */
+/** A PersistentVolume with a real size limit. The local cluster's usual volumes are folders on this machine's disk. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
@@ -17,7 +17,7 @@ import { runHostCommand } from "../../../local/run.ts";
 const WRITE = "dd if=/dev/zero bs=4096 count=1000000 status=none >> filler 2> /dev/null";
 
 export class SmallVolume {
-  /** Its own, and that of its StorageClass, which makes no other. */
+  /** The name of the PersistentVolume and of its StorageClass, which provisions no other volumes. */
   readonly name: string;
   readonly #core: CoreV1Api;
   readonly #classes: StorageV1Api;
@@ -31,7 +31,7 @@ export class SmallVolume {
     this.#folder = folder;
   }
 
-  /** @param size as both Kubernetes and `truncate` have it, e.g. `400Mi` */
+  /** @param size a quantity that both Kubernetes and `truncate` understand, such as `400Mi` */
   static async create(kubeconfig: KubeConfig, name: string, size: string): Promise<SmallVolume> {
     const volume = new SmallVolume(kubeconfig, name, mkdtempSync(join(tmpdir(), "small-volume-")));
     const { path } = volume;
@@ -62,7 +62,7 @@ export class SmallVolume {
     return volume;
   }
 
-  /** Where it is mounted on this machine. */
+  /** The volume's mount point on this machine. */
   get path(): string {
     return join(this.#folder, "mounted");
   }
@@ -72,8 +72,8 @@ export class SmallVolume {
   }
 
   /**
-   * Fills it.
-   * @param keepsFull whether whatever becomes free is taken at once, as by the other partitions of a large broker
+   * Fills the volume.
+   * @param keepsFull whether to use up any freed space immediately, as the other partitions of a large broker would
    */
   async fill(keepsFull: boolean): Promise<void> {
     const script = keepsFull ? `while :; do ${WRITE}; sleep 0.02; done` : WRITE;
@@ -82,7 +82,7 @@ export class SmallVolume {
     else await once(this.#filling, "exit");
   }
 
-  /** Leaves it as full as it is, and what becomes free to others. */
+  /** Stops writing. The filler file remains, but other processes can use any space that becomes free. */
   async stopFilling(): Promise<void> {
     if (!this.#filling || this.#filling.exitCode !== null) return;
     const ended = once(this.#filling, "exit");
@@ -91,7 +91,10 @@ export class SmallVolume {
     this.#filling = undefined;
   }
 
-  /** Has room for a claim that asks for more, as after a provisioner has seen to it: what filled it goes, as no file system grows here. */
+  /**
+   * Simulates a provisioner that expands the volume to the size that the claim requests. The file system does not grow,
+   * so the filler file is deleted instead.
+   */
   async grow(claim: { readonly name: string; readonly namespace: string }): Promise<void> {
     const { spec } = await this.#core.readNamespacedPersistentVolumeClaim(claim);
     rmSync(join(this.path, "filler"));
@@ -107,7 +110,7 @@ export class SmallVolume {
     rmSync(this.#folder, { recursive: true });
   }
 
-  /** KiB. */
+  /** Returns the free space in KiB. */
   async #free(): Promise<number> {
     return Number((await runHostCommand("df", ["--output=avail", this.path])).trim().split("\n")[1]);
   }

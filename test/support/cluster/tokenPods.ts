@@ -1,11 +1,11 @@
-/** Applications that log in by the tokens of their pods' ServiceAccounts, and such tokens for clients on this machine. */
+/** Pods that authenticate with their ServiceAccount tokens, and such tokens for clients on this machine. */
 import type { AuthenticationV1TokenRequest, CoreV1Api, V1PodSpec, V1ServiceAccount } from "@kubernetes/client-node";
 import { CLIENT_SECRETS_DIR } from "../../../kafka/security/tokens.ts";
 import { defaultKafkaImage, defaultKafkaVersion } from "../../../kafka/versions.ts";
 import { scriptPod } from "./kube.ts";
 
 const IMAGE = defaultKafkaImage("apache", defaultKafkaVersion("kraft"));
-/** Seconds that a token lives: the fewest that Kubernetes gives. */
+/** The lifetime of a token, which is the shortest that Kubernetes allows. */
 export const TOKEN_SECONDS = 600;
 
 const partsOf = (account: string): [namespace: string, name: string] => {
@@ -20,7 +20,7 @@ export async function createServiceAccount(core: CoreV1Api, account: string): Pr
   await core.createNamespacedServiceAccount({ namespace, body: body as V1ServiceAccount });
 }
 
-/** A new token, as the kubelet gets it for a pod. */
+/** Requests a new ServiceAccount token, as the kubelet does for a pod. */
 export async function requestAccountToken(core: CoreV1Api, account: string, audience: string): Promise<string> {
   const [namespace, name] = partsOf(account);
   const body: unknown = { spec: { audiences: [audience], expirationSeconds: TOKEN_SECONDS } };
@@ -29,9 +29,9 @@ export async function requestAccountToken(core: CoreV1Api, account: string, audi
 }
 
 /**
- * Runs Kafka's tools in a pod that holds nothing secret: the kubelet brings its token.
- * @param secret that of the user, which says where to connect
- * @param script in which `$at` has the options by which tools connect
+ * Returns a pod that runs Kafka's tools without stored credentials. The kubelet provides the pod's token.
+ * @param secret the user's Secret, which contains the connection settings
+ * @param script a shell script, in which `$at` contains the connection options for the tools
  */
 export function tokenPod(account: string, audience: string, secret: string, script: string): V1PodSpec {
   const properties = `--command-config ${CLIENT_SECRETS_DIR}/client.properties`;

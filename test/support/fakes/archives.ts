@@ -1,4 +1,4 @@
-/** An archive of the topic `orders`, whose brokers and bucket are in memory. */
+/** An archive of the topic `orders`, with in-memory brokers and an in-memory bucket. */
 
 import { archiveTopics } from "../../../components/backup/job/archive/archive.ts";
 import { restoreRecords } from "../../../components/backup/job/archive/restore.ts";
@@ -36,20 +36,20 @@ export function emptyArchive() {
         values.map((value) => ({ time: ARCHIVE_START_MS, value })),
       );
     },
-    /** Archives what is new. */
+    /** Archives the records that have not been archived yet. */
     run: (size = 1, into = store) =>
       runAgentCommand((out) => archiveTopics(log.cluster, into, { topics: ["orders"], size, retry }, out)),
     restore: (to: string, { date, id, backup }: Restoring = {}) => {
       const options = { topic: "orders", date, id, backup, zone: "UTC", to, yes: true, retry };
       return runAgentCommand((out) => restoreRecords(log.cluster, store, options, out));
     },
-    /** Makes a backup that knows one topic. */
+    /** Writes a backup that contains only the topic `orders`, with this topic id. */
     backUp: async (id: string, topicId: string) => {
       const topics = [{ name: "orders", id: topicId, partitions: 1, replicationFactor: 1, config: {} }];
       const snapshot = { topics, rights: [], limits: [], users: [], groups: [] };
       await writeBackup(store, snapshot, { taken: "", reason: "hand", cluster: null, id });
     },
-    /** By partition. */
+    /** Returns the record values of a topic, by partition. */
     valuesIn: (topic: string) =>
       log.topics
         .get(topic)

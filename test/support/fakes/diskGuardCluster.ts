@@ -1,4 +1,4 @@
-/** A fake cluster with what the disk guard asks for: brokers, their volumes and client quotas. */
+/** A fake cluster that answers the disk guard's requests for brokers, volumes and client quotas. */
 import type { ClientQuotaEntry } from "../../../components/balance/job/guard/quotas.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 
@@ -7,17 +7,17 @@ interface Alteration {
   readonly ops: readonly { readonly key: string; readonly value: number; readonly remove: boolean }[];
 }
 
-/** @param names entity names by type; null is Kafka's default */
+/** @param names the entity names by type. A null name stands for Kafka's default entity. */
 export const quotaEntry = (names: Record<string, string | null>, values: Record<string, number>): ClientQuotaEntry => ({
   entity: Object.entries(names).map(([entityType, entityName]) => ({ entityType, entityName })),
   values: Object.entries(values).map(([key, value]) => ({ key, value })),
 });
 
 export class DiskGuardCluster {
-  /** The volumes of the brokers that are up, by broker id. An error is thrown to whoever asks that broker. */
+  /** The volumes of the running brokers, by broker id. If the value is an error, DescribeLogDirs throws it. */
   readonly volumes = new Map<number, { total: number; free: number } | Error>();
   quotas: ClientQuotaEntry[] = [];
-  /** Thrown to whoever asks a broker for the sizes of its replicas. */
+  /** The error to throw when a broker is asked for the sizes of its replicas. */
   listingError: Error | undefined;
 
   readonly cluster = {

@@ -1,13 +1,13 @@
-/** An in-memory cluster of brokers whose replicas move: what preflight, settle and reassign ask of a real one. */
+/** An in-memory cluster with replica reassignments, which answers the requests of preflight, settle and reassign. */
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 
 export interface FakePartition {
   replicas: number[];
   isr: number[];
   leader: number;
-  /** Where a running reassignment leads to, and how many looks it still takes. */
+  /** The target replicas of a running reassignment, and how many more ListPartitionReassignments calls list it. */
   target?: { readonly replicas: number[]; looks: number };
-  /** What brokers still tell after it has led there, and for how many looks. */
+  /** The stale replicas that Metadata returns after a reassignment has finished, and for how many more requests. */
   former?: { readonly replicas: number[]; looks: number };
 }
 
@@ -24,33 +24,33 @@ export interface FakeBrokers {
   /** Dynamic configs by `topic:<name>` and `broker:<id>`. */
   readonly configs: Map<string, Map<string, string>>;
   readonly calls: string[];
-  /** Brokers that are not on KRaft, and whether they are ready to be led by a quorum. */
+  /** The brokers that still run on ZooKeeper, and whether each is ready for the migration to KRaft. */
   readonly onZooKeeper: Map<number, { readonly migrating: boolean }>;
-  /** Bytes of each broker's volume, of which replicas take one gibibyte each; 0 where volumes tell nothing. */
+  /** The size of each broker's volume in bytes, or 0 if the size is unknown. Each replica uses 1 GiB. */
   volume: number;
   /** The bytes of a broker's volume, where they differ from `volume`. */
   readonly volumes: Map<number, number>;
-  /** Bytes a second that producers wrote in the last hour, by `topic-partition`; default none. */
+  /** The bytes per second that producers wrote during the last hour, by `topic-partition`. Defaults to 0. */
   readonly writes: Map<string, number>;
   /** Finalised level of metadata.version. */
   metadataLevel: number | undefined;
-  /** Leader of the quorum; -1 for none. */
+  /** The id of the quorum leader, or -1 if there is none. */
   quorumLeader: number;
   voters: number[];
-  /** Those of them that are down. */
+  /** The voters that are down. */
   readonly lateVoters: Set<number>;
   clusterId: string;
   minIsr: number;
-  /** Looks that a reassignment takes. */
+  /** The number of ListPartitionReassignments calls that list a new reassignment before it finishes. */
   pace: number;
-  /** Looks for which brokers do not know that one has ended. */
+  /** The number of Metadata responses that still show the old replicas after a reassignment has finished. */
   late: number;
   before: (call: string) => void;
 }
 
 /**
  * @param brokers the number of brokers, or their ids
- * @param layout replicas by `topic-partition`; all in sync, led by the first
+ * @param layout the replicas by `topic-partition`. All are in sync, and the first replica is the leader.
  */
 export function fakeBrokers(
   brokers: number | readonly number[],

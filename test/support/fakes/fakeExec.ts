@@ -1,4 +1,7 @@
-/** An API server on loopback with pods, whose `exec` runs the command on this machine with a test's own tools first on PATH. */
+/**
+ * An API server on loopback that lists pods. Its `exec` runs the command on this machine, with the test's stand-in
+ * tools first on PATH.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -18,7 +21,7 @@ interface Socket {
 interface Sockets {
   on(event: "connection", listener: (socket: Socket, request: { url: string }) => void): void;
 }
-/** The package that Kubernetes' client connects with; it brings no types. */
+/** The package that Kubernetes' client connects with. It has no type declarations. */
 const { WebSocketServer } = createRequire(import.meta.url)("ws") as {
   WebSocketServer: new (options: object) => Sockets;
 };
@@ -28,14 +31,14 @@ const [STDIN, STDOUT, STDERR, STATUS, CLOSE] = [0, 1, 2, 3, 255];
 
 export interface FakeExec {
   readonly kubeconfig: string;
-  /** Stands for the pod's configuration folder, and is first on its PATH. */
+  /** The folder that replaces the pod's configuration folder. It is also first on the command's PATH. */
   readonly folder: string;
   /** Paths of the requests for `exec`. */
   readonly execs: string[];
   close(): void;
 }
 
-/** @param pods names of ready pods by their `app` label; they are those of the stack dev */
+/** @param pods the names of ready pods by their `app` label. The pods belong to the stack `dev`. */
 export async function startFakeExec(pods: Readonly<Record<string, readonly string[]>>): Promise<FakeExec> {
   const folder = mkdtempSync(join(tmpdir(), "exec-"));
   const execs: string[] = [];
@@ -68,7 +71,7 @@ export async function startFakeExec(pods: Readonly<Record<string, readonly strin
     });
     child.on("close", (code) => {
       const failure = { status: "Failure", details: { causes: [{ reason: "ExitCode", message: String(code) }] } };
-      // A command that a signal has ended stands for a connection that is lost.
+      // If a signal has killed the command, no status is sent, which simulates a lost connection.
       if (code !== null) send(STATUS)(Buffer.from(JSON.stringify(code === 0 ? { status: "Success" } : failure)));
       socket.close();
     });

@@ -1,4 +1,4 @@
-/** An API server on loopback that runs Jobs: each has a pod, which ends once it is told to. */
+/** An API server on loopback that accepts Jobs. Each Job has one pod, whose status the test controls. */
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -27,21 +27,21 @@ interface LabelledPod {
 export interface FakeJobs {
   readonly kubeconfig: string;
   readonly jobs: FakeJob[];
-  /** Pods that CronJobs have. */
+  /** The pod specs of the CronJobs. */
   readonly scheduled: object[];
-  /** What a pod has become; undefined where there is none any more. */
+  /** Returns the status of a Job's pod, or undefined if the pod no longer exists. */
   pod: (job: string) => FakePodStatus | undefined;
-  /** Pods that no Job has made. */
+  /** The pods that do not belong to a Job. */
   readonly others: object[];
   /** Nodes by name. */
   readonly nodes: Map<string, object>;
   log: string;
-  /** Name → what is in it. */
+  /** The data of each Secret, by name. */
   readonly secrets: Map<string, Readonly<Record<string, string>>>;
   readonly configMaps: Map<string, object>;
-  /** `statefulsets`, `services` and `persistentvolumeclaims` that there are. */
+  /** The existing `statefulsets`, `services` and `persistentvolumeclaims`, by resource name. */
   readonly objects: Map<string, readonly object[]>;
-  /** A status instead of an answer, or `reset`; whatever was asked is done all the same. */
+  /** Returns an HTTP status to respond with, or `reset` to drop the connection. The request still takes effect. */
   disturb: (call: string) => number | "reset" | undefined;
   close(): void;
 }

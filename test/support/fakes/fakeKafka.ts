@@ -1,4 +1,4 @@
-/** An in-memory cluster behind the agent's seam: topics with partitions and configs, users, and the errors that Kafka gives. */
+/** An in-memory cluster that implements the agent's Kafka client, with topics, configs, users and Kafka's errors. */
 import { randomUUID } from "node:crypto";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 
@@ -12,22 +12,22 @@ export interface FakeKafka {
   readonly topics: Map<string, FakeTopic>;
   /** Cluster-wide configuration of the brokers. */
   readonly brokerConfig: Map<string, string>;
-  /** What the server.properties say that the brokers were started with. */
+  /** The values in the server.properties with which the brokers were started. */
   readonly brokerFile: Map<string, string>;
-  /** Levels of features: finalised for the cluster, and known to every broker. */
+  /** The feature levels that are finalised for the cluster. `supported` has the levels that every broker supports. */
   readonly finalised: Map<string, number>;
   readonly supported: Map<string, number>;
-  /** Values of one broker that hide the cluster-wide ones, `<id> <key>` → value. */
+  /** The per-broker configs, which override the cluster-wide configs, by `<id> <key>`. */
   readonly brokerOwn: Map<string, string>;
   /** SCRAM credentials by user, ACLs and client quotas, as they were sent. */
   readonly credentials: Map<string, object>;
   readonly acls: object[];
   readonly quotas: QuotaItem[];
-  /** API names in the order they were called; a validateOnly call ends in `?`. */
+  /** The API names in the order of the calls. The name of a validateOnly call ends in `?`. */
   readonly calls: string[];
-  /** Topics named in each call, beside `calls`. */
+  /** The number of topics or other items in each call, in the same order as `calls`. */
   readonly sizes: number[];
-  /** Reassignments that run, as Kafka lists them. */
+  /** The running reassignments, in the form in which Kafka lists them. */
   moving: readonly {
     readonly name: string;
     readonly partitions: readonly {
@@ -39,11 +39,11 @@ export interface FakeKafka {
   }[];
   /** Whether topics have ids. */
   hasIds: boolean;
-  /** Leader of a topic's partitions; -1 for none. */
+  /** Returns the leader of a topic's partitions, or -1 if they have none. */
   leader: (topic: string) => number;
-  /** Runs before each call; may throw, or change topics behind the agent's back. */
+  /** Runs before each call. It may throw, or change topics to simulate another client. */
   before: (call: string) => void;
-  /** Error code for one topic of a changing call, 0 for none. */
+  /** Returns the error code for one item (such as a topic) of a call that changes the cluster, or 0 for no error. */
   answer: (call: string, topic: string) => number;
 }
 
@@ -89,7 +89,7 @@ export function fakeKafka(topics: Record<string, FakeTopic> = {}, brokers = 3): 
     before: () => undefined,
     answer: () => 0,
     cluster: {
-      // The typed signature belongs to the caller; what each API takes is told apart by its name below.
+      // The cast provides the typed signature that callers expect. `HANDLERS` interprets the arguments by API name.
       call: ((_target: unknown, name: string, ...args: unknown[]) => {
         const validateOnly = args.at(-1) === true && name !== "Metadata";
         const call = validateOnly ? `${name}?` : name;
@@ -107,7 +107,7 @@ export function fakeKafka(topics: Record<string, FakeTopic> = {}, brokers = 3): 
 }
 
 const ids = new WeakMap<FakeTopic, string>();
-/** An id for as long as a topic lives: one that is made anew under the same name has another. */
+/** Returns a topic's id. A topic that is recreated under the same name gets a new id. */
 function idOf({ hasIds }: FakeKafka, topic: FakeTopic | undefined): string {
   if (!topic || !hasIds) return NO_ID;
   const id = ids.get(topic) ?? randomUUID();
@@ -121,7 +121,10 @@ interface FeatureUpdate {
   readonly maxVersionLevel: number;
 }
 
-/** Answers item by item: an error of the test's choice, else what `change` finds, else the change is made. */
+/**
+ * Builds the response for each item. If the test injects an error, that error is returned. Otherwise `change` applies
+ * the item and returns its error code.
+ */
 function each<T>(
   kafka: FakeKafka,
   call: string,
@@ -163,7 +166,7 @@ interface QuotaItem {
 }
 
 interface DeleteItem {
-  /** Either this or an id. */
+  /** A request specifies either the name or the topic id. */
   readonly name: string | null;
   readonly topicId?: string;
 }
@@ -174,7 +177,7 @@ interface DescribeItem {
   readonly configurationKeys: readonly string[] | null;
 }
 
-/** What a broker runs with, or with an empty name what the cluster has set. */
+/** Returns a broker's effective configs, or only the cluster-wide configs if `id` is empty. */
 function describeBroker(kafka: FakeKafka, id: string, keys: readonly string[]) {
   return keys.flatMap((name) => {
     const sources = [
@@ -189,7 +192,9 @@ function describeBroker(kafka: FakeKafka, id: string, keys: readonly string[]) {
   });
 }
 
-/** Takes a change as the brokers do: known keys, and thread counts at most doubled or halved. */
+/**
+ * Applies a config change like a broker, which accepts only known keys and at most doubles or halves a thread count.
+ */
 function alterBrokers(kafka: FakeKafka, configs: AlterItem["configs"], validateOnly: boolean): number {
   for (const { name, value } of configs) {
     const now = Number(describeBroker(kafka, "0", [name])[0]?.value);
@@ -238,7 +243,7 @@ const HANDLERS: Record<string, Handler> = {
     kafka.acls.push(...items);
     return { results: items.map(() => ({ errorCode: 0 })) };
   },
-  // Kafka answers these two in an order of its own.
+  // Kafka does not keep the order of the request in these two responses, so the fake reverses it.
   AlterUserScramCredentials: (kafka, _gone, _validateOnly, _brokers, items: readonly CredentialItem[]) => ({
     results: items.toReversed().map(({ name: user, mechanism, iterations }) => {
       const errorCode = kafka.answer("AlterUserScramCredentials", user);

@@ -1,4 +1,4 @@
-/** Topics as brokers hold them, batch by batch, and a bucket, both in memory. */
+/** In-memory topics that store record batches as brokers do, and an in-memory bucket. */
 import { crc32c } from "@platformatic/kafka";
 import { RecordBatchWriter } from "../../../components/backup/job/archive/batchWriter.ts";
 import type { S3BucketClient } from "../../../components/backup/job/metadata/bucket.ts";
@@ -7,35 +7,35 @@ import type { LogRecord } from "../../../kafka/client/recordBatch.ts";
 import { BATCH_FIELD_OFFSETS } from "../../../kafka/client/recordBatch.ts";
 
 interface FakeTopic {
-  /** Differs for one that is made anew. */
+  /** The topic id, which differs if the topic is recreated. */
   readonly id: string;
-  /** Whole batches with offsets of their own, by partition. */
+  /** The complete batches with their assigned offsets, by partition. */
   readonly partitions: Buffer[][];
-  /** The first offset that is still there, in each partition. */
+  /** The log start offset of every partition. */
   start: number;
-  /** Whether brokers put their own time on records. */
+  /** Whether the topic uses LogAppendTime. */
   appendTime?: boolean;
-  /** Those of its own that brokers heed. */
+  /** The topic-level configs. The fake enforces the limits on the size and the age of a batch. */
   configs?: Record<string, string>;
-  /** By partition and producer: the sequence numbers of its last batch, as a broker remembers them. */
+  /** The sequence numbers of each producer's last batch, by partition and producer id, as a broker keeps them. */
   readonly sequences: Map<string, readonly [first: number, last: number]>;
 }
 
 export interface FakeLog {
   readonly cluster: KafkaClusterClient;
   readonly topics: Map<string, FakeTopic>;
-  /** How many more batches brokers take from others than {@link FakeLog.append}. */
+  /** How many more batches the brokers accept. {@link FakeLog.append} is exempt from this limit. */
   room: number;
   make(topic: string, id: string, partitions: number): void;
   /** Appends records without a key and with these values. */
   append(topic: string, partition: number, records: readonly { readonly time: number; readonly value: string }[]): void;
 }
 
-/** The offset after a batch, as a broker has it. */
+/** Returns the offset that follows a batch. */
 const nextAfter = (batch: Buffer): number =>
   Number(batch.readBigInt64BE(BATCH_FIELD_OFFSETS.first)) + batch.readInt32BE(BATCH_FIELD_OFFSETS.lastDelta) + 1;
 
-/** Codes of Kafka's protocol. */
+/** Error codes of the Kafka protocol. */
 const [OUT_OF_RANGE, UNKNOWN, TOO_LARGE, WRONG_TIME, EXISTS, OUT_OF_ORDER] = [1, 3, 10, 32, 36, 45];
 
 export function fakeLog(): FakeLog {
@@ -157,12 +157,12 @@ export function fakeLog(): FakeLog {
   return log;
 }
 
-/** No key, a value of less than 64 bytes, no headers. */
+/** Encodes a record without a key or headers. The value must be shorter than 64 bytes. */
 const contentOf = (value: string): Buffer =>
   Buffer.concat([Buffer.from([1, 2 * value.length]), Buffer.from(value), Buffer.from([0])]);
 export const recordValue = ({ content }: LogRecord): string => content.subarray(2, -1).toString();
 
-/** @param objects key → content */
+/** @param objects the content of the bucket, by key */
 export function memoryBucket(objects: Map<string, Buffer>): S3BucketClient {
   async function* find(prefix: string, after = "") {
     await Promise.resolve();

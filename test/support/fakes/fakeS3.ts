@@ -1,4 +1,4 @@
-/** A small S3 on loopback: one bucket in memory, with what a real one checks of a request but for its signature. */
+/** A small S3 server on loopback with one in-memory bucket. It validates requests, but does not verify signatures. */
 import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
@@ -10,21 +10,21 @@ export interface FakeS3 {
   readonly objects: Map<string, string>;
   /** `METHOD key` of each request. */
   readonly calls: string[];
-  /** Status to answer a request with instead, or nothing. */
+  /** Returns an error status with which to reject a request, or undefined to serve the request. */
   refuse: (call: string) => number | undefined;
-  /** What a proxy before the service answers instead of it, if anything. */
+  /** Returns the response of a proxy in front of S3, or undefined to pass the request on. */
   inFront: (call: string) => { readonly status: number; readonly body: string } | undefined;
-  /** As where objects are encrypted by a key of KMS: their tags tell nothing of their content. */
+  /** Whether to simulate KMS encryption, with which an object's ETag is not the MD5 of its content. */
   encrypts: boolean;
-  /** Requests that are signed for another one are refused; undefined takes any. */
+  /** The bucket's region. Requests that are signed for another region are rejected. Undefined accepts any region. */
   region: string | undefined;
   close(): void;
 }
 
-/** Keys that one answer lists. */
+/** The number of keys on one page of a listing. */
 const PAGE = 3;
 
-/** @param host address of this machine to listen at */
+/** @param host the address of this machine on which the server listens */
 export async function startFakeS3(bucket: string, host = "127.0.0.1"): Promise<FakeS3> {
   const objects = new Map<string, string>();
   const calls: string[] = [];
@@ -60,7 +60,7 @@ export async function startFakeS3(bucket: string, host = "127.0.0.1"): Promise<F
       else if (key === "") end(200, page(objects, searchParams));
       else if (method === "PUT") {
         const md5 = createHash("md5").update(body);
-        // As buckets with Object Lock have it.
+        // Buckets with Object Lock require this header.
         if (request.headers["content-md5"] !== md5.copy().digest("base64")) {
           end(400, "<Error><Code>InvalidRequest</Code><Message>Content-MD5 is required</Message></Error>");
           return;

@@ -1,4 +1,4 @@
-/** Kafka nodes with their gates in one process, where a scheduler says what happens next. */
+/** A model of Kafka nodes and their shutdown gates in one process, in which a scheduler decides the order of events. */
 import fc from "fast-check";
 import type { SidecarClusterReader } from "../../../components/brokers/job/sidecar/clusterView.ts";
 import { createSafeShutdownGate, type SafeShutdownGate } from "../../../components/brokers/job/sidecar/gate.ts";
@@ -20,11 +20,11 @@ export interface GateClusterShape {
 }
 export type GateModelStep = <T>(what: string, then: () => T) => Promise<T>;
 
-/** Milliseconds that a stop may wait. */
+/** How long a node may wait at its gate. */
 export const STOP_BUDGET_MS = 15_000;
 export const MAY_STOP_MESSAGE = "this node may stop";
 
-/** Brokers in one process; everything that crosses the network happens when `step` says so. */
+/** Brokers in one process. `step` decides when each network interaction takes place. */
 export class GateModel {
   readonly shape: GateClusterShape;
   readonly verdicts = new Map<number, string>();
@@ -32,9 +32,9 @@ export class GateModel {
   readonly #step: GateModelStep;
   readonly #gates = new Map<number, SafeShutdownGate>();
   readonly #away = new Set<number>();
-  /** Those of them that did not wait for a turn, as their time was up. */
+  /** The nodes in `#away` that passed their gate because it timed out, without waiting for their turn. */
   readonly #late = new Set<number>();
-  /** `asked by asking` → whether it had been let through when it last answered. */
+  /** Whether a peer had passed its gate when it last responded to a node, by the key `<peer> by <node>`. */
   readonly #told = new Map<string, boolean>();
   readonly #down = new Set<number>();
   readonly #fenced = new Set<number>();
@@ -47,7 +47,7 @@ export class GateModel {
     for (let id = 0; id < shape.nodes; id += 1) this.#gates.set(id, this.#gate(id));
   }
 
-  /** Asks nodes to stop; each that may leaves, and comes back after a while. */
+  /** Asks the nodes to stop. Each node that passes its gate stops, and returns later unless all nodes are stopping. */
   async run(): Promise<void> {
     await Promise.all(this.shape.stops.map((id) => this.#restart(id)));
   }
@@ -56,7 +56,8 @@ export class GateModel {
     if (this.#whole) await this.#step(`${id} is told to stop`, () => undefined);
     this.verdicts.set(id, (await this.#gates.get(id)?.enter()) ?? "");
     if (this.#whole) return this.#vanish(id);
-    // At once by a controlled shutdown; else only when the broker registers anew.
+    // A controlled shutdown removes the broker from the ISR immediately. Otherwise the broker leaves the ISR only when
+    // it registers again.
     const left = this.#step(`${id} leaves the ISR`, () => {
       for (const partition of this.shape.partitions) partition.isr = partition.isr.filter((one) => one !== id);
       this.#fenced.add(id);
@@ -78,7 +79,10 @@ export class GateModel {
     });
   }
 
-  /** The first that leaves is gone as soon as one that waits has seen it: others may not have been told yet. */
+  /**
+   * Removes the first node that passes its gate as soon as one waiting node has seen it stopping. The other nodes may
+   * not have seen it yet.
+   */
   async #vanish(id: number): Promise<void> {
     this.#vanished ??= id;
     if (this.#vanished !== id) return;
@@ -113,16 +117,19 @@ export class GateModel {
     });
   }
 
-  /** Whether all nodes are stopping: nothing can be kept available then. */
+  /** Whether all nodes are stopping, in which case no partition can be kept available. */
   get #whole(): boolean {
     return this.shape.stops.length === this.shape.nodes;
   }
 
-  /** What a pass before timed out must leave standing, by the truth and not by what the node has been told. */
+  /**
+   * Checks that a node that passes its gate before the timeout leaves enough in-sync replicas. The check uses the true
+   * state of the cluster, not the responses that the node has received.
+   */
   #judge(id: number): void {
     for (const { topic, replicas, minIsr, isr } of this.shape.partitions) {
       if (!isr.includes(id) || replicas.length <= minIsr) continue;
-      // Whose timed out while an answer of before is under way is itself to blame.
+      // If a peer timed out after it had responded to this node, the peer is at fault, so it still counts as present.
       const isUnseen = (one: number) => this.#late.has(one) && this.#told.get(`${one} by ${id}`) === false;
       const left = isr.filter((one) => one !== id && (!this.#away.has(one) || isUnseen(one)));
       if (left.length < minIsr) this.broken.push(`${id} stops and leaves ${left.length} of ${minIsr} to ${topic}`);
@@ -140,7 +147,8 @@ export class GateModel {
       node: { id, broker: address, controller: undefined, kraft: true, voters: new Map() },
       metadata: () =>
         this.#step(`metadata of ${id}`, () => {
-          // Peers have to be asked once more after it.
+          // The gate must query its peers again after it has read the metadata, so their earlier responses are
+          // discarded.
           for (const one of ids) this.#told.delete(`${one} by ${id}`);
           return { brokers: new Map(), controller: 0, held: held() };
         }),
@@ -179,7 +187,7 @@ export class GateModel {
   }
 }
 
-/** @param spared how many nodes, from 0 on, nobody stops: with one at least no run is a whole stop */
+/** @param spared the number of nodes, starting at id 0, that never stop. With 0, all nodes stop in every run. */
 export const gateClusterShapes = ({
   healthy,
   spared = 1,

@@ -1,16 +1,19 @@
-/** Passes requests on to a server on this machine, and can do something in the middle of one. */
+/** Forwards HTTP requests to a server on this machine, and lets a test interrupt a request partway. */
 
 import { once } from "node:events";
 import { request as ask, createServer, type IncomingMessage } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
 
-/** Before the server gets anything of a request, with half of its body there, or once the server has done it. */
+/**
+ * The points at which a request can be interrupted: before the server receives anything, after it has received half of
+ * the body, or after it has processed the request.
+ */
 export type RelayPhase = "before" | "half" | "after";
 
 export interface HttpRelay {
   readonly endpoint: string;
-  /** Called at each moment of each request that has a body; the client gets no answer to one for which it gives true. */
+  /** Called at each phase of each request that has a body. If it returns true, the client gets no response. */
   meanwhile: (moment: RelayPhase) => boolean;
   close(): void;
 }
@@ -22,7 +25,7 @@ export async function startHttpRelay(target: string): Promise<HttpRelay> {
       const cut = (moment: RelayPhase) => body.length > 0 && relay.meanwhile(moment);
       if (cut("before")) return;
       const { method, headers, url: path } = incoming;
-      // The signature is over the host that the client has named.
+      // The client's Host header is kept, because the request's signature covers it.
       const passed = ask(target, { method, headers, path, setHost: false });
       if (cut("half")) {
         passed.on("error", () => undefined);

@@ -1,6 +1,7 @@
 /**
- * Stands in for kafbat's UI where somebody logs in: it reads the same file, goes the way of OpenID Connect, and decides by the file's
- * roles. After its release 1.5.0: OAuthSecurityConfig, OauthAuthorityExtractor, AccessContext.
+ * Stands in for the login of kafbat's UI. It reads the same config file, performs the OpenID Connect flow, and
+ * authorizes by the roles in the file. It is modelled on OAuthSecurityConfig, OauthAuthorityExtractor and AccessContext
+ * in kafbat 1.5.0.
  */
 import assert from "node:assert/strict";
 import { createPublicKey, type JsonWebKey, verify } from "node:crypto";
@@ -38,7 +39,7 @@ export class Kafbat {
   readonly #config: Config;
   readonly #client: Client;
 
-  /** @param variables those of the pod, which the file refers to */
+  /** @param variables the pod's environment variables, to which the config file refers */
   constructor(file: unknown, variables: Readonly<Record<string, string>>) {
     const text = JSON.stringify(file).replaceAll(
       /\$\{(\w+)\}/g,
@@ -52,9 +53,9 @@ export class Kafbat {
   }
 
   /**
-   * Logs somebody in.
-   * @param browser follows the way to the issuer, and says where that sends it back to
-   * @returns his claims
+   * Logs a user in.
+   * @param browser visits the issuer's URL, and returns the URL to which the issuer redirects
+   * @returns the user's claims
    */
   async logIn(browser: (url: URL) => Promise<URL>): Promise<Record<string, unknown>> {
     const { clientId, clientSecret, issuerUri, redirectUri, scope } = this.#client;
@@ -83,7 +84,10 @@ export class Kafbat {
     return jwtClaims(String(token));
   }
 
-  /** Whether somebody with these claims may do that to what has this name; without a name to the whole cluster. */
+  /**
+   * Returns whether a user with these claims may perform an action on the named resource. Without `name`, the action
+   * applies to the whole cluster.
+   */
   allows(claims: Record<string, unknown>, cluster: string, resource: string, action: string, name?: string): boolean {
     const groups = (claims[this.#client.customParams["roles-field"] ?? ""] ?? []) as string[];
     const permissions = this.#config.rbac.roles

@@ -70,9 +70,9 @@ export class FakeLaptop {
   readonly objects = new Map<string, object>();
   /** How many more times each check fails. */
   readonly failures = { readyz: 0, node: 0, webhookPod: 0, dryRun: 0 };
-  /** A part of the path of an object that the API server rejects. */
+  /** The API server rejects the objects whose path contains this text. */
   rejectedPath: string | undefined;
-  /** What the download site serves. */
+  /** The manifest that the download site serves. */
   manifest = MANIFEST;
   downloads = 0;
   release: CertManagerRelease = { version: "v9", url: "", sha256: createHash("sha256").update(MANIFEST).digest("hex") };

@@ -1,4 +1,4 @@
-/** Teams that all ask for as many topics and one user, and their namespaces in memory. */
+/** Teams that each request the same number of topics and one user, and in-memory namespaces for them. */
 import type { TeamObjectsClient, TeamRequestEvent } from "../../../components/teams/job/objects.ts";
 import { catalogueConfigMapName } from "../../../components/teams/request/catalogue.ts";
 import { TEAM_REQUEST_DATA_KEY } from "../../../components/teams/request/kubernetesObject.ts";
@@ -8,7 +8,7 @@ import { team } from "../../unit/components/teams/support.ts";
 
 export const teamNames = (count: number): string[] => Array.from({ length: count }, (_, index) => `team${index}`);
 
-/** A platform of one broker. */
+/** Returns the request server's config for a platform with one broker. */
 export const singleBrokerPlatform = (
   names: readonly string[],
   namespace = "kafka",
@@ -42,11 +42,11 @@ export function teamRequestText(name: string, topics: number, purpose = "first")
 
 type Data = Record<string, string>;
 
-/** What an `up` makes for these teams, each with a namespace of its own name. */
+/** Creates in memory the objects that a deployment creates for these teams. Each namespace has its team's name. */
 export function namespacesInMemory({ teams, prefix, namespace: own }: RequestServerConfig) {
   const key = (kind: string, name: string, namespace = own) => `${kind} ${namespace}/${name}`;
   const objects = new Map<string, Data>();
-  /** Versions of requests, by namespace and name. */
+  /** The resource versions of the requests, by namespace and name. */
   const requests = new Map(teams.map(({ name }) => [name, new Map<string, number>()]));
   const events: TeamRequestEvent[] = [];
   /** Namespaces that can't be listed. */
@@ -81,7 +81,7 @@ export function namespacesInMemory({ teams, prefix, namespace: own }: RequestSer
       return Promise.resolve();
     },
   };
-  /** @param text undefined takes the request away */
+  /** @param text the content of the request, or undefined to delete the request */
   const ask = (namespace: string, name: string, text: string | undefined): void => {
     if (text === undefined) {
       requests.get(namespace)?.delete(name);

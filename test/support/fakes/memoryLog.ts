@@ -1,4 +1,4 @@
-/** A partition in memory, as the agent looks into those of clusters that change over. */
+/** An in-memory partition, with the interface through which the agent reads partitions during a failover. */
 import type { FetchedRecord, PartitionLog } from "../../../components/mirrorMaker/job/partition.ts";
 
 export interface MemoryLogRecord {
@@ -6,7 +6,10 @@ export interface MemoryLogRecord {
   readonly value: string;
 }
 
-/** @param start offset of the first record; `null` takes an offset and is no record, as the marker of a transaction */
+/**
+ * @param records the records. A `null` uses up an offset without being a record, like a transaction marker.
+ * @param start the offset of the first record
+ */
 export function memoryLog(
   records: readonly (MemoryLogRecord | null)[],
   start = 0,
@@ -32,6 +35,6 @@ export function memoryLog(
   };
 }
 
-/** No key, a value of less than 64 bytes, no headers. */
+/** Encodes a record without a key or headers. The value must be shorter than 64 bytes. */
 const contentOf = (value: string): Buffer =>
   Buffer.concat([Buffer.from([1, 2 * value.length]), Buffer.from(value), Buffer.from([0])]);

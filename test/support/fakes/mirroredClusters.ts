@@ -1,4 +1,4 @@
-/** Two clusters and a copy between them, in memory: what the steps by which clients change over ask and change. */
+/** Two in-memory clusters with MirrorMaker between them, which the steps of a failover can query and change. */
 import { crc32c } from "@platformatic/kafka";
 import { RecordBatchWriter } from "../../../components/backup/job/archive/batchWriter.ts";
 import type { ConnectorInfo, ConnectorSourceOffset, ConnectRestClient } from "../../../components/connect/job/rest.ts";
@@ -41,23 +41,26 @@ const BROKERS = [0, 1].map((nodeId) => ({ nodeId, host: `broker-${nodeId}`, port
 export class MemoryKafka {
   readonly topics = new Map<string, { records: Kept[]; end: number }>();
   readonly groups = new Map<string, Map<string, number>>();
-  /** What was committed beside an offset, by group and topic. */
+  /** The metadata that was committed with each offset, by group and topic. */
   readonly #notes = new Map<string, string>();
-  /** Of each topic. */
+  /** The configs of every topic. */
   configs: Readonly<Record<string, string>> = {};
   entries: Filter[] = [];
-  /** Whether brokers put their own time on records. */
+  /** Whether the topics use LogAppendTime. */
   appendTime = false;
-  /** Milliseconds after which the second broker hears of entries. */
+  /** The delay with which ACL changes reach the second broker. */
   lateMs = 0;
-  /** The external listener of each broker: what it advertises, with `{id}`, and which brokers have closed it. */
+  /**
+   * The brokers' external listener. `hosts` is the advertised host, in which `{id}` stands for the broker id, and
+   * `closed` lists the brokers that have closed the listener.
+   */
   outside = { hosts: "", port: "443", closed: [] as number[] };
-  /** The next producer id of each broker, which has a block of 1,000. */
+  /** The next producer id of each broker. A broker allocates the ids from a block of 1,000. */
   readonly producerIds = [0, 1_000];
   #nextBlock = 2_000;
   #changed = 0;
   #before: Filter[] = [];
-  /** Runs before each request, with what it is about; may throw. */
+  /** Runs before each request, with the API name and the request's first argument. It may throw. */
   before: (name: string, about?: unknown) => void = () => undefined;
 
   write(topic: string, ...values: readonly string[]): void {
@@ -73,7 +76,7 @@ export class MemoryKafka {
     found.end += 1;
   }
 
-  /** As compaction and retention do it. */
+  /** Removes the records with this value and keeps the offsets of the others, as compaction and retention do. */
   forget(topic: string, value: string): void {
     const found = this.topics.get(topic);
     if (found) found.records = found.records.filter((record) => record.value !== value);
@@ -87,7 +90,7 @@ export class MemoryKafka {
     this.groups.set(group, (this.groups.get(group) ?? new Map<string, number>()).set(topic, offset));
   }
 
-  /** Whether clients may write to a topic at a broker. */
+  /** Returns whether a broker lets clients write to a topic. */
   isOpen(topic: string, broker = 0): boolean {
     return !this.#entriesAt(broker).some(({ resourceName }) => resourceName === topic);
   }
@@ -223,14 +226,14 @@ function batchOf({ offset, time, value }: Kept, appendTime: boolean): Buffer {
   return batch;
 }
 
-/** Workers whose connectors copy whatever is there each time that the target is asked for anything. */
+/** In-memory Connect workers. Their connectors replicate all pending records before each request to the target. */
 export class MemoryWorkers {
   readonly found = new Map<string, { config: Record<string, string>; state: string; positions: Map<string, number> }>();
-  /** How many more records they copy. */
+  /** How many more records the workers replicate. */
   room = Infinity;
-  /** Whether connectors wait for their source when they are to stop, though their tasks have ended. */
+  /** Whether a stopped connector stays RUNNING after its tasks have stopped, as if it were waiting for its source. */
   hang = false;
-  /** Runs before each change; may throw. */
+  /** Runs before a connector's state or config is changed. It may throw. */
   before: (change: string) => void = () => undefined;
   readonly #kafkas: Readonly<Record<string, MemoryKafka>>;
 
@@ -304,7 +307,7 @@ export class MemoryWorkers {
   } as unknown as ConnectRestClient;
 }
 
-/** A cluster `old` that the stack `eu` copies by names that stay, and what was said. */
+/** Creates a cluster `old` that the stack `eu` replicates without renaming topics, and collects the agent's output. */
 export async function mirroredClusters() {
   const [old, here] = [new MemoryKafka(), new MemoryKafka()];
   const workers = new MemoryWorkers({ old, eu: here });

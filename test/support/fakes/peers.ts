@@ -1,7 +1,7 @@
-/** What sidecars of peers say, for tests of the rules. */
+/** The states that the sidecars of peers report, for tests of the sidecar's rules. */
 import type { PeerStatesById, SidecarPeerState } from "../../../components/brokers/job/sidecar/rules.ts";
 
-/** A peer that goes on. */
+/** Returns the state of a peer that is running and has not been asked to stop. */
 export const runningPeer = (id: number, change: Partial<SidecarPeerState> = {}): SidecarPeerState => ({
   id,
   choosing: false,

@@ -1,4 +1,4 @@
-/** A controller on loopback that answers one question: who leads the metadata quorum. */
+/** A fake controller on loopback that only reports the leader of the metadata quorum. */
 import { type AddressInfo, createServer, type Server } from "node:net";
 import {
   encodeCompactArray,
@@ -11,7 +11,7 @@ import {
 
 const int64 = (value: number) => Buffer.concat([encodeInt32(0), encodeInt32(value)]);
 
-/** Answers DescribeQuorum as the only voter, or as one that does not lead. */
+/** Starts a server that answers DescribeQuorum as the only voter, or as a non-leader if `leading` returns undefined. */
 export async function quorumServer(leading: () => number | undefined): Promise<Server> {
   const server = createServer((socket) => {
     socket.once("data", () => {

@@ -1,4 +1,7 @@
-/** An API server over TLS as a pod sees it: with its address in the environment, and token and certificate in a folder. */
+/**
+ * A fake API server with TLS. As in a pod, its address is provided in environment variables, and the token and the CA
+ * certificate in a folder.
+ */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -10,7 +13,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { NEW_KEY_OPTIONS } from "../security/certificates.ts";
 
-/** What was asked. */
+/** A request that the server has received. */
 export interface TlsApiRequest {
   readonly method: string;
   readonly url: string;
@@ -29,11 +32,11 @@ export interface TlsApi {
 export interface TlsApiResponse {
   readonly status: number;
   readonly body: unknown;
-  /** Ends the connection in the middle of it. */
+  /** Whether to drop the connection in the middle of the response body. */
   readonly breaksOff?: boolean;
 }
 
-/** @param answer is asked once a request */
+/** @param answer returns the response, and is called once for each request */
 export async function startTlsApi(answer: (asked: TlsApiRequest) => TlsApiResponse): Promise<TlsApi> {
   const folder = mkdtempSync(join(tmpdir(), "tls-api-"));
   const access = join(folder, "access");

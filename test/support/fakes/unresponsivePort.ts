@@ -1,4 +1,7 @@
-/** A port that answers nobody: its program takes no connections, and as many wait already as the kernel keeps for it. */
+/**
+ * A port on which connection attempts hang. The listening process never accepts a connection, and the kernel's accept
+ * queue is already full.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
@@ -8,10 +11,10 @@ const server = require("node:net").createServer().listen({ host: "127.0.0.1", po
   require("node:fs").writeSync(1, String(server.address().port));
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
 });`;
-/** Linux keeps one more than the backlog. Other kernels differ, so a test that uses this port must use `itOnLinux`. */
+/** Linux queues one more connection than the backlog. Other kernels differ, so tests must use `itOnLinux`. */
 const WAITING = 2;
 
-/** Runs work with such a port. */
+/** Runs `work` with an unresponsive port. */
 export async function withUnresponsivePort<T>(work: (port: number) => Promise<T>): Promise<T> {
   const program: ChildProcess = spawn(process.execPath, ["-e", PROGRAM], { stdio: ["ignore", "pipe", "inherit"] });
   const waiting: Socket[] = [];

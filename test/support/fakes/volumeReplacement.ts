@@ -1,7 +1,7 @@
 /**
- * Three combined nodes as the API server and Kafka tell of them, second by second: a StatefulSet that makes pods and claims anew, claims
- * that stay while a pod uses them, replicas and voters that catch up. It notes every moment at which a volume is lost while another
- * node lacks data.
+ * Simulates three combined nodes second by second, as the API server and Kafka report them. The StatefulSet recreates
+ * pods and claims, a deleted claim remains while a pod uses it, and replicas and voters take time to catch up. The
+ * simulation records each time that a volume is lost while another node is behind.
  */
 
 import type { VolumeReplacementInput, VolumeReplacementReport } from "../../../components/newVolumes/job/input.ts";
@@ -29,16 +29,19 @@ interface Claim {
 interface Node {
   readonly id: number;
   podUid: string;
-  /** Second at which its pod was evicted. */
+  /** The simulated second at which the node's pod was evicted. */
   evictedAt: number | undefined;
-  /** Second at which its pod was made. */
+  /** The simulated second at which the node's pod was created. */
   startedAt: number;
   claim: Claim;
-  /** Whether a test keeps it out of sync, while its pod is Ready. */
+  /** Whether the test keeps the node out of sync although its pod is Ready. */
   lags: boolean;
 }
 
-/** Seconds after an eviction, or after the start of the next pod. The voter is replaced last, and the pod is Ready before that. */
+/**
+ * Delays in seconds. `stop` counts from the eviction, and the others from the start of the new pod. The voter is
+ * replaced last, after the pod has become Ready.
+ */
 const TIMES = { stop: 1, register: 1, sync: 2, removeVoter: 12, addVoter: 25 };
 
 export class VolumeReplacementCluster {
@@ -56,13 +59,13 @@ export class VolumeReplacementCluster {
   updatedReplicas = 3;
   isMoving = false;
   budgetAllows = true;
-  /** A broker whose metadata says that every replica is in sync. */
+  /** A broker whose stale metadata shows every replica as in sync. */
   staleBroker: number | undefined;
-  /** Nodes whose volume is gone, in that order. */
+  /** The nodes that have lost their volume, in the order of the losses. */
   readonly lost: number[] = [];
-  /** The same, where another node lacked data or its vote at that moment. */
+  /** Descriptions of the losses that happened while another node was out of sync or was not yet a voter again. */
   readonly harms: string[] = [];
-  /** Runs before and after every request to the API server; may throw, or change the cluster. */
+  /** Runs before and after every request to the API server. It may throw, or change the cluster. */
   onRequest: (request: string) => void = () => undefined;
 
   #age = ({ startedAt }: Node) => this.now - startedAt;
@@ -84,7 +87,7 @@ export class VolumeReplacementCluster {
     }
   }
 
-  /** @param seconds after which the role gives up */
+  /** @param seconds the timeout of the volume replacement, in simulated seconds */
   run(order: Partial<VolumeReplacementInput> = {}, seconds = 600, clusterId = "own"): Promise<VolumeReplacementReport> {
     const whole = { ...NEW_VOLUMES_INPUT, ...order };
     const sleep = () => {

@@ -19,8 +19,9 @@ import org.apache.kafka.connect.runtime.distributed.DistributedConfig;
 import org.apache.kafka.connect.runtime.isolation.Plugins;
 
 /**
- * What becomes of a copy's settings in Kafka's own classes, without a connection. Arguments: properties of the workers, and of the
- * connector. Writes whom its producer trusts, the largest record that it takes, and those topics of standard input that are copied.
+ * Evaluates a MirrorMaker connector's config with Kafka's own classes, without opening a connection. The arguments are
+ * the properties files of the workers and of the connector. It prints the size of the producer's truststore, the
+ * producer's maximum request size, and the topics from standard input that would be replicated.
  */
 public class MirrorCopies {
   public static void main(String[] args) throws Exception {
@@ -43,7 +44,7 @@ public class MirrorCopies {
     }
   }
 
-  /** As a worker puts together what its own file and the connector say of the producer. */
+  /** Merges the producer configs of the worker and of the connector, with the method that a worker uses. */
   private static ProducerConfig producer(Map<String, String> workers, Map<String, String> connector) throws Exception {
     Class<?> worker = Class.forName("org.apache.kafka.connect.runtime.Worker");
     for (Method method : worker.getDeclaredMethods()) {

@@ -9,8 +9,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * An application with the defaults of Kafka's clients, which writes and reads until its input ends: MovingApp PROPERTIES TOPIC NAME.
- * It prints `acked VALUE`, `read VALUE` and `failed WHY`, a line each.
+ * An application with the default settings of Kafka's clients, which writes and reads until standard input is closed.
+ * Usage: MovingApp PROPERTIES TOPIC NAME. It prints lines of the form `acked VALUE`, `read VALUE` and `failed WHY`.
  */
 public final class MovingApp {
     public static void main(String[] args) throws Exception {

@@ -10,7 +10,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Java's side of externalClients.ts. Arguments: the folder of a user's Secret, topic, its own name, the most records to write. */
+/**
+ * The Java side of externalClients.ts. The arguments are the folder of a user's Secret, the topic, the application's
+ * name and the maximum number of records to write.
+ */
 public class OutsideLoad {
   public static void main(String[] args) throws Exception {
     Path folder = Path.of(args[0]);

@@ -13,8 +13,9 @@ import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.JaasContext;
 
 /**
- * Reads properties files from standard input, one a line in base64, by the classes that clients and brokers read them with.
- * Writes a line each: the entries as base64 of key and value, and options of a login in the entry that Kafka takes it from.
+ * Parses properties files with the classes that clients and brokers use. Each line of standard input is one file in
+ * base64. For each file it prints one line with the properties, and with the login modules and options that Kafka
+ * parses from `sasl.jaas.config`. Keys and values are printed in base64.
  */
 public class ReadLogins {
   public static void main(String[] args) throws Exception {
@@ -42,7 +43,7 @@ public class ReadLogins {
   }
 
   private static String base64(Object text) {
-    // A letter that is none, half of a pair, would become a question mark in UTF-8.
+    // The text is encoded in UTF-16, because UTF-8 would turn an unpaired surrogate into a question mark.
     return Base64.getEncoder().encodeToString(text.toString().getBytes(StandardCharsets.UTF_16BE));
   }
 }

@@ -15,8 +15,9 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Writes records of every kind that Kafka takes, and reads a topic as a consumer of committed records, by Kafka's own clients.
- * Arguments: write, brokers, topic, records and the first millisecond of their day; or read, brokers, topic.
+ * Uses Kafka's Java clients to write every kind of record that Kafka accepts, or to read a topic with read_committed.
+ * The arguments are either "write BROKERS TOPIC RECORDS DAY" or "read BROKERS TOPIC". DAY is the first millisecond of
+ * the day to which the records' timestamps belong.
  */
 public class Records {
   private static final String[] CODECS = {"none", "gzip", "snappy", "lz4", "zstd"};
@@ -28,7 +29,10 @@ public class Records {
     else read(args[1], args[2]);
   }
 
-  /** As many records of one day are committed, some by transactions and some without; around them are others. */
+  /**
+   * Writes the given number of records with timestamps in one day, some in committed transactions and some without a
+   * transaction. They are mixed with aborted records and with records of the previous and the next day.
+   */
   private static void write(String brokers, String topic, int records, long day) {
     int share = records / CODECS.length;
     for (int codec = 0; codec < CODECS.length; codec++) {
@@ -42,7 +46,7 @@ public class Records {
           committing.beginTransaction();
           aborting.beginTransaction();
           for (int i = from; i < from + ROUND; i++) {
-            // Both ends of the day are in it, and times do not come in order.
+            // The timestamps include the first and the last millisecond of the day, and are not in order.
             long time = i == records - 1 ? day + DAY - 1 : day + i * 7919L * 1000 % DAY;
             (i % 3 == 0 ? plain : committing).send(record(topic, i % partitions, time, i, "kept"));
             if (i % 4 == 0) aborting.send(record(topic, i % partitions, time, i, "aborted"));
@@ -50,7 +54,7 @@ public class Records {
               plain.send(record(topic, i % partitions, day - 1, i, "the day before"));
               plain.send(record(topic, i % partitions, day + DAY, i, "the day after"));
             }
-            // Batches of all three lie between one another.
+            // The flush interleaves the batches of the three producers in the log.
             if (i % 500 == 0) aborting.flush();
           }
           aborting.abortTransaction();

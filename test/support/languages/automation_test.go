@@ -1,4 +1,5 @@
-// Runs one operation on the Go example by the Automation API, which needs no host for Go. See test/support/engine/languages.ts.
+// Runs one operation on the Go example through the Automation API, which does not need Pulumi's language host for Go.
+// See test/support/engine/languages.ts.
 package main
 
 import (
@@ -29,7 +30,7 @@ func TestMain(*testing.M) {
 	}
 }
 
-// The example, with every Kubernetes provider writing files.
+// Runs the example, and makes every Kubernetes provider render its manifests to files.
 func rendered(ctx *pulumi.Context) error {
 	err := ctx.RegisterResourceTransform(func(_ context.Context, args *pulumi.ResourceTransformArgs) *pulumi.ResourceTransformResult {
 		if args.Type != "pulumi:providers:kubernetes" {

@@ -1,4 +1,4 @@
-/** Runs the script that prepares a node, in a folder of the test's own and without Kafka. */
+/** Runs the init script of a Kafka node in a temporary folder, without Kafka. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { randomUUID } from "node:crypto";
@@ -14,7 +14,10 @@ import { stubVolumeSize } from "./volumeSize.ts";
 
 export const CLUSTER = "-kU3OEVBNTcwNTJENDM2Qg";
 
-/** Stands in for Kafka's formatter: notes its arguments and writes what the real one writes into empty directories. */
+/**
+ * Stands in for Kafka's StorageTool. It records its arguments, and writes a `meta.properties` into each directory that
+ * has none, like the real tool.
+ */
 const TOOL = `#!/bin/sh
 echo "$@" >> calls
 [ ! -e fail ] || { echo "StorageTool says why" >&2; exit 1; }
@@ -29,13 +32,13 @@ interface Run {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
-  /** What the pod's termination message says. */
+  /** The pod's termination message. */
   readonly why: string;
-  /** Arguments of the formatter, each time that it was called. */
+  /** The arguments of each call to the storage tool. */
   readonly calls: readonly string[];
 }
 
-/** For a `describe`, each of whose tests has a node that never ran, `kafka-2`. */
+/** Registers hooks that give each test a node `kafka-2` that has never run. Call it inside a `describe`. */
 export function initRuns() {
   const root = join(tmpdir(), `kafka-init-${randomUUID()}`);
   const paths = nodePathsUnder(root);
@@ -50,7 +53,7 @@ export function initRuns() {
     rmSync(root, { recursive: true });
   });
 
-  /** @param then what the script becomes once the node is prepared */
+  /** @param then the command that the script executes after it has prepared the node */
   const run = (
     env: Readonly<Record<string, string>> = {},
     input: Partial<InitScriptInput> = {},

@@ -1,4 +1,4 @@
-/** Nodes whose init scripts have, between them, everything that one can have. */
+/** Node configurations whose init scripts together cover every section that an init script can contain. */
 import { type InitScriptInput, kafkaInitScript } from "../../../components/brokers/start/startScripts.ts";
 import { CONVERTED_KEYSTORES_DIR } from "../../../kafka/paths.ts";
 
@@ -52,6 +52,6 @@ const NODES: Readonly<Record<string, InitScriptInput>> = {
   },
 };
 
-/** Their init scripts by file name. */
+/** Returns the init scripts of these nodes, by file name. */
 export const initScripts = (): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.entries(NODES).map(([name, input]) => [`${name}.sh`, kafkaInitScript(input)]));

@@ -1,4 +1,4 @@
-/** The folders of a node below one of a test's own. */
+/** Places the folders of a Kafka node below a test's folder. */
 import { join } from "node:path";
 import { KAFKA_NODE_PATHS, type KafkaNodePaths } from "../../../kafka/paths.ts";
 

@@ -1,4 +1,4 @@
-/** Input that the tests of kafka/ start from: three combined nodes of the newest release. */
+/** The base input for tests of the nodes' configuration, which describes three combined nodes on Kafka 4.3.1. */
 import type { ServerPropertiesInput } from "../../../components/brokers/config/serverProperties.ts";
 
 export const INPUT = {
@@ -43,7 +43,7 @@ export const INPUT = {
   },
 } as const satisfies ServerPropertiesInput;
 
-/** {@link INPUT} with other broker settings. */
+/** Returns {@link INPUT} with changed broker settings. */
 export function withKafka(
   kafka: Partial<ServerPropertiesInput["kafka"]>,
   more: Partial<ServerPropertiesInput> = {},
@@ -51,5 +51,5 @@ export function withKafka(
   return { ...INPUT, ...more, kafka: { ...INPUT.kafka, ...kafka } };
 }
 
-/** {@link INPUT} with its own controllers. */
+/** {@link INPUT} with dedicated controllers. */
 export const DEDICATED: ServerPropertiesInput = { ...INPUT, controllers: { mode: "dedicated", replicas: 3 } };

@@ -1,8 +1,14 @@
-/** Stands in for `df`: scripts that look how full a volume is see one of a test's own size, and keep a reserve of that size. */
+/**
+ * Stands in for `df`, so that scripts see a volume whose size and usage the test chooses. The scripts also derive the
+ * size of their reserve file from that size.
+ */
 import { existsSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
-/** In KiB, and as POSIX has it. The file `volume` holds its size and what is written beside the reserve. */
+/**
+ * Prints sizes in KiB in the POSIX format. The file `volume` contains the volume's size and its usage without the
+ * reserve file.
+ */
 const DF = `#!/bin/sh
 set -e
 read -r size written < volume
@@ -15,15 +21,16 @@ echo "//server/my 3 disks $size $used $free $((100 * used / size))% $2"
 `;
 
 /**
- * @param root folder that scripts run in
- * @param size of the volume, in KiB
- * @param written of it, beside the reserve
- * @returns PATH for them
+ * @param root the folder in which the scripts run
+ * @param size the size of the volume, in KiB
+ * @param written the used space without the reserve file, in KiB
+ * @returns the PATH for the scripts
  */
 export function stubVolumeSize(root: string, size = 102_400, written = 0): string {
   const programs = join(root, "bin");
   mkdirSync(programs, { recursive: true });
-  // A script may be looking: a shell passes over a program that is being written, and takes the real one.
+  // The stub is written only once, because a script may be running. A shell skips a program that is being written, and
+  // would run the real `df`.
   if (!existsSync(join(programs, "df"))) writeFileSync(join(programs, "df"), DF, { mode: 0o755 });
   writeFileSync(join(root, "volume.new"), `${size} ${written}\n`);
   renameSync(join(root, "volume.new"), join(root, "volume"));

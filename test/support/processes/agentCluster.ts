@@ -1,4 +1,4 @@
-/** Real brokers on loopback and the agent's bundle beside them, as its Jobs run it. */
+/** Real brokers on loopback, and the agent's bundle, which runs against them as it does in a Job. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -13,29 +13,36 @@ import type { KafkaTestClient } from "../clients/topicReader.ts";
 
 export interface AgentRunResult<T> {
   readonly code: number | null;
-  /** What the agent told people. */
+  /** The agent's log lines. */
   readonly lines: readonly string[];
   readonly report: T;
 }
 
 export interface AgentCluster {
-  /** Where the agent runs; goes with the brokers. */
+  /** The agent's working directory, which is deleted when the cluster is closed. */
   readonly folder: string;
   /** Folder of Kafka's jars. */
   readonly libs: string;
   readonly brokers: LocalBrokers;
   readonly client: KafkaTestClient;
-  /** Runs one role, for a minute unless the arguments say otherwise. */
+  /** Runs one agent command. The timeout is one minute unless the arguments override it. */
   agent<T>(role: string, ...args: string[]): Promise<AgentRunResult<T>>;
-  /** Runs one role that is not to reach its end. @param begun gets what kills it @returns the signal that ended it */
+  /**
+   * Runs one agent command that the test kills before it finishes.
+   * @param begun receives a function that kills the agent
+   * @returns the signal that terminated the agent
+   */
   killed(begun: (kill: () => void) => void, role: string, ...args: string[]): Promise<NodeJS.Signals | null>;
-  /** Makes a topic with the replicas of each partition. */
+  /** Creates a topic with the given replicas for each partition. */
   create(topic: string, replicas: readonly (readonly number[])[]): Promise<void>;
   replicasOf(topic: string): Promise<{ readonly replicas: readonly number[]; readonly leader: number }[]>;
   close(): Promise<void>;
 }
 
-/** Starts brokers whose internal topics are made with one copy. @param properties further ones of the brokers */
+/**
+ * Starts brokers whose internal topics have a replication factor of 1.
+ * @param properties additional broker properties
+ */
 export async function startAgentCluster(
   count: number,
   properties: Readonly<Record<string, string>> = {},

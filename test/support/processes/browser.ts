@@ -10,7 +10,7 @@ import { pollUntil } from "../cluster/kube.ts";
 
 const PROGRAM = process.env["CHROMIUM"] ?? "/usr/bin/chromium";
 const FLAGS = [
-  // As root it starts only without its sandbox.
+  // As root, Chromium starts only if its sandbox is disabled.
   ...(process.getuid?.() === 0 ? ["--no-sandbox"] : []),
   "--headless",
   "--disable-gpu",

@@ -1,6 +1,6 @@
 /**
- * Runs a command inside the test's process. A process of its own would spend nearly all of its time
- * loading modules. Use a real process to test signals or standard input, or to run two commands at once.
+ * Runs a command inside the test's process, because a separate process would spend nearly all of its time loading
+ * modules. Use a real process to test signals or standard input, or to run two commands at once.
  */
 import { mock } from "node:test";
 import { runCommandLine } from "../../../deploy/cli/main.ts";

@@ -1,6 +1,7 @@
 /**
- * Pods of a rendered stack as plain processes on loopback: the very ConfigMaps that the program makes, each pod at an
- * address of its own in 127.0.0.0/8. It shows that Kafka and ZooKeeper take what is rendered, without a Kubernetes.
+ * Runs the pods of a rendered stack as plain processes on loopback. They use the ConfigMaps that the Pulumi program
+ * creates, and each pod has its own address in 127.0.0.0/8. This shows, without Kubernetes, that Kafka and ZooKeeper
+ * accept the rendered configuration.
  */
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
@@ -34,7 +35,10 @@ import { STUB_PROGRAMS } from "../mocks/stacks.ts";
 import { inputAt, resourceKind } from "../mocks/world.ts";
 import { loadTestSettings } from "../settings/load.ts";
 
-/** What runs, by the StatefulSet's name: how to start it, and the port that shows it up. */
+/**
+ * The server of each StatefulSet, with its main class, its config file, the port that shows that it is up, and the last
+ * byte of its first pod's address.
+ */
 const PROGRAMS = {
   zookeeper: { main: "org.apache.zookeeper.server.quorum.QuorumPeerMain", file: "zoo.cfg", port: 2181, from: 31 },
   "kafka-controller": { main: "kafka.Kafka", file: "server.properties", port: 9093, from: 21 },
@@ -44,7 +48,7 @@ export type NodeSetName = keyof typeof PROGRAMS;
 
 export type RenderedFiles = Readonly<Record<NodeSetName, Readonly<Record<string, string>>>>;
 
-/** Of every cluster on loopback. */
+/** The cluster id of every loopback cluster. */
 export const LOOPBACK_CLUSTER_ID = "4L6g3nShT-eMCtK--X86sw";
 const SECRETS = KAFKA_NODE_PATHS.secrets.slice(1);
 const CERTIFICATES = KAFKA_NODE_PATHS.certificates.slice(1);
@@ -57,7 +61,7 @@ const PATHS = [
   TOKEN_KEYS,
 ];
 
-/** The files of each set's ConfigMap, as the program renders them for some settings. */
+/** Returns the files in each StatefulSet's ConfigMap, as the Pulumi program renders them for these settings. */
 export async function renderedFiles(input: SettingsInput): Promise<RenderedFiles> {
   const { settings } = loadTestSettings(input);
   const { resources } = await recordProgram(
@@ -73,11 +77,11 @@ export async function renderedFiles(input: SettingsInput): Promise<RenderedFiles
   return { zookeeper: files("zookeeper"), "kafka-controller": files("kafka-controller"), kafka: files("kafka") };
 }
 
-/** What pods mount beside their ConfigMap: file → text. */
+/** The files that pods mount in addition to their ConfigMap, as content by file name. */
 export interface MountedFiles {
-  /** Of the Secret of the nodes. */
+  /** The files of the nodes' Secret. */
   readonly secret?: Readonly<Record<string, string>>;
-  /** Of a certificate that all pods share, with whom to trust. */
+  /** The files of a certificate that all pods share, including the trusted CA. */
   readonly certificates?: Readonly<Record<string, string>>;
 }
 
@@ -89,12 +93,12 @@ export class LoopbackCluster {
 
   readonly #version: string;
   readonly #mounted: MountedFiles;
-  /** Folder of the jars that members run; undefined for Kafka's. */
+  /** The folder of the jars that the ZooKeeper members run, or undefined to use the jars that come with Kafka. */
   readonly #ensemble: string | undefined;
 
   /**
-   * A place for pods that run a version of Kafka in a namespace, by the embedded cluster's image of it.
-   * @param zookeeper release of ZooKeeper; default the one that Kafka brings along
+   * Prepares a cluster whose pods run a Kafka version in a namespace. The jars come from the local cluster's image.
+   * @param zookeeper the ZooKeeper release. Defaults to the release that comes with Kafka.
    */
   static async of(
     version: string,
@@ -132,7 +136,7 @@ export class LoopbackCluster {
     const names = (Object.keys(PROGRAMS) as NodeSetName[]).flatMap((set) =>
       Array.from({ length: 9 }, (_, ordinal) => `${this.address(set, ordinal)} ${this.host(set, ordinal)}\n`),
     );
-    // Whoever connects does so from 127.0.0.1, which members look up by reverse.
+    // All connections come from 127.0.0.1, and the ZooKeeper members do a reverse lookup of that address.
     writeFileSync(join(folder, "hosts"), [...names, "127.0.0.1 localhost\n"].join(""));
     this.#restore = useHosts(new Map(names.map((line) => line.trim().split(" ").reverse() as [string, string])));
   }
@@ -145,16 +149,16 @@ export class LoopbackCluster {
     return `${set}-${ordinal}.${set === "zookeeper" ? set : `${set}-headless`}.${this.#namespace}.svc.cluster.local`;
   }
 
-  /** Every broker's address for clients. */
+  /** Returns the client address of every broker. */
   brokers(count: number): string[] {
     return Array.from({ length: count }, (_, ordinal) => `${this.host("kafka", ordinal)}:9092`);
   }
 
-  /** Prepares the pod by its init script and starts the server; resolves when its port answers. */
+  /** Runs the pod's init script and starts the server. Resolves when the server's port responds. */
   async start(set: NodeSetName, ordinal: number, files: RenderedFiles, heap = "256m"): Promise<string> {
     const { main, file, port } = PROGRAMS[set];
     const home = join(this.folder, `${set}-${ordinal}`);
-    // A new pod: what the one before it was configured with is gone.
+    // A new pod starts without the rendered configuration of the previous pod.
     rmSync(join(home, RENDERED), { recursive: true, force: true });
     for (const path of [...PATHS, "opt"]) mkdirSync(dirname(join(home, path)), { recursive: true });
     for (const path of PATHS) mkdirSync(join(home, path), { recursive: true });
@@ -199,7 +203,7 @@ export class LoopbackCluster {
     return prepared.stdout;
   }
 
-  /** Stops a pod: by SIGTERM, as Kubernetes does, or by SIGKILL. */
+  /** Stops a pod with SIGTERM, as Kubernetes does, or with SIGKILL. */
   async stop(set: NodeSetName, ordinal: number, signal: "SIGTERM" | "SIGKILL" = "SIGTERM"): Promise<void> {
     const child = this.#processes.get(`${set}-${ordinal}`);
     if (!child) return;
@@ -210,35 +214,35 @@ export class LoopbackCluster {
     await ended;
   }
 
-  /** Folder in which a pod finds the keys of tokens. */
+  /** Returns the folder from which a pod reads the keys that verify tokens. */
   tokenKeys(set: NodeSetName, ordinal: number): string {
     const folder = join(this.folder, `${set}-${ordinal}`, TOKEN_KEYS);
     mkdirSync(folder, { recursive: true });
     return folder;
   }
 
-  /** What a pod wrote so far. */
+  /** Returns the pod's output so far. */
   log(set: NodeSetName, ordinal: number): string {
     return readFileSync(join(this.folder, `${set}-${ordinal}`, "log"), "utf8");
   }
 
-  /** What a pod wrote into a file of its folder for logs so far. */
+  /** Returns the current content of a file in the pod's log folder. */
   logFile(set: NodeSetName, ordinal: number, name: string): string {
     return readFileSync(join(this.folder, `${set}-${ordinal}${KAFKA_NODE_PATHS.logs}`, name), "utf8");
   }
 
-  /** The server.properties that a pod runs with. */
+  /** Returns the path and the content of the config file with which a pod runs. */
   properties(set: NodeSetName, ordinal: number): { readonly file: string; readonly text: string } {
     const file = join(this.folder, `${set}-${ordinal}`, RENDERED, PROGRAMS[set].file);
     return { file, text: readFileSync(file, "utf8") };
   }
 
-  /** Answers of ZooKeeper to commands of its own client. */
+  /** Runs commands in the ZooKeeper shell, and returns its output. */
   zookeeper(...commands: string[]): string {
     return this.#zookeeper([`${this.host("zookeeper", 0)}:2181`], commands);
   }
 
-  /** Answers of ZooKeeper to commands of a client that connects as a broker does. */
+  /** Runs commands in the ZooKeeper shell with a broker's TLS settings, and returns its output. */
   zookeeperAsBroker(ordinal: number, ...commands: string[]): string {
     const { file } = this.properties("kafka", ordinal);
     return this.#zookeeper([`${this.host("zookeeper", 0)}:2281`, "-zk-tls-config-file", file], commands);
@@ -255,7 +259,7 @@ export class LoopbackCluster {
     return stdout;
   }
 
-  /** Ends what still runs and removes everything. */
+  /** Kills the remaining processes, and deletes their files unless `KEEP_LOOPBACK` is set. */
   async close(): Promise<void> {
     this.#restore();
     for (const name of [...this.#processes.keys()]) {
@@ -269,7 +273,10 @@ export class LoopbackCluster {
     return `-Djdk.net.hosts.file=${join(this.folder, "hosts")}`;
   }
 
-  /** The file with the pod's folders for the image's, and its own address for all of them. */
+  /**
+   * Rewrites a file for loopback. It replaces the image's paths with the pod's folders, and makes the server listen on
+   * the pod's address instead of on all addresses.
+   */
   #moved(text: string, home: string, address: string): string {
     const inside = new RegExp(`(^|file://|[=' ":])/(${PATHS.join("|")})(?=[/' ":]|$)`, "gm");
     return text
@@ -291,7 +298,7 @@ async function answers(address: string, port: number, child: ChildProcess, log: 
   const limit = Date.now() + 90_000;
   while (Date.now() < limit && child.exitCode === null) {
     const socket = connect(port, address);
-    // ZooKeeper opens its port before it serves.
+    // ZooKeeper opens its port before it serves requests.
     const ready = await once(socket, "connect")
       .then(() => (port === PROGRAMS.zookeeper.port ? serves(socket) : true))
       .catch(() => false);

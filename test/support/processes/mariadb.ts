@@ -1,4 +1,4 @@
-/** A MariaDB of its own for a test: on loopback, and gone afterwards. */
+/** A temporary MariaDB server for one test, on loopback. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chownSync, mkdtempSync, rmSync } from "node:fs";
@@ -10,7 +10,7 @@ import { pollUntil } from "../cluster/kube.ts";
 import { ensureDebianPackages } from "./programs.ts";
 
 const run = promisify(execFile);
-/** It refuses to run as root. */
+/** The user that runs the server, because MariaDB refuses to run as root. */
 const NOBODY = { uid: 65534, gid: 65534 };
 const LOGIN = { username: "cdc", password: "not-a-secret-of-anybody" };
 
@@ -21,7 +21,7 @@ export interface Mariadb {
   stop(): Promise<void>;
 }
 
-/** Starts an empty one whose changes can be followed. */
+/** Starts an empty server with a row-based binary log for change data capture. */
 export async function startMariadb(): Promise<Mariadb> {
   await ensureDebianPackages({ "mariadb-server": "/usr/sbin/mariadbd" });
   const folder = mkdtempSync(join(tmpdir(), "mariadb-"));

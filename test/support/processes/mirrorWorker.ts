@@ -1,4 +1,4 @@
-/** A worker of MirrorMaker as a process beside the test, with the properties and connectors that a stack gives to its pods. */
+/** Runs a MirrorMaker worker as a local process, with the properties and connectors that a stack gives its pods. */
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -24,14 +24,14 @@ import { loadSettings } from "../../../stacks/settings/load.ts";
 import { pollUntil } from "../cluster/kube.ts";
 
 export interface MirrorWorker {
-  /** Runs one of the agent's roles around copies; each line is told as it comes. */
+  /** Runs one of the agent's disaster recovery commands, and passes each line to `heard` as soon as it is printed. */
   dr(
     role: string,
     args?: readonly string[],
     heard?: (line: string) => void,
   ): Promise<{ code: number; lines: string[] }>;
   pause(connector: string): Promise<void>;
-  /** The end of its log. */
+  /** Returns the end of the worker's log. */
   log(): string;
   stop(): Promise<void>;
 }
@@ -41,9 +41,9 @@ export interface MirrorWorkerOptions {
   readonly libs: string;
   /** The stack's own brokers. */
   readonly brokers: string;
-  /** How the copy logs in: alias, or {@link WORKER_LOGIN_FOLDER}, → JAAS line. */
+  /** MirrorMaker's JAAS configs, by cluster alias. The worker's own config has the key {@link WORKER_LOGIN_FOLDER}. */
   readonly jaas: Readonly<Record<string, string>>;
-  /** Who changes clients over on the stack's own brokers. */
+  /** The JAAS config with which `dr-switch` authenticates to the stack's own brokers. */
   readonly adminJaas: string;
   readonly clusters: NonNullable<SettingsInput["mirrorMaker"]>["clusters"];
 }

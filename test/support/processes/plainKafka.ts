@@ -1,4 +1,7 @@
-/** A Kafka that this program did not make: one node as its own scripts start it, with logins, an authorizer and a few users. */
+/**
+ * A Kafka cluster that this project did not deploy. It is one node, started as Kafka's own scripts would start it, with
+ * authentication, an authorizer and a few users.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,17 +11,17 @@ import type { Acl } from "../../../kafka/access/acl.ts";
 import { createKafkaClusterClient, type KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import type { KafkaTestClient } from "../clients/topicReader.ts";
 
-/** Names and passwords; the first one is a super user. */
+/** The usernames and passwords. The first user is a super user. */
 const USERS = { root: "root-secret", shop: "shop-secret", mirror: "mirror-secret" } as const;
 type User = keyof typeof USERS;
 
 export interface PlainKafka {
   readonly brokers: LocalBrokers;
-  /** How a user logs in. */
+  /** Returns the client settings of a user. */
   login(user: User): KafkaTestClient;
-  /** As Java's clients are told. */
+  /** Returns a user's `sasl.jaas.config` for Java clients. */
   jaas(user: User): string;
-  /** The same Kafka, by requests of the agent, as the super user. */
+  /** The agent's client for this cluster, authenticated as the super user. */
   readonly cluster: KafkaClusterClient;
   allow(user: User, acls: readonly Acl[]): Promise<void>;
   stop(): Promise<void>;

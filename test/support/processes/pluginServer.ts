@@ -1,4 +1,4 @@
-/** Plugins of Kafka Connect and of brokers from Maven Central, served to pods as a repository in their own network would. */
+/** Downloads Connect and broker plugins from Maven Central, and serves them to pods like an internal repository. */
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
@@ -41,13 +41,13 @@ const ICEBERG_JARS: readonly MavenArtifact[] = [
     (name): MavenArtifact => ["org.apache.iceberg", `iceberg-${name}`, ICEBERG],
   ),
   ["org.apache.hadoop", "hadoop-client-runtime", "3.4.1"],
-  // Of the database that keeps the catalogue.
+  // The JDBC driver of the database that stores the Iceberg catalogue.
   ["org.postgresql", "postgresql", "42.7.7"],
 ];
-/** The workers have them, and would take the plugin's for others. */
+/** The jars that the workers already have. A worker would treat the plugin's copies as different classes. */
 const OF_WORKERS = /^(?:kafka-clients|connect-|slf4j-api)/;
 
-/** Iceberg's sink comes as jars alone. */
+/** Builds an archive of Iceberg's sink connector, which is published only as separate jars. */
 async function iceberg(): Promise<string> {
   const file = join(folder, `iceberg-${ICEBERG}.tar.gz`);
   if (existsSync(file)) return file;
@@ -62,7 +62,7 @@ async function iceberg(): Promise<string> {
 
 const CONNECT_FILE = "4.3.1";
 
-/** Kafka's own connectors to and from files, which no worker has of itself. */
+/** Builds an archive of Kafka's file connectors, which workers do not load by default. */
 async function files(): Promise<string> {
   const file = join(folder, `connect-file-${CONNECT_FILE}.tar.gz`);
   if (existsSync(file)) return file;
@@ -76,7 +76,10 @@ async function files(): Promise<string> {
 
 const TIERED = "1.0.0";
 
-/** Aiven's plugin for tiered storage with its backend for folders, in one top folder as its own archives have. That for S3 is not there. */
+/**
+ * Builds an archive of Aiven's tiered storage plugin with its file system backend. Like Aiven's own archives, it has
+ * one top-level folder. The S3 backend is not included.
+ */
 async function tiered(): Promise<string> {
   const name = `tiered-storage-${TIERED}`;
   const file = join(folder, `${name}.tgz`);
@@ -101,7 +104,7 @@ const PLUGINS = {
 } as const;
 export type PluginName = keyof typeof PLUGINS;
 
-/** The archive of a plugin, for brokers or workers that run on this machine. */
+/** Returns the path of a plugin's archive, for brokers or workers that run on this machine. */
 export function pluginFile(plugin: PluginName): Promise<string> {
   mkdirSync(folder, { recursive: true });
   return PLUGINS[plugin]();

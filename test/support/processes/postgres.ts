@@ -1,4 +1,4 @@
-/** A PostgreSQL of its own for a test: on this machine, where pods reach it, and gone afterwards. */
+/** A temporary PostgreSQL server for one test. It runs on this machine, at an address that pods can reach. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { chownSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -12,7 +12,7 @@ import { ensureDebianPackages } from "./programs.ts";
 
 const run = promisify(execFile);
 const BIN = "/usr/lib/postgresql/15/bin";
-/** It refuses to run as root. */
+/** The user that runs the server, because PostgreSQL refuses to run as root. */
 const NOBODY = { uid: 65534, gid: 65534 };
 const LOGIN = { username: "shop", password: "not-a-secret-of-anybody" };
 
@@ -20,12 +20,12 @@ export interface Postgres {
   readonly host: string;
   readonly port: number;
   readonly login: typeof LOGIN;
-  /** Runs statements, and gives what they found: a line a row, columns with a bar between them. */
+  /** Runs SQL statements and returns the result, with one line for each row and `|` between the columns. */
   sql(text: string): Promise<string>;
   stop(): Promise<void>;
 }
 
-/** Starts an empty one whose changes can be followed, with a database and a user of the name `shop`. */
+/** Starts an empty server with logical decoding enabled. The database and the user are both named `shop`. */
 export async function startPostgres(): Promise<Postgres> {
   await ensureDebianPackages({ "postgresql-15": `${BIN}/postgres` });
   const folder = mkdtempSync(join(tmpdir(), "postgres-"));
@@ -64,7 +64,7 @@ export async function startPostgres(): Promise<Postgres> {
     login: LOGIN,
     sql,
     stop: async () => {
-      // Without waiting for those that are connected.
+      // SIGINT requests a fast shutdown, which does not wait for connected clients.
       server.kill("SIGINT");
       await once(server, "exit");
       rmSync(folder, { recursive: true, force: true });

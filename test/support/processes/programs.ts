@@ -1,4 +1,4 @@
-/** Programs of others, run against the cluster from this machine: each finds the cluster's names and no others. */
+/** Runs third-party programs on this machine against the cluster, with the cluster's DNS as their only name server. */
 import { execFile } from "node:child_process";
 import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -16,10 +16,10 @@ export const ensureDebianPackages = (packages: DebianPackages): Promise<void> =>
     console.log(`      ${line}`);
   });
 
-/** Debian's own Python, which packages of {@link pythonPackage} are for. */
+/** Debian's Python, for which {@link pythonPackage} installs packages. */
 export const PYTHON = "/usr/bin/python3";
 
-/** Installs a package of PyPI beside the cache, and gives the folder for PYTHONPATH. */
+/** Installs a PyPI package into the cache, and returns the folder for PYTHONPATH. */
 export async function pythonPackage(name: string, version: string): Promise<string> {
   await ensureDebianPackages({ "python3-pip": "/usr/lib/python3/dist-packages/pip/__init__.py" });
   const folder = join(cacheFolder(), "test-python", `${name}-${version}`);
@@ -38,10 +38,10 @@ export function unshareArguments(folder: string, command: readonly string[]): st
 }
 
 /**
- * Runs a program that asks the cluster's own name server, by a resolv.conf that it alone sees. One that hangs on a busy machine is run
- * once more.
- * @returns what it wrote to standard output
- * @throws Error with what it wrote to standard error where it fails
+ * Runs a program with a private resolv.conf that points to the cluster's name server. If the program times out, which
+ * can happen on a busy machine, it is run once more.
+ * @returns the program's standard output
+ * @throws an error that contains the program's standard error if the program fails
  */
 export async function withClusterNames(
   command: string,

@@ -13,9 +13,9 @@ import { pollUntil } from "../cluster/kube.ts";
 export interface S3Server {
   readonly endpoint: string;
   readonly bucket: string;
-  /** Folder with its keys, as a mounted Secret has them. */
+  /** A folder with the access keys, in the layout of a mounted Secret. */
   readonly keys: string;
-  /** The same as text. */
+  /** The same access keys, as the data of a Secret. */
   readonly secret: Readonly<Record<string, string>>;
   stop(): Promise<void>;
 }
@@ -23,8 +23,8 @@ export interface S3Server {
 const KEYS = { AWS_ACCESS_KEY_ID: "kafka-backup", AWS_SECRET_ACCESS_KEY: "not-a-secret-of-anybody" };
 
 /**
- * @param bucket is made
- * @param host address of this machine to listen at; default loopback
+ * @param bucket the bucket to create
+ * @param host the address of this machine on which the server listens. Defaults to loopback.
  */
 export async function startS3Server(bucket: string, host = "127.0.0.1"): Promise<S3Server> {
   const program = join(await buildGoBinaries(cacheFolder(), "versitygw", console.log), "versitygw");
@@ -34,7 +34,7 @@ export async function startS3Server(bucket: string, host = "127.0.0.1"): Promise
   for (const [name, value] of Object.entries(KEYS)) writeFileSync(join(keys, name), value);
   const [port = 0] = await findFreePorts(1);
   const access = ["--access", KEYS.AWS_ACCESS_KEY_ID, "--secret", KEYS.AWS_SECRET_ACCESS_KEY];
-  // Beside the data, as not every file system keeps attributes.
+  // `--sidecar` keeps object metadata in a separate folder, because not every file system has extended attributes.
   const args = [...access, "--port", `${host}:${port}`, "--quiet", "posix", "--sidecar", side, data];
   const server = spawn(program, args, { stdio: ["ignore", "ignore", "inherit"], env: {} });
   const endpoint = `http://${host}:${port}`;

@@ -1,4 +1,4 @@
-/** A real broker that authenticates and authorises, and the agent's bundle, as its Job runs it, against it. */
+/** A real broker with authentication and ACLs, and the agent's bundle, which runs against it as it does in a Job. */
 
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -26,7 +26,7 @@ import { NO_GRANT } from "../settings/grants.ts";
 
 export const ADMIN_CREDENTIALS = { username: "kafka-admin", password: "only-for-this-test" };
 
-/** A user of one role. */
+/** Returns the spec of a user with one role. */
 export const userWithRole = (name: string, grant: Partial<RoleGrant>, further: Partial<UserSpec> = {}): UserSpec => ({
   name,
   logins: [name],
@@ -43,7 +43,7 @@ export const testPasswords = (users: readonly UserSpec[]): Record<string, string
 interface Run<T> {
   readonly code: number | null;
   readonly report: T;
-  /** What people read. */
+  /** The agent's log output. */
   readonly lines: string;
 }
 export type ReconcileOutcome = Run<ReconcileReport>;
@@ -98,12 +98,12 @@ export class SecuredBroker {
     return this.#brokers.processes[0]?.pid ?? Number.NaN;
   }
 
-  /** File with the admin's login, for Java clients. */
+  /** The path of a properties file with the admin's credentials, for Java clients. */
   get clientConfig(): string {
     return join(this.#folder, "client.properties");
   }
 
-  /** How to connect as somebody. */
+  /** Returns the client options with which to connect as a user. */
   options(username: string, password: string = testPassword(username)): KafkaClusterClientOptions {
     const sasl = { mechanism: "SCRAM-SHA-512", username, password } as const;
     return { brokers: this.#brokers.addresses, security: { protocol: "SASL_PLAINTEXT", sasl } };
@@ -150,7 +150,7 @@ export class SecuredBroker {
     return run;
   }
 
-  /** Runs a role of the agent with the admin's login. */
+  /** Runs an agent command with the admin's credentials. */
   async agent<T>(role: string, ...further: string[]): Promise<Run<T>> {
     const args = [
       ...[role, "--json", "--brokers", this.address, "--client-config", "client.properties"],
@@ -166,7 +166,7 @@ export class SecuredBroker {
     return { code: child.exitCode, report: JSON.parse(stdout) as T, lines: stderr };
   }
 
-  /** Ends the broker at once and starts it on its old data. */
+  /** Kills the broker, and starts it again with its existing data. */
   async restart(): Promise<void> {
     const [process] = this.#brokers.processes;
     assert.ok(process);

@@ -20,7 +20,7 @@ connection = {
 
 
 def say(line):
-    # One write, as two threads print.
+    # The line and its newline go into one write, because two threads print.
     sys.stdout.write(f"{line}\n")
     sys.stdout.flush()
 
