@@ -1,4 +1,4 @@
-/** What holds for every test, and for each process that it starts. */
+/** Sets up the environment of every test, and of each process that a test starts. */
 import { realpathSync } from "node:fs";
 import { enableCompileCache, flushCompileCache } from "node:module";
 import { tmpdir } from "node:os";
@@ -6,9 +6,9 @@ import { join } from "node:path";
 
 /** On macOS the temporary folder is behind a symbolic link, whereas Git and `process.cwd()` report resolved paths. */
 process.env["TMPDIR"] = realpathSync(tmpdir());
-/** Nothing is fetched from Pulumi's download site. */
+/** Disables downloads, for example from Pulumi's download site. */
 process.env["KAFKA_PLATFORM_FETCH"] = "false";
-/** Dozens of processes load the same modules: Node's own place for what it has compiled of them. */
+/** Dozens of processes load the same modules, so they share Node's compile cache in its default folder. */
 process.env["NODE_COMPILE_CACHE"] ??= join(tmpdir(), "node-compile-cache");
 enableCompileCache(process.env["NODE_COMPILE_CACHE"]);
 

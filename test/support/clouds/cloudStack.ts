@@ -22,7 +22,7 @@ export function yamlBlocksOfPage(page: string): unknown[] {
   return [...blocks].map(([, text = ""]) => parse(text) as unknown);
 }
 
-/** Returns the settings of the first stack file on a page. That of README.md is the production stack. */
+/** Returns the settings of the first stack file on a page. In README.md, that is the production stack. */
 export function settingsOfPage(page: string): SettingsInput {
   const config = (yamlBlocksOfPage(page) as { config?: object }[]).find((block) => block.config)?.config;
   assert.ok(config, `${page} has no stack file`);
@@ -66,7 +66,7 @@ export class CloudStack {
     return stack;
   }
 
-  /** Lays `change` over the present settings and writes the stack file. */
+  /** Merges `change` into the current settings and writes the stack file. */
   configure(change: SettingsInput): void {
     this.#settings = deepMergeSettings(this.#settings, change);
     const config = Object.fromEntries(Object.entries(this.#settings).map(([key, value]) => [KEY_PREFIX + key, value]));

@@ -48,7 +48,10 @@ const CONTROLLERS = [
   "statefulset",
 ];
 
-/** Builds the programs that are missing. The cache is only locked then, because the local cluster's start holds the lock. */
+/**
+ * Builds the missing programs. The cache is locked only if a program is missing, because the local cluster holds the
+ * same lock while it starts.
+ */
 export async function ensurePrograms(cache: string): Promise<void> {
   const needed = [
     daemonPath(cache, "etcd"),

@@ -48,7 +48,7 @@ export class ImitatedCloud {
     api.watch("/api/v1/services", (service: ServiceJson) => assignLoadBalancer(api, service, this.#loadBalancers));
   }
 
-  /** Starts a control plane of its own, which the caller must stop. Tests of the tier use {@link sharedCloud}. */
+  /** Starts a separate control plane, which the caller must stop. The tests of this tier use {@link sharedCloud}. */
   static async start(platform: PlatformName = "plain"): Promise<ImitatedCloud> {
     const controlPlane = new ControlPlane();
     try {
@@ -156,7 +156,7 @@ export class ImitatedCloud {
     });
   }
 
-  /** Sets what load balancers get from now on, including those that are still waiting. */
+  /** Sets the kind of address that new and pending load balancers get. */
   async setLoadBalancers(mode: LoadBalancerMode): Promise<void> {
     this.#loadBalancers = mode;
     for (const service of await this.api.list<ServiceJson>("/api/v1/services")) {

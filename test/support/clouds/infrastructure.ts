@@ -1,4 +1,4 @@
-/** Plays the parts of a cloud that act on objects: the kubelets, a provisioner of zonal disks, and load balancers. */
+/** Simulates the kubelets, a provisioner of zonal disks and load balancers by updating API objects. */
 import type { V1Node, V1PersistentVolume, V1PersistentVolumeClaim, V1Pod, V1Service } from "@kubernetes/client-node";
 import type { KubernetesObjectJson } from "../../../components/shared/runtime/apiObjects.ts";
 import type { ApiClient } from "./apiClient.ts";
@@ -11,10 +11,10 @@ export type ServiceJson = KubernetesObjectJson<V1Service, "name" | "namespace">;
 type ClaimJson = KubernetesObjectJson<V1PersistentVolumeClaim, "name" | "namespace" | "uid">;
 type VolumeJson = KubernetesObjectJson<V1PersistentVolume, "name">;
 
-/** What a Service of the type LoadBalancer gets: an IP address, a host name as on AWS, or nothing. */
+/** The address that a Service of the type LoadBalancer gets: an IP address, a host name as on AWS, or none. */
 export type LoadBalancerMode = "ip" | "hostname" | "never";
 
-/** A pod that has a node is ready at once, or has succeeded if it belongs to a Job. It gets no address. */
+/** Marks each scheduled pod as ready at once, or as succeeded if it belongs to a Job. Pods get no address. */
 export function runKubelets(api: ApiClient): void {
   api.watch("/api/v1/pods", async ({ metadata, spec, status }: PodJson) => {
     const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
@@ -50,7 +50,7 @@ export function runKubelets(api: ApiClient): void {
 /** Creates each volume in the zone of its pod's node or, with `Immediate` binding, in the zone of the first node. */
 export function runProvisioner(api: ApiClient): void {
   api.watch("/api/v1/persistentvolumeclaims", async ({ metadata, spec }: ClaimJson) => {
-    // The controller manager sets this annotation when the claim's class exists and the volume is due.
+    // The controller manager sets this annotation when the claim's class exists and the volume should be provisioned.
     const driver = metadata.annotations?.["volume.kubernetes.io/storage-provisioner"];
     if (driver === undefined || spec.volumeName !== undefined) return;
     const selected = metadata.annotations?.["volume.kubernetes.io/selected-node"];

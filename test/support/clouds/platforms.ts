@@ -1,4 +1,4 @@
-/** What distinguishes the imitated platforms from each other. */
+/** The differences between the imitated platforms. */
 import { type AdmissionRule, AUTOPILOT_ANTI_AFFINITY, RESTRICTED_V2_IDS, RESTRICTED_V2_LIMITS } from "./admission.ts";
 import type { LoadBalancerMode } from "./infrastructure.ts";
 

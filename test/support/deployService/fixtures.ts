@@ -1,4 +1,4 @@
-/** What tests of examples/deploy-service need around it: a team's repository, and the headers of the login proxy. */
+/** Fixtures for the tests of examples/deploy-service: a team's repository, and the headers of the login proxy. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -8,7 +8,7 @@ import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 export const PROXY_SECRET = "proxy-0123456789abcdef0123456789abcdef";
 export const CI_TOKEN = "token-0123456789abcdef0123456789abcdef";
 
-/** As oauth2-proxy sends them with `--basic-auth-password`. All but carol are approvers. */
+/** Returns the headers that oauth2-proxy sends with `--basic-auth-password`. Every user except carol is an approver. */
 export const proxyHeaders = (name: string, secret = PROXY_SECRET): Record<string, string> => ({
   authorization: `Basic ${Buffer.from(`${name}:${secret}`).toString("base64")}`,
   "x-forwarded-email": `${name}@example.com`,
@@ -40,7 +40,7 @@ export class ProjectRepository {
     return execFileSync("git", [...user, ...args], { cwd: this.folder, env, encoding: "utf8" }).trim();
   }
 
-  /** @returns its hash */
+  /** Commits the files and returns the commit's hash. */
   commit(files: Readonly<Record<string, string>>, author: string): string {
     for (const [path, text] of Object.entries(files)) {
       mkdirSync(dirname(join(this.folder, path)), { recursive: true });
@@ -51,7 +51,7 @@ export class ProjectRepository {
     return this.git("rev-parse", "HEAD");
   }
 
-  /** A commit beside main, under the name that GitHub has for it. @returns its hash */
+  /** Creates a commit outside main, under the ref that GitHub uses for a pull request, and returns its hash. */
   pullRequest(number: number, files: Readonly<Record<string, string>>, author = "alice"): string {
     this.git("switch", "--quiet", "--detach");
     const commit = this.commit(files, author);

@@ -1,4 +1,7 @@
-/** examples/deploy-service on loopback, with a real repository and disk; the operations that need an engine are the test's. */
+/**
+ * Runs examples/deploy-service on loopback, with a real repository and real files. The operations that need a Pulumi
+ * engine are replaced by fakes that the test controls.
+ */
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { Server } from "node:http";
@@ -31,13 +34,13 @@ export class ServiceUnderTest {
   readonly ups: RunningUp[] = [];
   readonly previews: deploy.DeployOptions[] = [];
   readonly cancelled: string[] = [];
-  /** Laid over each review. */
+  /** Fields that override the defaults of each review. */
   review: Partial<deploy.Review> = {};
   url = "";
   #server: Server | undefined;
   #proposals: ProposalManager | undefined;
 
-  /** A plan depends on the stack file, and on how many updates have begun. */
+  /** The fake deploy library. A plan's fingerprint depends on the stack file and on the number of started updates. */
   readonly #library: typeof deploy = {
     ...deploy,
     review: (stack, options) => {
@@ -61,7 +64,7 @@ export class ServiceUnderTest {
     cancel: (stack) => Promise.resolve(void this.cancelled.push(stack)),
   };
 
-  /** A second start leaves the first one's updates hanging, as a kill does. */
+  /** Starts the service. A second call leaves the running updates unfinished, as if the service had been killed. */
   async start(env: NodeJS.ProcessEnv = {}): Promise<this> {
     this.#server?.close().closeAllConnections();
     const [STACKS, DATA] = [join(this.home, "stacks"), join(this.home, "data")];
@@ -98,7 +101,7 @@ export class ServiceUnderTest {
     return (await (await this.api(`/proposals/${id}`)).json()) as DeployProposal;
   }
 
-  /** Once it is neither previewed nor applied. */
+  /** Waits until no preview or update of the proposal is in progress, and returns the proposal. */
   settled(id: number): Promise<DeployProposal> {
     return pollUntil(`proposal ${id} rests`, 60, () => this.get(id).then((one) => !isProposalBusy(one) && one));
   }
@@ -112,7 +115,7 @@ export class ServiceUnderTest {
     return this.post(name, `/proposals/${id}/approve`, { fingerprint: review?.fingerprint ?? "", ...form });
   }
 
-  /** Has bob approve and apply it. */
+  /** Approves and applies the proposal as the user bob. */
   async apply(one: DeployProposal): Promise<RunningUp> {
     const { length } = this.ups;
     await this.approve("bob", one);

@@ -1,8 +1,9 @@
 /**
- * An example in YAML, Python or Go, in an empty folder with a state of its own, on the real engine.
+ * Runs the YAML, Python or Go example on the real engine, in a temporary folder with its own state.
  *
- * YAML runs by Pulumi's own host and commands. Pulumi's hosts for Python and Go are in no Go module that can be had, so their SDKs are
- * written by Pulumi's generators directly, and the examples run by the Automation API of their language, writing files instead of pods.
+ * The YAML example runs through Pulumi's own language host and commands. Pulumi's language hosts for Python and Go are
+ * not available as Go modules. For these languages, the tests therefore call Pulumi's SDK generators directly and run
+ * the examples through the language's Automation API. These two examples write files instead of starting pods.
  */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -25,8 +26,9 @@ const PROGRAMS = { yaml: "Pulumi.yaml", python: "__main__.py", go: "main.go" } a
 export type Language = keyof typeof PROGRAMS;
 
 /**
- * Writes an executable that starts a copy of this package as Pulumi's host for Node.js does. The host that can be built is too old for it.
- * @param folder where it goes
+ * Writes an executable that starts a copy of this package as a plugin, in the same way as Pulumi's Node.js language
+ * host. The language host that can be built from source is too old to do that.
+ * @param folder the folder for the executable
  * @param root the package, with its dependencies installed
  */
 export function writePluginLauncher(folder: string, root = PROJECT_ROOT): string {
@@ -47,13 +49,13 @@ export class ExampleUnderTest {
     this.#language = language;
     this.#home = mkdtempSync(join(tmpdir(), `kafka-platform-${language}-`));
     this.folder = join(this.#home, "shop");
-    // The engine looks for a plugin that was added as an executable on PATH.
+    // If a plugin was added as an executable, the engine looks for it on PATH.
     const PATH = [this.#home, env["PATH"]].join(delimiter);
     this.#env = { ...env, PATH, PULUMI_BACKEND_URL: `file://${this.#home}`, PULUMI_CONFIG_PASSPHRASE: "test" };
     cpSync(projectPath("examples", language), this.folder, { recursive: true });
   }
 
-  /** Copies the example, adds the package to it and makes the stack `dev`. */
+  /** Copies the example, adds the package to it and creates the stack `dev`. */
   static async open(language: Language): Promise<ExampleUnderTest> {
     const { kubeconfig } = await ensureEmbeddedCluster({ progress: console.log });
     const { env } = await ensurePulumiEngine({ progress: console.log });
@@ -93,12 +95,12 @@ export class ExampleUnderTest {
     const [, sdk = ""] = /^module (\S+)/m.exec(readFileSync(join(this.folder, SDK, "go.mod"), "utf8")) ?? [];
     cpSync(join(DRIVERS, "automation_test.go"), join(this.folder, "automation_test.go"));
     await this.#run("go", "mod", "init", "shop");
-    // With the libraries of the generator, which Go has compiled already.
+    // Requiring the generator's module selects the library versions that Go has already compiled.
     await this.#run("go", "mod", "edit", `-replace=${sdk}=./${SDK}`, `-require=${module}@v${version}`);
     this.#env["CGO_ENABLED"] = "0";
   }
 
-  /** Changes the program's text. */
+  /** Replaces every occurrence of `text` in the example's program. */
   edit(text: string, instead: string): void {
     const path = join(this.folder, PROGRAMS[this.#language]);
     const program = readFileSync(path, "utf8");
@@ -110,8 +112,8 @@ export class ExampleUnderTest {
   }
 
   /**
-   * @returns what the engine has written
-   * @throws Error with the same, where it fails
+   * @returns the engine's output
+   * @throws Error with the engine's output if the operation fails
    */
   async operate(operation: "preview" | "up"): Promise<string> {
     if (this.#language === "python") return this.#run(PYTHON, join(DRIVERS, "automation.py"), operation);

@@ -1,4 +1,4 @@
-/** The program of a released commit, in a folder of its own beside today's packages. */
+/** Checks out a released commit into a temporary folder, where it uses the currently installed packages. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,7 +8,7 @@ import type * as deploy from "../../../deploy/index.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { projectPath } from "../paths.ts";
 
-/** The released commits, the first one first: their stacks go on under every later program. */
+/** The released commits, oldest first. Their stacks must keep working with every later version of the program. */
 export const RELEASES = ["dfaa90f", "740816e", "12e4443", "7152b08"] as const;
 
 export interface ReleasedProgram {
@@ -16,7 +16,7 @@ export interface ReleasedProgram {
   remove(): void;
 }
 
-/** @throws Error that says how to fetch the commit, where the clone has no history */
+/** @throws Error that explains how to fetch the commit, if the clone does not contain it */
 export async function checkOutRelease(commit: string): Promise<ReleasedProgram> {
   const folder = mkdtempSync(join(tmpdir(), `kafka-platform-${commit}-`));
   try {
@@ -28,7 +28,7 @@ export async function checkOutRelease(commit: string): Promise<ReleasedProgram> 
       cause: error,
     });
   }
-  // Without the cache of bundles, by which the release would run today's agent, or today's program the release's.
+  // The bundle cache is not shared, because otherwise each version could run the other version's agent.
   mkdirSync(join(folder, "node_modules"));
   for (const name of readdirSync(projectPath("node_modules")).filter((one) => one !== ".cache"))
     symlinkSync(projectPath("node_modules", name), join(folder, "node_modules", name));

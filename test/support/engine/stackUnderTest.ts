@@ -1,6 +1,6 @@
 /**
- * A stack of the real program on the real engine and the embedded cluster, with a state of its own in a temporary folder
- * and a namespace of its own. What a test leaves behind is taken away by `remove`.
+ * A stack of the real program on the real engine and the embedded cluster. It has its own namespace, and its own state
+ * in a temporary folder. `remove` deletes both.
  */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -36,7 +36,7 @@ import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
 import { SHORT_LIVED_JVM_OPTIONS } from "../settings/jvmOptions.ts";
 
-/** One small broker of SelfMonitor's development case, with nothing around it. */
+/** One small broker from the dev environment of the SelfMonitor preset, without the optional components. */
 export const SMALL_STACK_SETTINGS: SettingsInput = {
   preset: "selfmonitor",
   environment: "dev",
@@ -48,7 +48,7 @@ export const SMALL_STACK_SETTINGS: SettingsInput = {
   kafka: {
     heap: "256m",
     jvmOptions: SHORT_LIVED_JVM_OPTIONS,
-    // Kafka's own tools run beside the server now and then, with 100 MB of their own.
+    // Kafka's command-line tools sometimes run in addition to the server, and need another 100 MB.
     resources: { requests: { cpu: "100m", memory: "640Mi" }, limits: { memory: "1Gi" } },
     storage: { data: "1Gi" },
     terminationGrace: "60s",
@@ -85,7 +85,7 @@ export class StackUnderTest {
     };
   }
 
-  /** Brings cluster and engine up where they are not; says on the terminal which engine runs. */
+  /** Starts the cluster and installs the engine if necessary, and prints which engine is used. */
   static async open(name: string): Promise<StackUnderTest> {
     const { kubeconfig } = await ensureEmbeddedCluster({
       progress: (line) => {
@@ -105,7 +105,7 @@ export class StackUnderTest {
     return this.#options.configFile;
   }
 
-  /** Writes the stack file: {@link SMALL_STACK_SETTINGS} in this stack's namespace, with `change` laid over it. */
+  /** Writes the stack file: {@link SMALL_STACK_SETTINGS} in this stack's namespace, merged with `change`. */
   configure(change: SettingsInput = {}): void {
     const settings = deepMergeSettings(
       deepMergeSettings(SMALL_STACK_SETTINGS, { namespace: { name: this.namespace } }),
@@ -124,19 +124,19 @@ export class StackUnderTest {
     return deploy.preview(this.name, { ...this.#options, ...options });
   }
 
-  /** @returns what runs `pulumi preview` alone, of the settings as they are */
+  /** @returns a function that runs only `pulumi preview`, with the current settings */
   async barePreview(): Promise<() => Promise<unknown>> {
     const { stack } = await openPulumiStack(this.name, this.#options);
     return () => stack.preview({ configFile: this.#options.configFile });
   }
 
-  /** @param program whose program it is; default today's */
+  /** @param program the deploy library to use, by default the current version */
   up(change?: SettingsInput, options: deploy.UpOptions = {}, program = deploy): Promise<deploy.UpResult> {
     this.configure(change);
     return program.up(this.name, { ...this.#options, ...options });
   }
 
-  /** Takes the next step of a long change, as `npm run deploy -- next` does: that writes the stack file itself. */
+  /** Runs the next step of a multi-step change, as `npm run deploy -- next` does. The step edits the stack file. */
   async next(name: string, to?: SecurityMode): Promise<deploy.UpResult> {
     const { configFile } = this.#options;
     copyFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), join(this.#folder, "Pulumi.yaml"));
@@ -162,7 +162,7 @@ export class StackUnderTest {
     return replaceStackVolumes(this.name, this.#options, { say, confirm: () => Promise.resolve() });
   }
 
-  /** Brings it back from its bucket, as `npm run backup -- recover` does. @returns what it said */
+  /** Recovers the stack from its bucket, as `npm run backup -- recover` does, and returns the printed messages. */
   async recover(change: SettingsInput, env: NodeJS.ProcessEnv): Promise<string[]> {
     this.configure(change);
     const said: string[] = [];
@@ -171,22 +171,21 @@ export class StackUnderTest {
     return said;
   }
 
-  /** The stack's outputs. */
   outputs(): Promise<deploy.Outputs> {
     return deploy.outputs(this.name, this.#options);
   }
 
-  /** An `up` of one resource alone, by its name in the program, as `pulumi up --target` does it. */
+  /** Updates only the resource with this Pulumi name, as `pulumi up --target` does. */
   async upTarget(change: SettingsInput, name: string): Promise<void> {
     this.configure(change);
     const { stack } = await openPulumiStack(this.name, this.#options);
     const { resources } = (await stack.exportStack()).deployment as { resources: { urn: string }[] };
     const target = resources.map(({ urn }) => urn).filter((urn) => urn.endsWith(`::${name}`));
-    // With secrets the engine would write a salt beside Pulumi.yaml.
+    // With `showSecrets`, the engine would write an encryption salt into the folder of Pulumi.yaml.
     await stack.up({ target, configFile: this.#options.configFile, showSecrets: false });
   }
 
-  /** An `up` that goes on beside what fails, as `pulumi up --continue-on-error` does it. */
+  /** Runs an update that continues after a resource has failed, as `pulumi up --continue-on-error` does. */
   async upOnward(change: SettingsInput): Promise<void> {
     this.configure(change);
     const { stack } = await openPulumiStack(this.name, this.#options);
@@ -195,7 +194,7 @@ export class StackUnderTest {
 
   /**
    * Saves the plan of a preview, as `pulumi preview --save-plan` does.
-   * @returns what applies settings by that plan, as `pulumi up --plan` does
+   * @returns a function that deploys settings under that plan, as `pulumi up --plan` does
    */
   async approve(change: SettingsInput): Promise<(settings: SettingsInput) => Promise<void>> {
     const own = { plan: join(this.#folder, "plan.json"), configFile: this.#options.configFile };
@@ -208,7 +207,7 @@ export class StackUnderTest {
     };
   }
 
-  /** Runs `npm run deploy -- <verb>` on the stack file as it is. @returns its standard output */
+  /** Runs `npm run deploy -- <verb>` with the current stack file, and returns its standard output. */
   async command(verb: string, ...flags: string[]): Promise<string> {
     const { configFile, env } = this.#options;
     await openPulumiStack(this.name, this.#options);
@@ -225,7 +224,7 @@ export class StackUnderTest {
     }
   }
 
-  /** Whether what runs is healthy. */
+  /** Checks whether the running platform is healthy. */
   verify(): Promise<deploy.Verification> {
     return deploy.verify(this.name, this.#options);
   }
@@ -239,20 +238,20 @@ export class StackUnderTest {
     return deploy.destroy(this.name, { ...this.#options, ...options });
   }
 
-  /** Ends the engine at this moment, and what it has started, as a machine that is lost does; then frees the stack from it. */
+  /** Kills the engine and its child processes, as if the machine had been lost, and then unlocks the stack. */
   async kill(): Promise<void> {
     const own = `PULUMI_BACKEND_URL=${this.#options.env?.["PULUMI_BACKEND_URL"]}\0`;
     for (const pid of readdirSync("/proc").map(Number).filter(Number.isInteger)) {
       try {
         if (readFileSync(`/proc/${pid}/environ`, "utf8").includes(own)) process.kill(pid, "SIGKILL");
       } catch {
-        // It has ended meanwhile.
+        // The process has already exited.
       }
     }
     await deploy.cancel(this.name, this.#options);
   }
 
-  /** Texts of all that the engine keeps of the stack: its state, earlier ones and the history of its operations. */
+  /** Returns the contents of the engine's files by path: the current state, earlier states and the update history. */
   state(): Record<string, string> {
     const backend = join(this.#folder, "backend");
     const files = readdirSync(backend, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
@@ -260,13 +259,13 @@ export class StackUnderTest {
     return Object.fromEntries(paths.map((path) => [path, readFileSync(path, "utf8")]));
   }
 
-  /** The state with its secrets in plain text. */
+  /** Returns the state with its secrets in plain text. */
   async openState(): Promise<string> {
     const { stack } = await openPulumiStack(this.name, this.#options);
     return JSON.stringify(await stack.exportStack());
   }
 
-  /** Makes the namespace before the stack does; waits where one of an earlier run is still going away. */
+  /** Creates the namespace before the stack is deployed. Waits if an earlier run's namespace is still terminating. */
   async makeNamespace(): Promise<void> {
     for (let attempt = 0; ; attempt += 1) {
       try {
@@ -280,7 +279,7 @@ export class StackUnderTest {
     }
   }
 
-  /** Takes away the namespace, whatever is left in it, and the state. */
+  /** Deletes the namespace with all its contents, and the state. */
   async remove(): Promise<void> {
     await this.core.deleteNamespace({ name: this.namespace, propagationPolicy: "Background" }).catch(() => undefined);
     rmSync(this.#folder, { recursive: true, force: true });

@@ -1,6 +1,7 @@
 /**
- * What the program registers on AWS, checked and applied by the real AWS provider: Pulumi's own plugin for AWS stands on the same one, so
- * that a Terraform configuration with the same inputs meets the same checks. A server of the test's own takes the place of AWS.
+ * Validates and applies the program's AWS resources with the real Terraform AWS provider. Pulumi's AWS plugin is built
+ * on that provider, so a Terraform configuration with the same inputs goes through the same validation. A local server
+ * replaces AWS.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -22,20 +23,20 @@ type Values = Readonly<Record<string, unknown>>;
 const onPath = (program: string): boolean =>
   (process.env["PATH"] ?? "").split(delimiter).some((folder) => existsSync(join(folder, program)));
 
-/** Folder with the provider: $TERRAFORM_PLUGINS, or where Terraform looks by itself. */
+/** The folder that contains the provider: $TERRAFORM_PLUGINS, or one of Terraform's default folders. */
 const plugins = [
   process.env["TERRAFORM_PLUGINS"] ?? "",
   join(homedir(), ".terraform.d/plugins"),
   "/usr/local/share/terraform/plugins",
 ].find((folder) => existsSync(join(folder, "registry.terraform.io/hashicorp/aws")));
 
-/** Whether this machine has Terraform with the provider, and moto, which plays AWS. */
+/** Whether Terraform, its AWS provider and the AWS mock server moto are installed. */
 export const canApplyToAws = plugins !== undefined && onPath("terraform") && onPath("moto_server");
 
 export interface MockAws {
-  /** Applies resources as the program has registered them; what refuses them is the error. */
+  /** Applies the resources as the program registered them, and rejects with Terraform's error if that fails. */
   apply(resources: readonly RecordedResource[]): Promise<void>;
-  /** Answer of the S3 API to a request without a login, as text. */
+  /** Sends an unauthenticated request to the S3 API and returns the response as text. */
   ask(path: string): Promise<string>;
   stop(): Promise<void>;
 }
@@ -86,7 +87,7 @@ export async function startMockAws(): Promise<MockAws> {
 const snake = (text: string): string =>
   text.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`).replace(/^_/, "");
 
-/** `aws:s3/bucketPolicy:BucketPolicy` is `aws_s3_bucket_policy`. */
+/** Converts a Pulumi type, such as `aws:s3/bucketPolicy:BucketPolicy`, to Terraform's `aws_s3_bucket_policy`. */
 function kindOf(type: string, schemas: Schemas): string {
   const [, service = "", name = ""] = /^aws:(\w+)\/\w+:(\w+)$/.exec(type) ?? [];
   const kind = `aws_${service}_${snake(name)}`;
@@ -94,7 +95,10 @@ function kindOf(type: string, schemas: Schemas): string {
   return kind;
 }
 
-/** Everything comes after what it names: buckets and roles are registered first. */
+/**
+ * Builds the Terraform resources. Each resource depends on all earlier resources, because the program registers buckets
+ * and roles before the resources that refer to them.
+ */
 function configuration(resources: readonly RecordedResource[], schemas: Schemas): Record<string, Values> {
   const made: Record<string, Record<string, unknown>> = {};
   const before: string[] = [];
@@ -111,7 +115,7 @@ function converted(block: Block, values: Values, path: string): Values {
   const entries = Object.entries(values).filter(([key, value]) => value !== undefined && !key.startsWith("__"));
   return Object.fromEntries(
     entries.map(([key, value]) => {
-      // Pulumi gives lists plural names, and has blocks of which there is one at most as plain objects.
+      // Pulumi uses plural names for lists, and plain objects for blocks that can occur at most once.
       const plain = snake(key);
       const name = [plain, plain.replace(/ies$/, "y"), plain.replace(/s$/, "")].find(
         (one) => one in (block.attributes ?? {}) || one in (block.block_types ?? {}),

@@ -1,20 +1,23 @@
-/** The program of test/endurance/twoPlatforms.test.ts: one platform by the function, one by the class with a provider and a parent. */
+/**
+ * The program of test/endurance/twoPlatforms.test.ts. It creates one platform with the function `kafkaPlatform`, and
+ * another with the class `KafkaPlatform`, an explicit provider and a parent.
+ */
 import { readFileSync } from "node:fs";
 import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { KafkaPlatform, kafkaPlatform, type SettingsInput } from "../../../index.ts";
 import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
 
-/** What the variable VARIANT says, as JSON. */
+/** The JSON value of the environment variable VARIANT. */
 export interface Variant {
-  /** Of both. */
+  /** The settings that both platforms share. */
   readonly settings: SettingsInput;
   readonly east?: SettingsInput;
   readonly west?: SettingsInput;
   readonly westName?: string;
 }
 
-/** It returns nothing: the records of the last `up` are not in the stack's outputs. */
+/** The program returns nothing, so the stack's outputs contain no record of the last update. */
 export default async (): Promise<void> => {
   const { settings, east = {}, west = {}, westName = "west" } = JSON.parse(process.env["VARIANT"] ?? "") as Variant;
   const base = deepMergeSettings(settings, { clients: { namespaces: { selfmonitor: null } } });

@@ -1,4 +1,7 @@
-/** Any character of Unicode, as fast-check's own unit `binary` has it: that one builds a table of a million entries in each process. */
+/**
+ * Generates any Unicode character. It replaces fast-check's unit `binary`, which builds a table of a million entries in
+ * each process.
+ */
 import fc from "fast-check";
 
 const SURROGATES = { first: 0xd800, count: 0x800 };

@@ -1,4 +1,4 @@
-/** Clusters whose partitions lie anywhere, and what to ask of where they lie. */
+/** Generates clusters with arbitrary replica placements, and provides functions that measure a placement. */
 import fc from "fast-check";
 import type {
   BrokerCapacity,
@@ -16,7 +16,7 @@ export const brokersInRacks = (count: number, racks: number): BrokerCapacity[] =
     other: 0,
   }));
 
-/** A partition without records. */
+/** Returns a partition without records. */
 export const emptyPartition = (topic: string, partition: number, replicas: readonly number[]): PartitionLoad => ({
   topic,
   partition,
@@ -26,7 +26,7 @@ export const emptyPartition = (topic: string, partition: number, replicas: reado
   read: 0,
 });
 
-/** A cluster whose partitions lie anywhere: brokers, racks (0 for none), and replicas that a seed deals out. */
+/** Generates a cluster with brokers, racks (0 means none) and randomly placed replicas. */
 export const arbitraryClusters = fc
   .record({
     count: fc.integer({ min: 1, max: 9 }),
@@ -55,7 +55,7 @@ export const arbitraryClusters = fc
     return { brokers: brokersInRacks(count, racks), placements };
   });
 
-/** The same, with partitions that are empty, small or large. */
+/** Like {@link arbitraryClusters}, with partitions that are empty, small or large. */
 export const arbitraryFilledClusters = fc
   .tuple(arbitraryClusters, fc.infiniteStream(fc.nat(36)))
   .map(([cluster, powers]) => ({
@@ -63,9 +63,9 @@ export const arbitraryFilledClusters = fc
     placements: cluster.placements.map((one) => ({ ...one, size: 2 ** (powers.next().value as number) - 1 })),
   }));
 
-/** As Kafka's tools write it. */
+/** Formats a partition as Kafka's tools do. */
 export const topicPartitionLabel = ({ topic, partition }: PartitionPlacement) => `${topic}-${partition}`;
-/** Where replicas are once moves are through. */
+/** Returns the placement after all moves have completed. */
 export const placementAfterMoves = <T extends PartitionPlacement>(
   placements: readonly T[],
   moves: readonly PartitionMove[],
@@ -73,16 +73,16 @@ export const placementAfterMoves = <T extends PartitionPlacement>(
   const moved = new Map(moves.map((move) => [topicPartitionLabel(move), move]));
   return placements.map((one) => ({ ...one, replicas: (moved.get(topicPartitionLabel(one)) ?? one).replicas }));
 };
-/** Replicas on each broker. */
+/** Returns the number of replicas on each broker. */
 export const replicasPerBroker = (
   placements: readonly PartitionPlacement[],
   brokers: readonly BrokerLocation[],
 ): number[] => brokers.map(({ id }) => placements.filter(({ replicas }) => replicas.includes(id)).length);
 export const maxMinusMin = (numbers: readonly number[]) => Math.max(...numbers) - Math.min(...numbers);
-/** Replicas that moves make anew. */
+/** Returns the number of new replicas that the moves create. */
 export const copiedReplicas = (moves: readonly PartitionMove[]) =>
   moves.reduce((sum, { replicas, from }) => sum + replicas.filter((id) => !from.includes(id)).length, 0);
-/** How many racks replicas are in. */
+/** Returns the number of racks that the replicas are spread over. */
 export const countRacks = (replicas: readonly number[], brokers: readonly BrokerLocation[]) =>
   new Set(
     replicas

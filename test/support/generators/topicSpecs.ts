@@ -7,7 +7,7 @@ const value = fc
   .string({ unit: fc.constantFrom(...Array.from("abcXYZ0129.,_-=#: é")), maxLength: 20 })
   .map((text) => text.trim());
 
-/** Config values are any text that fits on a line, so that nothing hangs on what Kafka accepts. */
+/** Generates arbitrary single-line config values, so that no test depends on which values Kafka accepts. */
 export const topicConfig = (): fc.Arbitrary<Record<string, string>> =>
   fc.dictionary(fc.constantFrom(...CONFIG_KEYS), value, { noNullPrototype: true });
 

@@ -1,17 +1,17 @@
-/** Made-up clusters with skewed loads, the same for the same seed. */
+/** Generates synthetic clusters with skewed loads. The same seed always gives the same cluster. */
 import type { BrokerCapacity, PartitionLoad } from "../../../components/rollout/job/planner/model.ts";
 
 export const GIB = 2 ** 30;
 
 export interface UnevenClusterShape {
   readonly brokers: number;
-  /** 0 for none. */
+  /** The number of racks, or 0 for a cluster without racks. */
   readonly racks: number;
   readonly replicationFactor: number;
   readonly partitions: number;
-  /** Relative sizes of the volumes, in turn within each rack; default all the same. */
+  /** The relative volume sizes, assigned in turn to the brokers of each rack. By default all sizes are equal. */
   readonly volumes?: readonly number[];
-  /** So many of the brokers have just joined, and are empty. */
+  /** The number of brokers that have just joined and are still empty. */
   readonly joined?: number;
 }
 
@@ -23,7 +23,10 @@ export function seededRandom(seed: number): () => number {
   };
 }
 
-/** Partitions are placed evenly by number, as Kafka does it; their sizes have a long tail. The fullest volume is at 92 %. */
+/**
+ * Places partitions on consecutive brokers from a random first broker, regardless of size, as Kafka does. The partition
+ * sizes have a long tail, and the fullest volume is 92% full.
+ */
 export function unevenCluster(
   shape: UnevenClusterShape,
   seed: number,

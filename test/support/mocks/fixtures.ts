@@ -1,4 +1,4 @@
-/** Arguments of components for tests: one small, valid value of each, to vary from. */
+/** Small, valid component arguments that tests can modify. */
 
 import type { SidecarRuntime } from "../../../compat/classes/brokers.ts";
 import type { KafkaBrokersArgs } from "../../../components/brokers/args.ts";
@@ -50,7 +50,7 @@ export function testTopic(name: string, change: Partial<TopicSpec> = {}): TopicS
 
 type Cluster = KafkaBrokersArgs["cluster"];
 
-/** Three combined nodes; `change` reaches one level into each group. */
+/** Returns a cluster of three combined nodes. `change` is merged one level deep into each group of settings. */
 export function testCluster(change: { readonly [K in keyof Cluster]?: Partial<Cluster[K]> } = {}): Cluster {
   const base: Cluster = {
     namespace: { name: "kafka", clusterDomain: "cluster.local" },

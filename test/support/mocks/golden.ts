@@ -1,4 +1,4 @@
-/** A recording as text that a reviewer can read: what each resource is, hangs on and asks for, without noise. */
+/** Formats a recording as readable text for the golden files, with each resource's type, dependencies and inputs. */
 import { createHash } from "node:crypto";
 import { stringify } from "yaml";
 import { sortManifestKeys } from "../../../deploy/render/manifests.ts";
@@ -6,18 +6,21 @@ import type { Recording } from "./record.ts";
 import { redactSecretPaths } from "./recordedManifests.ts";
 import { type RecordedOptions, type RecordedResource, UNKNOWN_VALUE } from "./registration.ts";
 
-/** Longer text is shown by its digest: a script that changes is reviewed where it is written. */
+/** Longer strings are replaced by their digest, because a changed script is reviewed in its source file. */
 const LONGEST = 4000;
-/** What the stack's settings become is reviewed here, however long it is. */
+/** Properties files are always shown in full, because they show the effect of the stack's settings. */
 const SHOWN = /\.properties$/;
 
-/** Aliases that the Kubernetes SDK adds by itself: former API versions of the same kind. */
+/** Matches the aliases that the Kubernetes SDK adds automatically for earlier API versions of the same kind. */
 const OF_THE_SDK = /^\{"name":"","type":"kubernetes:/;
 
-/** Digests that any new setting would change: in the record of an `up`, and in the names of the Jobs that run around each change. */
+/**
+ * Matches the digests that any new setting would change. They occur in the record of an update, and in the names of the
+ * backup and verification Jobs.
+ */
 const OF_ALL_SETTINGS = /(settings: |-(?:backup|verify)-)"?[\da-f]{8}"?$/gm;
 
-/** The resources of a recording by URN, then its outputs. */
+/** Formats the resources of a recording, sorted by their qualified names, and then its outputs. */
 export function goldenText(title: string, recording: Recording<unknown>): string {
   const { resources } = recording;
   const byUrn = new Map(resources.map((resource) => [resource.urn, resource]));
@@ -35,7 +38,7 @@ export function goldenText(title: string, recording: Recording<unknown>): string
 const exported = (outputs: Readonly<Record<string, unknown>>) =>
   Object.fromEntries(Object.entries(outputs).filter(([name]) => name !== "isComplete"));
 
-/** `KafkaBrokers$StatefulSet::brokers-nodes`: the whole line of parents, as the engine's URN has it. */
+/** Returns a name that includes all parent types, as a URN does, such as `KafkaBrokers$StatefulSet::brokers-nodes`. */
 function qualified(resource: RecordedResource, byUrn: ReadonlyMap<string, RecordedResource>): string {
   const types: string[] = [];
   for (let at: RecordedResource | undefined = resource; at; at = byUrn.get(at.options.parent)) types.unshift(at.type);
@@ -51,7 +54,10 @@ function entry(resource: RecordedResource, resources: readonly RecordedResource[
   };
 }
 
-/** Only what differs from Pulumi's defaults; dependencies by name, and a component's children as the component. */
+/**
+ * Returns the options that differ from Pulumi's defaults. Dependencies are listed by name, and a dependency on all
+ * children of a component is listed as that component.
+ */
 function options(of: RecordedOptions, resources: readonly RecordedResource[]): Record<string, unknown> {
   const name = (urn: string) => urn.split("::").slice(3).join("::");
   const timeouts = Object.entries(of.customTimeouts).filter(([, time]) => time !== "");
@@ -73,7 +79,7 @@ function options(of: RecordedOptions, resources: readonly RecordedResource[]): R
   );
 }
 
-/** Replaces the resources of a component by the component, where all of them are meant. */
+/** Replaces the URNs of a component's resources by the component's URN, if the list contains all of them. */
 function components(urns: readonly string[], self: string, resources: readonly RecordedResource[]): string[] {
   const meant = new Set(urns);
   const covered = new Set<string>();
@@ -102,12 +108,12 @@ function shorten(value: unknown, key = ""): unknown {
   }
   if (Array.isArray(value)) return value.map((item) => shorten(item));
   if (typeof value !== "object" || value === null) return value;
-  // The record of what was applied: each setting is reviewed where it is used.
+  // The record of the applied settings is omitted, because each setting is reviewed in the resource that uses it.
   if ("kafka.replicas" in value) return "[the settings]";
   return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, shorten(item, name)]));
 }
 
-/** The lines that differ, with the lines around them; the common start and end of the two texts are left out. */
+/** Returns the differing lines with some context. The common start and end of the two texts are left out. */
 export function lineDiff(expected: string, actual: string, context = 3): string {
   const [before, after] = [expected.split("\n"), actual.split("\n")];
   let start = 0;

@@ -1,4 +1,4 @@
-/** Tests that walk over every stack, and what they ask. */
+/** Helpers for tests that check a property of every stack. */
 
 import type { PlatformOutputs } from "../../../stacks/platform.ts";
 import type { Recording } from "./record.ts";
@@ -26,7 +26,7 @@ export interface RecordedPodSpec {
   readonly securityContext?: Record<string, unknown>;
 }
 
-/** Where kinds that make pods describe them: a Pod, what keeps pods running or runs one, and what makes Jobs. */
+/** The paths of the pod spec in a Pod, in a workload or Job, and in a CronJob. */
 const POD_SPECS = ["spec", "spec.template.spec", "spec.jobTemplate.spec.template.spec"];
 export const findPodSpec = (resource: RecordedResource): RecordedPodSpec | undefined =>
   POD_SPECS.map((path) => inputAt(resource, path) as Partial<RecordedPodSpec> | undefined).find(
@@ -35,18 +35,18 @@ export const findPodSpec = (resource: RecordedResource): RecordedPodSpec | undef
 export const recordedContainers = (pod: RecordedPodSpec) => [...(pod.initContainers ?? []), ...pod.containers];
 export const recordedName = (resource: RecordedResource) => String(inputAt(resource, "metadata.name"));
 
-/** Resources whose kind is one of those. */
+/** Returns the resources of the given kinds. */
 export const resourcesOfKinds = (resources: readonly RecordedResource[], ...wanted: string[]) =>
   resources.filter((resource) => wanted.includes(resourceKind(resource)));
 
-/** Everything that makes pods, with the pod. */
+/** Returns every resource that creates pods, together with its pod spec. */
 export const workloadsWithPods = (resources: readonly RecordedResource[]) =>
   resources.flatMap((resource) => {
     const pod = findPodSpec(resource);
     return pod ? [{ resource, pod }] : [];
   });
 
-/** One test that walks over every stack, and names the one that breaks it. */
+/** Declares one test that checks every stack, and reports which stack fails. */
 export function itHoldsForEveryStack(
   title: string,
   check: (resources: readonly RecordedResource[], stack: NamedStack, run: Recording<PlatformOutputs>) => void,

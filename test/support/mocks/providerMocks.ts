@@ -1,4 +1,4 @@
-/** What providers answer offline. Random values are stable, so that two renderings of one stack are equal. */
+/** Mock responses of the providers. Random values are deterministic, so that two renderings of a stack are equal. */
 import { createHash } from "node:crypto";
 import * as pulumi from "@pulumi/pulumi";
 
@@ -9,17 +9,17 @@ interface Answer {
 }
 
 export interface MockOptions {
-  /** In a preview, what only a provider can make is left out, hence unknown. */
+  /** In a preview, the values that only a provider can generate are left out, which makes them unknown. */
   readonly preview: boolean;
-  /** Text of every random id in place of a made-up one. */
+  /** The value to use for every random id, instead of a generated value. */
   readonly randomId?: string | undefined;
 }
 
 const JOB = "kubernetes:batch/v1:Job";
-/** Status of a Job that ran to its end. */
+/** The status of a completed Job. */
 const COMPLETE = { conditions: [{ type: "Complete", status: "True" }] };
 
-/** Id and state of a new or read resource. */
+/** Returns the id and the state of a resource that is created or read. */
 export function mockState(args: pulumi.runtime.MockResourceArgs, { preview, randomId }: MockOptions): Answer {
   const inputs = args.inputs as Record<string, unknown>;
   if (args.type.startsWith("random:")) {
@@ -64,7 +64,7 @@ function randomState(type: string, name: string, inputs: Record<string, unknown>
     case "random:index/randomPassword:RandomPassword": {
       const length = Number(inputs["length"]);
       const result = stable(name, length).toString("base64url").slice(0, length);
-      // The engine makes these secret (additionalSecretOutputs of the SDK); mocks have no engine.
+      // The engine would mark these as secret (the SDK's `additionalSecretOutputs`), but mocks run without an engine.
       return {
         id: "none",
         state: { ...inputs, result: pulumi.secret(result), bcryptHash: pulumi.secret(`$2a$10$${result}`) },
@@ -75,7 +75,7 @@ function randomState(type: string, name: string, inputs: Record<string, unknown>
   }
 }
 
-/** `length` bytes that depend on `name` alone. */
+/** Returns `length` bytes that depend only on `name`. */
 function stable(name: string, length: number): Buffer {
   const blocks = Array.from({ length: Math.ceil(length / 32) }, (_, block) =>
     createHash("sha256").update(`${name}:${block}`).digest(),

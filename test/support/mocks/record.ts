@@ -1,9 +1,10 @@
 /**
- * Runs the real program without engine, cluster or network, and records what it would register: inputs, secretness and
- * the resource options that Pulumi's own mocks hide. The golden files and the component tests stand on it.
+ * Runs the real program without an engine, a cluster or a network, and records the resources that it registers. The
+ * recording includes their inputs, which inputs are secret, and the resource options that Pulumi's own mocks hide. The
+ * golden files and the component tests are built on it.
  *
- * It closes what makes mock runs lie: an exception inside an `apply` (the resource would silently be missing) and a
- * resource that was constructed but never registered both reject the recording.
+ * Plain mocks can hide two errors, and both make the recording fail: an exception inside an `apply`, after which a
+ * resource would silently be missing, and a resource that was constructed but never registered.
  */
 import "./fastSdk.ts";
 import * as pulumi from "@pulumi/pulumi";
@@ -25,42 +26,42 @@ import {
 export interface RecordOptions {
   readonly project?: string;
   readonly stack?: string;
-  /** Run as `pulumi preview` does: what only a provider can know stays unknown. Default false. */
+  /** Whether to run as `pulumi preview` does, in which values from providers stay unknown. Defaults to false. */
   readonly preview?: boolean;
-  /** Pulumi configuration, keys with their namespace; objects as JSON text. */
+  /** The Pulumi configuration. Keys include their namespace, and objects are given as JSON text. */
   readonly config?: Readonly<Record<string, string>>;
-  /** Text of every random id. Default: one made from the resource's name, always the same. */
+  /** The value of every random id. By default, each id is derived from its resource's name. */
   readonly randomId?: string;
-  /** Outputs of the stack's last `up`. Default none, as a new stack has it. */
+  /** The outputs of the stack's last update. Defaults to none, as in a new stack. */
   readonly lastOutputs?: Readonly<Record<string, unknown>>;
-  /** What the state holds of steps that an `up` began. Default nothing. */
+  /** The state's record of the steps that an update has started. Defaults to none. */
   readonly steps?: RolloutRecord | undefined;
-  /** What else the state holds. Default nothing. */
+  /** The other resources in the state. Defaults to none. */
   readonly state?: StateResources;
-  /** Answers to provider functions. Default: every call is refused. */
+  /** Handles calls of provider functions. By default, every call fails. */
   readonly call?: ProviderCall;
 }
 
 export interface Recording<T> {
-  /** What the program returned. */
+  /** The program's return value. */
   readonly result: T;
-  /** Every registered or read resource but the stack itself, in order of registration. */
+  /** Every registered or read resource except the stack itself, in order of registration. */
   readonly resources: readonly RecordedResource[];
-  /** Stack outputs, secrets unwrapped; empty when the program returned a resource or nothing. */
+  /** The stack's outputs, with secrets unwrapped. Empty if the program returned a resource or nothing. */
   readonly outputs: Readonly<Record<string, unknown>>;
-  /** What each component passed to registerOutputs, by URN. */
+  /** The outputs that each component passed to `registerOutputs`, by URN. */
   readonly componentOutputs: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
 }
 
 const STACK = "pulumi:pulumi:Stack";
 const QUIET_MS = 100;
 
-/** Pulumi's runtime is global: one recording at a time. */
+/** Recordings run one at a time, because Pulumi's runtime is global. */
 let queue: Promise<unknown> = Promise.resolve();
 
 /**
  * Records one run of `program`.
- * @throws what the program throws; an AggregateError when an `apply` failed or a resource was never registered.
+ * @throws the program's error, or an AggregateError if an `apply` failed or a resource was never registered
  */
 export function recordProgram<T>(program: () => T | Promise<T>, options: RecordOptions = {}): Promise<Recording<T>> {
   const run = queue.then(() => recordNow(program, options));
@@ -80,7 +81,7 @@ async function recordNow<T>(program: () => T | Promise<T>, options: RecordOption
           return { outputs: { ...options.state, ...stashes(options.steps) } };
         if (options.call) return options.call(args);
         const message = `provider function ${args.token} is not available offline`;
-        // Pulumi reads the message of a failed call from `details`, as gRPC has it.
+        // Pulumi reads the message of a failed call from `details`, as in a gRPC error.
         throw Object.assign(new Error(message), { details: message });
       },
     },
@@ -127,13 +128,14 @@ const stashes = (input: RolloutRecord | undefined) =>
     ? {}
     : { [`${platformLocation().urnStart}pulumi:index:Stash::${ROLLOUT_STASH_NAME}`]: { outputs: { input } } };
 
-/** Replaces the mock monitor's methods by ones that note the request and the URN that it got. */
+/** Wraps the mock monitor's methods to record each request and the URN that was assigned to it. */
 function tapMonitor(resources: RecordedResource[], outputs: Map<string, Readonly<Record<string, unknown>>>): void {
   const monitor = pulumi.runtime.getMonitor() as unknown as Monitor;
   const register = monitor.registerResource.bind(monitor);
   const read = monitor.readResource.bind(monitor);
   const registerOutputs = monitor.registerResourceOutputs.bind(monitor);
-  // As the engine makes them: with the types of all parents but the stack. The program finds its records by them.
+  // Like the engine's URNs, these include the types of all parents except the stack. The program uses URNs to find its
+  // records in the state.
   monitor.newUrn = (parent, type, name) =>
     `${platformLocation(parent === "" || parent.includes(`::${STACK}::`) ? undefined : parent).urnStart}${type}::${name}`;
   monitor.registerResource = (request, callback) =>
@@ -155,7 +157,7 @@ function tapMonitor(resources: RecordedResource[], outputs: Map<string, Readonly
   };
 }
 
-/** Takes over the process's unhandled rejections while the program runs; Pulumi's own bookkeeping would lose them. */
+/** Collects the process's unhandled rejections while the program runs, because Pulumi would otherwise lose them. */
 function watchRejections(): Rejections {
   const seen: unknown[] = [];
   const others = process.listeners("unhandledRejection");
@@ -166,7 +168,8 @@ function watchRejections(): Rejections {
   let quiet: NodeJS.Timeout | undefined;
   const note = (reason: unknown): void => {
     if (!seen.includes(reason)) seen.push(reason);
-    // What depends on a lost resource waits for its URN for ever, and disconnect() with it: end when nothing more comes.
+    // The dependents of a lost resource wait forever for its URN, and so does `disconnect()`. The recording therefore
+    // ends when no further rejection arrives.
     clearTimeout(quiet);
     quiet = setTimeout(settle, QUIET_MS);
   };
@@ -189,7 +192,7 @@ function refuseLosses(constructed: string[], resources: readonly RecordedResourc
   const registered = new Set(resources.map((resource) => `${resource.type} ${resource.name}`));
   const lost = constructed.filter((resource) => !registered.has(resource));
   if (lost.length === 0 && rejections.length === 0) return;
-  // Forgets the promises that will never settle, so that Pulumi does not complain of them when the process ends.
+  // Discard the promises that will never settle, so that Pulumi does not report them when the process exits.
   pulumi.runtime.resetOptions("", "", -1, "", "", false, "");
   const causes = rejections.map((reason) => (reason instanceof Error ? reason.message : String(reason)));
   const message = [

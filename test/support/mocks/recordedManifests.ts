@@ -1,8 +1,8 @@
-/** Kubernetes manifests out of a recording, in the order that `kubectl apply` needs them. */
+/** Extracts the Kubernetes manifests from a recording, in the order in which `kubectl apply` needs them. */
 import { REDACTED_SECRET_VALUE, type RenderedManifest } from "../../../deploy/render/manifests.ts";
 import type { RecordedResource } from "./registration.ts";
 
-/** The Kubernetes objects of a recording, each after what it depends on. Adopted objects are not part of it. */
+/** Returns the Kubernetes objects of a recording in dependency order, without the objects that are only read. */
 export function recordedManifests(resources: readonly RecordedResource[]): RenderedManifest[] {
   return inDependencyOrder(resources)
     .filter((resource) => resource.type.startsWith("kubernetes:") && !resource.read)
@@ -17,7 +17,7 @@ function toManifest(resource: RecordedResource): RenderedManifest {
   return { file: `${parts.join("-").toLowerCase()}.yaml`, kind, object };
 }
 
-/** The value with every scalar at or under a secret path replaced. */
+/** Returns a copy in which every scalar at or below a secret path is redacted. */
 export function redactSecretPaths(value: unknown, path: string, secrets: readonly string[]): unknown {
   const hidden = secrets.includes(path);
   if (Array.isArray(value))
@@ -31,7 +31,7 @@ export function redactSecretPaths(value: unknown, path: string, secrets: readonl
   return hidden ? REDACTED_SECRET_VALUE : value;
 }
 
-/** Without the annotations that only Pulumi reads. */
+/** Removes the annotations that only Pulumi reads. */
 function withoutPulumi(value: unknown): unknown {
   const object = value as { metadata?: { annotations?: Record<string, string> } };
   const { annotations, ...metadata } = object.metadata ?? {};
@@ -42,10 +42,10 @@ function withoutPulumi(value: unknown): unknown {
   };
 }
 
-/** Kinds that others refer to by name only, so that no dependency shows it: they go first among equals. */
+/** These kinds go first if dependencies allow it. Other objects refer to them only by name, without a dependency. */
 const EARLY = ["Namespace", "ResourceQuota", "LimitRange", "ServiceAccount", "ConfigMap", "Secret", "Service"];
 
-/** Dependencies first; among what is free to go, by kind and then by URN, so that equal recordings give equal order. */
+/** Sorts dependencies first, and otherwise by kind and then by URN, so that equal recordings have the same order. */
 function inDependencyOrder(resources: readonly RecordedResource[]): RecordedResource[] {
   const byUrn = new Map(resources.map((resource) => [resource.urn, resource]));
   const rank = (resource: RecordedResource) => {

@@ -1,11 +1,11 @@
-/** What one registration request says, in plain words: inputs without Pulumi's envelopes, and every option that matters. */
+/** Decodes a resource registration request into its options and its inputs, without Pulumi's wire format wrappers. */
 
-/** Keys and marks of Pulumi's wire format (sdk/nodejs/runtime/rpc). */
+/** The special keys and markers of Pulumi's wire format (sdk/nodejs/runtime/rpc). */
 const SIGNATURE = "4dabf18193072939515e22adb298388d";
 const SECRET = "1b47061264138c4ac30d75fd1eb44270";
 const UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
 
-/** Stands for a value that only a provider can know, in a preview. */
+/** Represents a value that is unknown in a preview because only a provider can supply it. */
 export const UNKNOWN_VALUE: unique symbol = Symbol("unknown");
 
 export interface RecordedResource {
@@ -13,7 +13,7 @@ export interface RecordedResource {
   readonly type: string;
   readonly name: string;
   readonly custom: boolean;
-  /** True where the program reads what exists (`X.get`) instead of registering its own. */
+  /** Whether the program reads an existing resource (`X.get`) instead of registering a new resource. */
   readonly read: boolean;
   readonly inputs: Readonly<Record<string, unknown>>;
   /** Paths of `inputs` that are secret, e.g. `stringData` or `stringData.password`. */
@@ -23,7 +23,7 @@ export interface RecordedResource {
 
 export interface RecordedOptions {
   readonly parent: string;
-  /** `urn::id` of the provider; "" means the default provider. */
+  /** The provider's `urn::id`, or an empty string for the default provider. */
   readonly provider: string;
   readonly dependsOn: readonly string[];
   readonly protect: boolean;
@@ -126,7 +126,7 @@ function commonOptions(request: Common) {
   };
 }
 
-/** The plain value inside Pulumi's envelopes; notes the path of every secret on the way. */
+/** Removes Pulumi's wire format wrappers from a value, and adds the path of every secret to `secrets`. */
 export function unwrapPulumiValue(value: unknown, path: string, secrets: string[]): unknown {
   if (value === UNKNOWN) return UNKNOWN_VALUE;
   if (Array.isArray(value)) return value.map((item, index) => unwrapPulumiValue(item, `${path}[${index}]`, secrets));

@@ -1,4 +1,4 @@
-/** The stacks that are looked at whole: the three of this project, and each preset's production. */
+/** The stacks that are tested as a whole, such as this project's three stacks and each preset's production stack. */
 
 import type { Settings } from "../../../components/settings.ts";
 import type { RenderedManifest } from "../../../deploy/render/manifests.ts";
@@ -19,11 +19,11 @@ export interface NamedStack {
   readonly settings: () => Settings;
 }
 export interface GoldenStack extends NamedStack {
-  /** Name of the expected file, without folder. */
+  /** The name of the golden file, without its folder. */
   readonly file: string;
 }
 
-/** Any day will do while no override of a rule ends on it. */
+/** The date is arbitrary, as long as no rule override expires on it. */
 const TODAY = "2026-11-21";
 
 const presets = Object.keys(PRESETS_BY_NAME).filter((name): name is PresetName => name !== "none");
@@ -34,7 +34,7 @@ const ofProject = ["dev", "staging", "prod"].map((stack) => ({
   settings: once(() => loadSettings(readStackFileSettings(PROJECT_ROOT, stack), { today: TODAY }).settings),
 }));
 
-/** VoiceCore's way for new clusters. */
+/** The VoiceCore preset as it is used for new clusters. */
 const onKraft: GoldenStack = {
   title: "preset voicecore on KRaft, prod",
   file: "voicecore-kraft-prod.yaml",
@@ -55,7 +55,7 @@ const ofPreset = (preset: PresetName, environment: Settings["environment"]) => (
   settings: once(() => loadSettings({ preset, environment }, { today: TODAY }).settings),
 });
 
-/** A component that no preset uses is in this one. */
+/** Enables all components, including those that no preset uses. */
 export const ALL_COMPONENTS_STACK: GoldenStack = {
   title: "a stack with all parts",
   file: "all-parts.yaml",
@@ -102,7 +102,7 @@ export const ALL_STACKS: readonly GoldenStack[] = [
   ...presets.flatMap((preset) => [ofPreset(preset, "dev"), ofPreset(preset, "staging")]),
 ];
 
-/** In place of the in-cluster programs: the real ones change with every edit of agent/. */
+/** Stubs for the in-cluster programs, because the real bundles change with every edit of their sources. */
 export const STUB_PROGRAMS = {
   agent: { code: "// the agent's program", digest: "0".repeat(64) },
   sidecar: { code: "// the sidecar's program" },
@@ -112,7 +112,7 @@ export const STUB_PROGRAMS = {
 
 const recordings = new WeakMap<NamedStack, Promise<Recording<PlatformOutputs>>>();
 
-/** Runs the platform of a stack under mocks: without options once for all tests, which only look at it. */
+/** Runs a stack under mocks. Without options, all tests share one recording, so they must not modify it. */
 export function recordedStack(stack: NamedStack, options?: RecordOptions): Promise<Recording<PlatformOutputs>> {
   if (options !== undefined) return recordAnew(stack, options);
   const recording = recordings.get(stack) ?? recordAnew(stack, {});
@@ -128,7 +128,7 @@ function recordAnew(stack: NamedStack, options: RecordOptions): Promise<Recordin
   });
 }
 
-/** The Kubernetes objects of a stack. */
+/** Returns the Kubernetes objects of a stack. */
 export async function renderedManifests(stack: GoldenStack): Promise<RenderedManifest[]> {
   return recordedManifests((await recordedStack(stack)).resources);
 }

@@ -1,6 +1,7 @@
 /**
- * The harness of the component and golden tests: one run of some code under mocks, and questions about what it
- * registered. A failing `apply`, a resource that got lost and an unknown provider call all reject `world()` itself.
+ * The harness of the component and golden tests. It runs code under mocks and provides queries for the registered
+ * resources. `runWithMocks` rejects if an `apply` fails, a resource is never registered, or the code calls an unknown
+ * provider function.
  */
 import "./fastSdk.ts";
 import assert from "node:assert/strict";
@@ -15,16 +16,16 @@ export interface MockedRun<T> {
   readonly result: T;
   readonly resources: readonly RecordedResource[];
   readonly outputs: Readonly<Record<string, unknown>>;
-  /** The one resource of a type (its last word, e.g. `StatefulSet`), by Pulumi name where there are several. */
+  /** Returns the only resource of a kind, such as `StatefulSet`. If there are several, pass the Pulumi name. */
   readonly one: (kind: string, name?: string) => RecordedResource;
   readonly all: (kind: string) => readonly RecordedResource[];
-  /** `Kind pulumi-name` of everything registered, sorted: the inventory. */
+  /** Returns a sorted list with `Kind pulumi-name` for each registered resource. */
   readonly inventory: () => string[];
-  /** What a component passed to registerOutputs; undefined when it never did, or too late to be heard. */
+  /** Returns the outputs that a component passed to `registerOutputs`, or undefined if it did so too late or never. */
   readonly outputsOf: (resource: RecordedResource) => Readonly<Record<string, unknown>> | undefined;
 }
 
-/** Runs `program` as one Pulumi program and returns what it registered. */
+/** Runs `program` as one Pulumi program and returns the resources that it registered. */
 export async function runWithMocks<T>(
   program: () => T | Promise<T>,
   options: RecordOptions = {},
@@ -50,7 +51,7 @@ export async function runWithMocks<T>(
   };
 }
 
-/** The last word of a type token: `StatefulSet` of `kubernetes:apps/v1:StatefulSet`. */
+/** Returns the last segment of a type token, for example `StatefulSet` for `kubernetes:apps/v1:StatefulSet`. */
 export function resourceKind(resource: Pick<RecordedResource, "type">): string {
   return resource.type.split(":").at(-1) ?? resource.type;
 }
@@ -59,7 +60,7 @@ function inventory(resources: readonly RecordedResource[]): string[] {
   return resources.map((resource) => `${resourceKind(resource)} ${resource.name}`).sort();
 }
 
-/** The value at a dotted path of a resource's inputs; a key that holds dots itself is written in brackets: `data[server.properties]`. */
+/** Returns the input at a dotted path. Put a key that contains dots in brackets: `data[server.properties]`. */
 export function inputAt(resource: RecordedResource, path: string): unknown {
   const keys = path.match(/[^.[\]]+|\[[^\]]+\]/g) ?? [];
   return keys.reduce<unknown>((value, key) => {
@@ -69,7 +70,7 @@ export function inputAt(resource: RecordedResource, path: string): unknown {
   }, resource.inputs);
 }
 
-/** Asserts that the input at `path`, or what holds it, is secret. */
+/** Asserts that the input at `path`, or one of its parents, is secret. */
 export function expectSecret(resource: RecordedResource, path: string): void {
   const covered = resource.secrets.some((secret) => path === secret || path.startsWith(`${secret}.`));
   assert.ok(covered, `${resource.urn}: ${path} is not secret; secret are: ${resource.secrets.join(", ") || "none"}`);
@@ -81,8 +82,8 @@ export function expectPlain(resource: RecordedResource): void {
 }
 
 /**
- * The value of an output. An output that stays unknown (a preview) or never resolves fails here, with its name, instead
- * of hanging until mocha's time-out.
+ * Returns the value of an output. If the output stays unknown in a preview or never resolves, this fails with the
+ * output's name instead of hanging until mocha's timeout.
  */
 export async function resolveOutput<T>(output: pulumi.Output<T>, name: string, milliseconds = 1000): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
@@ -92,7 +93,7 @@ export async function resolveOutput<T>(output: pulumi.Output<T>, name: string, m
     }, milliseconds);
   });
   const value = new Promise<T>((resolve, reject) => {
-    // `apply` alone would leave a rejection of the output unheard.
+    // `apply` alone would not report a rejected output.
     (output as unknown as { promise(): Promise<T> }).promise().catch(reject);
     output.apply((resolved) => {
       resolve(resolved);
@@ -105,7 +106,7 @@ export async function resolveOutput<T>(output: pulumi.Output<T>, name: string, m
   }
 }
 
-/** Whether an output is known; in a preview, what only a provider can make is not. */
+/** Returns whether an output is known. In a preview, values that only a provider can generate are unknown. */
 export async function hasKnownValue(output: pulumi.Output<unknown>): Promise<boolean> {
   return (output as unknown as { isKnown: Promise<boolean> }).isKnown;
 }

@@ -1,4 +1,4 @@
-/** What Prometheus sees of a cluster, minute by minute: of one that is well, and for each alert what has to be different. */
+/** The series of a healthy cluster, minute by minute, and for each alert the changes that make it fire. */
 import { COMPONENT_CASES } from "../settings/componentCases.ts";
 import { rollingRestartSeries, statefulSetSeriesName } from "./rollingRestart.ts";
 import { constantSeries, EVALUATION_MINUTE, growingSeries, type PromtoolSeries, SECONDS_PER_DAY } from "./series.ts";
@@ -14,7 +14,7 @@ const up = (job: string, pod: string) => `up{job="${job}",pod="${pod}"}`;
 const claim = (what: string, name = "data-kafka-0") =>
   `kubelet_volume_stats_${what}_bytes{persistentvolumeclaim="${name}"}`;
 const heap = (metric: string) => `jvm_memory_${metric}_bytes{area="heap",job="kafka",pod="kafka-0"}`;
-/** What the exporter tells of a group that reads a topic. */
+/** Returns the exporter's series for a consumer group that reads a topic. */
 const reads = (topic: string, name: string, values: Readonly<Record<string, string>>): PromtoolSeries =>
   Object.fromEntries(
     Object.entries(values).map(([metric, value]) => [
@@ -22,7 +22,7 @@ const reads = (topic: string, name: string, values: Readonly<Record<string, stri
       value,
     ]),
   );
-/** Grows by so many a minute, and begins anew every so many minutes. */
+/** Returns values that grow by `byMinute` per minute and drop to zero every `every` minutes. */
 const sawtooth = (every: number, byMinute: number): string =>
   Array.from({ length: EVALUATION_MINUTE + 20 }, (_, minute) => (minute % every) * byMinute).join(" ");
 const group = (metric: string) => `kafka_consumergroup_${metric}{consumergroup="billing",topic="orders"}`;
@@ -43,7 +43,7 @@ const FAILED =
 const EXPORTER_POLL = 'kafka_exporter_up{job="kafka-exporter",pod="kafka-exporter-abc"}';
 const LAST_DRIFT_CHECK = 'kube_cronjob_status_last_successful_time{cronjob="kafka-topics-init-drift"}';
 const CERTIFICATE = 'certmanager_certificate_expiration_timestamp_seconds{name="kafka-tls"}';
-/** What a listener serves, valid from one day to another. */
+/** Returns the series of a listener's certificate that is valid from day `from` to day `to`. */
 export const servedCertificateSeries = (from: number, to: number, listener = "external"): PromtoolSeries => ({
   [`kafka_certificate_not_before_timestamp_seconds{broker="0",listener="${listener}"}`]: constantSeries(
     from * SECONDS_PER_DAY,
@@ -78,7 +78,7 @@ export const HEALTHY_SERIES: PromtoolSeries = {
   [EXPORTER_POLL]: constantSeries(1),
   [LAST_DRIFT_CHECK]: constantSeries(0),
   "kafka_brokers{}": constantSeries(3),
-  // A certificate of six days, a day before its renewal.
+  // This certificate is valid for six days and will be renewed in one day.
   ...servedCertificateSeries(-3, 3),
   'certmanager_certificate_expiration_timestamp_seconds{name="short"}': constantSeries(3 * SECONDS_PER_DAY),
   'certmanager_certificate_renewal_timestamp_seconds{name="short"}': constantSeries(SECONDS_PER_DAY),
@@ -95,10 +95,10 @@ export const HEALTHY_SERIES: PromtoolSeries = {
     [total(request, '_sum{job="kafka"')]: growingSeries(1000),
     [total(request, '_count{job="kafka"')]: growingSeries(100),
   })),
-  // Consumers that wait half a minute for records, and there are none.
+  // Consumers wait half a minute for records on an idle topic.
   [total("FetchConsumer", '{quantile="0.99"')]: constantSeries(30_020),
   [LOOK_UP]: constantSeries(2),
-  // Hardly any requests, of which one was slow.
+  // This broker gets very few requests, and one of them was slow.
   'kafka_network_requestmetrics_totaltimems{quantile="0.99",request="Produce",pod="kafka-1"}': constantSeries(1500),
   'kafka_network_requestmetrics_totaltimems_count{job="kafka",request="Produce",pod="kafka-1"}': growingSeries(5),
   [FAILED]: constantSeries(0),
@@ -109,14 +109,14 @@ export const HEALTHY_SERIES: PromtoolSeries = {
     [worker("coordinator_metrics_assigned_tasks", pod)]: constantSeries(3),
     [worker("worker_metrics_task_count", pod)]: constantSeries(3),
   })),
-  // Written in transactions, and read to the end: of each partition the mark at its end is left.
+  // This transactional topic is fully consumed. The lag is the transaction marker at the end of each partition.
   'kafka_topic_partitions{topic="ledger"}': constantSeries(12),
   ...reads("ledger", "billing", {
     lag: constantSeries(12),
     lag_seconds: constantSeries(0),
     current_offset: constantSeries(5000),
   }),
-  // A sink that closes its files every hour, and commits only then.
+  // This sink closes its files every hour, and commits only then.
   'kafka_topic_partitions{topic="user.events"}': constantSeries(12),
   ...reads("user.events", "connect-archive", {
     lag: sawtooth(60, 1000),
@@ -131,14 +131,14 @@ export const HEALTHY_SERIES: PromtoolSeries = {
   [group("lag")]: constantSeries(10),
   [group("current_offset")]: growingSeries(50),
   'kafka_consumergroup_members{consumergroup="billing"}': constantSeries(2),
-  // A heap that fills up and is collected.
+  // The heap repeatedly fills up and is garbage collected.
   [heap("used")]: "2e8 5e8 9.5e8 ".repeat(45).trim(),
   [heap("max")]: constantSeries(1e9),
   [broker("jvm_gc_collection_seconds_sum")]: growingSeries(1),
   [broker("jvm_threads_deadlocked")]: constantSeries(0),
   [claim("available")]: constantSeries(60),
   [claim("capacity")]: constantSeries(100),
-  // Of somebody else, and full.
+  // This volume is full, but it belongs to another application.
   [claim("available", "data-postgres-0")]: constantSeries(1),
   [claim("capacity", "data-postgres-0")]: constantSeries(100),
   [member("synced_followers")]: constantSeries(2),
@@ -148,25 +148,25 @@ export const HEALTHY_SERIES: PromtoolSeries = {
   ...Object.fromEntries(COMPONENT_CASES.flatMap(({ well = {} }) => Object.entries(well))),
 };
 
-/** Brokers restart one after another, with volumes so large that each takes six minutes. */
+/** A rolling restart in which each broker takes six minutes, because the volumes are large. */
 const SLOW = { brokers: 3, leads: 40, begin: 60, stops: 1, starts: 3, copies: 2, minutes: EVALUATION_MINUTE + 20 };
 export const ROLLING_RESTART_SERIES: PromtoolSeries = rollingRestartSeries(SLOW);
-/** The last of them does not come back. */
+/** The same restart, in which the last broker does not come back. */
 export const STUCK_RESTART_SERIES: PromtoolSeries = rollingRestartSeries({ ...SLOW, stuck: 0 });
 
-/** The first hours of a stack: rules are there before the first scrape, and pods before they answer. */
+/** The first hours of a stack, in which the rules exist before the first scrape, and pods exist before they respond. */
 export const FRESH_INSTALL_SERIES: PromtoolSeries = Object.fromEntries(
   Object.entries(HEALTHY_SERIES).flatMap(([series, values]) => {
     if (values === null) return [];
     if (/^(kube|certmanager|kubelet)_/.test(series)) return [[series, values]];
-    // Workers have a large image to pull, and plugins to fetch.
+    // Workers take longer, because they pull a large image and download plugins.
     const minutes = WORKERS.some((pod) => series.includes(`pod="${pod}"`)) ? 12 : 2;
     const unanswered = series.startsWith("up{") ? "0" : "_";
     return [[series, `_ ${`${unanswered} `.repeat(minutes)}${values}`]];
   }),
 );
 
-/** The controller that leads restarts; that another one leads shows with its next scrape. */
+/** The active controller restarts, and the new active controller appears only in its next scrape. */
 export const LEADER_CHANGE_SERIES: PromtoolSeries = {
   [ACTIVE("kafka-controller-0")]: `1x49 stale stale 0x${EVALUATION_MINUTE - 32}`,
   [ACTIVE("kafka-controller-1")]: `0x51 1x${EVALUATION_MINUTE - 32}`,
@@ -187,7 +187,7 @@ export const FAULT_SERIES_BY_ALERT: Readonly<Record<string, PromtoolSeries>> = {
   KafkaOfflinePartitions: {
     [broker("kafka_controller_kafkacontroller_offlinepartitionscount", "kafka-controller-0")]: constantSeries(1),
   },
-  // An hour of the 43 minutes that a month has for it.
+  // The cluster is unavailable for an hour, and the target allows 43 minutes per month.
   KafkaAvailabilityLow: { [broker("kafka_server_replicamanager_underminisrpartitioncount")]: "0x39 1x80" },
   KafkaUncleanLeaderElection: {
     [broker("kafka_controller_controllerstats_uncleanleaderelectionspersec_total")]: "2x98 3x20",
@@ -215,16 +215,16 @@ export const FAULT_SERIES_BY_ALERT: Readonly<Record<string, PromtoolSeries>> = {
   KafkaConsumerLagCritical: lag(10_001),
   KafkaConsumerGroupStalled: { [group("current_offset")]: constantSeries(50) },
   KafkaConnectorFailed: { [FAILED]: constantSeries(1) },
-  // Its connector says that it runs, and no task counts as failed.
+  // A task is missing, although its connector reports that it is running and no task counts as failed.
   KafkaConnectorNotStarted: { [worker("worker_metrics_task_count")]: constantSeries(2) },
-  // Pods that wait for a node have no address, so nobody asks them.
+  // Unscheduled pods have no address, so Prometheus does not scrape them.
   KafkaConnectDown: each(WORKERS.slice(0, 2), (pod) => ({ [up("kafka-connect", pod)]: "1x40 stale" })),
   KafkaConnectWorkerDown: gone("kafka-mirror-maker", "kafka-mirror-maker-1"),
   KafkaSinkLate: reads("user.events", "connect-archive", { lag_seconds: growingSeries(60 * 2) }),
   KafkaHeapUsageHigh: { [heap("used")]: constantSeries(9e8) },
   KafkaGcTimeHigh: { [broker("jvm_gc_collection_seconds_sum")]: growingSeries(12) },
   KafkaThreadDeadlock: { [broker("jvm_threads_deadlocked")]: constantSeries(2) },
-  // A job that sent all its requests before the first scrape.
+  // A batch job sent all its requests before the first scrape, so the counter is constant.
   KafkaOldClients: { [requests("Produce", 2)]: constantSeries(21) },
   KafkaDiskUsageHigh: disk(81),
   KafkaDiskUsageCritical: disk(91),

@@ -1,4 +1,4 @@
-/** What goes wrong with brokers, consumers, disks, backups and certificates, done to a running stack from outside. */
+/** Injects faults into the brokers, consumers, disks, backups and certificates of a running stack. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
@@ -14,7 +14,7 @@ import { pollUntil } from "../cluster/kube.ts";
 import type { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
 import type { AlertCause } from "./alertTimes.ts";
 
-/** A topic that takes no record while one of three replicas is away. */
+/** A topic that rejects writes while one of its three replicas is down. */
 const STRICT = "strict";
 const [UNREAD, GROUP] = ["invoices", "billing"];
 
@@ -80,7 +80,7 @@ async function stoppedConsumer(client: KafkaTestClient): Promise<AlertCause> {
   const readAll = async (): Promise<void> => {
     const reader = startGroupReader(client, UNREAD, GROUP);
     await pollUntil("the group to read all records", 120, () => Promise.resolve(reader.delivered() >= unread));
-    // It commits every half a second.
+    // The reader commits every half second.
     await sleep(3_000);
     await reader.stop();
     unread = 0;

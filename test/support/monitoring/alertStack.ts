@@ -1,18 +1,18 @@
-/** A stack that has something of everything that alerts are about: halfway from ZooKeeper to KRaft, encrypted, with backups. */
+/** A stack to which every alert applies. It is migrating from ZooKeeper to KRaft, uses TLS and has backups. */
 
 import type { AlertSettingsView } from "../../../components/monitoring/alerts/alert.ts";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { COMPONENT_SWITCH_KEYS } from "../settings/allComponents.ts";
 import { loadTestSettings } from "../settings/load.ts";
 
-/** Closes a file after an hour. */
+/** A sink connector that closes its files every hour. */
 const ARCHIVE = {
   class: "io.confluent.connect.s3.S3SinkConnector",
   topics: ["user.events"],
   config: { "flush.size": "100000", "rotate.schedule.interval.ms": "3600000" },
 };
 
-/** Without another cluster MirrorMaker 2 has no workers, and so no alert on them. */
+/** Without a remote cluster, MirrorMaker 2 has no workers and therefore no alerts for them. */
 const DR = { brokers: "kafka.dr.example.com:9093", secret: "dr" };
 
 /** A listener whose certificate is in an existing Secret. */

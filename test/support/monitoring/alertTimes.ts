@@ -1,4 +1,4 @@
-/** Seconds from causes to their alerts and back, for the table that tools/docs/alertTimes.ts makes of them. */
+/** Measures how long alerts take to fire and to resolve, for the table that tools/docs/alertTimes.ts generates. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import type { AlertName } from "../../../components/monitoring/alerts/catalogue.ts";
@@ -8,7 +8,7 @@ import { pollUntil } from "../cluster/kube.ts";
 import type { AlertWatch, FiredAlert } from "./alertWatch.ts";
 
 export interface AlertCause {
-  /** What is wrong in words, by the alert that must tell it. */
+  /** A description of the fault, keyed by the alert that must report it. */
   readonly tells: Readonly<Partial<Record<AlertName, string>>>;
   readonly begin: () => Promise<unknown>;
   readonly end: () => Promise<unknown>;
@@ -16,7 +16,7 @@ export interface AlertCause {
 
 const LONGEST = 480;
 
-/** What shortens the wait for alerts while they are timed. */
+/** Shorter durations that make alerts fire sooner during the measurement. */
 export const SHORTENED_ALERT_TIMING = {
   /** Seconds for which a cause must last. */
   forSeconds: 20,
@@ -40,7 +40,10 @@ export const SHORTENED_ALERT_SETTINGS: SettingsInput = {
   },
 };
 
-/** Has all causes at once until each alert fires, and ends them. Rejects where anything else that is critical fires meanwhile. */
+/**
+ * Starts all faults, waits until every alert fires, ends the faults and waits until the alerts resolve. Rejects if any
+ * other critical alert fires in the meantime.
+ */
 export async function timeAlerts(watch: AlertWatch, causes: readonly AlertCause[]): Promise<AlertLatency[]> {
   const start = Date.now();
   const expected = causes.flatMap((cause) =>

@@ -1,6 +1,7 @@
 /**
- * Prometheus and Alertmanager of Debian beside a stack that has no operator: they take its rules as soon as they are there, and ask its
- * pods as they come and go. What Alertmanager is told is noted with its times.
+ * Runs Debian's Prometheus and Alertmanager for a stack without Prometheus Operator. Prometheus loads the stack's rules
+ * as soon as they exist, and scrapes its pods as they come and go. The alerts that reach Alertmanager are recorded with
+ * their times.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -19,18 +20,21 @@ export interface FiredAlert {
   readonly severity: string;
   /** Milliseconds since the epoch. */
   readonly from: number;
-  /** Undefined while it fires. */
+  /** Undefined while the alert is firing. */
   until: number | undefined;
 }
 
 export interface AlertWatch {
-  /** Everything that has fired, in order. */
+  /** All alerts that have fired, in order. */
   readonly fired: readonly FiredAlert[];
-  /** Whether the stack's rules are loaded, with this text among them. */
+  /** Returns whether the stack's rules are loaded and contain `text`. */
   hasRules(text?: string): boolean;
-  /** Value of a query; undefined where it has none. Rejects while Alertmanager does not answer, as silence would mean nothing. */
+  /**
+   * Returns the value of a query, or undefined if the result is empty. Rejects while Alertmanager is not responding,
+   * because the absence of alerts would then prove nothing.
+   */
   value(query: string): Promise<number | undefined>;
-  /** Alerts whose condition has lasted for so many minutes, and that will fire if it lasts on. */
+  /** Returns the names of the alerts that have been pending for more than `minutes`. */
   pending(minutes: number): Promise<string[]>;
   stop(): Promise<void>;
 }
@@ -41,7 +45,7 @@ const SECONDS = 10;
 export async function watchAlerts(kubeconfig: KubeConfig, namespace: string): Promise<AlertWatch> {
   const core = kubeconfig.makeApiClient(CoreV1Api);
   const prometheus = join(await unpackDebianPackages("prometheus"), "usr/bin/prometheus");
-  // It reads templates from where its package puts them.
+  // Alertmanager must be installed, because it reads its templates from the paths of its Debian package.
   const alertmanager = "/usr/bin/prometheus-alertmanager";
   await ensureDebianPackages({ "prometheus-alertmanager": alertmanager });
   const others = await startClusterMetrics(kubeconfig, namespace);
@@ -49,7 +53,7 @@ export async function watchAlerts(kubeconfig: KubeConfig, namespace: string): Pr
   const [port = 0, alertPort = 0] = await findFreePorts(2);
   const write = (file: string, content: object | string): void => {
     const place = join(folder, file);
-    // Whole at once: Prometheus reads it as soon as it changes.
+    // The file is replaced atomically, because Prometheus reads it as soon as it changes.
     writeFileSync(`${place}.new`, typeof content === "string" ? content : JSON.stringify(content));
     renameSync(`${place}.new`, place);
   };
@@ -83,7 +87,7 @@ export async function watchAlerts(kubeconfig: KubeConfig, namespace: string): Pr
   ];
 
   let [targets, rules] = ["[]", ""];
-  /** As Prometheus finds pods: those with an address that have not ended. */
+  /** Discovers the pods that have an address and have not terminated, as Prometheus does. */
   const findPods = async (): Promise<void> => {
     const { items } = await core.listNamespacedPod({ namespace });
     const found = items.flatMap(({ metadata, spec, status }) => {
@@ -127,7 +131,7 @@ export async function watchAlerts(kubeconfig: KubeConfig, namespace: string): Pr
   let [stopped, turn] = [false, Promise.resolve()];
   const timer = setInterval(() => {
     turn = turn.then(async () => {
-      // The API server may be slow: what does not answer is asked again.
+      // The API server may be slow, so failed requests are repeated in the next round.
       if (!stopped) await Promise.allSettled([findPods(), findRules(), hear()]);
     });
   }, EVERY_MS);

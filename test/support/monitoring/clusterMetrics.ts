@@ -1,6 +1,6 @@
 /**
- * What kube-state-metrics, cert-manager and the kubelet tell of a namespace, read from the same objects and volumes at each scrape: the
- * embedded cluster has none of the three for Prometheus.
+ * Serves the metrics of kube-state-metrics, cert-manager and the kubelet for one namespace, because the embedded
+ * cluster does not provide them to Prometheus. Each scrape computes them from the same objects and volumes.
  */
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -18,7 +18,7 @@ import {
 import { parseQuantityBytes } from "../../../kafka/values/units.ts";
 
 export interface ClusterMetrics {
-  /** `host:port` that answers `/metrics`. */
+  /** The `host:port` that serves `/metrics`. */
   readonly target: string;
   stop(): void;
 }
@@ -66,7 +66,7 @@ export async function startClusterMetrics(kubeconfig: KubeConfig, namespace: str
       seconds(status?.notAfter),
     ]);
   };
-  /** A claim counts as large as it is stated: volumes of the embedded cluster are folders of this machine. */
+  /** The capacity is the claim's requested size, because the embedded cluster's volumes are plain folders. */
   const volume = async (claim: V1PersistentVolumeClaim): Promise<Line[]> => {
     const name = claim.spec?.volumeName;
     if (name === undefined) return [];
@@ -74,7 +74,7 @@ export async function startClusterMetrics(kubeconfig: KubeConfig, namespace: str
     const folder = spec?.hostPath?.path ?? spec?.local?.path;
     const capacity = parseQuantityBytes(claim.spec?.resources?.requests?.["storage"] ?? "");
     if (folder === undefined || capacity === undefined) return [];
-    // Files may go while they are counted.
+    // Errors are ignored, because files may be deleted while `du` runs.
     const { stdout } = await promisify(execFile)("sh", ["-c", 'du -s -B1 "$1" 2>/dev/null || true', "sh", folder]);
     const labels = { persistentvolumeclaim: claim.metadata?.name ?? "" };
     return [

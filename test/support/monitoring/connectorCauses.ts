@@ -1,10 +1,10 @@
-/** Connectors that fail, each as somebody could configure it by the REST API of the workers. */
+/** Creates failing connectors through the workers' REST API, as a user could. */
 import assert from "node:assert/strict";
 import type { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
 import type { AlertCause } from "./alertTimes.ts";
 
 const JSON_CONVERTER = "org.apache.kafka.connect.json.JsonConverter";
-/** A connector that every worker has, to a cluster that does not answer. */
+/** A connector class that every worker includes, configured for a cluster that does not respond. */
 const HEARTBEATS = {
   "connector.class": "org.apache.kafka.connect.mirror.MirrorHeartbeatConnector",
   "source.cluster.alias": "here",
@@ -36,7 +36,7 @@ export async function connectorCauses({ pods }: PlatformUnderTest): Promise<Aler
     },
     {
       tells: { KafkaConnectorNotStarted: "A connector's task cannot start" },
-      // What a transformation lacks shows when the task is made.
+      // The transformation's configuration is incomplete, which Connect only detects when it creates the task.
       begin: () =>
         create("taskless", {
           transforms: "time",

@@ -1,4 +1,4 @@
-/** Which metrics a stack's Prometheus has: rules and panels on any other one would be silent for ever. */
+/** The metrics that a stack exposes to Prometheus. A rule or panel that uses any other metric would never get data. */
 
 import { readFileSync } from "node:fs";
 import { DiskMetrics } from "../../../components/balance/job/metrics.ts";
@@ -14,9 +14,9 @@ import { teamMetricFamilies } from "../../../components/monitoring/job/topicList
 import { METRICS_ALLOWLIST_KEY, metricsReporterProperties } from "../../../kafka/metrics.ts";
 import { COMPONENT_CASES } from "../settings/componentCases.ts";
 
-/** What brokers told a live scrape, of 3.9 and 4.3 alike, without those that there is one of for each partition. */
+/** The metrics in a real scrape of both Kafka 3.9 and 4.3 brokers, without the per-partition metrics. */
 const OF_NODES = scraped("nodeMetrics.txt");
-/** The same of a worker of 4.3 with a connector that copies records, and one that had failed. */
+/** The metrics in a real scrape of a Kafka 4.3 worker, with one connector that copies records and one that failed. */
 const OF_WORKERS = scraped("workerMetrics.txt");
 
 function scraped(file: string): Set<string> {
@@ -27,7 +27,7 @@ function scraped(file: string): Set<string> {
   );
 }
 
-/** Told by others than this platform, and by whom. */
+/** Metrics that are not in those scrapes and do not come from the platform's own code, each with its source. */
 const OF_OTHERS: Readonly<Record<string, string>> = {
   up: "Prometheus itself",
   kafka_server_raft_metrics_number_of_voters: "nodes of Kafka 4",
@@ -59,13 +59,13 @@ export function exposedMetricMatcher(
     ...recorded.map(({ record }) => record),
   ]);
   const [, list = ""] = metricsReporterProperties(stack).entries.find(([key]) => key === METRICS_ALLOWLIST_KEY) ?? [];
-  // The JVM's own are told whatever the list says.
+  // The JVM's metrics are exposed regardless of the allowlist.
   const allowed = new RegExp(`^(?:${list.split(",").join("|")}|(?:jvm|process)_.*)$`);
   const ofWorkers = [Object.fromEntries(WORKER_METRICS_PROPERTIES.entries), MIRROR_METRICS_CONFIG].map(
     (one) => one[METRICS_ALLOWLIST_KEY] ?? "",
   );
   const allowedOfWorkers = new RegExp(`^(?:${ofWorkers.join(",").replaceAll(",", "|")})$`);
-  // The reporter looks into its list before it marks a text as one.
+  // The reporter checks its allowlist before it appends `_info` to the name of a metric with a text value.
   const listed = (name: string) => name.replace(/_info$/, "");
   return (name) =>
     own.has(name) ||

@@ -1,4 +1,7 @@
-/** A stack with every part that runs without the images of others, watched by Prometheus and Alertmanager from before its install. */
+/**
+ * A stack with every component that runs without third-party images. Prometheus and Alertmanager start watching it
+ * before it is installed.
+ */
 import type { V1Secret } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { EMBEDDED_NETWORK } from "../../../local/layout.ts";
@@ -16,14 +19,14 @@ const KEYS = "backup-keys";
 export interface MonitoredTestStack {
   readonly platform: PlatformUnderTest;
   readonly watch: AlertWatch;
-  /** Brings the stack to its settings, with `change` laid over them. */
+  /** Deploys the stack's settings, merged with `change`. */
   up(change?: SettingsInput): Promise<void>;
   close(): Promise<void>;
 }
 
 const small = (memory: string) => ({ requests: { cpu: "50m", memory }, limits: { memory: "1Gi" } });
 
-/** Opens the stack; its first `up` installs it. */
+/** Opens the stack. The first call of `up` installs it. */
 export async function openMonitoredStack(name: string): Promise<MonitoredTestStack> {
   const s3 = await startS3Server("backups", EMBEDDED_NETWORK.node);
   const plugins = await startPluginServer("file");
@@ -56,7 +59,7 @@ export async function openMonitoredStack(name: string): Promise<MonitoredTestSta
       alias: "here",
       tasks: 1,
       topics: [MONITORED_TOPIC],
-      // The same brokers stand in for those of another place: what is copied has a name of its own.
+      // The stack's own brokers act as the remote cluster, which works because replicated topics get other names.
       clusters: { there: { brokers: `kafka.${namespace}.svc.cluster.local:9092`, secret: "kafka-admin" } },
     },
     backup: {
@@ -77,7 +80,7 @@ export async function openMonitoredStack(name: string): Promise<MonitoredTestSta
   });
   const watch = await watchAlerts(kubeconfig, namespace);
 
-  /** The stack waits for no Secret of the user's; the first backup runs with them. */
+  /** Creates the Secret with the S3 keys. The deployment does not wait for it, but the first backup needs it. */
   const makeKeys = async (): Promise<void> => {
     const body: unknown = { metadata: { name: KEYS }, stringData: s3.secret };
     await pollUntil("the namespace to take the keys of backups", 300, () =>

@@ -1,4 +1,4 @@
-/** The kinds of Prometheus Operator that the program makes, from the operator's own module, in a cluster that has no operator. */
+/** Installs the CRDs that the program needs from Prometheus Operator's Go module, without the operator itself. */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { cacheFolder } from "../../../local/cache.ts";
@@ -9,7 +9,7 @@ import { EMBEDDED_VERSIONS } from "../../../local/versions.ts";
 const MODULE = `github.com/prometheus-operator/prometheus-operator@v${EMBEDDED_VERSIONS.prometheusOperator}`;
 const KINDS = ["servicemonitors", "podmonitors", "prometheusrules"];
 
-/** What the operator itself looks for. */
+/** The kinds that the operator itself looks for. */
 export const PROMETHEUS_OPERATOR_KINDS = [
   ...KINDS,
   "alertmanagers",
@@ -21,7 +21,7 @@ export const PROMETHEUS_OPERATOR_KINDS = [
   "thanosrulers",
 ];
 
-/** Makes the kinds; the answer takes those away that were not there before. */
+/** Installs the CRDs, and returns a function that deletes those that did not exist before. */
 export function installOperatorCrds(kinds: readonly string[] = KINDS): () => void {
   const cache = cacheFolder();
   const run = (...args: string[]) =>

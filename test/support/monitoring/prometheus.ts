@@ -1,4 +1,7 @@
-/** A real Prometheus with its operator and an Alertmanager, beside the embedded cluster: they get what a stack makes for them. */
+/**
+ * Runs a real Prometheus, Prometheus Operator and Alertmanager outside the embedded cluster. They use the monitors and
+ * rules that a stack creates.
+ */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -17,14 +20,14 @@ const NAME = "test";
 
 export interface Prometheus {
   readonly url: string;
-  /** Answers of its API, such as `query?query=up`. */
+  /** Calls a path of the Prometheus API, such as `query?query=up`. */
   readonly ask: (path: string) => Promise<unknown>;
-  /** Names of the alerts that have reached Alertmanager. */
+  /** Returns the names of the alerts that have reached Alertmanager. */
   readonly alerts: () => Promise<readonly string[]>;
   stop(): Promise<void>;
 }
 
-/** @param namespace whose monitors and rules it takes */
+/** @param namespace the namespace whose monitors and rules are loaded */
 export async function startPrometheus(namespace: string): Promise<Prometheus> {
   const cache = cacheFolder();
   const { kubeconfig } = embeddedClusterPaths(cache);
@@ -56,7 +59,7 @@ export async function startPrometheus(namespace: string): Promise<Prometheus> {
       apiVersion: "monitoring.coreos.com/v1",
       kind: "Prometheus",
       metadata: { name: NAME },
-      // No pod: the operator's configuration is what is asked of it.
+      // No pod is needed, because the test uses only the configuration that the operator generates.
       spec: {
         replicas: 0,
         serviceMonitorSelector: {},
@@ -86,7 +89,7 @@ export async function startPrometheus(namespace: string): Promise<Prometheus> {
       .replaceAll("$(POD_NAME)", "test-0")
       .replaceAll("$(SHARD)", "0")
       .replaceAll(/\/etc\/prometheus\/rules\/[^/]*/g, join(folder, "rules"))
-      // In a pod it has the cluster's own address.
+      // Outside a pod, service discovery needs a kubeconfig to find the API server.
       .replaceAll(/^( *)- role: .*$/gm, `$&\n$1  kubeconfig_file: ${kubeconfig}`)
       .replace(/^alerting:[^]*?(?=^\S)/m, "");
     const alerting = `alerting:\n  alertmanagers:\n  - static_configs:\n    - targets: ["127.0.0.1:${alertPort}"]\n`;

@@ -1,4 +1,4 @@
-/** Prometheus' own tests of rules. */
+/** Runs Prometheus rule tests and configuration checks with promtool. */
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,7 +7,7 @@ import { findExecutable } from "../../../local/host.ts";
 import { runHostCommand } from "../../../local/run.ts";
 import { unpackDebianPackages } from "../processes/debianPrograms.ts";
 
-/** That of this machine, else of Debian's package. */
+/** Returns the path of the installed promtool or, if there is none, of the promtool in Debian's package. */
 export const promtool = async (): Promise<string> =>
   findExecutable("promtool") ?? join(await unpackDebianPackages("prometheus"), "usr/bin/promtool");
 
@@ -22,18 +22,18 @@ export interface RuleTest {
   }[];
 }
 
-/** Rejects with what promtool says where a test fails. */
+/** Runs the rule tests, and rejects with promtool's output if a test fails. */
 export async function testRules(groups: readonly PrometheusRuleGroup[], tests: readonly RuleTest[]): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "kafka-rules-"));
   try {
-    // JSON is YAML.
+    // promtool reads these files as YAML, of which JSON is a subset.
     const write = (file: string, content: object) => {
       writeFileSync(join(folder, file), JSON.stringify(content));
       return join(folder, file);
     };
     const rules = write("rules.json", { groups });
     const file = write("tests.json", { rule_files: [rules], evaluation_interval: "1m", tests });
-    // Each test has a database of its own, and waits for its disk.
+    // Each test creates its own database and waits for disk writes, so a folder in memory is faster.
     const memory = "/dev/shm";
     const env = existsSync(memory) ? { ...process.env, TMPDIR: memory } : process.env;
     await runHostCommand(await promtool(), ["test", "rules", file], { env });
@@ -42,7 +42,7 @@ export async function testRules(groups: readonly PrometheusRuleGroup[], tests: r
   }
 }
 
-/** Has promtool of Debian 12 read a configuration beside its files; rejects with what it does not take. */
+/** Checks a configuration and its files with Debian 12's promtool, and rejects with the errors that it reports. */
 export async function checkConfig(files: Readonly<Record<string, string>>, config: string): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "kafka-config-"));
   try {

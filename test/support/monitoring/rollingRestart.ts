@@ -1,36 +1,38 @@
 /**
- * What Prometheus sees minute by minute while brokers restart one after another with a new template: each is away, starts, copies what it
- * missed, and the next one goes. Meanwhile the others lead its partitions, and lack its copies.
+ * The series of a rolling restart with a new pod template, minute by minute. Each broker stops, starts and catches up
+ * before the next broker stops. Meanwhile the other brokers lead its partitions, which are under-replicated.
  */
 import type { PromtoolSeries } from "./series.ts";
 
 export interface RollingRestartTiming {
   readonly brokers: number;
-  /** Partitions that each leads while all are up. */
+  /** The number of partitions that each broker leads while all brokers are up. */
   readonly leads: number;
-  /** Minute in which the first one stops. */
+  /** The minute in which the first broker stops. */
   readonly begin: number;
-  /** Minutes that each takes: until its pod is there again, until it answers, until it has copied everything. */
+  /**
+   * The minutes that each broker takes to get a new pod (`stops`), to respond (`starts`) and to catch up (`copies`).
+   */
   readonly stops: number;
   readonly starts: number;
   readonly copies: number;
-  /** Minutes of the whole record. */
+  /** The length of the series in minutes. */
   readonly minutes: number;
-  /** Broker that never answers again, and with which the restart stands still. */
+  /** The id of a broker that never responds again, which blocks the restart. */
   readonly stuck?: number;
 }
 
-/** Minutes between two elections that give brokers their own partitions back (leader.imbalance.check.interval.seconds). */
+/** The minutes between two preferred leader elections (`leader.imbalance.check.interval.seconds`). */
 const GIVEN_BACK = 5;
 
 type State = "up" | "gone" | "starting" | "copying";
 
-/** Series by their names without `namespace`, for brokers `kafka-0` and so on. */
+/** Returns the series for the brokers `kafka-0`, `kafka-1` and so on, keyed by name without the label `namespace`. */
 export function rollingRestartSeries(roll: RollingRestartTiming): PromtoolSeries {
   const { brokers, leads, begin, stops, starts, copies, minutes, stuck } = roll;
   const each = stops + starts + copies;
   const ids = Array.from({ length: brokers }, (_, id) => id);
-  // The highest number goes first.
+  // The broker with the highest id restarts first.
   const stateOf = (id: number, minute: number): State => {
     const since = minute - begin - (brokers - 1 - id) * each;
     if (stuck !== undefined && id < stuck) return "up";
@@ -84,6 +86,6 @@ export function rollingRestartSeries(roll: RollingRestartTiming): PromtoolSeries
 export const statefulSetSeriesName = (metric: string, revision?: string): string =>
   `kube_statefulset_${metric}{statefulset="kafka"${revision === undefined ? "" : `,revision="${revision}"`}}`;
 
-/** Prometheus notes the end of a series; without that promtool goes on with its last value. */
+/** Marks missing values as stale, as Prometheus does. Otherwise promtool would keep using the last value. */
 const notation = (values: readonly (number | undefined)[], minutes: number): string =>
   Array.from({ length: minutes }, (_, minute) => String(values[minute] ?? "stale")).join(" ");

@@ -1,4 +1,4 @@
-/** Tests that type what runbooks say, in the order of the pages: what a section leaves behind, a later one looks at. */
+/** Tests that run the runbooks' commands in page order, because later sections use the results of earlier sections. */
 import assert from "node:assert/strict";
 import { posix } from "node:path";
 import type { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
@@ -15,15 +15,15 @@ interface Case {
     | "coordination"
     | "zookeeper";
   readonly heading: string;
-  /** Rows of the register that the section answers. */
+  /** The ids of the requirements that the section covers. */
   readonly rows: string;
-  /** What its output has to have. */
+  /** Patterns that the section's output must match. */
   readonly shows: readonly RegExp[];
 }
 
 const TEST_RECORD = "Write and read a test record";
 
-/** What holds for every stack with the topic user.events. */
+/** The cases that apply to every stack with the topic user.events. */
 const EVERYWHERE: readonly Case[] = [
   {
     page: "../topics",
@@ -88,7 +88,7 @@ const NETWORK_OF_THREE = /^kafka-0 reaches kafka-2$[^]*^kafka-2 reaches kafka-0$
 
 export const RECIPES = {
   everywhere: EVERYWHERE,
-  /** What is not the same as on one broker, or asks for a login in a way of its own. */
+  /** The cases that behave differently than on one broker, or that authenticate in their own way. */
   threeBrokers: [
     ...EVERYWHERE.filter(({ heading }) => ["Inspect a topic", TEST_RECORD].includes(heading)),
     ...EVERYWHERE.filter(({ rows }) => rows === "R-OPS-07").map((one) => ({
@@ -102,7 +102,7 @@ export const RECIPES = {
   onZooKeeper: ON_ZOOKEEPER,
 } as const;
 
-/** One test a section. */
+/** Declares one test for each section. */
 export function itRunsRecipes(platform: () => PlatformUnderTest, cases: readonly Case[]): void {
   for (const { page, heading, rows, shows } of cases) {
     it(`${rows} what ${posix.join("docs/runbooks", page)}.md says under "${heading}" works as it stands`, async () => {

@@ -1,4 +1,4 @@
-/** What runbooks tell people to type, run as it stands: the commands of a page's section, against a running platform. */
+/** Runs the commands of a runbook section against a running platform. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -14,8 +14,10 @@ const RUNBOOKS = projectPath("docs", "runbooks");
 const SECONDS = 240;
 
 /**
- * sh: has an end; endless: until its user ends it; by-hand: names what only a case at hand can, or takes something away, so that
- * nobody should paste it unread.
+ * The kind of a code block:
+ * - `sh` finishes by itself.
+ * - `endless` runs until the user stops it.
+ * - `by-hand` needs values from the actual incident or deletes something, so nobody should paste it unread.
  */
 type Kind = "sh" | "endless" | "by-hand";
 
@@ -26,11 +28,14 @@ export interface Recipe {
 export interface RecipeResult {
   readonly recipe: string;
   readonly code: number | null;
-  /** Standard output and standard error as they came. */
+  /** Standard output and standard error, interleaved. */
   readonly output: string;
 }
 
-/** Fenced commands of a page, or of what stands there under a heading and its sub-headings; "" is its beginning. */
+/**
+ * Returns the shell blocks of a page, or of one section with its subsections. The heading "" selects the text before
+ * the first section.
+ */
 export function readRecipes(page: string, heading?: string): Recipe[] {
   const text = readFileSync(join(RUNBOOKS, `${page}.md`), "utf8");
   const part = heading === undefined ? text : text.split(/^(?=## )/m).find((one) => headingOf(one) === heading);
@@ -57,8 +62,8 @@ export async function runRecipes(
   { kinds = ["sh", "endless"], until = [] }: RecipeOptions = {},
 ): Promise<RecipeResult[]> {
   const functions = readRecipes(page, "").filter(({ kind }) => kind === "sh");
-  // Pages assume the stack prod and the namespace kafka. `exec` takes a stack file's path too, and needs only the namespace
-  // where it is given a context.
+  // The pages assume the stack prod and the namespace kafka. Commands such as `exec` also accept the path of a stack
+  // file, and with `--context` they need only the namespace from that file.
   const folder = mkdtempSync(join(tmpdir(), "recipes-"));
   const stackFile = join(folder, "Pulumi.recipes.yaml");
   writeFileSync(stackFile, `config:\n  kafka-platform:namespace: { name: ${namespace} }\n`);

@@ -1,6 +1,6 @@
 /**
- * The state of every row of the register, from the results of the test tiers: proved, documented, later, out or open.
- * This module is pure: conformanceCli.ts reads and writes the files.
+ * Computes the state of each requirement in the register from the test results: proved, documented, later, out or open.
+ * This module is pure, and conformanceCli.ts reads and writes the files.
  */
 
 export interface RegisterRow {
@@ -8,14 +8,14 @@ export interface RegisterRow {
   readonly text: string;
   /** The file that meets a requirement which no test can prove, such as advice on a page. */
   readonly documented?: string;
-  /** The toggle or part that brings it. */
+  /** The setting or component that will meet the requirement. */
   readonly later?: string;
-  /** Why it is not this program's. */
+  /** The reason why the requirement is out of scope. */
   readonly out?: string;
 }
 
 export interface RequirementRegister {
-  /** Area code of an id → its title. */
+  /** Maps the area code in a requirement's id to the area's title. */
   readonly areas: Readonly<Record<string, string>>;
   readonly rows: readonly RegisterRow[];
 }
@@ -26,7 +26,7 @@ export interface TestResult {
   readonly state: "passed" | "failed" | "skipped";
 }
 
-/** Row id → lines, each naming a test file and a title. */
+/** Maps a requirement's id to lines that each list a test file and its test titles. */
 export type ProofsByRequirement = ReadonlyMap<string, readonly string[]>;
 
 const ID = /\bR-[A-Z]+-\d+\b/g;
@@ -34,11 +34,11 @@ const MOST = 3;
 
 const PROOF = /^ {2}- `(test\/[^`]+)`: /;
 
-/** How titles begin whose tests run nothing: with what they read, which is pages or a file by its name. */
+/** Matches the titles of tests that only read a page or a file. They start with "page" or with the file's name. */
 const READS = /^(?:(?:the )?pages?|\S+\.(?:json|md|ts|ya?ml)) /;
 const runs = (title: string): boolean => !READS.test(title);
 
-/** What a page claims: `<row> by <test file>`, whatever the titles of the tests are. */
+/** Returns the claims of a page as `<requirement> by <test file>`, ignoring the test titles. */
 export function parseClaims(page: string): Set<string> {
   const lines = [...retainedProofs(page, () => false)].flatMap(([id, proofs]) =>
     proofs.map((proof) => [id, proof] as const),
@@ -57,7 +57,7 @@ export function conclusiveResults(results: readonly TestResult[]): TestResult[] 
   return results.filter(({ file }) => failed.has(file) || !skipped.has(file));
 }
 
-/** The rows that passing tests prove, by the ids in their titles. */
+/** Collects the requirements that passing tests prove, using the ids in the test titles. */
 export function collectProofs(results: readonly TestResult[]): ProofsByRequirement {
   const titles = new Map<string, Map<string, string[]>>();
   for (const { title, file } of results.filter(({ state }) => state === "passed")) {
@@ -75,13 +75,13 @@ export function collectProofs(results: readonly TestResult[]): ProofsByRequireme
 
 function line(file: string, titles: readonly string[]): string {
   const all = [...titles].sort();
-  // The first one says what the line counts for.
+  // Tests that run code go first, because the first title determines how the line is counted in the summary.
   const sorted = [...all.filter(runs), ...all.filter((title) => !runs(title))];
   const more = sorted.length > MOST ? `; and ${sorted.length - MOST} more` : "";
   return `  - \`${file}\`: ${sorted.slice(0, MOST).join("; ")}${more}`;
 }
 
-/** The proofs that a written page holds, but for those of test files that ran anew or are gone. */
+/** Returns the proofs on an existing page, except for those of test files that have run again or were deleted. */
 export function retainedProofs(page: string, isOver: (file: string) => boolean): ProofsByRequirement {
   const kept = new Map<string, string[]>();
   let id = "";
@@ -93,7 +93,7 @@ export function retainedProofs(page: string, isOver: (file: string) => boolean):
   return kept;
 }
 
-/** Ids in test titles that the register does not have. */
+/** Returns the ids that occur in test titles but not in the register. */
 export function unknownRequirementIds(register: RequirementRegister, results: readonly TestResult[]): string[] {
   const known = new Set(register.rows.map(({ id }) => id));
   const named = results.flatMap(({ title }) => title.match(ID) ?? []);
@@ -120,7 +120,7 @@ function describe(row: RegisterRow, proofs: ProofsByRequirement): string[] {
   return [`- **${row.id}** ${state}${why} · ${row.text}`, ...lines];
 }
 
-/** What proved rows rest on. A row that only its page was looked up for says less than one whose test runs the thing. */
+/** Summarizes how the requirements are proved. A test that only reads a page is weaker than a test that runs code. */
 function waysOf(ids: readonly string[], ran: ProofsByRequirement, kept: ProofsByRequirement): string {
   const isRun = (proofs: ProofsByRequirement, id: string) =>
     (proofs.get(id) ?? []).some((proof) => runs(proof.replace(PROOF, "")));
@@ -130,13 +130,13 @@ function waysOf(ids: readonly string[], ran: ProofsByRequirement, kept: ProofsBy
   return `Of those proved, ${now} rest on a test that runs the thing, ${read} on tests that only read a page or a file, ${before} on an earlier run.`;
 }
 
-/** The page without that: it depends on which tiers ran last, and not on what is proved. */
+/** Removes the summary from the page, because the summary depends on which tiers ran last. */
 export const withoutProofSummary = (page: string): string => page.replace(/^Of those proved, .*\n/m, "");
 
 /**
- * The page, in the register's order.
- * @param ran what the last results prove
- * @param kept what the written page holds of files that did not run
+ * Renders the page, in the register's order.
+ * @param ran the proofs from the latest results
+ * @param kept the existing page's proofs for the test files that did not run
  */
 export function renderConformance(
   register: RequirementRegister,

@@ -1,5 +1,8 @@
 #!/usr/bin/env node
-/** `npm run conformance [-- --check]`: writes test/conformance.md from dist/test-results, or says whether it is up to date. */
+/**
+ * `npm run conformance` writes test/conformance.md from dist/test-results. With `--check`, it only reports whether the
+ * page is up to date.
+ */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { Command } from "commander";
 import { projectPath } from "../paths.ts";
@@ -43,7 +46,7 @@ if (strangers.length > 0) {
   console.error(
     ["test/conformance.md is not up to date; run `npm run conformance`:", ...overclaimed, ...unclaimed].join("\n"),
   );
-  // A page that says less than the tests prove is late; one that says more is false.
+  // A page that omits a proof is only outdated. The check fails only if the page claims something that no test proves.
   if (overclaimed.length > 0) process.exitCode = 1;
 } else if (!check) {
   writeFileSync(page, current);

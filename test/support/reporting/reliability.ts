@@ -49,7 +49,7 @@ export function recordEvent(
   );
 }
 
-/** The page with the rows of these events. */
+/** Returns the page with the rows of these events added or updated. */
 export function pageWithEvents(text: string, events: readonly ReliabilityEvent[]): string {
   const rows = events.map(({ event, acknowledged, lost, duplicates, outOfOrder, longestGapMs }) => [
     event,

@@ -1,6 +1,6 @@
 /**
- * mocha's spec reporter, plus what machines read: a plain `N passed, N failed` closing line and, with `--reporter-option record`
- * or `record=<folder>`, the results that results.ts keeps.
+ * Extends mocha's spec reporter with a machine-readable last line, `N passed, N failed`. With
+ * `--reporter-option record` or `record=<folder>`, it also saves the results through results.ts.
  */
 import { relative } from "node:path";
 import Mocha from "mocha";
@@ -19,7 +19,7 @@ export default class Reporter extends Mocha.reporters.Spec {
       (test: Mocha.Test, error?: Error & { readonly file?: string }): void => {
         results.push({
           title: test.fullTitle(),
-          // A file that does not load has no test to carry its name.
+          // If a file fails to load, there is no test that knows the file's name.
           file: relative(process.cwd(), test.file ?? error?.file ?? ""),
           state,
           ms: test.duration ?? 0,

@@ -1,6 +1,6 @@
 /**
- * What tests said, by tier, in dist/test-results: `npm test`, `.ci/run` and test/conformance.md count it. A run takes the place of
- * what the files that it ran had left there, so that a tier of hours can be run file by file.
+ * Stores the test results of each tier in dist/test-results, for `npm test`, `.ci/run` and test/conformance.md. A run
+ * replaces only the results of the files that it ran, so that a tier that takes hours can be run file by file.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,7 @@ export interface StoredTestResult {
   readonly file: string;
   readonly state: "passed" | "failed" | "skipped";
   readonly ms: number;
-  /** Why it failed, in the first lines of the error's own words. */
+  /** The first lines of the error message, if the test failed. */
   readonly why?: string;
 }
 
@@ -23,7 +23,7 @@ const pathOf = (tier: string, folder: string): string => join(folder, `${tier}.j
 const read = (path: string): StoredTestResult[] =>
   existsSync(path) ? (JSON.parse(readFileSync(path, "utf8")) as StoredTestResult[]) : [];
 
-/** Takes in what files have said that ran to their end. */
+/** Saves the results of completed test files, and replaces their earlier results. */
 export function saveTestResults(results: readonly StoredTestResult[], folder = FOLDER): void {
   mkdirSync(folder, { recursive: true });
   const ran = new Set(results.map(({ file }) => file));
@@ -35,7 +35,7 @@ export function saveTestResults(results: readonly StoredTestResult[], folder = F
   }
 }
 
-/** Every result that is there, of all tiers. */
+/** Returns the stored results of all tiers. */
 export function loadTestResults(folder = FOLDER): StoredTestResult[] {
   const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith(".json")) : [];
   return files.flatMap((file) => read(join(folder, file)));
@@ -54,7 +54,7 @@ export function countTestResults(results: readonly StoredTestResult[]): TestCoun
 export const formatTestCounts = ({ passed, failed, skipped }: TestCounts): string =>
   `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
 
-/** Forgets what these tiers have said. */
+/** Deletes the stored results of these tiers. */
 export function clearTestResults(tiers: readonly string[], folder = FOLDER): void {
   for (const tier of tiers) rmSync(pathOf(tier, folder), { force: true });
 }

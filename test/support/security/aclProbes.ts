@@ -1,11 +1,11 @@
-/** What a broker lets a client do: single requests, each of which takes one right. */
+/** Probes a client's permissions with single requests, each of which needs one permission. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 
-/** Any request that the library knows, also those that the agent never sends. */
+/** Sends any request that the library supports, including requests that the agent never sends. */
 export type RawKafkaCall = (target: "any", name: string, ...args: readonly unknown[]) => Promise<unknown>;
 
-/** One request about something by its name. */
+/** Sends one request for the resource with this name. */
 export type AclProbe = (client: KafkaClusterClient, name: string) => Promise<unknown>;
 
 const send =
@@ -24,7 +24,7 @@ const alter = (type: number) =>
     ];
   });
 
-/** Where a request can be tried without its effect, it is. */
+/** The probes use `validateOnly` if the request supports it, so that they have no effect. */
 export const ACL_PROBES = {
   commit: send("OffsetCommit", (group) => {
     const partitions = [{ partitionIndex: 0, committedOffset: 0n, committedLeaderEpoch: -1, committedMetadata: "" }];
@@ -56,16 +56,16 @@ export const ACL_PROBES = {
   ]),
 } satisfies Record<string, AclProbe>;
 
-/** Error codes of Kafka's protocol. */
+/** The authorization error codes of Kafka's protocol. */
 const DENIED = [29, 30, 31, 53];
-/** A coordinator that is not there yet, and a transaction that is being ended. */
+/** Retriable errors, which mean that the coordinator is not ready or that a transaction is still being completed. */
 const LATER = [14, 15, 16, 51];
-/** Nothing to delete, which is said to those alone who might. */
+/** GROUP_ID_NOT_FOUND, which the broker returns only to clients that are allowed to delete the group. */
 const NONE = 69;
 
 /**
- * Whether the broker lets the client.
- * @throws Error with the protocol's code where it answers neither
+ * Returns whether the broker authorizes the request.
+ * @throws Error with the protocol's error code if the response shows neither success nor denial
  */
 export async function isProbeAllowed(attempt: AclProbe, client: KafkaClusterClient, name: string): Promise<boolean> {
   for (let left = 100; ; left -= 1) {
@@ -77,7 +77,7 @@ export async function isProbeAllowed(attempt: AclProbe, client: KafkaClusterClie
   }
 }
 
-/** The first error code in an answer, wherever it stands; 0 for none. */
+/** Returns the first error code at any depth of a response, or 0 if there is none. */
 function errorIn(answer: unknown): number {
   if (typeof answer !== "object" || answer === null) return 0;
   const { errorCode } = answer as { errorCode?: number };
@@ -90,7 +90,7 @@ function errorIn(answer: unknown): number {
   );
 }
 
-/** Operations on a topic by the number that the protocol gives them. */
+/** The protocol's codes of the operations on a topic. */
 const OPERATIONS = {
   Read: 3,
   Write: 4,
@@ -107,7 +107,7 @@ const operationsIn = (bits: number): string =>
     .map(([name]) => name)
     .join(" ");
 
-/** Topic → what the client may do there, by the broker's own word; nothing where it does not even see the topic. */
+/** Returns the operations that the broker authorizes for each topic. A topic that the client cannot see has none. */
 export async function authorizedTopicOperations(
   client: KafkaClusterClient,
   names: readonly string[],

@@ -1,9 +1,9 @@
-/** What a log says of an authorizer's decisions, in one form for both authorizers and without times, hosts and rules. */
+/** Parses the decisions in the log of either authorizer into one format, without times, hosts and rules. */
 
 const DECISION =
   /^\[[^\]]+\] \w+ Principal = User:(\S+) is (\w+) operation = (\w+) from host = \S+ on resource = (.+) for request = (\w+)/i;
 
-/** A line each: `<user> <Allowed|Denied> <operation> <resource> <request>` */
+/** Returns one line for each decision: `<user> <Allowed|Denied> <operation> <resource> <request>`. */
 export function parseAuthorizerDecisions(log: string): string[] {
   return log.split("\n").flatMap((line) => {
     const [, user, result, operation = "", ...rest] = DECISION.exec(line) ?? [];

@@ -1,4 +1,4 @@
-/** Certificates of a test's own, by openssl: for clients that are late, early or strangers. */
+/** Creates test certificates with openssl, including expired, not yet valid and untrusted certificates. */
 import { spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -11,7 +11,7 @@ export interface SignedCertificate {
   readonly key: string;
 }
 
-/** An authority's own certificate and key, in PEM. */
+/** A CA's certificate and key, in PEM format. */
 export type TestCa = SignedCertificate;
 
 /**
@@ -45,10 +45,10 @@ basicConstraints = critical,CA:true
 subjectKeyIdentifier = hash
 `;
 
-/** An authority that signed nothing but what the test has it sign. */
+/** Creates a new self-signed CA. */
 export const createTestCa = (commonName: string): TestCa =>
   inFolder((openssl, read, write) => {
-    // The machine's own configuration may not mark the certificate as that of an authority.
+    // The machine's default configuration may not mark the certificate as a CA certificate.
     write("config", CONFIG);
     openssl(
       "req",
@@ -72,7 +72,7 @@ export const createTestCa = (commonName: string): TestCa =>
 export const intermediateCa = (signer: TestCa, commonName: string): TestCa =>
   issue(signer, commonName, [-1, 1], CONFIG.replace("x509_extensions = client", "x509_extensions = authority"));
 
-/** A certificate for a client, valid from one day to another, counted from now. */
+/** Issues a client certificate that is valid from `fromDay` to `toDay`, in days from now. */
 export const clientCertificate = (
   signer: TestCa,
   commonName: string,
@@ -80,7 +80,10 @@ export const clientCertificate = (
   toDay: number,
 ): SignedCertificate => issue(signer, commonName, [fromDay, toDay], CONFIG);
 
-/** A certificate for a node, as a server with these names and as a client. @param days from when to when, counted from now */
+/**
+ * Issues a node's certificate, which is valid for a server with these names and for a client.
+ * @param days the start and the end of the validity, in days from now
+ */
 export const serverCertificate = (
   signer: TestCa,
   commonName: string,
@@ -130,11 +133,11 @@ const issue = (
     return { cert: read("crt"), key: read("key") };
   });
 
-/** As openssl reads a time: `20261122093000Z`. */
+/** Formats a time, given in days from now, for openssl: `20261122093000Z`. */
 const day = (days: number): string =>
   new Date(Date.now() + days * 86_400_000).toISOString().replace(/[-:T]|\.\d+/g, "");
 
-/** @throws Error with what openssl says where it refuses */
+/** @throws Error with openssl's output if openssl fails */
 function inFolder<T>(
   work: (
     openssl: (...args: string[]) => void,

@@ -1,4 +1,7 @@
-/** Which connections each system's production needs, and no others. Written from what the programs do, by hand. */
+/**
+ * The exact connections that each preset needs in production. They are listed explicitly, based on how the components
+ * communicate.
+ */
 import { EVERYBODY, type FlowCase } from "./flowMatrix.ts";
 
 const on = { security: { networkPolicies: true } } as const;
@@ -8,23 +11,23 @@ const ENSEMBLE = {
   "zookeeper:3888": ["zookeeper"],
   "zookeeper:7070": ["prometheus"],
 };
-/** Members ask each other on 2181, and so does a Job; whoever keeps something there shows a certificate. */
+/** ZooKeeper servers and a Job query the servers on port 2181. Clients that store data need a certificate. */
 const ENCRYPTED_ENSEMBLE = {
   ...ENSEMBLE,
   "zookeeper:2181": ["jobs", "zookeeper"],
   "zookeeper:2281": ["kafka", "jobs"],
 };
 const BROKERS = { "kafka:9091": ["kafka"], "kafka:9080": ["kafka"] };
-/** Where monitoring is on: nodes and the exporter tell Prometheus, and nobody else. */
+/** With monitoring enabled, only Prometheus may reach the metrics ports of the Kafka nodes and the exporter. */
 const MONITORED = { "kafka:7071": ["prometheus"], "kafka-exporter:9308": ["prometheus"] };
 const OWN = ["kafka", "kafka-disk-guard", "kafka-exporter", "jobs"];
-/** SelfMonitor and VoiceCore have parts beside it. */
+/** The additional components of the SelfMonitor and VoiceCore presets. */
 const PARTS = ["kafka-connect", "schema-registry"];
 const ofParts = (...clients: readonly string[]) => ({
   "kafka-connect:8083": ["kafka-connect", "jobs"],
   "schema-registry:8081": [...clients, "jobs", "kafka-connect"],
 });
-/** SelfMonitor has two more; whoever reaches ksqlDB runs statements. */
+/** SelfMonitor has two more components. Access to ksqlDB is restricted, because it allows running statements. */
 const MORE = ["kafka-ui", "ksqldb"];
 const ofMore = (...clients: readonly string[]) => ({
   "kafka-connect:8083": ["kafka-connect", "jobs", ...MORE],
@@ -32,7 +35,10 @@ const ofMore = (...clients: readonly string[]) => ({
   "ksqldb:8088": MORE,
 });
 const WITH_PARTS = { ...MONITORED, "schema-registry:9000": ["prometheus"], "kafka-connect:7071": ["prometheus"] };
-/** The seed's selector trusts a label that whoever may label namespaces can give to another one. */
+/**
+ * The preset selects its client namespace by a label, so anyone who may label namespaces can make another namespace
+ * match.
+ */
 const SELFMONITOR = ["client in selfmonitor", "namesake of selfmonitor"];
 
 export const FLOW_CASES: readonly FlowCase[] = [

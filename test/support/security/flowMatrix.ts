@@ -1,6 +1,7 @@
 /**
- * Who reaches what in a rendered stack: its pods as the manifests make them, pods of others around it, and for each port
- * those that get through. What should get through is written down by hand in {@link CASES}, not derived from the program.
+ * Computes which sources can reach each port in a rendered stack. It models the pods in the stack's manifests and some
+ * unrelated pods around them. The expected connections are listed in flowCases.ts, and are not derived from the
+ * program.
  */
 
 import type { SettingsInput } from "../../../components/schema.ts";
@@ -11,16 +12,16 @@ import { loadSettings } from "../../../stacks/settings/load.ts";
 import { renderedManifests } from "../mocks/stacks.ts";
 import type { ConnectionEndpoint, PolicyLabels, PolicyManifest, PolicyPod } from "./networkPolicy.ts";
 
-/** `<pods>:<port>` → who reaches it. A port that is not listed is reached by nobody. */
+/** Maps `<pods>:<port>` to the sources that can reach it. A port that is not listed is unreachable. */
 export type Reachability = Readonly<Record<string, readonly string[]>>;
 
 export interface FlowCase {
   readonly title: string;
-  /** Rows of the requirements that the case proves. */
+  /** The ids of the requirements that the case proves. */
   readonly rows?: string;
   readonly input: SettingsInput;
   readonly reach: Reachability;
-  /** Whether pods of others in the platform's namespace are reached by everybody, as they are without the platform. */
+  /** Whether unrelated pods in the platform's namespace stay reachable by everyone, as without the platform. */
   readonly shared?: true;
 }
 
@@ -28,17 +29,17 @@ export interface FlowWorld {
   readonly policies: readonly PolicyManifest[];
   readonly sources: Readonly<Record<string, ConnectionEndpoint>>;
   readonly targets: Readonly<Record<string, PolicyPod>>;
-  /** Every port that a container of the stack opens, and some that none does. */
+  /** Every port that a container of the stack opens, and some ports that no container opens. */
   readonly ports: readonly number[];
 }
 
-/** Whether each connection is let through, in the same order. */
+/** Returns whether each connection is allowed, in the order of the connections. */
 export type PolicyEvaluator = (
   policies: readonly PolicyManifest[],
   connections: readonly { from: ConnectionEndpoint; to: PolicyPod; port: number }[],
 ) => Promise<boolean[]> | boolean[];
 
-/** Ports that no container opens: of a shell, of a JVM's debugger, and of metrics where there is no monitoring. */
+/** Ports that no container opens, such as SSH, the JVM's debugger, and the metrics port if monitoring is disabled. */
 const CLOSED = [22, 5005, 7071, 9999];
 const ALL_JOBS = "jobs";
 
@@ -96,7 +97,7 @@ export async function flowWorld(settings: Settings): Promise<FlowWorld> {
   };
 }
 
-/** What gets through, in the form of the expectation: Jobs are one where all of them reach a port. */
+/** Returns the allowed connections in the format of the cases. If all Jobs reach a port, they are listed as `jobs`. */
 export async function actualReachability(world: FlowWorld, evaluate: PolicyEvaluator): Promise<Reachability> {
   const connections = Object.entries(world.targets).flatMap(([target, to]) =>
     world.ports.flatMap((port) =>
@@ -114,7 +115,7 @@ export async function actualReachability(world: FlowWorld, evaluate: PolicyEvalu
   return Object.fromEntries([...reach].map(([key, sources]) => [key, togetherJobs(sources, world)]));
 }
 
-/** The expectation in full: with everybody on every port of the pods of others, where the namespace is shared. */
+/** Expands a case's expected connections. In a shared namespace, everyone reaches every port of the unrelated pods. */
 export function expectedReachability({ reach, shared }: FlowCase, world: FlowWorld): Reachability {
   const everybody = togetherJobs(Object.keys(world.sources), world);
   const open = Object.entries(reach).map(([key, sources]): [string, readonly string[]] => [

@@ -1,15 +1,15 @@
-/** TLS handshakes with listeners, as somebody who connects sees them. */
+/** Tests TLS handshakes with listeners from a client's point of view. */
 import { type ConnectionOptions, connect } from "node:tls";
 
 export interface Handshake {
   readonly protocol: string | null;
-  /** Serial number of the certificate that was shown. */
+  /** The serial number of the server's certificate. */
   readonly serial: string | undefined;
-  /** Why there was none. */
+  /** The reason why the handshake failed. */
   readonly refused?: string;
 }
 
-/** What a handshake agreed on, or why there was none. */
+/** Returns the negotiated protocol and the certificate's serial number, or the reason why the handshake failed. */
 export const tryHandshake = (host: string, port: number, options: ConnectionOptions): Promise<Handshake> =>
   new Promise((resolve) => {
     const socket = connect({ host, port, ...options }, () => {
@@ -22,12 +22,12 @@ export const tryHandshake = (host: string, port: number, options: ConnectionOpti
     });
   });
 
-/** Milliseconds in which a server refuses, if it does. */
+/** How long to wait for the server to reject a connection, in milliseconds. */
 const REFUSAL = 1_500;
 
 /**
- * What comes of a connection: `open`, or why it ended. With TLS 1.3 a server looks at a client's certificate only after the
- * client is done with its handshake.
+ * Returns `open`, or the reason why the connection was closed. It waits after the handshake, because with TLS 1.3 the
+ * server checks the client's certificate only after the client has completed its side of the handshake.
  */
 export const connectionOutcome = (host: string, port: number, options: ConnectionOptions): Promise<string> =>
   new Promise((resolve) => {

@@ -1,10 +1,10 @@
-/** Tokens and key sets as issuers make them. */
+/** Creates JWTs and key sets, as a token issuer does. */
 import { generateKeyPairSync, type KeyObject, sign } from "node:crypto";
 
 export interface SigningKey {
   readonly id: string;
   readonly secret: KeyObject;
-  /** As it stands in a key set. */
+  /** The public key, as it appears in a key set. */
   readonly jwk: Readonly<Record<string, unknown>>;
 }
 
@@ -16,7 +16,7 @@ export function signingKey(id: string): SigningKey {
 export const jwtKeySet = (...keys: readonly SigningKey[]): string =>
   JSON.stringify({ keys: keys.map(({ jwk }) => jwk) });
 
-/** @param seconds how long it is valid from now on */
+/** @param seconds how long the token is valid from now */
 export function signJwt(key: SigningKey, claims: Readonly<Record<string, unknown>>, seconds = 600): string {
   const now = Math.floor(Date.now() / 1000);
   const part = (value: object) => Buffer.from(JSON.stringify(value)).toString("base64url");
@@ -24,7 +24,7 @@ export function signJwt(key: SigningKey, claims: Readonly<Record<string, unknown
   return `${text}.${sign("sha256", Buffer.from(text), key.secret).toString("base64url")}`;
 }
 
-/** Who a token says that somebody is, and for whom: all but its times. */
+/** Returns a token's issuer, audience and subject. */
 export function jwtIdentity(text: string): Record<string, unknown> {
   const { iss, aud, sub } = jwtClaims(text);
   return { iss, aud, sub };

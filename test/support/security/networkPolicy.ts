@@ -1,7 +1,7 @@
 /**
- * What NetworkPolicies let through, as Kubernetes defines it: a pod that no policy selects takes everything; for any other
- * one some policy has to allow what comes in, and the same for what goes out. Source: the API reference of
- * networking.k8s.io/v1. What the platform does not use (named ports) throws rather than being read wrongly.
+ * Evaluates NetworkPolicies as the API reference of networking.k8s.io/v1 defines them. A pod that no policy selects
+ * accepts all connections. For any other pod, some policy must allow the incoming connection, and the same applies to
+ * outgoing connections. Features that the platform does not use (named ports) throw, so that they are not misread.
  */
 import { BlockList, isIP } from "node:net";
 
@@ -41,13 +41,13 @@ export interface PolicyPod {
   readonly labels: PolicyLabels;
   readonly ip: string;
 }
-/** A pod, or a host that is none. */
+/** A pod, or a host that is not a pod. */
 export type ConnectionEndpoint = PolicyPod | { readonly ip: string };
 type Direction = "Ingress" | "Egress";
 
 const isPod = (endpoint: ConnectionEndpoint): endpoint is PolicyPod => "namespace" in endpoint;
 
-/** Whether a TCP connection is let through, at both of its ends. */
+/** Returns whether the policies at both ends allow a TCP connection. */
 export function isConnectionAllowed(
   policies: readonly PolicyManifest[],
   from: ConnectionEndpoint,

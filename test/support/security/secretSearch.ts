@@ -1,6 +1,6 @@
 /**
- * Looks for what is secret, by its value, in everything that a platform shows to somebody who may not read Secrets. Pods,
- * events and passwords come and go, so it looks several times and judges once, by all that it has seen.
+ * Searches for secret values in everything that a platform shows to someone who may not read Secrets. Pods, events and
+ * passwords come and go, so the search collects data several times and evaluates all of it at the end.
  */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
@@ -17,22 +17,22 @@ import type { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
 import { secretForms } from "./secretValues.ts";
 
 export interface SecretSearchResult {
-  /** Secrets and keys that something was looked for of. */
+  /** The Secrets and keys whose values were searched for. */
   readonly secrets: readonly string[];
-  /** Names of what was searched. */
+  /** The names of the places that were searched. */
   readonly places: readonly string[];
-  /** Place, and Secret and key, of what was found. */
+  /** The place, the Secret and the key of each value that was found. */
   readonly found: readonly string[];
 }
 
-/** Kinds that hold no state of the stack: what was asked of the API server, and definitions that cert-manager brings. */
+/** The kinds that are not searched: the Secrets themselves, and CRDs, which contain no state of the stack. */
 const NOT_SEARCHED = ["Secret", "CustomResourceDefinition"];
-/** Searched in every platform. */
+/** The places that must have been searched in every platform. */
 const ALWAYS = [
   ...["StatefulSet kafka", "ConfigMap kafka-config", "Pod kafka-0", "Service kafka", "log of kafka-0 kafka", "events"],
   ...["result of preview", "result of up", "result of destroy"],
 ].map((name) => new RegExp(`^${name}$`));
-/** The same, for names of which a part is made up: an event, logs of a Job, the engine's state, a process. */
+/** More such places, whose names are partly generated: an event, Job logs, the engine's state and a process. */
 const MADE_UP = [
   /^Event kafka-0\./,
   /^log of \S*topics\S* /,
@@ -40,14 +40,14 @@ const MADE_UP = [
   /\/stacks\/.*\.json$/,
   /^process \d+ environ$/,
 ];
-/** Seconds that a node has left to stop once the stack is being destroyed: nobody is served any more. */
+/** The grace period in seconds for pods while the stack is destroyed. It is short, because no clients remain. */
 const LAST_WORDS = 10;
 
 export class SecretSearch {
   readonly #platform: PlatformUnderTest;
-  /** Form → the Secrets and keys that it is of: a password stands in those of its user and of the agent. */
+  /** Maps each form of a value to its Secrets and keys. A password is in both its user's and the agent's Secret. */
   readonly #forms = new Map<string, Set<string>>();
-  /** Place → what was there, each time that it was another. */
+  /** Maps each place to the distinct texts that were seen there. */
   readonly #seen = new Map<string, Set<string>>();
   #kinds: readonly Kind[] | undefined;
 
@@ -55,7 +55,7 @@ export class SecretSearch {
     this.#platform = platform;
   }
 
-  /** Learns what is secret now, and takes down what is to be seen now. */
+  /** Collects the current secret values and the currently visible texts. */
   async look(): Promise<void> {
     await this.#learn();
     for (const [place, text] of [...(await this.#objects()), ...(await this.#logs()), ...processes()]) {
@@ -63,7 +63,7 @@ export class SecretSearch {
     }
   }
 
-  /** Brings the stack to its settings, and looks before, as a roll takes logs away, and after. */
+  /** Deploys a change, and collects data afterwards. It also does so before, because a rolling restart deletes logs. */
   async up(change: SettingsInput = {}): Promise<void> {
     await this.look();
     const result = await this.#platform.up(change);
@@ -77,7 +77,7 @@ export class SecretSearch {
     this.#take("result of preview", JSON.stringify(result));
   }
 
-  /** Takes the stack away, and looks all the while: what nodes say last is gone with them. */
+  /** Destroys the stack and keeps collecting data meanwhile, because the pods' last log lines disappear with them. */
   async destroy(): Promise<void> {
     const { core } = this.#platform.pods;
     const { namespace } = this.#platform.stack;
@@ -104,9 +104,9 @@ export class SecretSearch {
   }
 
   /**
-   * Asserts that nothing secret was to be seen.
-   * @param of Secret and key of what must have been looked for
-   * @param at what must have been searched
+   * Asserts that no secret value was visible.
+   * @param of the Secrets and keys that must have been searched for
+   * @param at the places that must have been searched
    */
   assertHidden({ of, at }: { readonly of: readonly RegExp[]; readonly at: readonly RegExp[] }): void {
     const { secrets, places, found } = this.report();
@@ -120,7 +120,7 @@ export class SecretSearch {
     }
   }
 
-  /** What was found in all that was seen, the engine's state and its history included. */
+  /** Searches all collected texts, including the engine's state and its history, and returns the findings. */
   report(): SecretSearchResult {
     for (const [path, text] of Object.entries(this.#platform.stack.state())) this.#take(path, text);
     this.#take("events", JSON.stringify(this.#platform.events));
@@ -135,7 +135,7 @@ export class SecretSearch {
 
   #take(place: string, text: string): void {
     const before = this.#seen.get(place) ?? new Set();
-    // A log that has grown says all that it has said before.
+    // A log that has grown includes its earlier text, so that text is dropped.
     for (const earlier of before) if (text.startsWith(earlier)) before.delete(earlier);
     this.#seen.set(place, before.add(text));
   }
@@ -154,7 +154,7 @@ export class SecretSearch {
     }
   }
 
-  /** Objects of every kind but Secret, those of cert-manager too. */
+  /** Returns the objects of every searched kind, including cert-manager's kinds. */
   async #objects(): Promise<[place: string, text: string][]> {
     const { kubeconfig } = this.#platform.stack;
     const api = KubernetesObjectApi.makeApiClient(kubeconfig);
@@ -168,7 +168,7 @@ export class SecretSearch {
     return (await Promise.all(lists)).flat();
   }
 
-  /** Logs of every container, of Jobs too, and of one that was started again. */
+  /** Returns the logs of all containers, including those of Jobs and the previous logs of restarted containers. */
   async #logs(): Promise<[place: string, text: string][]> {
     const { core } = this.#platform.pods;
     const { namespace } = this.#platform.stack;
@@ -179,7 +179,7 @@ export class SecretSearch {
           const [name, of] = [metadata?.name ?? "", container.name];
           const text = await core
             .readNamespacedPodLog({ namespace, name, container: of, previous })
-            // One that has not started, or has never been started again, has none.
+            // A container has no log before it starts, and no previous log unless it was restarted.
             .catch(() => "");
           return [`log of ${name} ${of}${previous ? " before" : ""}`, text];
         }),
@@ -195,7 +195,7 @@ interface Kind {
   readonly namespaced: boolean;
 }
 
-/** Every kind that the API server lists, in one version each. */
+/** Returns every kind that the API server can list, in one version each. */
 async function kindsOf(kubeconfig: PlatformUnderTest["stack"]["kubeconfig"]): Promise<Kind[]> {
   const { groups } = await kubeconfig.makeApiClient(ApisApi).getAPIVersions();
   const versions = groups.flatMap(({ preferredVersion }) => preferredVersion?.groupVersion ?? []);
@@ -214,7 +214,7 @@ async function kindsOf(kubeconfig: PlatformUnderTest["stack"]["kubeconfig"]): Pr
   );
 }
 
-/** Arguments and environment of every process of this machine, on which the pods run. */
+/** Returns the arguments and the environment of every other process on this machine, where the pods run. */
 function processes(): [place: string, text: string][] {
   const ids = readdirSync("/proc").filter((entry) => /^\d+$/.test(entry) && Number(entry) !== process.pid);
   const read = (path: string) => {

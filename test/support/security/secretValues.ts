@@ -1,20 +1,20 @@
-/** What is secret in Secrets, in the forms in which it would show if it got out: as it is, and in base64. */
+/** Extracts the sensitive values from Secrets, in the forms in which they could leak: plain text and base64. */
 import { createPrivateKey } from "node:crypto";
 import type { V1Secret } from "@kubernetes/client-node";
 import { parseJaasOptions, parseJavaProperties } from "../../../kafka/access/parseJava.ts";
 
-/** Form → the Secret and key that it is of. */
+/** Maps each form of a value to the Secret and key that it comes from. */
 export type SecretForms = ReadonlyMap<string, string>;
 
-/** Shorter ones are found where nobody has put them. */
+/** The minimum length of a form, because shorter strings would match by chance. */
 const SHORTEST = 8;
 
 const PRIVATE_KEY = /-----BEGIN ([A-Z ]*PRIVATE KEY)-----\s+(\S+)[^-]+-----END \1-----/g;
-/** A Secret of the agent has one key a login, each a password. */
+/** Matches the agent's Secret, in which every key contains the password of one login. */
 const ALL_PASSWORDS = /-user-passwords$/;
 const PASSWORD = /password(-\d+)?$/;
 
-/** Everything secret that a Secret holds, in all of its forms. */
+/** Returns all forms of every sensitive value in a Secret. */
 export function secretForms({ metadata, data = {} }: V1Secret): [form: string, of: string][] {
   const name = metadata?.name ?? "";
   return Object.entries(data).flatMap(([key, encoded]) => {
@@ -25,7 +25,7 @@ export function secretForms({ metadata, data = {} }: V1Secret): [form: string, o
   }) as [string, string][];
 }
 
-/** Passwords of logins that a file names. */
+/** Returns the passwords in a file's JAAS configurations. */
 function passwordsIn(key: string, text: string): string[] {
   const lines = key.endsWith(".properties")
     ? [...parseJavaProperties(text)].filter(([name]) => name.endsWith("sasl.jaas.config")).map(([, line]) => line)
@@ -35,7 +35,7 @@ function passwordsIn(key: string, text: string): string[] {
   return lines.flatMap((line) => parseJaasOptions(line)?.["password"] ?? []);
 }
 
-/** A key is found by the beginning of its file, and by its secret number wherever the rest is written in another way. */
+/** Returns the first line of each PEM private key, and its secret number, which also matches other key formats. */
 function privateKeysIn(text: string): string[] {
   return [...text.matchAll(PRIVATE_KEY)].flatMap(([pem, , firstLine = ""]) => {
     const { d = "" } = createPrivateKey(pem).export({ format: "jwk" });
@@ -45,7 +45,7 @@ function privateKeysIn(text: string): string[] {
 
 const formsOf = (text: string): string[] => [text, ...base64Forms(Buffer.from(text))];
 
-/** What a value looks like in the base64 of something that it is a part of, wherever it begins there. */
+/** Returns the three forms that a value can have inside a longer base64 text, one for each byte alignment. */
 export function base64Forms(value: Buffer): string[] {
   return [0, 1, 2].map((before) => {
     const text = Buffer.concat([Buffer.alloc(before), value]).toString("base64");

@@ -1,4 +1,4 @@
-/** What a scanner (sslscan) finds at a listener. */
+/** Scans a listener with sslscan. */
 import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -10,14 +10,14 @@ import type { SignedCertificate } from "./certificates.ts";
 const run = promisify(execFile);
 
 export interface TlsScanResult {
-  /** Protocols that are spoken, oldest first. */
+  /** The supported protocols, oldest first. */
   readonly protocols: readonly string[];
-  /** Cipher suites that are taken, by name. */
+  /** The accepted cipher suites, by name. */
   readonly ciphers: readonly string[];
   readonly heartbleed: boolean;
 }
 
-/** What a listener of ours has: protocols and ciphers of today alone. */
+/** The expected result for the platform's listeners, which offer only modern protocols and ciphers. */
 export const MODERN_TLS_SCAN: TlsScanResult = {
   protocols: ["TLSv1.2", "TLSv1.3"],
   ciphers: [
@@ -27,7 +27,7 @@ export const MODERN_TLS_SCAN: TlsScanResult = {
   heartbleed: false,
 };
 
-/** @param client the certificate to show, where one is asked for */
+/** @param client the certificate to present if the listener requests one */
 export async function scanTls(host: string, port: number, client: SignedCertificate): Promise<TlsScanResult> {
   await ensureDebianPackages({ sslscan: "/usr/bin/sslscan" });
   const folder = mkdtempSync(join(tmpdir(), "scan-"));

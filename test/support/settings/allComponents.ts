@@ -1,4 +1,4 @@
-/** A stack with every component on that has a switch. Most of their pods are in no stack file and no preset. */
+/** A stack with every optional component enabled. Most of their pods occur in no stack file and in no preset. */
 import * as z from "zod";
 import { type SettingsInput, SettingsSchema } from "../../../components/schema.ts";
 import type { JsonObject } from "../../../components/shared/settings/path.ts";
@@ -10,7 +10,7 @@ export const COMPONENT_SWITCH_KEYS: readonly string[] = Object.entries(SettingsS
   schema instanceof z.ZodObject && "enabled" in schema.shape ? [key] : [],
 );
 
-/** What components need beside their switch, to have all their pods; optional ones say it in test/cases/. */
+/** The settings besides `enabled` that components need for all their pods. Others are declared in test/cases/. */
 const NEEDS = {
   security: { mode: "scram-tls", networkPolicies: true },
   topics: { items: { orders: {} } },

@@ -1,4 +1,4 @@
-/** Settings that a stack may have had, and edits of them, drawn at random: for properties of changes. */
+/** Generates random settings and edits of them, for property tests of changes. */
 
 import fc from "fast-check";
 import type { Settings } from "../../../components/settings.ts";
@@ -13,10 +13,10 @@ const portsFrom = (client: number) => ({
   replication: { port: client - 1 },
   controller: { port: client + 1 },
 });
-/** A beginning of names: a topic would have to be declared. */
+/** The role uses a prefix, because a topic would have to be declared. */
 const reads = { roles: [{ role: "consumer", prefixes: ["user."] }] };
 
-/** Values to change between, every one valid in some company. */
+/** The values to switch between. Each value is valid in combination with some other settings. */
 const VALUES: Readonly<Record<string, readonly unknown[]>> = {
   environment: ["dev", "staging"],
   "labels.team": ["payments", "search"],
@@ -114,7 +114,7 @@ const VALUES: Readonly<Record<string, readonly unknown[]>> = {
 };
 const PATHS = Object.keys(VALUES);
 
-/** Where chance alone would seldom begin: what belongs together, and the paths that are worth an edit there. */
+/** Combinations of settings that random choice would rarely produce, each with the paths that are worth editing. */
 export const CHANGE_STARTING_POINTS: readonly { readonly set: SetValues; readonly edits: RegExp }[] = [
   { set: {}, edits: /./ },
   { set: { "security.mode": "scram", "users.items.app": reads }, edits: /^(users|security\.(mode|alongside))/ },
@@ -172,7 +172,7 @@ function valid(set: SetValues): Settings | undefined {
   }
 }
 
-/** Settings, and the same ones with up to three changes; undefined where the rules of settings refuse one of them. */
+/** Generates settings and a copy with up to three changes, or undefined if the settings rules refuse either of them. */
 export const settingsChange = fc
   .constantFrom(...CHANGE_STARTING_POINTS)
   .chain(({ set, edits }) =>

@@ -1,4 +1,4 @@
-/** Stack files of which each value could have been meant: what goes together and what does not is found by rules, not by types. */
+/** Generates stack files in which each value is plausible, so that conflicts are found by rules and not by types. */
 
 import fc from "fast-check";
 import { type JsonObject, listLeafValues, withValueAtPath } from "../../../components/shared/settings/path.ts";
@@ -12,7 +12,7 @@ const PRESETS = ["none", "selfmonitor", "voicecore", "llm-analytics-hub", "amazo
 const ENVIRONMENTS = ["dev", "staging", "prod"] as const;
 const MODES = ["kraft", "zookeeper"] as const;
 
-/** Values of the same kind as one that somebody has there. */
+/** Returns plausible values of the same kind as `value`. */
 function alike(value: unknown): unknown[] {
   if (typeof value === "boolean") return [true, false];
   if (typeof value === "number") return [1, 2, 3, 5, value * 2, Math.ceil(value / 2)];
@@ -71,7 +71,7 @@ const OTHERS: Readonly<Record<string, readonly unknown[]>> = {
   profile: ["development", "production"],
 };
 
-/** Path → values, of all that presets say. */
+/** The candidate values for each path, including every value that a preset sets. */
 const POOL = new Map<string, unknown[]>(
   Object.entries(OTHERS).map(([path, values]) => [JSON.stringify(path.split(".")), [...values]]),
 );

@@ -1,4 +1,4 @@
-/** The two ends of what a platform under load may be set to: nobody logs in, or everybody does and over TLS. */
+/** The two extremes of security for a platform under load: no authentication, and SCRAM over TLS. */
 import type { SettingsInput } from "../../../components/schema.ts";
 import { loadRoles } from "../clients/load.ts";
 import type { KafkaTestClient } from "../clients/topicReader.ts";
@@ -7,11 +7,13 @@ import type { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
 
 export interface AuthMode {
   readonly title: string;
-  /** What the name of an event gets, so that each mode has a row of its own in test/reliability.md. */
+  /** The suffix of an event's name, which gives each mode its own row in test/reliability.md. */
   readonly suffix: "" | " (SCRAM over TLS)";
-  /** Laid over the settings of the test; under logins with a user, `app`, who may run a load on the topic. */
+  /**
+   * Settings to merge into the test's settings. With SCRAM, they add the user `app`, who may run a load on the topic.
+   */
   settings(topic: string): SettingsInput;
-  /** How an application connects. */
+  /** Returns the client configuration of an application. */
   app(platform: PlatformUnderTest): Promise<KafkaTestClient>;
   admin(platform: PlatformUnderTest): Promise<KafkaTestClient>;
 }
@@ -36,12 +38,12 @@ export const AUTH_MODES: readonly AuthMode[] = [
   },
 ];
 
-/** Who may do what, and whose password opens, as the cluster's own tools see it, sorted: nothing where nobody logs in. */
+/** Returns the sorted ACLs and SCRAM credentials as Kafka's tools list them, or nothing without authentication. */
 export async function listAclsAndCredentials(platform: PlatformUnderTest, { suffix }: AuthMode): Promise<string[]> {
   if (suffix === "") return [];
   const acls = await kafkaTool(platform, "kafka-acls.sh", "--list");
   const users = await kafkaTool(platform, "kafka-configs.sh", "--describe", "--entity-type", "users");
-  // Releases differ in the blanks around a line.
+  // Kafka releases differ in the whitespace around a line.
   const rights = `${acls}\n${users}`
     .split("\n")
     .map((line) => line.trim())

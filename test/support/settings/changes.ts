@@ -1,4 +1,4 @@
-/** Questions that tests ask about a change of settings. */
+/** Helpers for tests of settings changes. */
 
 import type { SettingsInput } from "../../../components/schema.ts";
 import type { Settings } from "../../../components/settings.ts";
@@ -9,11 +9,11 @@ import { resolveSettings } from "../../../stacks/settings/resolve.ts";
 import { flattenAppliedSettings } from "../../../stacks/state/appliedSettings.ts";
 import { enforceChangeRules } from "../../../stacks/state/rules/check.ts";
 
-/** Settings as the rules of change see them, whatever the rules of settings say of them. */
+/** Resolves settings for the change rules, without checking the settings rules. */
 export const uncheckedSettings = (input: SettingsInput): Settings =>
   resolveSettings(parseSettingsLayers(buildSettingsLayers(input)).parsed);
 
-/** Every problem of the change from one to the other, warnings included. */
+/** Returns every problem of a change, including warnings. */
 export function changeProblems(from: SettingsInput, to: SettingsInput): readonly SettingsProblem[] {
   try {
     return enforceChangeRules(flattenAppliedSettings(uncheckedSettings(from)), uncheckedSettings(to));

@@ -1,4 +1,4 @@
-/** Every file of test/cases/, so that a new component is in no list of the tests. */
+/** Loads every file of test/cases/, so that a new component need not be added to any list in the tests. */
 import { readdirSync } from "node:fs";
 import { createRequire } from "node:module";
 import { projectPath } from "../paths.ts";

@@ -1,4 +1,4 @@
-/** JVM arguments with the verdict of Java. Each entry is one command line. */
+/** JVM arguments, grouped by whether Java accepts them. Each entry is one command line. */
 
 /** Common tuning flags and odd but valid forms, with which every Java release starts. */
 export const ACCEPTED_JAVA_FLAGS: readonly string[] = [

@@ -1,7 +1,10 @@
-/** Checks a value against the part of JSON Schema that this project's schema is made of. */
+/** Checks a value against the subset of JSON Schema that this project's schema uses. */
 import { isJsonObject, type JsonObject } from "../../../components/shared/settings/path.ts";
 
-/** Paths that do not fit; an unknown or missing key as `path: key`. Unknown keywords throw, so that none is overlooked. */
+/**
+ * Returns the paths that violate the schema. An unknown or missing key is reported as `path: key`. Unknown keywords
+ * throw, so that no keyword is silently ignored.
+ */
 export function schemaProblems(schema: unknown, value: unknown, path = ""): string[] {
   if (schema === true || !isJsonObject(schema)) return [];
   for (const keyword of Object.keys(schema))

@@ -1,7 +1,7 @@
 /**
- * LLM Analytics Hub's production case, smaller in memory and in the partitions of internal topics alone: brokers on an ensemble of
- * ZooKeeper that speaks TLS, passwords over TLS on every listener, Java key stores, network policies, a listener for outside, zones
- * of the nodes.
+ * The production settings of the LLM Analytics Hub preset, scaled down to one machine with less memory and fewer
+ * partitions for internal topics. They include a ZooKeeper ensemble with TLS, passwords over TLS on every listener,
+ * Java key stores, network policies, an external listener and rack awareness.
  */
 import type { SettingsInput } from "../../../components/schema.ts";
 import { loadRoles } from "../clients/load.ts";
@@ -27,7 +27,7 @@ export const LLM_HUB_PRODUCTION: SettingsInput = {
     resources: { requests: { cpu: "50m", memory: "256Mi" }, limits: { memory: "320Mi" } },
     storage: { class: null },
   },
-  // There is one machine, and so one zone.
+  // There is only one machine, and therefore only one zone.
   scheduling: { antiAffinity: "preferred" },
   rackAwareness: { strict: false },
   users: {

@@ -1,4 +1,4 @@
-/** Questions that tests ask about settings. */
+/** Helpers that load and check settings in tests. */
 
 import type { ParsedSettings, SettingsInput } from "../../../components/schema.ts";
 import { getAtPath, type JsonObject } from "../../../components/shared/settings/path.ts";
@@ -11,17 +11,17 @@ import {
 } from "../../../stacks/settings/load.ts";
 import { mergeSettingsLayers } from "../../../stacks/settings/merge.ts";
 
-/** The day that tests run on. */
+/** The fixed date that tests use as today. */
 export const TODAY = "2026-11-21";
 
 export type SetValues = Readonly<Record<string, unknown>>;
 
-/** Loads; anything but a refusal with named problems is a bug and passes through. */
+/** Loads settings with the fixed date. Any error other than a SettingsError indicates a bug. */
 export function loadTestSettings(input: SettingsInput | JsonObject, set: SetValues = {}): LoadedSettings {
   return loadSettings(input, { today: TODAY, set });
 }
 
-/** Every problem that an input has, warnings included, loaded or refused. */
+/** Returns every problem of an input, including warnings, whether or not the input is refused. */
 export function settingsProblems(input: SettingsInput | JsonObject, set: SetValues = {}): readonly SettingsProblem[] {
   try {
     return loadTestSettings(input, set).warnings;
@@ -31,14 +31,14 @@ export function settingsProblems(input: SettingsInput | JsonObject, set: SetValu
   }
 }
 
-/** Names of the rules behind them, sorted, each once. */
+/** Returns the sorted, unique names of the rules that an input violates. */
 export function violatedRules(input: SettingsInput | JsonObject, set: SetValues = {}): string[] {
   return problemRuleNames(settingsProblems(input, set));
 }
 export const problemRuleNames = (problems: readonly SettingsProblem[]): string[] =>
   [...new Set(problems.map(({ rule }) => rule))].sort();
 
-/** What a preset says for an environment before anything is checked, at a dotted path. */
+/** Returns a preset's value at a dotted path for an environment, before any validation. */
 export function presetValueAt(
   preset: ParsedSettings["preset"],
   environment: ParsedSettings["environment"],
@@ -48,7 +48,7 @@ export function presetValueAt(
   return getAtPath(mergeSettingsLayers(buildSettingsLayers({ preset, environment }, set)), path.split("."));
 }
 
-/** A preset's environment as it loads. */
+/** Loads a preset for an environment. */
 export function presetSettings(
   preset: ParsedSettings["preset"],
   environment: ParsedSettings["environment"],
@@ -57,5 +57,5 @@ export function presetSettings(
   return loadTestSettings({ preset, environment }, set);
 }
 
-/** For {@link presetSettings}: the preset on KRaft. */
+/** Values for {@link presetSettings} that switch a preset to KRaft. */
 export const KRAFT_OVERRIDES: SetValues = { "coordination.mode": "kraft" };

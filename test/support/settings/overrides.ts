@@ -1,9 +1,9 @@
-/** Overrides of rules for stacks on a real engine, whose program goes by the day that it is. */
+/** Rule overrides for stacks on a real engine, where the program uses the real date. */
 import type { SettingsInput } from "../../../components/schema.ts";
 
 const DAY = 86_400_000;
 
-/** Allows rules until tomorrow. */
+/** Overrides the rules until tomorrow. */
 export const allowUntilTomorrow = (reason: string, ...rules: string[]): Pick<SettingsInput, "allowUnsafe"> => ({
   allowUnsafe: rules.map((rule) => ({
     rule,

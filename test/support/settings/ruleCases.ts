@@ -1,34 +1,34 @@
-/** What tests need to know of a rule, and of an optional component. */
+/** The types of the test cases for rules and for optional components. */
 import type { SettingsInput } from "../../../components/schema.ts";
 import type { JsonObject } from "../../../components/shared/settings/path.ts";
 import type { PromtoolSeries } from "../monitoring/series.ts";
 
-/** The rule refuses `bad`, and no other rule does that passes `good`. */
+/** The rule must refuse `bad` and accept `good`. Every other rule must report either both or neither. */
 export interface RuleCase {
-  /** What is wrong, as the end of "refuses …". */
+  /** A description of the mistake, which completes the test title "refuses …". */
   readonly what: string;
   readonly bad: SettingsInput | JsonObject;
   readonly good: SettingsInput | JsonObject;
-  /** Path that the problem names. */
+  /** The path at which the problem must be reported. */
   readonly at: string;
-  /** A word that its text must hold. */
+  /** A text that the problem's message must contain. */
   readonly says: string;
-  /** Rows of the requirements that the case proves. */
+  /** The ids of the requirements that the case proves. */
   readonly rows?: string;
 }
 
-/** Rule → its cases. */
+/** The cases of each rule, by the rule's id. */
 export type CasesByRule = Readonly<Record<string, readonly RuleCase[]>>;
 
-/** What a file in test/cases/ exports as `cases`. */
+/** The value that a file in test/cases/ exports as `cases`. */
 export interface ComponentCases {
-  /** Settings beside `enabled` without which it lacks some of its pods. */
+  /** The settings besides `enabled` that the component needs to create all its pods. */
   readonly needs?: SettingsInput;
   readonly rules?: CasesByRule;
-  /** What Prometheus sees of it while all is well. */
+  /** The component's series while it is healthy. */
   readonly well?: PromtoolSeries;
-  /** Alert → the series that differ from `well` when it has to fire. */
+  /** For each alert, the series that must differ from `well` for the alert to fire. */
   readonly alerts?: Readonly<Record<string, PromtoolSeries>>;
-  /** Metrics that its alerts read and other software exposes → that software. */
+  /** The metrics that the component's alerts read from other software, each with the name of that software. */
   readonly metrics?: Readonly<Record<string, string>>;
 }

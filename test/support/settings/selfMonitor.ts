@@ -1,4 +1,4 @@
-/** The eleven topics of SelfMonitor as its guide states them, written out: the yardstick for what a broker says. */
+/** SelfMonitor's eleven topics as its guide specifies them. Tests compare the brokers' topics with this list. */
 import type { TopicFacts } from "../clients/kafkaAdmin.ts";
 import { SHORT_LIVED_JVM_OPTIONS } from "./jvmOptions.ts";
 
@@ -21,7 +21,10 @@ const TABLE: readonly [name: string, partitions: number, days: number][] = [
 
 export const SELFMONITOR_TOPIC_NAMES: readonly string[] = TABLE.map(([name]) => name);
 
-/** @param brokers replication follows them: 3 and minISR 2, or 1 and 1 on one broker */
+/**
+ * @param brokers the number of brokers, which is also the replication factor. The minimum ISR is 2 for three brokers
+ * and 1 for one broker.
+ */
 export function selfMonitorTopics(brokers: 1 | 3): Record<string, TopicFacts> {
   return Object.fromEntries(
     TABLE.map(([name, partitions, days]) => [
@@ -40,7 +43,7 @@ export function selfMonitorTopics(brokers: 1 | 3): Record<string, TopicFacts> {
   );
 }
 
-/** Its staging case without what stands around the brokers, and with controllers so small that one machine holds all of it. */
+/** SelfMonitor's staging settings without monitoring, and with controllers small enough to fit on one machine. */
 export const SELFMONITOR_STAGING = {
   environment: "staging",
   deletionProtection: false,
@@ -53,7 +56,7 @@ export const SELFMONITOR_STAGING = {
   },
 } as const;
 
-/** Its staging case on ZooKeeper, as the system has it, but for sizes and for what stands around the brokers. */
+/** SelfMonitor's staging settings on ZooKeeper, without monitoring and with smaller ZooKeeper servers. */
 export const STAGING_ON_ZOOKEEPER = {
   environment: "staging",
   coordination: { mode: "zookeeper" },
