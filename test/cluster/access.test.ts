@@ -1,4 +1,4 @@
-/** The agent's bundle, as its Job runs it, against a real broker that authenticates and authorises. */
+/** Runs the agent's bundle as its Job does, against a real broker with authentication and authorisation. */
 import assert from "node:assert/strict";
 import type { ReconcileReport } from "../../components/topics/job/reconcile.ts";
 import { readAclsByPrincipal } from "../../components/users/job/observe.ts";
@@ -20,7 +20,7 @@ const WRITER = userWithRole(
 );
 const READER = userWithRole("reader", { role: "consumer", topics: ["orders"], groups: ["billing"] });
 
-/** Role → topic → what its user may do there; written out, as the yardstick for what is derived. */
+/** The operations that each role allows on each topic. They are written out here to check the derived ACLs against. */
 const ALLOWED = {
   producer: { orders: "Write Describe", totals: "", "team.a": "Write Describe", "app-store": "", other: "" },
   consumer: { orders: "Read Describe", totals: "", "team.a": "Read Describe", "app-store": "", other: "" },
@@ -144,7 +144,7 @@ describe("users, rights and limits on a real broker", function () {
     assert.deepEqual(await limits("nightly"), { producer_byte_rate: 1024 });
     assert.equal((await reconcile([limited, READER])).report.outcome, "unchanged");
     const ops = [{ key: "consumer_byte_rate" satisfies QuotaKey, value: 5, remove: false } as const];
-    // Without a name it holds for every client id that has no limits of its own.
+    // A quota without a client id is the default for every client id that has no quota of its own.
     for (const entityName of ["by-hand", null]) {
       const entities = [
         { entityType: "user", entityName: "writer" } as const,
@@ -202,7 +202,8 @@ describe("users, rights and limits on a real broker", function () {
   });
 
   it("takes away what is declared absent, and nobody else, also after the broker's next start", async () => {
-    // By its hash a broker that reads its log anew comes to this name first; see lock.ts.
+    // Because of its hash, a broker that replays its metadata log processes this user name first. See
+    // components/users/job/disabledCredential.ts for why that matters.
     const app = userWithRole("app", { topics: ["orders"] });
     await reconcile([WRITER, READER, app]);
     const left = [WRITER, app].map((one) => ({ ...one, state: "absent" as const }));

@@ -14,7 +14,8 @@ const namespaceOf = (level: string): string => `test-additions-${level}-${proces
 
 function brokerPod(kafka: JsonObject): V1Pod {
   const { settings } = loadTestSettings({ namespace: { podSecurity: "privileged" }, additions: { kafka } });
-  // The rules would refuse some of the additions under the standard for which the pod is completed.
+  // The settings are loaded as `privileged`, because the rules would refuse some of the additions under `restricted`.
+  // The pod is then built for `restricted`.
   const namespace = { ...settings.namespace, podSecurity: "restricted" as const };
   const { metadata, spec } = describePodTemplates({ ...settings, namespace }).at(-1)?.template as PodTemplate;
   const volumes = [...(spec.volumes ?? []), { name: "data", emptyDir: {} }];

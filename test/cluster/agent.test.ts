@@ -1,6 +1,7 @@
 /**
- * The agent's bundle, as the Job runs it, against real brokers: those of $KAFKA_BROKERS, else one that the test starts on
- * loopback. Topics carry a name of this run and are deleted at its end; what else the cluster holds is only looked at.
+ * Runs the agent's bundle as its Job does, against real brokers. The test uses the brokers in $KAFKA_BROKERS, or starts
+ * one on loopback. Its topics have names that are unique to this run, and are deleted at the end. Everything else in
+ * the cluster is only read.
  */
 
 import assert from "node:assert/strict";
@@ -69,7 +70,7 @@ describe("agent against real brokers", function () {
     agent(...agentArgv(reconcileCommand.withInput({ topics, ...order })), ...flags);
 
   const BOTH = [{ name: "a", partitions: 2 }, { name: "b" }];
-  /** Asserts that the cluster passes every check, and gives what it was held to. */
+  /** Asserts that the cluster passes every check, and returns the expectations that it was checked against. */
   const verified = async () => {
     const topics = declare(...BOTH);
     assert.equal((await reconcile(topics)).code, 0);
@@ -195,7 +196,7 @@ describe("agent against real brokers", function () {
   });
 
   it("keeps the cluster-wide configuration of running brokers, thread counts in steps, and gives it back", async function () {
-    // Brokers that somebody else uses keep what they have.
+    // Do not change the configuration of brokers that the test has not started, because others may use them.
     if (own === undefined) this.skip();
     const topics = declare({ name: "a", partitions: 2 });
     const file = join(folder, "broker-config.json");

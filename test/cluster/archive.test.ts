@@ -1,4 +1,7 @@
-/** Records of topics in a bucket and back, by the agent's bundle as its Jobs run it: a real broker, S3 server, and Kafka's own clients. */
+/**
+ * Archives topics to a bucket and restores them with the agent's bundle, as its Jobs do. The test uses a real broker, a
+ * real S3 server and Kafka's own clients.
+ */
 import assert from "node:assert/strict";
 import type { ArchiveReport } from "../../components/backup/job/archive/archive.ts";
 import type { RestoreRecordsReport } from "../../components/backup/job/archive/restore.ts";
@@ -80,7 +83,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
     const restored = await restore("--to", RESTORED, "--yes");
     assert.equal(restored.code, 0, restored.lines.join("\n"));
 
-    // The sort keeps the order within a partition, which a line begins with.
+    // Each line starts with its partition number. The sort is stable, so it keeps the order within a partition.
     const byPartition = (lines: readonly string[]) => lines.toSorted((a, b) => a.charCodeAt(0) - b.charCodeAt(0));
     const original = (await java("read", TOPIC)).filter((line) => {
       const time = Number(line.split(" ")[1]);
@@ -130,7 +133,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
       { accessKeyId, secretAccessKey },
       retry,
     );
-    // Turns begin with the first object again: without its note no drill was before.
+    // Delete the record of the previous drill, so that the next drill starts with the first object again.
     await bucket.remove(`dev/drills/v1/${TOPIC}.json`);
     const [flipped = "", cut = "", gone = ""] = await bucket.list(`dev/records/v1/${TOPIC}/`);
     const whole = await Promise.all(

@@ -1,4 +1,7 @@
-/** Backups and restores by the agent's bundle, as its Jobs run it: a real broker and a real S3 server, both on loopback. */
+/**
+ * Creates and restores backups with the agent's bundle, as its Jobs do. The broker and the S3 server are real, and run
+ * on loopback.
+ */
 import assert from "node:assert/strict";
 import { ClientQuotaEntityTypes, ClientQuotaKeys, Producer } from "@platformatic/kafka";
 import type { BackupManifest, MetadataSnapshot } from "../../components/backup/job/metadata/format.ts";

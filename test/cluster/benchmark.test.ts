@@ -1,4 +1,4 @@
-/** The benchmark by the agent's bundle, as its Job runs it, against a real broker on loopback. */
+/** Runs the benchmark with the agent's bundle, as its Job does, against a real broker on loopback. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -18,7 +18,7 @@ describe("benchmark on a real broker", function () {
   const run = (...args: string[]) =>
     kafka.agent<{ runs: readonly BenchmarkReport[] }>("benchmark", "--like", "orders", ...args);
 
-  /** Records of the benchmark that runs. */
+  /** Returns the number of records that the running benchmark has written. */
   const written = async (): Promise<number> => {
     const cluster = createKafkaClusterClient({ brokers: kafka.client.brokers, security: { protocol: "PLAINTEXT" } });
     try {
@@ -51,7 +51,7 @@ describe("benchmark on a real broker", function () {
     );
     for (const { answer, failed, unread, writing, reading } of report.runs) {
       assert.deepEqual([answer, failed, unread], ["met", 0, 0], lines.join("\n"));
-      // But for the warm-up.
+      // The records of the warm-up are not counted.
       assert.ok(writing.records > 700 && writing.records <= 1000, String(writing.records));
       assert.equal(reading.records, writing.records);
     }
@@ -62,7 +62,7 @@ describe("benchmark on a real broker", function () {
     const [broker] = kafka.brokers.processes;
     assert.ok(broker);
     const running = run("--rate", "100", "--records", "1500", "--target-p99", "1s");
-    // Past the warm-up, of which 300 are.
+    // Wait until the warm-up is over, which takes 300 records.
     await pollUntil("records of the benchmark", 120, async () => (await written()) > 500);
     broker.kill("SIGSTOP");
     await sleep(2_000);
@@ -73,7 +73,7 @@ describe("benchmark on a real broker", function () {
     assert.equal(answer, "missed", lines.join("\n"));
     for (const { max, late } of [writing, reading]) {
       assert.ok(max >= 1_900, lines.join("\n"));
-      // Those that were due in the first of the two seconds waited for more than one.
+      // The records that were due in the first of the two seconds waited for more than one second.
       assert.ok(late >= 90, lines.join("\n"));
     }
   });

@@ -1,4 +1,7 @@
-/** Other numbers of copies on three real brokers, by the agent's `reconcile`, with writes all along: 1 → 3 → 2. */
+/**
+ * Changes the replication factor from 1 to 3 and then to 2 with the agent's `reconcile` command, on three real brokers
+ * under load.
+ */
 
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
@@ -27,7 +30,7 @@ describe("copies on three real brokers", function () {
   let kafka: AgentCluster;
   let load: RunningLoad;
 
-  /** Declares `orders` with so many copies and has the agent see to it. */
+  /** Declares `orders` with the given replication factor, and runs the agent to apply the declaration. */
   const reconcile = (copies: number, minInSync: number, order: Partial<ReconcileInput> = {}, timeout?: number) => {
     const [topics, config] = ["topics", "brokers.json"].map((name) => join(kafka.folder, name)) as [string, string];
     mkdirSync(topics, { recursive: true });
@@ -42,7 +45,10 @@ describe("copies on three real brokers", function () {
   const moving = (internal: number, throttle: number | null = null) => ({
     replication: { internal, throttle, room: true },
   });
-  /** The numbers of copies that each topic's partitions have, with what it asks for in sync itself; at last what brokers ask for. */
+  /**
+   * Returns each topic's replication factors and its own `min.insync.replicas`. The last element is the brokers'
+   * `min.insync.replicas`.
+   */
   const state = async () => {
     const cluster = createKafkaClusterClient({ ...kafka.client, security: { protocol: "PLAINTEXT" } });
     try {
@@ -88,7 +94,7 @@ describe("copies on three real brokers", function () {
     for (let round = 0; round < 8; round += 1) await write("orders", PARTITIONS, 500_000);
     load = await startLoad({ ...kafka.client, topic: "orders" });
     await load.more(300);
-    // As in an `up` by which two brokers have joined the first.
+    // Run `settle`, as a deployment does after it has added two brokers to the first.
     const settled = await kafka.agent(...settleArgs(3));
     assert.equal(settled.code, 0, settled.lines.join("\n"));
   });
@@ -128,7 +134,8 @@ describe("copies on three real brokers", function () {
     await load.more(300);
     const report = await load.stop();
     assertIntactDelivery(report, 1_200);
-    // Producers try again for a while where a partition takes nothing, as it would until its new copies are in sync.
+    // A partition that rejected writes until its new replicas were in sync would only cause retries and no errors, so
+    // check the longest pause too.
     assert.ok(report.longestGapMs < 4_000, `a partition took no records for ${report.longestGapMs} ms`);
   });
 });

@@ -1,4 +1,4 @@
-/** A controller that has left the quorum, and the metadata version of a real cluster that is to be raised afterwards. */
+/** Raises the metadata version of a real cluster after a controller has left the quorum. */
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -40,7 +40,7 @@ describe("a controller that has left the quorum", function () {
     const file = join(folder, "brokers", "0", "server.properties");
     const clusterView = createSidecarClusterReader(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
     await clusterView.quorum();
-    // As a node of Kafka 4.2 registers.
+    // Register the controller with the feature range of Kafka 4.2.
     const former = finalisedFeatureLevels("4.2-IV1")[METADATA_VERSION_FEATURE] ?? 0;
     await clusterView.askLeader(registerControllerRequest(FORMER, new Map([[METADATA_VERSION_FEATURE, [7, former]]])));
     const raise = async (timeout: number) => {

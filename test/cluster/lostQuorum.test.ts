@@ -1,4 +1,7 @@
-/** Real controllers of a dynamic quorum that have all lost their volumes, prepared by the scripts of their pods. */
+/**
+ * Tests real controllers of a dynamic quorum that have all lost their volumes. Their storage is prepared by the start
+ * scripts of their pods.
+ */
 import assert from "node:assert/strict";
 import { createSidecarClusterReader } from "../../components/brokers/job/sidecar/clusterView.ts";
 import { parseLocalKafkaNode } from "../../components/brokers/job/sidecar/node.ts";
@@ -25,7 +28,10 @@ describe("a dynamic quorum that has lost all volumes", function () {
   });
   after(() => loopback.close());
 
-  /** Starts all, with what their ConfigMap says of who has voted. @returns what their scripts said */
+  /**
+   * Starts all controllers, with the given list of previous voters in their ConfigMap.
+   * @returns the output of their start scripts
+   */
   const start = (voted: readonly string[]) => {
     const known = { ...files, [SET]: { ...files[SET], voted: voted.map((line) => `${line}\n`).join("") } };
     return Promise.all(pods.map((_, ordinal) => loopback.start(SET, ordinal, known)));

@@ -1,4 +1,7 @@
-/** What the settings of MirrorMaker's connectors come to in Kafka's own classes, for each line that differs. */
+/**
+ * Checks how Kafka's own classes interpret the configs of MirrorMaker's connectors, in each release line that behaves
+ * differently.
+ */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,7 @@
-/** The rendered network policies as an engine of another make reads them: no cluster, but a program that is built first. */
+/**
+ * Evaluates the rendered network policies with Cyclonus, an independent policy engine. The test needs no cluster, but
+ * builds that program first.
+ */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

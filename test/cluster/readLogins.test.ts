@@ -1,4 +1,7 @@
-/** What is written for Java is read back by Java's and Kafka's own classes, whatever is in names, passwords and values. */
+/**
+ * Checks that Java's and Kafka's own classes read the generated configuration back correctly, whatever characters the
+ * names, passwords and values contain.
+ */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

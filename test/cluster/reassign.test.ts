@@ -1,6 +1,7 @@
 /**
- * The agent's bundle, as its Jobs run it, on two real brokers of its own on loopback: preflight, drain, settle, spread. The
- * second broker is ended and started by process, as a pod is.
+ * Runs the agent's bundle as its Jobs do, on two real brokers that the test starts on loopback. It covers the
+ * preflight, draining a broker, settling, and spreading replicas. The process of the second broker is stopped and
+ * started as a pod would be.
  */
 
 import assert from "node:assert/strict";
@@ -54,7 +55,7 @@ describe("reassignment on two real brokers", function () {
     const { code, report, lines } = await agent<PostRolloutReport>(...settleArgs(2, { throttle: 2 ** 20 }));
     assert.equal(code, 0, lines.join("\n"));
     assert.ok(report.spread >= 5, `${report.spread} partitions`);
-    // The internal topics, whose partitions were all on the first broker too, take part.
+    // The internal topics are balanced too, because their partitions were also all on the first broker.
     const leaders = (await replicasOf("one")).map(({ leader }) => leader);
     for (const id of [0, 1]) assert.ok(leaders.filter((leader) => leader === id).length >= 4, leaders.join());
     await load.more(300);
@@ -125,7 +126,8 @@ describe("reassignment on two real brokers", function () {
     await pollUntil("the broker is found to be down", 30, () =>
       withAdmin(client, async (admin) => (await admin.metadata({ topics: [], forceUpdate: true })).brokers.size === 1),
     );
-    // Of three: the last one may be down, as a roll begins with it.
+    // Expect three brokers, because the preflight allows the last broker to be down. A rolling restart begins with that
+    // broker.
     const ill = await agent<PreflightReport>(...preflightArgs(3, { wait: 1_000 }));
     assert.equal(ill.code, 3, ill.lines.join("\n"));
     assert.match(ill.report.problems.join("\n"), /partitions without a leader: /);

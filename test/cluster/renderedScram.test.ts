@@ -1,4 +1,7 @@
-/** Real servers take what is rendered where everybody logs in: a controller and a broker as processes on loopback. */
+/**
+ * Checks that real servers accept the rendered files of a stack with SCRAM. A controller and a broker run as processes
+ * on loopback.
+ */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import { createSidecarClusterReader } from "../../components/brokers/job/sidecar/clusterView.ts";
@@ -19,8 +22,9 @@ const SECRET = {
 const STRANGER = { username: "stranger", password: "of-nobody-who-may" };
 const CLUSTER = "Cluster:LITERAL:kafka-cluster";
 /**
- * What keeps the metadata and the node that the sidecar sees leading it; what an audit log says that was deleted, by
- * somebody who may delete any topic; whether it escapes names.
+ * The clusters under test. `voters` is the StatefulSet that stores the metadata, and `leader` is the quorum leader that
+ * the sidecar sees. `deleted` is the resource in the audit log when a user who may delete any topic deletes one.
+ * `escapes` is true if the audit log escapes names.
  */
 const CLUSTERS = [
   {

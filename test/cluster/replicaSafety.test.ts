@@ -1,4 +1,7 @@
-/** What the moves of replicas assume about Kafka, on three real brokers with tiered storage: throttle lists, cordons and the remote index. */
+/**
+ * Checks the assumptions that replica moves make about Kafka's throttle lists, cordons and remote log index, on three
+ * real brokers with tiered storage.
+ */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";

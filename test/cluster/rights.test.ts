@@ -1,4 +1,4 @@
-/** What roles may do beside topics, what limits do, and names of every kind, by a real broker's own word. */
+/** Checks on a real broker the roles' permissions for resources other than topics, the quotas, and unusual names. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { readClientQuotas, setGuardProducerRate } from "../../components/balance/job/guard/guard.ts";
@@ -52,7 +52,10 @@ const USERS = {
 };
 type Who = keyof typeof USERS;
 
-/** What is tried, on what, and who may; written out, as the yardstick for what is derived. The super user may do it all. */
+/**
+ * Each operation, its resource, and the users who may perform it. They are written out here to check the derived ACLs
+ * against. The super user may perform all of them.
+ */
 const ALLOWED: readonly (readonly [attempt: keyof typeof ACL_PROBES, name: string, who: readonly Who[]])[] = [
   ["commit", "billing", ["consumer", "admin"]],
   ["commit", "team.a", ["consumer", "admin"]],
@@ -81,7 +84,7 @@ const ALLOWED: readonly (readonly [attempt: keyof typeof ACL_PROBES, name: strin
 
 const SEEN = "Describe DescribeConfigs";
 
-/** Names that no file format, no shell and no line of text takes as they are. */
+/** Names that need escaping in a file format, a shell or a line of text. */
 const ODD = fc.oneof(
   fc.string({ unit: "binary", minLength: 1, maxLength: 40 }),
   fc.constantFrom('a"b', "a\\b", "a b", "$HOME", "${env:X}", "a;b=c", "ü§😀", "a\nb", "#", "'", "a,b", "*x", "\t"),
@@ -109,7 +112,8 @@ describe("rights and limits on a real broker", function () {
     assert.equal(code, 0, lines);
     const topic = { name: "app-store", numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] };
     await broker.admin.call("controller", "CreateTopics", [topic], 30_000, false);
-    // Groups and transactions are kept in topics that the first question for them makes: on a new platform the verification's.
+    // The first coordinator lookup creates the internal topics for groups and transactions. On a new platform, the
+    // verify Job makes that lookup.
     await as(PLATFORM_USERS.verify, async (client) => {
       await client.call("any", "FindCoordinator", 0, [VERIFY_CONSUMER_GROUP]);
       await client.call("any", "FindCoordinator", 1, [`${VERIFY_CONSUMER_GROUP}-0`]);
@@ -166,7 +170,7 @@ describe("rights and limits on a real broker", function () {
         },
       );
     });
-    // What is left out is none of this cluster's; see CHECKS.
+    // The skipped checks do not apply to this cluster. See VERIFY_CHECKS.
     assert.equal(said.match(/^skip/gm)?.length, 6, said);
   });
 
@@ -228,7 +232,7 @@ describe("rights and limits on a real broker", function () {
         const answer = await (client.call as RawKafkaCall)("any", "Produce", -1, 10_000, messages, {});
         return (answer as { readonly throttleTimeMs: number }).throttleTimeMs;
       });
-    // Brokers learn of a limit a moment after it was taken.
+    // A quota takes effect on the brokers shortly after it has been accepted.
     await pollUntil("a throttled write", 20, async () => (await throttled("slow")) > 0);
     assert.equal(await throttled("free"), 0);
   });

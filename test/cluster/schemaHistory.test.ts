@@ -1,4 +1,7 @@
-/** Debezium's own clients and topics on a real broker that asks for a login: by what follows from the connector's declaration alone. */
+/**
+ * Checks on a real broker with authentication that Debezium's internal clients and topics work with only the settings
+ * that are derived from the connector's declaration.
+ */
 
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
@@ -49,10 +52,10 @@ const HOME = {
   namespace: { name: "kafka", clusterDomain: "cluster.local" },
   kafka: { autoCreateTopics: false },
 };
-/** The workers have them, and would take the plugin's for others. */
+/** The workers already have these jars, and would treat the classes in the plugin's copies as different classes. */
 const OF_WORKERS = /^(?:kafka-clients|connect-|slf4j-api)/;
 
-/** A folder with Debezium's connector for MariaDB in it. */
+/** Returns a folder that contains Debezium's connector for MariaDB. */
 async function pluginFolder(): Promise<string> {
   const folder = join(cacheFolder(), "connect-plugins", `debezium-mariadb-${VERSION}`);
   if (existsSync(folder)) return folder;
@@ -89,7 +92,7 @@ describe("the schema history of a database", function () {
       "key.converter": "org.apache.kafka.connect.json.JsonConverter",
     },
   });
-  /** Logins lie in the test's folder, not where pods have them. */
+  /** Replaces the pods' path for credentials with a path in the test's folder. */
   const here = (text: string): string => text.replaceAll(CONNECT_WORKER_PATHS.logins, join(folder, "logins"));
   const access = () => ({
     brokers: broker.options(USER).brokers.join(","),
@@ -178,7 +181,7 @@ describe("the schema history of a database", function () {
   });
 
   it("is read again when the connector goes on", async () => {
-    // Its task ends, and the next one reads the history first.
+    // Stopping the connector stops its task, and the next task starts by reading the schema history.
     await api.change("ledger", "stop");
     await database.sql("insert into shop.orders values (2, 20)");
     await reconcile();

@@ -1,4 +1,6 @@
-/** The sidecar's requests and its gate against two real brokers on loopback, of which one comes and goes. */
+/**
+ * Tests the sidecar's requests and its stop gate against two real brokers on loopback, one of which stops and starts.
+ */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -30,7 +32,7 @@ import { sendSidecarRequest } from "../../components/brokers/job/sidecar/sendReq
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 
-/** Asks that partition 0 of a topic get these replicas. */
+/** Builds a request that reassigns partition 0 of a topic to these replicas. */
 function reassign(topic: string, replicas: readonly number[]): SidecarRequest<void> {
   const partition = Buffer.concat([encodeInt32(0), encodeCompactArray(replicas.map(encodeInt32)), NO_TAGGED_FIELDS]);
   const topics = encodeCompactArray([
@@ -51,7 +53,7 @@ describe("sidecar beside real brokers", function () {
   const clusterView = (id: number): SidecarClusterReader => {
     const file = join(folder, "brokers", String(id), "server.properties");
     const own = createSidecarClusterReader(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
-    // Both on one host: they cannot have one port, so they ask each other in this process.
+    // The two sidecars cannot listen on the same port of one host, so they query each other within this process.
     const peers = async (hosts: ReadonlyMap<number, string>) => {
       const states = [...hosts.keys()].map(async (peer): Promise<[number, SidecarPeerState] | undefined> => {
         const [gate, there] = [gates[peer], outlooks[peer]];

@@ -1,6 +1,6 @@
 /**
- * The web UI and ksqlDB cannot be had on every machine. Stand-ins get exactly what their pods would, and connect by it with Kafka's own
- * Java client to a real broker that authenticates and authorises.
+ * The web UI and ksqlDB are not available on every machine. Instead, stand-ins get exactly the configuration of their
+ * pods, and use it to connect with Kafka's own Java client to a real broker with authentication and authorisation.
  */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
@@ -28,7 +28,7 @@ const { settings } = loadTestSettings({
 });
 const NOTHING = { schemaRegistry: undefined, connect: undefined, ksqldb: undefined };
 
-/** A part's user with its rights, as the reconcile Job makes it. */
+/** Returns a component's user with its ACLs, as the reconcile Job creates it. */
 function userOf(part: ComponentDefinition) {
   const [[name, acls] = ["", []]] = Object.entries(part.users?.(settings) ?? {});
   return userWithRole(componentUsername(name), {}, { acls });
@@ -56,7 +56,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
     broker = await SecuredBroker.start();
     const { code, lines } = await broker.reconcile([viewer, streams]);
     assert.equal(code, 0, lines);
-    // Groups and transactions are kept in topics that the first question for them makes.
+    // The first coordinator lookup creates the internal topics for groups and transactions.
     for (const kind of [0, 1]) await broker.admin.call("any", "FindCoordinator", kind, ["any"]);
   });
   after(async () => {
@@ -73,7 +73,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
       services: NOTHING,
       asksForLogin: false,
     });
-    // What kafbat makes of them: the rest of the name is a client property, in lower case and with dots.
+    // Convert the variables as kafbat does. The rest of each name is a client property, in lower case and with dots.
     const prefix = "KAFKA_CLUSTERS_0_PROPERTIES_";
     const properties = Object.entries(variables).flatMap(([name, value]) =>
       name.startsWith(prefix) ? [[name.slice(prefix.length).toLowerCase().replaceAll("_", "."), value] as const] : [],
@@ -122,7 +122,8 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
     });
     write(`pod${KSQLDB_PATHS.config}/${KSQLDB_PATHS.properties}`, renderProperties(properties));
     write(`pod${KSQLDB_PATHS.login}/sasl.jaas.config`, loginOf(streams.name));
-    // In the server's place: the client reads the file, and the topics.
+    // This script replaces the ksqlDB server. It prints the properties file, and lists the topics with those
+    // properties.
     const tool = `org.apache.kafka.tools.TopicCommand --bootstrap-server ${broker.options("").brokers.join(",")}`;
     const server = `#!/bin/sh\ncat "$1"\nexec java -Xmx128m -cp '${broker.classPath}' ${tool} --command-config "$1" --list\n`;
     chmodSync(write("bin/ksql-server-start", server), 0o755);

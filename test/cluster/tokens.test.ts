@@ -1,6 +1,7 @@
 /**
- * A real broker takes tokens of two issuers, Kubernetes' for pods and another for clients outside, by keys that the sidecar's own code
- * keeps: none at first, as nobody answers, then others while it runs.
+ * Checks that a real broker accepts tokens from two issuers: Kubernetes for pods, and another issuer for external
+ * clients. The sidecar's own code maintains the signing keys. There are no keys at first, because no issuer responds,
+ * and the keys then change while the broker runs.
  */
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -85,7 +86,7 @@ describe("a broker that takes tokens of two issuers", function () {
     const kept = ["client.json", "external.json"].map((name) => join(folder, name));
     await pollUntil("a key set, empty or not", 20, () => Promise.resolve(kept.every((file) => existsSync(file))));
     await pods.start("kafka-controller", 0, files);
-    // What the pod's command says beside what every pod on loopback runs with.
+    // The pod's command passes these JVM options in addition to the options that every server on loopback gets.
     process.env["JAVA_TOOL_OPTIONS"] = [
       `-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=${kept.map((file) => `file://${file}`).join(",")}`,
       ...["issuers", "subjects"].map((jar) => {

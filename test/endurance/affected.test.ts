@@ -1,4 +1,7 @@
-/** Who is affected by a change, as a real Kafka 3.9 broker on loopback reports it, with real clients of 0.10.2 and 1.1. */
+/**
+ * Tests which clients a change affects, with a real Kafka 3.9 broker on loopback and real clients of versions 0.10.2
+ * and 1.1.
+ */
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,4 +1,4 @@
-/** Records of a topic in a bucket and back, on real pods where everybody logs in, by the command line. */
+/** Archives a topic's records to a bucket and restores them with the command line, on real pods with authentication. */
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Producer } from "@platformatic/kafka";
@@ -79,7 +79,7 @@ describe("the archive of a platform on pods", function () {
       new RegExp(`^${TOPIC}  restored as archived: \\d+ records? of `, "m"),
     );
     assert.ok(Date.parse((await proven()) ?? "") >= begin);
-    // An `up` declares the ConfigMap, and leaves what drills wrote there.
+    // A deployment declares the ConfigMap, but keeps the results that the restore drills have written to it.
     await platform.up({}, { refresh: true });
     assert.ok(Date.parse((await proven()) ?? "") >= begin);
   });

@@ -1,4 +1,6 @@
-/** A stack whose pods get their user as on OpenShift: a large id that no image knows, with the group 0. */
+/**
+ * Runs a stack whose pods are assigned a user as on OpenShift, with a large user id that no image knows and group 0.
+ */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer, type Server } from "node:https";

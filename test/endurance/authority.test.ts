@@ -1,4 +1,4 @@
-/** Another authority takes over from the first on real pods under `scram-tls`, a roll a step, with writes all along. */
+/** Rotates the CA on real pods with `scram-tls`, under load. Each step of the rotation is one rolling restart. */
 
 import assert from "node:assert/strict";
 import type { CaRotationPhase } from "../../components/certificates/caRotation.ts";
@@ -41,7 +41,7 @@ describe("another authority takes over", function () {
   it("R-TLS-03 R-OPS-01 by its steps, a roll each, under load: nothing is lost, and the first one is trusted no more", async () => {
     const first = await trusted();
     const underLoad = async (event: EventName, ...steps: (() => Promise<unknown>)[]) => {
-      // Two rolls of six nodes take a while, and a load has an end.
+      // Two rolling restarts of six Kafka nodes can outlast a load with the default limits.
       const bounds = { ratePerSecond: 40, maxSeconds: 1_500 };
       const load = await startLoad({ ...(await platform.login("kafka-client-app")), topic: TOPIC, ...bounds });
       await load.more(300);
@@ -50,7 +50,7 @@ describe("another authority takes over", function () {
       assertIntactDelivery(await load.stop(), 600, event);
     };
     await underLoad("A CA rotation adds trust in the new CA", () => step(2, "trust"));
-    // Applications take what their Secrets hold now.
+    // Start a new load, so that its clients read the current contents of their Secret.
     await underLoad(
       "A CA rotation signs with the new CA and removes the old CA",
       () => step(2, "sign"),

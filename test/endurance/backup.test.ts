@@ -1,4 +1,7 @@
-/** Backups on real pods where everybody logs in: by the command line, before a change, and back after the loss of a whole platform. */
+/**
+ * Tests backups on real pods with authentication. It covers backups from the command line, backups before a change, and
+ * a restore after the whole platform is lost.
+ */
 
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
@@ -123,7 +126,7 @@ describe("backups of a platform on pods", function () {
       restored.said,
       /group billing in by\.hand: offsets beyond the end .* 7 in partition 0, which ends at 0/,
     );
-    // With its records back in their places, the group goes on where it was.
+    // The group's offsets can be restored only after the topic contains enough records again.
     assert.deepEqual((await backup("diff")).lines.slice(0, -1), [`- group ${GROUP} in ${TOPIC}  is gone`]);
     await write(10);
     await assertBackupOutcome(platform, ["restore"], [2, "planned"]);

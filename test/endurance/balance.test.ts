@@ -1,4 +1,4 @@
-/** `deploy balance` on pods, under load: paused, killed, overtaken by an `up`, and run to its end. */
+/** Runs `deploy balance` on pods under load. A run is paused, killed, interrupted by a deployment, and completed. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -51,7 +51,7 @@ describe("balance of two uneven brokers under load", function () {
     lines.push(stdout, stderr);
     return { code: child.exitCode, stdout, stderr };
   };
-  /** Starts a run, and waits until it copies. */
+  /** Starts a balancing run, and waits until it has begun to move replicas. */
   const copying = async () => {
     const from = lines.length;
     const ended = runBalanceJob(target, "move");
@@ -63,7 +63,7 @@ describe("balance of two uneven brokers under load", function () {
   };
   const assertUnthrottled = async () => {
     assert.deepEqual((await topicFacts(platform.client, ["bulk"]))["bulk"]?.config, {});
-    // Where it is not set, some releases leave it out.
+    // Some Kafka releases omit this config if it is not set.
     const { [RATE]: rate = UNLIMITED } = await brokerSettings(platform.client, 1, [RATE]);
     assert.equal(rate, UNLIMITED);
   };
@@ -140,7 +140,7 @@ describe("balance of two uneven brokers under load", function () {
   });
 
   it("gives way to an up, which succeeds", async () => {
-    // Slow enough to be still at work when the `up` begins, which raises the throttle again.
+    // The low throttle keeps the run busy until the next deployment begins. That deployment raises the throttle again.
     await platform.up({ kafka: { rebalance: { throttle: "100Ki" } } });
     const { ended } = await copying();
     await platform.up({ kafka: { rebalance: { throttle: "20Mi" } } });

@@ -1,4 +1,4 @@
-/** A stack that was taken down while its volumes stayed, and comes back with an empty state. */
+/** Destroys a stack but keeps its volumes, and then deploys the stack again from an empty state. */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import { deepMergeSettings } from "../../stacks/settings/merge.ts";
@@ -25,7 +25,7 @@ describe("a stack that is brought back", function () {
   after(() => platform.close());
 
   it("has its records, positions of groups, passwords and authority again", async () => {
-    // As a program outside the cluster has it, which nobody tells of anything.
+    // The test keeps these credentials throughout, like an external client that is never reconfigured.
     const login = await mode.app(platform);
     const { brokers, ...access } = login;
     const producer = new Producer({

@@ -1,4 +1,4 @@
-/** Users with certificates from the platform's CA and from a company's are locked, rotated and removed while connected. */
+/** Locks, rotates and removes connected users whose certificates come from the platform's CA or a company's CA. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

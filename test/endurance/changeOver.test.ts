@@ -1,6 +1,7 @@
 /**
- * Applications move from a Kafka that this program did not make into a stack, as docs/migrate.md has it, go back, and come again when
- * that Kafka is lost. The first test can run alone: `mocha --timeout 1800000 -g "move in" test/endurance/changeOver.test.ts`.
+ * Moves applications from an external Kafka cluster into a stack, as docs/migrate.md describes. The applications then
+ * move back, and fail over to the stack when the external cluster is lost. The first test can run alone:
+ * `mocha --timeout 1800000 -g "move in" test/endurance/changeOver.test.ts`.
  */
 
 import assert from "node:assert/strict";
@@ -37,9 +38,11 @@ import { type PlainKafka, startPlainKafka } from "../support/processes/plainKafk
 import { recordEvent } from "../support/reporting/reliability.ts";
 
 const PARTITIONS = 3;
-/** Each application writes to a topic of its own, and moves by itself. */
+/** Each application writes to a separate topic, and switches over independently. */
 const TOPICS = ["orders", "payments"] as const;
-/** What each group reads, and how long it rests between two records: one is far behind when it moves. */
+/**
+ * The topic that each group reads, and its pause between two records. One group is far behind when it switches over.
+ */
 const GROUPS = {
   billing: { topic: "orders", restMs: 0 },
   search: { topic: "orders", restMs: 40 },
@@ -58,7 +61,7 @@ describe("applications change over between a Kafka of old and a stack", function
   const readers: Record<string, FailoverConsumer> = {};
   let shop: KafkaTestClient;
 
-  /** Types a command of `npm run dr`, and gives what it says. */
+  /** Runs a `dr` command, and returns its exit code and its output. */
   const dr = async (args: readonly string[], heard: (line: string) => void = () => undefined) => {
     const { kubeconfig } = embeddedClusterPaths(cacheFolder());
     const place = ["--namespace", here.stack.namespace, "--kubeconfig", kubeconfig];
@@ -76,12 +79,12 @@ describe("applications change over between a Kafka of old and a stack", function
     await once(child, "close");
     return { code: child.exitCode, lines: lines.join("\n") };
   };
-  /** Points applications at a cluster once the command says that they may go on there. */
+  /** Points applications at a cluster as soon as the command reports that they can continue there. */
   const move = (client: KafkaTestClient, topics: readonly (typeof TOPICS)[number][]) => (line: string) => {
     if (/Producers can continue|^producers and/.test(line)) for (const topic of topics) writes[topic].at = client;
     if (/consumer groups? can continue/.test(line)) for (const topic of topics) reads[topic].at = client;
   };
-  /** What a log says of everything that was acknowledged so far. */
+  /** Compares a cluster's topics with all acknowledged records, and returns the lost, duplicated and reordered ones. */
   const judged = async (client: KafkaTestClient, event?: EventName) => {
     const found = { acknowledged: 0, lost: [] as string[], duplicates: [] as string[], outOfOrder: [] as string[] };
     let longestGapMs = 0;
@@ -99,7 +102,7 @@ describe("applications change over between a Kafka of old and a stack", function
     return { lost: found.lost, duplicates: found.duplicates, outOfOrder: found.outOfOrder };
   };
   const CLEAN = { lost: [], duplicates: [], outOfOrder: [] };
-  /** Waits until groups have had all that was written, and says what they missed, and what came twice. */
+  /** Waits until the groups have caught up, and returns how many records each group missed or received twice. */
   const groupsSaw = async () => {
     for (const reader of Object.values(readers)) Object.assign(reader, { restMs: 0, commitEvery: 100 });
     const goals = Object.fromEntries(
@@ -171,7 +174,7 @@ describe("applications change over between a Kafka of old and a stack", function
       },
     });
     const up = here.up();
-    // The workers wait for it.
+    // The MirrorMaker workers wait for this Secret.
     const { namespace } = here.stack;
     const secret: unknown = { metadata: { name: LOGIN }, stringData: { "sasl.jaas.config": old.jaas("mirror") } };
     await Promise.all([
@@ -207,7 +210,7 @@ describe("applications change over between a Kafka of old and a stack", function
     assert.deepEqual(await judged(shop, "Applications switch over from another Kafka cluster"), CLEAN);
     for (const [group, missed, twice] of await groupsSaw()) {
       assert.equal(missed, 0, `${group} missed records`);
-      // A record whose commit was refused comes again.
+      // A record is delivered again if the commit of its offset was rejected.
       assert.ok(twice <= PARTITIONS, `${group} got ${twice} records twice`);
     }
   });

@@ -1,4 +1,7 @@
-/** What `npm run dr` has its pods run, between two real clusters with logins and a worker beside the test: no Kubernetes, so it takes a minute. */
+/**
+ * Runs the agent commands behind `npm run dr` between two real clusters with authentication, with a local Connect
+ * worker. The test needs no Kubernetes, so it takes only a minute.
+ */
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -143,7 +146,7 @@ describe("clients that change over between two clusters", function () {
     for (const [group, { seen }] of Object.entries(groups))
       for (const [partition, own] of seen.entries()) {
         const written = new Set(writer.acknowledged[partition]);
-        // A first request that failed has written nothing.
+        // A failed request may have written nothing, so only acknowledged records count as missed.
         const missed = findDeliveryErrors(own).missed.filter((number) => written.has(number));
         assert.deepEqual(missed, [], `${group} missed records`);
       }

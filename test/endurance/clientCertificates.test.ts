@@ -1,4 +1,7 @@
-/** Users' certificates are issued, delivered and renewed, and clients connect as docs/security/client-certificates.md says. */
+/**
+ * Checks that users' certificates are issued, delivered and renewed, and that clients connect as
+ * docs/security/client-certificates.md describes.
+ */
 import assert from "node:assert/strict";
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

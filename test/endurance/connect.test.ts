@@ -1,4 +1,7 @@
-/** A table of one database → Debezium → a topic → a sink → another table, on two workers of which one is lost on the way. */
+/**
+ * Copies a database table through Debezium, a topic and a sink connector into another table. One of the two Connect
+ * workers is lost during the copy.
+ */
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { CONNECT_PLUGIN_FOLDER } from "../../components/connect/config/plugins.ts";
@@ -13,7 +16,7 @@ import { type Postgres, startPostgres } from "../support/processes/postgres.ts";
 const TOPIC = "shop.public.orders";
 const LOGIN = "shop-database";
 const JSON_CONVERTER = "org.apache.kafka.connect.json.JsonConverter";
-/** The goal for tasks of a lost worker. */
+/** The time within which the tasks of a lost worker must run again. */
 const BACK_SECONDS = 60;
 
 describe("Kafka Connect with a database at both ends", function () {
@@ -26,7 +29,7 @@ describe("Kafka Connect with a database at both ends", function () {
     const { host, port, login } = database;
     const common = {
       secrets: { database: LOGIN },
-      // Debezium's keys and values have several fields, whose types the sink makes a table of.
+      // Debezium's keys and values have several fields, and the sink needs their types to create its table.
       config: { "key.converter": JSON_CONVERTER, "value.converter": JSON_CONVERTER, "tasks.max": 1 },
     };
     return {
@@ -40,7 +43,7 @@ describe("Kafka Connect with a database at both ends", function () {
         plugins: {
           debezium: { archives: [plugins.archive("postgres")] },
           jdbc: { archives: [plugins.archive("jdbc")] },
-          // Any image will do to see a folder come over.
+          // Any image is enough to show that a plugin folder is copied.
           image: { image: EMBEDDED_IMAGE_NAMES.node, folder: "/home" },
         },
         connectors: {
@@ -59,7 +62,7 @@ describe("Kafka Connect with a database at both ends", function () {
               "table.include.list": "public.orders",
               "topic.prefix": "shop",
               "plugin.name": "pgoutput",
-              // Their topic, and the right to write there, follow from it.
+              // The platform derives the heartbeat topic, and the permission to write to it, from this setting.
               "heartbeat.interval.ms": 5_000,
             },
           },

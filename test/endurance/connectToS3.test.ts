@@ -1,4 +1,4 @@
-/** Records of a topic → the Iceberg sink → a real S3 server, with the catalogue in a database. */
+/** Writes a topic's records to a real S3 server with the Iceberg sink, which keeps its catalogue in a database. */
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Producer, stringSerializers } from "@platformatic/kafka";

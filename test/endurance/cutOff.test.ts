@@ -1,4 +1,7 @@
-/** Three brokers beside a controller of its own: one that is cut off leaves service, and a quorum without a leader takes none out. */
+/**
+ * Tests the readiness of three brokers with one dedicated controller. A broker that is cut off is taken out of service,
+ * but no broker is taken out when the quorum has no leader.
+ */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { DiscoveryV1Api, PolicyV1Api } from "@kubernetes/client-node";
@@ -32,7 +35,7 @@ describe("brokers beside dedicated controllers", function () {
 
   const unreadyPods = async () =>
     (await platform.pods.list("kafka")).filter((pod) => !isPodReady(pod)).map(({ metadata }) => metadata?.name);
-  /** Pods to which the client Service leads. */
+  /** Returns the pods that are ready endpoints of the client Service. */
   const served = async () => {
     const api = platform.stack.kubeconfig.makeApiClient(DiscoveryV1Api);
     const labelSelector = "kubernetes.io/service-name=kafka";

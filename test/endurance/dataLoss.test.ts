@@ -1,4 +1,4 @@
-/** A change that deletes records, through the command line, the library and plain Pulumi, against a real broker. */
+/** Deploys a change that deletes records on a real broker, with the command line, the library and plain Pulumi. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

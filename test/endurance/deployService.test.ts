@@ -1,6 +1,6 @@
 /**
- * examples/deploy-service as a team runs it: a copy of the folder as a process, a git repository, one real broker, and people in a real
- * browser. With SCREENSHOTS=<folder> it keeps pictures of the pages.
+ * Runs examples/deploy-service as a team would. The test starts a copy of the folder as a process, and uses a git
+ * repository, one real broker and a real browser. Set SCREENSHOTS=<folder> to save screenshots of the pages.
  */
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
@@ -44,7 +44,7 @@ function write(file: string, text: string, mode = 0o600): void {
   writeFileSync(file, text, { mode });
 }
 
-/** The copy finds this checkout under the package's name. */
+/** Copies the example to a folder, in which the package's name resolves to this checkout. */
 function install(folder: string): void {
   cpSync(join(PROJECT_ROOT, "examples", "deploy-service"), folder, { recursive: true });
   const own = join(folder, "node_modules", "kafka-platform");
@@ -74,7 +74,7 @@ describe("the deploy service, in a browser", function () {
   let service: ChildProcess;
   let url: string;
   let credentials: Readonly<Record<string, string>>;
-  /** The service's log, and every page that somebody has seen. */
+  /** The service's log, and the content of every page that the browser has shown. */
   const said: string[] = [];
 
   function setCredentials(change: Readonly<Record<string, string>> = {}): void {
@@ -89,7 +89,7 @@ describe("the deploy service, in a browser", function () {
     await pollUntil("the service answers", 120, async () => (await fetch(`${url}/health`)).ok);
   }
 
-  /** With the engine and its providers, as when a container ends. */
+  /** Kills the service together with the Pulumi engine and its providers, as happens when a container stops. */
   async function kill(): Promise<void> {
     assert.ok(service.pid);
     process.kill(-service.pid, "SIGKILL");
@@ -98,7 +98,7 @@ describe("the deploy service, in a browser", function () {
 
   const visit = (name: string, path: string) => browser.visit(url + path, proxyHeaders(name));
 
-  /** Waits until the open page says it, without a reload. */
+  /** Waits until the open page shows the expected text, without reloading the page. */
   async function shows(wanted: RegExp, part = ".status"): Promise<void> {
     let text = "";
     await pollUntil(`the page says ${String(wanted)}`, 600, async () => {

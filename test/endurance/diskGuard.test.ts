@@ -1,4 +1,7 @@
-/** A volume of 400 MiB that a producer fills at full speed: the disk guard asks for more, throttles, and lets go again. */
+/**
+ * A producer fills a volume of 400 MiB at full speed. The disk guard requests a larger volume, throttles the producer,
+ * and later removes the throttle.
+ */
 import assert from "node:assert/strict";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -30,7 +33,7 @@ describe("the disk guard on a small volume", function () {
   let writer: BulkWriter | undefined;
   let declared: unknown;
 
-  /** Stands for what a larger volume would have more: a mounted file system cannot be resized on every machine. */
+  /** Deleting this file simulates a volume expansion, because not every machine can resize a mounted file system. */
   const ballast = () => join(volume.path, "ballast");
   const connect = async (secret: string) => {
     const { brokers, sasl } = await platform.login(secret, platform.stack.namespace);
@@ -61,7 +64,8 @@ describe("the disk guard on a small volume", function () {
     await pollUntil("the guard watches", 60, async () =>
       (await platform.pods.core.readNamespacedPodLog(pod)).includes("watching"),
     );
-    // A new guard throttles only after the brokers' meters have forgotten the time before its markers.
+    // A new guard throttles only after the brokers' rate meters have dropped the samples from before it created its
+    // marker quotas.
     await sleep(DEFAULT_THROTTLE_PACING.meterMs);
   });
   after(async () => {
@@ -97,7 +101,7 @@ describe("the disk guard on a small volume", function () {
     await metrics.look(exporter).finally(() => exporter.close());
     const [quota, seconds = 0, over] = metrics.families().map(({ samples }) => samples[0]?.[1]);
     assert.deepEqual([quota, over], [await rate(), 0]);
-    // Less is free than was written within the last hour.
+    // The forecast is below an hour, because the free space is less than the data written within the last hour.
     assert.ok(seconds > 0 && seconds < 3_600, String(seconds));
   });
 

@@ -1,4 +1,4 @@
-/** A ZooKeeper ensemble on real pods grows from three members to five, with writes all along. */
+/** Grows a ZooKeeper ensemble on real pods from three members to five, under load. */
 import assert from "node:assert/strict";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { untilInSync } from "../support/clients/kafkaAdmin.ts";
@@ -32,7 +32,7 @@ describe("an ensemble of three members", function () {
       return pod;
     };
     while ((await waitForEnsembleLeader(platform.pods, 3)) === 0) await lost();
-    // What the refusal says, word for word, is what brings the growth on.
+    // Restart the leader until zookeeper-0 leads, which is the condition that the error message states.
     for (
       let leading = await waitForEnsembleLeader(platform.pods, 3);
       leading !== 0;

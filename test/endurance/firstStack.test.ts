@@ -1,4 +1,7 @@
-/** A newcomer's first stack, by the commands that README has: `init`, `npm start`, and then each command that names the stack. */
+/**
+ * Creates a new user's first stack with the commands in the README: `init`, `npm start`, and then each command that
+ * takes the stack's name.
+ */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";

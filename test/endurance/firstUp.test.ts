@@ -1,4 +1,7 @@
-/** A first `up` that finds brokers in its namespace: its own after an interruption, or those of a state that is elsewhere. */
+/**
+ * Tests a first deployment that finds brokers in its namespace. They belong either to an interrupted deployment of the
+ * same state, or to another state.
+ */
 import assert from "node:assert/strict";
 import { AppsV1Api } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";

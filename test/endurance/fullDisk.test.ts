@@ -1,4 +1,7 @@
-/** A broker whose disk is full: it starts on its reserve once, then not before there is room, and has every record. */
+/**
+ * Fills a broker's disk. The broker restarts once by freeing its reserved space, then waits until there is room, and
+ * loses no record.
+ */
 import assert from "node:assert/strict";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import { describeWaitingKafkaNodes } from "../../deploy/cluster/waitingNodes.ts";
@@ -48,7 +51,7 @@ describe("a broker on a full disk", function () {
   });
 
   const restarts = async () => (await platform.pods.get("kafka-0")).status?.containerStatuses?.[0]?.restartCount ?? 0;
-  /** Kafka ends by itself where it cannot write, and the kubelet starts it again. */
+  /** Fills the volume and waits for a restart. Kafka exits when it cannot write, and the kubelet restarts it. */
   const filled = async (keepsFull: boolean) => {
     const before = await restarts();
     await volume.fill(keepsFull);

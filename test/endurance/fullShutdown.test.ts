@@ -1,4 +1,6 @@
-/** Three combined nodes that all stop for good, as in a `destroy`: the last one has no quorum for its controlled shutdown. */
+/**
+ * Stops three combined nodes permanently, as `destroy` does. The last node has no quorum for its controlled shutdown.
+ */
 import assert from "node:assert/strict";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
@@ -38,7 +40,8 @@ describe("three combined nodes that stop for good", function () {
   });
 
   it("R-BRK-28 are gone long before Kafka gives up its controlled shutdown, which takes five minutes", async () => {
-    // Usually a race decides who is last. Here the server of kafka-0 hears of its stop after the others have gone.
+    // Normally a race decides which node stops last. Suspending kafka-0 makes it handle its stop signal only after the
+    // other nodes have exited.
     const first = await platform.pods.mainProcess("kafka-0");
     process.kill(first, "SIGSTOP");
     try {

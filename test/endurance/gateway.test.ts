@@ -1,4 +1,7 @@
-/** From load balancers to a real gateway and on, by the settings of docs/external-access.md, while two applications outside write and read. */
+/**
+ * Moves external access from load balancers to a real gateway with the settings of docs/external-access.md, and then
+ * makes further changes, while two external applications write and read.
+ */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { connect, createServer, type Socket } from "node:net";
@@ -44,7 +47,10 @@ const HOSTS = ["bootstrap", "b0", "b1", "b2"].map(hostOf);
 const balancerAddress = (index: number) => `127.0.0.${31 + index}`;
 const GATEWAY_API = "gateway.networking.k8s.io/v1";
 
-/** Stands in for a cloud's load balancer. @returns what deletes it, which cuts its connections */
+/**
+ * Simulates a cloud load balancer.
+ * @returns a function that deletes the load balancer and cuts its connections
+ */
 function loadBalancer(address: string, service: string): () => void {
   const open = new Set<Socket>();
   const server = createServer((client) => {
@@ -65,7 +71,7 @@ function loadBalancer(address: string, service: string): () => void {
 describe("clients outside, through a gateway", function () {
   this.timeout(900_000);
   const root = createTestCa("a public root");
-  // The embedded cert-manager reads the Secrets of ClusterIssuers there.
+  // The local cluster's cert-manager reads the Secrets of ClusterIssuers from the `cert-manager` namespace.
   const rootSecret = { apiVersion: "v1", kind: "Secret", metadata: { name: NAMESPACE, namespace: "cert-manager" } };
   const issuer = { apiVersion: "cert-manager.io/v1", kind: "ClusterIssuer", metadata: { name: NAMESPACE } };
   let platform: PlatformUnderTest;
@@ -110,7 +116,7 @@ describe("clients outside, through a gateway", function () {
       controllers: { ...SELFMONITOR_STAGING.controllers, mode: "dedicated", replicas: 1 },
       kafka: { replicas: 2, replicationFactor: 2, minInSyncReplicas: 1, config: { "offsets.topic.num.partitions": 6 } },
       topics: { items: { [TOPIC]: { partitions: 6 } } },
-      // The last up alone has it, which saves a Job in each of the others.
+      // Only the last deployment enables verification, which saves a Job in each of the other deployments.
       verify: { enabled: false },
       externalAccess: { certificate: { issuer: { name: NAMESPACE, kind: "ClusterIssuer" }, wildcard: true } },
       users: { items: { app: { roles: loadRoles(TOPIC) } } },
@@ -203,7 +209,7 @@ describe("clients outside, through a gateway", function () {
     const [running, before] = [await uids(), await serials()];
     await renewCertificate(platform.stack, "kafka-outside-certificate");
     await pollUntil("both brokers serve a new certificate", 180, async () => {
-      // The kubelet updates the files of a pod at once when that changes.
+      // Changing a pod makes the kubelet update the pod's mounted files immediately.
       const body = { metadata: { annotations: { "test/looked": String(Math.floor(Date.now() / 5_000)) } } };
       const merge = setHeaderOptions("Content-Type", PatchStrategy.MergePatch);
       for (const name of ["kafka-0", "kafka-1"])

@@ -1,4 +1,7 @@
-/** The examples in YAML, Python and Go, on the real engine. test/support/engine/languages.ts says how each is started. */
+/**
+ * Runs the YAML, Python and Go examples on the real Pulumi engine. test/support/engine/languages.ts defines how each
+ * example is started.
+ */
 import assert from "node:assert/strict";
 import { globSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -16,7 +19,7 @@ const NO_CHANGES = /Resources:\s+\d+ unchanged\n/;
 const FEWER_PARTITIONS =
   /\[partitions-decreased\] topics\.items\.orders\.partitions\s+Found: +3\b.*6.*\s+Expected: .*\s+Fix: /;
 
-/** Opens the example for the tests of a `describe`, with namespaces of the test's own. */
+/** Opens the example for the tests of a `describe` block, and gives it namespaces that only this test uses. */
 function exampleIn(language: Language, namespaces: string): () => ExampleUnderTest {
   let example: ExampleUnderTest | undefined;
   before(async () => {
@@ -27,7 +30,9 @@ function exampleIn(language: Language, namespaces: string): () => ExampleUnderTe
   return () => example ?? assert.fail("not opened");
 }
 
-/** What the engine writes where it refuses; never a stack trace of the plugin. */
+/**
+ * Returns the engine's output for an operation that must fail, and asserts that it has no stack trace of the plugin.
+ */
 async function refusal(example: ExampleUnderTest, operation: "preview" | "up"): Promise<string> {
   const said = await example.operate(operation).then(
     (output) => assert.fail(`not refused:\n${output}`),
@@ -141,7 +146,7 @@ describe("other programs in YAML", function () {
   this.timeout(900_000);
   const example = exampleIn("yaml", "test-other");
 
-  /** Puts other resources in place of the example's. */
+  /** Replaces the example's resources with the given resources. */
   function program(resources: object, more: object = {}): void {
     const path = join(example().folder, "Pulumi.yaml");
     const { name, runtime, packages } = parse(readFileSync(path, "utf8")) as Record<string, unknown>;

@@ -1,6 +1,6 @@
 /**
- * LLM Analytics Hub's production case on real pods, with everything that the system asks for switched on; its members and its brokers
- * are restarted, with writes all along.
+ * Runs LLM Analytics Hub's production environment on real pods, with every feature that this application requires. The
+ * ZooKeeper servers and the brokers are restarted under load.
  */
 
 import assert from "node:assert/strict";
@@ -27,7 +27,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
   const admin = () => platform.login("kafka-admin", platform.stack.namespace);
   const ingest = () => platform.login("kafka-client-ingest");
   const addresses = async (app: string) => (await platform.pods.list(app)).map(({ status }) => status?.podIP ?? "");
-  /** Answers of ZooKeeper to commands of its own client, run in a broker's pod. */
+  /** Runs a command with ZooKeeper's shell in a broker's pod, and returns the output. */
   const zookeeper = async (server: string, ...args: string[]): Promise<string> =>
     (await platform.pods.exec("kafka-0", ["/opt/kafka/bin/zookeeper-shell.sh", server, ...args], 120)).output;
   const AS_BROKER = ["-zk-tls-config-file", "/run/kafka-platform/server.properties"];

@@ -1,4 +1,7 @@
-/** Two clusters of one broker each, with logins: what MirrorMaker 2 brings from one to the other, and a consumer that changes over. */
+/**
+ * Tests MirrorMaker 2 between two single-broker clusters with authentication, and moves a consumer from one cluster to
+ * the other.
+ */
 import assert from "node:assert/strict";
 import type { V1Secret } from "@kubernetes/client-node";
 import { Consumer, type Message, Producer, stringDeserializers, stringSerializers } from "@platformatic/kafka";
@@ -12,7 +15,10 @@ const TOPIC = "orders";
 const GROUP = "shop";
 const LOGIN = "dr-login";
 const COPIED = `here.${TOPIC}`;
-/** Its records are larger than producers and brokers take by themselves, and older releases of Kafka took its name for their own. */
+/**
+ * This topic's records exceed the default size limits of producers and brokers. Older Kafka releases also treated a
+ * topic with this name as internal.
+ */
 const SCANS = "scans.internal";
 const LARGE = 2 * 2 ** 20;
 
@@ -23,7 +29,7 @@ const ONE_BROKER: SettingsInput = {
   security: { mode: "scram" },
   verify: { enabled: false },
 };
-/** What docs/mirror-maker.md asks for in the other cluster. */
+/** The user that docs/mirror-maker.md requires in the remote cluster. */
 const MIRROR_USER: SettingsInput = {
   users: {
     items: {
@@ -120,7 +126,7 @@ describe("MirrorMaker 2 between two clusters with logins", function () {
     );
     const rest = await read(await admin(there), COPIED, 150, 5_000);
     assert.ok(rest.length < 150, "it began anew");
-    // 60 were read before the change; the position may be a little behind, and is never ahead.
+    // The group read 60 records before the switch. Its translated offsets may be slightly behind, but never ahead.
     const seen = new Set(rest.map(({ value }) => Number(value)));
     assert.ok(seen.size >= 90, `read ${seen.size} of the 90 that were left`);
   });
@@ -153,14 +159,17 @@ const write = (client: KafkaTestClient, from: number, count: number): Promise<vo
     })),
   );
 
-/** Partitions of the copy that the group has a position in. */
+/** Returns the partitions of the replicated topic for which the group has committed offsets. */
 async function positions(client: KafkaTestClient): Promise<unknown[]> {
   const groups = [{ groupId: GROUP }];
   const [group] = await withAdmin(client, (admin) => admin.listConsumerGroupOffsets({ groups }));
   return group?.topics.filter(({ name }) => name === COPIED).flatMap(({ partitions }) => partitions) ?? [];
 }
 
-/** Reads as the group, commits after each record, and stops after so many, or where nothing more comes for a while. */
+/**
+ * Reads as a member of the group, and commits after each record. Stops after `most` records, or if no record arrives
+ * within `timeout`.
+ */
 async function read(
   { brokers, ...access }: KafkaTestClient,
   topic: string,
@@ -172,7 +181,7 @@ async function read(
     groupId: GROUP,
     bootstrapBrokers: [...brokers],
     deserializers: stringDeserializers,
-    // A broker that has just begun answers for its groups a little later.
+    // The group coordinator of a broker that has just started is not available immediately.
     retries: 20,
     retryDelay: 500,
     ...access,

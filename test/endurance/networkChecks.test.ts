@@ -1,4 +1,4 @@
-/** What the commands report about network policies and load balancers, with real brokers and Jobs. */
+/** Checks the commands' reports about network policies and load balancers, with real brokers and Jobs. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";

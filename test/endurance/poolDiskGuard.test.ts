@@ -92,7 +92,8 @@ describe("the disk guard with pools", function () {
 
   it("watches the brokers of all pools, and leaves claims of different sizes alone", async () => {
     await untilGuardLogs(/watching the volumes of brokers 0, 1, 30$/m);
-    // A new guard throttles only after the brokers' meters have forgotten the time before its markers.
+    // A new guard throttles only after the brokers' rate meters have dropped the samples from before it created its
+    // marker quotas.
     await sleep(DEFAULT_THROTTLE_PACING.meterMs);
     assert.deepEqual(await requestedSizes(), ["1Gi", "2Gi", "400Mi"]);
   });

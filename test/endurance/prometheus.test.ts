@@ -1,4 +1,7 @@
-/** What a stack makes for Prometheus, taken by the real operator, scraped and judged by a real Prometheus, and told to Alertmanager. */
+/**
+ * Tests a stack's monitoring objects with the real Prometheus Operator. A real Prometheus scrapes the pods, evaluates
+ * the rules and sends alerts to Alertmanager.
+ */
 import assert from "node:assert/strict";
 import { Producer } from "@platformatic/kafka";
 import { prometheusRuleGroups } from "../../components/monitoring/alerts/ruleGroups.ts";
@@ -11,7 +14,7 @@ import { installOperatorCrds, PROMETHEUS_OPERATOR_KINDS } from "../support/monit
 import { type Prometheus, startPrometheus } from "../support/monitoring/prometheus.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
-/** Who tells what this cluster does not have, or what has not happened here. */
+/** The metrics that this test cannot observe, each with the source that would provide it. */
 const ELSEWHERE: readonly (readonly [RegExp, string])[] = [
   [/^(kubelet_volume_stats|container|kube|node)_/, "the kubelet and kube-state-metrics"],
   [/^kafka_nodes_rolling$/, "a recording rule over the series of kube-state-metrics"],
@@ -26,7 +29,7 @@ const ELSEWHERE: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
-/** Names of all series that a query reads. */
+/** Returns the names of all series that a query reads. */
 const namesIn = (query: unknown): string[] => {
   if (typeof query !== "object" || query === null) return [];
   const { name, type } = query as { name?: string; type?: string };
@@ -59,7 +62,7 @@ describe("Prometheus with its operator", function () {
         resources: { requests: { cpu: "50m", memory: "384Mi" }, limits: { memory: "768Mi" } },
         tasks: 1,
         topics: ["user.events"],
-        // The same brokers stand in for those of another place: what is copied has a name of its own.
+        // The same brokers serve as the remote cluster. This works because a mirrored topic gets a prefix.
         clusters: {
           there: {
             brokers: String(outputs["brokers"]),
@@ -98,7 +101,7 @@ describe("Prometheus with its operator", function () {
     const admin = await platform.login("kafka-admin", platform.stack.namespace);
     const load = await startLoad({ ...admin, topic: "user.events" });
     await load.more(1000, 120);
-    // The exporter looks every half a minute, and a group is there once it has committed.
+    // The exporter polls every 30 seconds, and reports a group only after the group has committed offsets.
     const told = await pollUntil("Prometheus to have the lag of the load's group, and of its copy", 180, async () => {
       const names = new Set((await prometheus.ask("label/__name__/values")) as string[]);
       const late = ["kafka_consumer_lag", "kafka_connect_mirror_mirrorsourceconnector_replication_latency_ms_avg"];

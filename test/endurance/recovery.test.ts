@@ -1,4 +1,7 @@
-/** A whole cluster is lost, with the stack's state: one command brings the platform back from its stack file and its bucket. */
+/**
+ * Loses a whole cluster together with the stack's state, and recovers the platform with one command from the stack file
+ * and the backup bucket.
+ */
 import assert from "node:assert/strict";
 import { SchemaRegistry, SchemaType } from "@kafkajs/confluent-schema-registry";
 import type { V1Secret } from "@kubernetes/client-node";
@@ -21,7 +24,7 @@ import { recordEvent } from "../support/reporting/reliability.ts";
 
 const [TOPIC, OTHER, GROUP, KEYS] = ["orders", "made-by-hand", "billing", "backup-keys"];
 const [RECORDS, READ] = [1_000, 400];
-/** Of a user whom nobody declares. */
+/** An ACL for a user that the stack file does not declare. */
 const RIGHT = {
   resourceType: ResourceTypes.TOPIC,
   resourceName: TOPIC,
@@ -77,7 +80,7 @@ describe("a platform whose cluster and state are lost", function () {
   });
 
   it("R-BKP-05 R-DR-05 comes back by one command: topics, ACLs, groups, and records that the registry's schemas read", async () => {
-    // An id that a registry which counts anew would give to another schema.
+    // Register another schema first, so that an empty registry would give the topic's schema a different id.
     const first = { type: SchemaType.AVRO, schema: ORDER.replace("Order", "First") } as const;
     await registry.register(first, { subject: "first-value" });
     const { id } = await registry.register({ type: SchemaType.AVRO, schema: ORDER }, { subject: `${TOPIC}-value` });

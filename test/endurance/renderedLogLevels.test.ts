@@ -1,4 +1,7 @@
-/** The oldest Kafka release, which has log4j 1, starts with the rendered levels and takes others from the sidecar. */
+/**
+ * Checks that the oldest Kafka release, which uses log4j 1, starts with the rendered log levels and accepts new levels
+ * from the sidecar.
+ */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";

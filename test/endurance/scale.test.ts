@@ -1,4 +1,4 @@
-/** More and fewer brokers on real pods, with writes all along: 3 → 5 → 3, each by one edit and one `up`. */
+/** Scales from three brokers to five and back on real pods, under load. Each change is one edit and one deployment. */
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -16,7 +16,7 @@ import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { allowUntilTomorrow } from "../support/settings/overrides.ts";
 import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../support/settings/selfMonitor.ts";
 
-/** Brokers so small that one machine holds five of them. */
+/** The brokers are small enough for five of them to fit on one machine. */
 const SMALL = {
   ...SELFMONITOR_STAGING,
   kafka: { heap: "224m", resources: { requests: { cpu: "50m", memory: "512Mi" }, limits: { memory: "704Mi" } } },
@@ -30,7 +30,7 @@ describe("three brokers, five, and three again", function () {
   let platform: PlatformUnderTest;
   let load: RunningLoad | undefined;
 
-  // A failed test leaves its load running, and that would keep the process.
+  // A failed test leaves its load running, which would keep the process alive.
   afterEach(async () => {
     await load?.stop();
     load = undefined;
@@ -51,7 +51,7 @@ describe("three brokers, five, and three again", function () {
     }
   };
   const observed = () => asked(readClusterState);
-  /** The partitions of the uneven topic, and the bytes of it that each broker holds. */
+  /** Returns the partitions of the uneven topic, and how many of its bytes each broker stores. */
   const uneven = async () => {
     const sized = await asked(async (cluster) => readClusterSizes(cluster, await readClusterState(cluster)));
     const partitions = sized.partitions.filter(({ topic }) => topic === UNEVEN.topic);
@@ -68,7 +68,7 @@ describe("three brokers, five, and three again", function () {
         return size * now.filter((id) => !replicas.includes(id)).length;
       }),
     );
-  /** How many replicas, and how many leaders, each broker has of the other topics. */
+  /** Returns each broker's number of replicas and leaders, for all topics except the uneven topic. */
   const shares = async () => {
     const { brokers, partitions: all } = await observed();
     const partitions = all.filter(({ topic }) => topic !== UNEVEN.topic);
@@ -80,7 +80,7 @@ describe("three brokers, five, and three again", function () {
       }))
       .sort((a, b) => a.id - b.id);
   };
-  /** @param records how many of 64 KiB a partition gets; default a megabyte of them */
+  /** @param records returns the number of 64 KiB records for a partition, by default 16 (1 MiB) */
   const fill = async (topic: string, partitions: number, records: (partition: number) => number = () => 16) => {
     const producer = new Producer({ clientId: "fill", bootstrapBrokers: [...platform.client.brokers] });
     const value = randomBytes(65_536);
@@ -114,7 +114,7 @@ describe("three brokers, five, and three again", function () {
     await platform.up({ kafka: { replicas: 5 } });
     const onFive = await uneven();
     for (const bytes of onFive.held) assert.ok(Math.abs(bytes / onFive.average - 1) < 0.11, onFive.held.join());
-    // No plan that fills two brokers to 90 % of the average copies less.
+    // The divisor is the minimum that any plan must copy to fill two new brokers to 90 % of the average.
     const times = copiedBetween(onThree, onFive) / (2 * 0.9 * onFive.average);
     assert.ok(times < 1.1, `${times} times the fewest bytes`);
     assert.deepEqual((await uids()).slice(0, 3), before, "brokers that were there have not been restarted");
@@ -143,7 +143,8 @@ describe("three brokers, five, and three again", function () {
     const onFive = await uneven();
     let left: readonly { id: number; replicas: number }[] = [];
     const end = new AbortController();
-    // What the brokers that go hold at the last look that still finds both: their pods begin to stop before it.
+    // Record the replica counts from the last poll that still finds both departing brokers. Their pods begin to stop
+    // before that poll.
     const watch = (async () => {
       while (!end.signal.aborted) {
         const now = await shares().catch(() => []);
@@ -191,7 +192,7 @@ describe("three brokers, five, and three again", function () {
     await fill("analytics.events", 12);
     load = await startLoad({ ...platform.client, topic: "user.events" });
     await load.more(300);
-    // So slow that a drain takes half a minute.
+    // With this throttle, moving the replicas off the brokers takes half a minute.
     const fewer = { kafka: { replicas: 3, rebalance: { throttle: "128Ki" } } };
     const stop = new AbortController();
     const interrupted = assert.rejects(platform.up(fewer, { signal: stop.signal }), CancelledError);
@@ -225,7 +226,7 @@ describe("three brokers, five, and three again", function () {
       admin.createTopics({ topics: ["made.by.hand"], partitions: 1, replicas: 3 }),
     );
     const before = await uids();
-    // Two copies of what is declared would fit two brokers; the topic that nobody declares would not.
+    // The declared topics would fit on two brokers with two replicas, but the undeclared topic has three replicas.
     const two = {
       kafka: { replicas: 2, replicationFactor: 2, minInSyncReplicas: 1 },
       ...allowUntilTomorrow("the preflight is what is tested", "replication-factor-changed", "brokers-below-copies"),

@@ -1,4 +1,7 @@
-/** A schema registry on real pods, whose brokers ask for a login and encrypt: a common client, new versions, a lost replica. */
+/**
+ * Runs Schema Registry on real pods, against brokers with authentication and TLS. The tests use a common client
+ * library, register new schema versions, and lose one replica of the registry.
+ */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
@@ -28,7 +31,7 @@ const schema = (...fields: Field[]) => JSON.stringify({ type: "record", name: "O
 const registry = (of: string, change: SettingsInput["schemaRegistry"] = {}): SettingsInput => ({
   schemaRegistry: {
     enabled: true,
-    // Beside a single broker the default is one replica.
+    // With a single broker, the registry has only one replica by default.
     replicas: 2,
     resources: { requests: { cpu: "100m", memory: "512Mi" }, limits: { memory: "1Gi" } },
     schemas: { [SUBJECT]: of },

@@ -89,7 +89,7 @@ describe("external clients that fail over by name", function () {
   const stacks = {} as Record<Site, PlatformUnderTest>;
   const gateways = {} as Record<Site, RunningGateway>;
   let apps: FailoverApp[] = [];
-  /** How many records each application had written when both had begun to read. */
+  /** How many records each application had written by the time both applications were reading. */
   let unread: number[] = [];
 
   async function setRecord(site: Site, name: string, target: string): Promise<void> {

@@ -1,4 +1,4 @@
-/** Brokers move to smaller volumes by the steps of docs/runbooks/volumes.md, with writes all along. */
+/** Moves brokers to smaller volumes under load, with the steps in docs/runbooks/volumes.md. */
 import assert from "node:assert/strict";
 import { AppsV1Api, type V1PersistentVolumeClaim } from "@kubernetes/client-node";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";

@@ -1,4 +1,7 @@
-/** A wrong image stops no node, and correcting the stack file is enough to recover from a setting that makes nodes crash. */
+/**
+ * Checks that a wrong image stops no Kafka node, and that correcting the stack file is enough to recover from a setting
+ * that makes nodes crash.
+ */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, ResourceFailedError } from "../../deploy/index.ts";

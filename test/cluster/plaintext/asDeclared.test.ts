@@ -1,4 +1,4 @@
-/** What an `up` of SelfMonitor's staging case has made on real pods: three brokers with their own quorum. */
+/** Checks the result of deploying SelfMonitor's staging environment on real pods, which has three brokers on KRaft. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
@@ -85,7 +85,7 @@ describe("three brokers: SelfMonitor's staging case", function () {
     for (const broker of [0, 1, 2]) {
       assert.deepEqual(await brokerSettings(platform().client, broker, Object.keys(wanted)), wanted);
     }
-    // A topic that states nothing shows what applies, wherever the default is set.
+    // A topic without explicit values shows the effective defaults, wherever they are configured.
     const [made] = await withAdmin(platform().client, (admin) =>
       admin.createTopics({ topics: ["by.default"], partitions: -1, replicas: -1 }),
     );

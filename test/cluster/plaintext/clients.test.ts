@@ -1,4 +1,7 @@
-/** Clients of three brokers in plaintext: in their pods, beside them, in a namespace of their own and outside. */
+/**
+ * Tests plaintext clients of three brokers: in the brokers' pods, next to the brokers, in a client namespace, and
+ * outside the Kubernetes cluster.
+ */
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
 import { pollClusterMetrics } from "../../../components/monitoring/job/observe.ts";
@@ -30,7 +33,7 @@ describe("clients in plaintext", function () {
   const platform = usePlatform(PLAINTEXT_PLATFORM);
 
   it("R-VAL-25 R-LIB-03 transactions: what is committed is read, what is aborted is not, offsets are committed by hand", async () => {
-    // Twice, so that a partition holds two records to resume between.
+    // Run twice, so that a partition has two records and a consumer can resume between them.
     for (let round = 1; round <= 2; round += 1) {
       const { committed, written } = await runTransactions(platform().client, "transaction.events");
       assert.deepEqual(committed, ["committed 0", "committed 1", "committed 2"]);
@@ -47,7 +50,7 @@ describe("clients in plaintext", function () {
   });
 
   it("R-TOP-16 internal topics have three replicas", async () => {
-    // The client of the tests leaves internal topics out of what it is told.
+    // The tests' client library omits internal topics from the metadata, so use Kafka's own tool.
     for (const topic of ["__consumer_offsets", "__transaction_state"]) {
       const described = await kafkaTool(platform(), "kafka-topics.sh", "--describe", "--topic", topic);
       assert.match(described, /ReplicationFactor: ?3\b/);
@@ -63,7 +66,7 @@ describe("clients in plaintext", function () {
     };
     const at = "--bootstrap-server localhost:9092";
     const begin = "--add-config share.auto.offset.reset=earliest";
-    // The image of these tests has no launcher for it.
+    // The image that these tests use has no start script for the share consumer.
     const consumer = "./kafka-run-class.sh org.apache.kafka.tools.consumer.ConsoleShareConsumer";
     const cluster = createKafkaClusterClient({
       brokers: client.brokers.map(String),
@@ -156,7 +159,8 @@ describe("clients in plaintext", function () {
     );
     const restore = useHosts(hosts);
     try {
-      // The advertised addresses are all that leads on from the first one: with one of them wrong a partition is out of reach.
+      // After bootstrapping, the client uses only the advertised addresses, so a wrong address would make a partition
+      // unreachable.
       const outside = { brokers: [`kafka.${LOAD_BALANCER_DOMAIN}:9094`] };
       await pollUntil("the load balancers answer", 60, () => withAdmin(outside, (admin) => admin.listTopics()));
       const load = await startLoad({ ...outside, topic: "document.events" });

@@ -1,4 +1,4 @@
-/** What three brokers with their own quorum survive, with writes all along. */
+/** Tests the failures that three brokers on KRaft must survive under load. */
 import assert from "node:assert/strict";
 import { assertIntactDelivery } from "../../support/clients/deliveryCheck.ts";
 import { untilInSync, withAdmin } from "../../support/clients/kafkaAdmin.ts";
@@ -81,7 +81,7 @@ describe("three brokers under load", function () {
   });
 });
 
-/** Node id of the controller that leads the quorum. */
+/** Returns the node id of the active controller. */
 async function quorumLeader(platform: PlatformUnderTest): Promise<number> {
   const status = await kafkaTool(platform, "kafka-metadata-quorum.sh", "describe", "--status");
   const leader = /^LeaderId:\s+(\d+)/m.exec(status)?.[1];

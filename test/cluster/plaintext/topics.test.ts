@@ -1,4 +1,7 @@
-/** Topics of a running platform: what others change of them is repaired, what the stack file changes is done or refused. */
+/**
+ * Tests the topics of a running platform. Manual changes are reverted, and changes in the stack file are applied or
+ * refused.
+ */
 import assert from "node:assert/strict";
 import { ResourceFailedError } from "../../../deploy/index.ts";
 import { setTopicConfig, topicFacts, topicNames, untilInSync, withAdmin } from "../../support/clients/kafkaAdmin.ts";
@@ -7,7 +10,7 @@ import { readTopic } from "../../support/clients/topicReader.ts";
 import { PLAINTEXT_PLATFORM } from "../../support/cluster/platforms.ts";
 import { usePlatform } from "../../support/cluster/sharedPlatform.ts";
 
-/** One topic changes its configs, one grows, one is new. */
+/** Changes the configs of one topic, adds partitions to a second topic, and creates a third. */
 const EDIT = {
   topics: {
     items: {

@@ -1,4 +1,7 @@
-/** Brokers on real pods under `scram-tls`, with certificates of cert-manager's own controllers: handshakes, names, protocols. */
+/**
+ * Tests handshakes, host names and protocols of brokers on real pods with `scram-tls`. The certificates are issued by
+ * cert-manager's real controllers.
+ */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -98,7 +101,7 @@ describe("three brokers whose every connection is encrypted", function () {
       assert.equal(protocol, "TLSv1.3", `${servername}: ${refused ?? ""}`);
     }
     for (const servername of names("kafka-controller-1", "kafka-controller-headless")) {
-      // Without a certificate of its own nobody gets further than the handshake, which TLS 1.3 lets the client finish.
+      // A client without a certificate gets no further than the handshake, which TLS 1.3 lets the client complete.
       const { refused } = await handshake(await address("kafka-controller-1"), 9093, { servername });
       assert.equal(refused, undefined, servername);
     }
@@ -124,7 +127,7 @@ describe("three brokers whose every connection is encrypted", function () {
     );
     const node = clientCertificate(await authority(), "kafka-broker", -1, 1);
     for (const [port, shown] of [[9091, node] as const, [9092, {}] as const]) {
-      // The same question is answered where it is encrypted; in plain text the server says at most that this is no TLS.
+      // The server answers this request over TLS. If it is sent in plaintext, the server sends at most a TLS alert.
       assert.equal(
         isKafkaAnswering(await probeKafka({ host, port, tls: { servername, ca, ...shown } })),
         true,
@@ -144,7 +147,7 @@ describe("three brokers whose every connection is encrypted", function () {
     const [host, servername] = [await address("kafka-1"), `kafka-1.${HEADLESS}`];
     const outcome = async (from: number, to: number, by = signer) => {
       const { cert, key } = clientCertificate(by, "kafka-broker", from, to);
-      // In TLS 1.2 a client learns of the refusal before it takes the connection for open.
+      // With TLS 1.2, the client sees the rejection before it considers the connection open.
       return (await handshake(host, 9091, { servername, cert, key, maxVersion: "TLSv1.2" })).refused;
     };
     assert.equal(await outcome(-1, 1), undefined);
@@ -155,7 +158,7 @@ describe("three brokers whose every connection is encrypted", function () {
   });
 
   it("R-TLS-02 a scanner finds TLS 1.2 and 1.3 alone, with ciphers that keep past records secret", async () => {
-    // Listeners for nodes alone take nobody without a certificate.
+    // The listeners between Kafka nodes require a client certificate.
     const node = clientCertificate(await authority(), "kafka-broker", -1, 1);
     for (const { name, host, port } of await listeners())
       assert.deepEqual(await scanTls(host, port, node), MODERN_TLS_SCAN, name);

@@ -1,4 +1,4 @@
-/** Brokers on real pods where everybody logs in: who gets in, what users may do, and how a password is replaced under load. */
+/** Tests authentication, authorisation and a password rotation under load, with brokers on real pods. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { EMBEDDED_NETWORK } from "../../../local/layout.ts";
@@ -71,7 +71,7 @@ describe("three brokers where everybody logs in", function () {
   it("R-LSN-08 R-USR-05 clients outside log in through the ports of the nodes, and reach every broker by its own", async () => {
     const restore = useHosts(new Map([[EXTERNAL_NODE_HOST, EMBEDDED_NETWORK.node]]));
     try {
-      // One address to begin with: the others are what brokers advertise.
+      // The client gets only one bootstrap address, so it must use the addresses that the brokers advertise.
       const load = await startLoad({
         ...(await platform().login(SECRET)),
         brokers: [`${EXTERNAL_NODE_HOST}:${NODE_PORT}`],

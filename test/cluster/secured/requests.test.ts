@@ -1,4 +1,7 @@
-/** Teams that ask in their own namespaces, each by its own token: topics, logins, what is refused, and what comes back. */
+/**
+ * Tests the requests that teams make in their own namespaces, each team with its own token. It covers topics,
+ * credentials, refused requests and the responses.
+ */
 import assert from "node:assert/strict";
 import {
   type AuthenticationV1TokenRequest,
@@ -51,7 +54,7 @@ describe("teams that ask in their own namespaces", function () {
   const clients = {} as Record<Team, CoreV1Api>;
   const namespaceOf = (team: Team) => `${platform().stack.namespace}-${team}`;
 
-  /** The API server as whoever has the token of this account. */
+  /** Returns an API client that authenticates with a token of this ServiceAccount. */
   const as = async (name: string, namespace: string): Promise<CoreV1Api> => {
     const asked: unknown = { apiVersion: "authentication.k8s.io/v1", kind: "TokenRequest", spec: { audiences: [] } };
     const body = asked as AuthenticationV1TokenRequest;
@@ -102,7 +105,7 @@ describe("teams that ask in their own namespaces", function () {
       tlsServerName: true,
     };
   };
-  /** As a pod of red's ServiceAccount, without a password. */
+  /** Returns a client that authenticates like a pod of team red, with a ServiceAccount token instead of a password. */
   const byToken = async (): Promise<KafkaTestClient> => {
     const { stack, pods } = platform();
     const token = await requestAccountToken(pods.core, `${namespaceOf("red")}/worker`, `kafka.${stack.namespace}`);
@@ -127,7 +130,7 @@ describe("teams that ask in their own namespaces", function () {
       const [place, account]: unknown[] = [{ metadata: { name: namespace } }, { metadata: { name: "ci" } }];
       await core.createNamespace({ body: place as V1Namespace });
       await core.createNamespacedServiceAccount({ namespace, body: account as V1ServiceAccount });
-      // What most people have in their team's namespace.
+      // Most developers have the `edit` role in their team's namespace.
       const binding: unknown = {
         metadata: { name: "ci" },
         roleRef: { apiGroup: "rbac.authorization.k8s.io", kind: "ClusterRole", name: "edit" },
@@ -148,7 +151,7 @@ describe("teams that ask in their own namespaces", function () {
   it("get a topic and a login within a minute, and a reason for what is refused", async () => {
     await Promise.all([ask("blue", "invoices", BLUE(SHARED)), ask("red", "orders", RED), ask("red", "second", SECOND)]);
     assert.match(await answered("blue", "invoices", /done/), /^text \w+: 2 done\n$/);
-    // What blue shares is red's once brokers have taken blue's topic.
+    // Team red gets access to the shared topic only after team blue's topic has been created.
     const said = await answered("red", "orders", /^text (?![^]*readers: \[red\])[^]*^waits .*writers: \[red\]/m);
     assert.match(said, /^refused .*blue\.taken.*team-name-outside.*which belongs to team blue/m);
     assert.match(said, /^refused .*user\.events.*team-name-outside/m);
@@ -183,7 +186,7 @@ describe("teams that ask in their own namespaces", function () {
       await refused(clients.red.listNamespacedSecret({ namespace: other }), `secrets of ${other}`);
       await refused(clients.red.listNamespacedConfigMap({ namespace: other }), `requests of ${other}`);
     }
-    // The program itself has no more than it needs.
+    // The request server itself has only the permissions that it needs.
     const own = await as("kafka-requests", namespace);
     const at = { namespace: namespaceOf("red") };
     const more: unknown = { metadata: { name: "more" } };

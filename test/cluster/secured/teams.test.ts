@@ -1,4 +1,7 @@
-/** Two teams that declare topics and logins in a file each: what one shares the other may read, for as long as both say so. */
+/**
+ * Two teams declare topics and users, each team in its own file. A team may read a topic that the other team shares,
+ * for as long as both files declare that access.
+ */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -45,10 +48,10 @@ describe("teams that declare their own topics", function () {
     const items = Object.fromEntries(TEAMS.map((team) => [team, { namespaces: [namespaceOf(team)] }]));
     return { teams: { folder, items } };
   };
-  /** Brings the stack to what the teams say. */
+  /** Deploys the stack with the teams' files. */
   const apply = (shopSays: string) => platform().up(teamsWith(shopSays));
 
-  /** As an application of the team logs in: by the one Secret of its namespace. */
+  /** Returns a client that logs in like an application of the team, with the Secret in the team's namespace. */
   async function login(team: Team, user: string): Promise<KafkaTestClient> {
     const namespace = namespaceOf(team);
     const { data = {} } = await platform().pods.core.readNamespacedSecret({ name: "kafka-logins", namespace });
@@ -69,7 +72,7 @@ describe("teams that declare their own topics", function () {
     const options = { clientId: "teams", bootstrapBrokers: [...brokers], serializers: stringSerializers, retries: 3 };
     const producer = new Producer({ ...options, ...access });
     try {
-      // With fewer, a record is acknowledged before it can be read.
+      // Without `acks=all`, a record is acknowledged before it can be read.
       await producer.send({ acks: ProduceAcks.ALL, messages: [{ topic, key: "k", value }] });
     } finally {
       await producer.close(true);

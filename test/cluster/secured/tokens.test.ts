@@ -1,4 +1,4 @@
-/** Pods that log in by the tokens of their ServiceAccounts, with a real API server as the issuer. */
+/** Tests pods that log in with the tokens of their ServiceAccounts. A real API server issues the tokens. */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,7 @@
-/** SelfMonitor's staging case on ZooKeeper, as the system has it: three members, three brokers, and what they survive. */
+/**
+ * Runs SelfMonitor's staging environment on ZooKeeper, as the application itself does, and tests the failures that its
+ * three ZooKeeper servers and three brokers must survive.
+ */
 import assert from "node:assert/strict";
 import { assertIntactDelivery } from "../../support/clients/deliveryCheck.ts";
 import { topicFacts, untilInSync, withAdmin } from "../../support/clients/kafkaAdmin.ts";
@@ -72,7 +75,7 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     const services = items.map(({ metadata }) => metadata?.name);
     for (const name of ["kafka", "kafka-headless", "zookeeper", "zookeeper-service"])
       assert.ok(services.includes(name));
-    // What `kubectl top` shows comes from here; the kubelet looks every few seconds.
+    // This summary is the source of the figures in `kubectl top`. The kubelet updates it every few seconds.
     const used = async (pod: string): Promise<number> => {
       const summary: unknown = await core.connectGetNodeProxyWithPath({ name: node, path: "stats/summary" });
       const { pods } = summary as {
