@@ -1,4 +1,4 @@
-/** The check of the cluster against a real API server, with real RBAC and admission. No test deploys a stack. */
+/** Tests the cluster check against a real API server, with real RBAC and admission. No test deploys a stack. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../components/schema.ts";
 import { formatProblem } from "../../components/shared/settings/problem.ts";

@@ -1,4 +1,4 @@
-/** A deployment whose pods admission refuses, although the preview could not know it. */
+/** Tests a deployment whose pods are rejected by admission control, which the preview could not predict. */
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";

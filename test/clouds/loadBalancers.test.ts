@@ -1,4 +1,7 @@
-/** What `deploy up` and `deploy verify` report about load balancers, from the Services and events of a real API server. */
+/**
+ * Checks the reports of `deploy up` and `deploy verify` about load balancers, with the Services and events of a real
+ * API server.
+ */
 import assert from "node:assert/strict";
 import { externalAccessObjects } from "../../components/externalAccess/objects.ts";
 import type { SettingsInput } from "../../components/schema.ts";

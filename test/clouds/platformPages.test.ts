@@ -1,4 +1,4 @@
-/** The stack file on each platform's page passes the preview on the imitation of that platform. */
+/** Checks that the stack file on each platform's page passes the preview on a simulation of that platform. */
 import assert from "node:assert/strict";
 import type { Manifest } from "../support/clouds/apiClient.ts";
 import { CloudStack, settingsOfPage, yamlBlocksOfPage } from "../support/clouds/cloudStack.ts";

@@ -1,4 +1,7 @@
-/** README's production stack deploys on each imitated platform, if need be after the remedies of a refused preview. */
+/**
+ * Deploys the README's production stack on each simulated platform. If the preview refuses the stack, the test first
+ * applies the suggested remedies.
+ */
 import assert from "node:assert/strict";
 import { OPENSHIFT_IDS } from "../support/clouds/admission.ts";
 import { CloudStack, settingsOfPage } from "../support/clouds/cloudStack.ts";

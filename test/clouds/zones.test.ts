@@ -1,4 +1,4 @@
-/** The limit of pods per zone, against the real scheduler. The tests apply the generated StatefulSets directly. */
+/** Tests the limit of pods per zone against the real scheduler. The tests apply the generated StatefulSets directly. */
 import assert from "node:assert/strict";
 import type { Settings } from "../../components/settings.ts";
 import { checkZones } from "../../deploy/cluster/zones/checks.ts";

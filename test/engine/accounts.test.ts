@@ -1,4 +1,7 @@
-/** What the accounts of a stack may do, by a real API server's word: the rendered Roles and bindings without any pod. */
+/**
+ * Checks the permissions of a stack's ServiceAccounts on a real API server. The test applies the rendered Roles and
+ * bindings, and starts no pod.
+ */
 import assert from "node:assert/strict";
 import { KubeConfig, KubernetesObjectApi, PatchStrategy } from "@kubernetes/client-node";
 import { ensureEmbeddedCluster } from "../../local/index.ts";
@@ -12,12 +15,12 @@ import { loadTestSettings } from "../support/settings/load.ts";
 
 const HOME = "test-accounts";
 const APP = "test-accounts-app";
-/** In the order in which they can be made. */
+/** The kinds, in the order in which they can be created. */
 const KINDS = ["Namespace", "ServiceAccount", "ClusterRole", "Role", "ClusterRoleBinding", "RoleBinding"];
 
 interface Case {
   readonly account: string;
-  /** `verb resource name`, in the platform's namespace where nothing else is said. */
+  /** Each entry is `verb resource name`, and refers to the platform's namespace unless it specifies another. */
   readonly may: readonly string[];
   readonly mayNot: readonly string[];
 }

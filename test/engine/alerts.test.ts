@@ -24,7 +24,7 @@ const ROWS: Readonly<Record<string, string>> = {
 };
 const groups = prometheusRuleGroups(alertStack(), ALERT_STACK_IDENTITY);
 
-/** @param times minutes at which nothing but `samples` is expected */
+/** @param times the minutes at which the query must return exactly `samples` */
 function asked(
   name: string,
   different: PromtoolSeries,

@@ -1,4 +1,7 @@
-/** The bucket and the role of backups by the real AWS provider. There is no test where a machine lacks it (test/support/engine/terraform.ts). */
+/**
+ * Creates the bucket and the role for backups with the real AWS provider. The tests are defined only if that provider
+ * is installed (see test/support/engine/terraform.ts).
+ */
 import assert from "node:assert/strict";
 import { registerPlatform } from "../../stacks/platform.ts";
 import { createProviders } from "../../stacks/provider.ts";

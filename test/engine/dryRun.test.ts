@@ -1,6 +1,6 @@
 /**
- * Every object that the stacks and presets render is accepted by a real API server, by server-side dry run: schema,
- * defaulting, admission and Pod Security alike. It does not prove that the pods would run.
+ * Checks with a server-side dry run that a real API server accepts every object that the stacks and presets render.
+ * This covers schemas, defaulting, admission and Pod Security, but does not prove that the pods would run.
  */
 import assert from "node:assert/strict";
 import { CoreV1Api, KubeConfig, KubernetesObjectApi, PatchStrategy, type V1Namespace } from "@kubernetes/client-node";
@@ -28,7 +28,7 @@ describe("rendered manifests against a real API server", function () {
     removeKinds();
   });
 
-  /** A dry run creates nothing, so the namespace of the rest must be there before. */
+  /** Creates the namespace for the other objects, because a dry run would not create it. */
   async function ensureNamespace(name: string): Promise<void> {
     const { items } = await core.listNamespace();
     if (items.some(({ metadata }) => metadata?.name === name)) return;
@@ -47,7 +47,10 @@ describe("rendered manifests against a real API server", function () {
     }
   };
 
-  /** In a namespace of its own: a platform that runs here, `npm start`'s for one, may have an object of that name. */
+  /**
+   * Moves an object to a separate namespace, because a running platform, for example that of `npm start`, may have an
+   * object with the same name.
+   */
   const apart = (manifest: RenderedManifest): RenderedManifest => {
     const metadata = manifest.object["metadata"] as { namespace?: string };
     if (metadata.namespace === undefined) return manifest;

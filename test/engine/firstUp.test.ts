@@ -1,4 +1,7 @@
-/** By what a first `up` tells its own brokers from those of another state: the real engine's Stash. No cluster is asked. */
+/**
+ * Tests how a first deployment uses a Stash on the real Pulumi engine to distinguish its own brokers from the brokers
+ * of another state. The test needs no cluster.
+ */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -48,7 +51,7 @@ describe("a state without outputs, and brokers in its namespace", function () {
     await assert.rejects(stack.up(), REFUSED);
     await assert.rejects(stack.preview(), REFUSED);
     await assert.rejects(stack.up(), REFUSED);
-    // They were taken down, and an interrupted up of this state has made new ones.
+    // The other brokers have been removed, and an interrupted deployment of this state has created new brokers.
     running = [{ name: "kafka", uid: "own" }];
     await stack.up();
   });

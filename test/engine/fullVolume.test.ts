@@ -1,4 +1,6 @@
-/** What a node does on a full volume, on a real one and in each shell and set of tools that images have. */
+/**
+ * Tests a Kafka node's start script on a real volume that is full, with each shell and tool set that images provide.
+ */
 import assert from "node:assert/strict";
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,7 +10,10 @@ import { runHostCommand } from "../../local/run.ts";
 import { nodePathsUnder } from "../support/nodes/nodePaths.ts";
 import { unpackDebianPackages } from "../support/processes/debianPrograms.ts";
 
-/** The nodes' user may not use what ext4 keeps for root. The mount goes with the process that alone sees it. */
+/**
+ * The script runs as the Kafka nodes' user, who cannot use the blocks that ext4 reserves for root. The mount is in a
+ * private mount namespace, so it disappears when the process exits.
+ */
 const SCENARIO = `set -eu
 truncate -s 200M volume
 mkfs.ext4 -q -m 5 volume

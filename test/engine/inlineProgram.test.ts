@@ -1,4 +1,7 @@
-/** The component in an inline program of the Automation API, on a real engine. Its provider writes files, so no cluster is needed. */
+/**
+ * Runs the component in an inline program of the Automation API, on a real Pulumi engine. Its provider writes files, so
+ * no cluster is needed.
+ */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

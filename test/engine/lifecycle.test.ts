@@ -1,6 +1,7 @@
 /**
- * One stack through its life on a real engine and a real API server: what a preview promises, an `up` does; what is refused
- * changes nothing; what failed resumes; what holds data stays. Whether Kafka itself behaves is the cluster tier's business.
+ * Follows one stack through its lifecycle on a real Pulumi engine and a real API server. A deployment must do what its
+ * preview showed, a refused deployment must change nothing, a failed deployment must resume, and resources with data
+ * must be kept. The tests in test/cluster cover the behaviour of Kafka itself.
  */
 import assert from "node:assert/strict";
 import { AppsV1Api, BatchV1Api } from "@kubernetes/client-node";
@@ -11,7 +12,9 @@ import { pollUntil } from "../support/cluster/kube.ts";
 import { StackUnderTest } from "../support/engine/stackUnderTest.ts";
 import { allowUntilTomorrow } from "../support/settings/overrides.ts";
 
-/** One topic on one broker, in a namespace that exists before the stack, as one that is shared with applications does. */
+/**
+ * One topic on one broker. The namespace exists before the stack, like a namespace that is shared with applications.
+ */
 const ADOPTED: SettingsInput = {
   preset: "none",
   namespace: { create: false },
@@ -23,14 +26,14 @@ const ADOPTED: SettingsInput = {
 const allowed = (...rules: string[]) => allowUntilTomorrow("nothing but a preview comes of it", ...rules);
 
 /**
- * Edits that a running stack must take without a new StatefulSet, a new claim or another cluster id, as far as they go together: each
- * preview takes its time.
+ * Edits that a running stack must accept without a new StatefulSet, a new claim or a new cluster id. Compatible edits
+ * are combined, because each preview is slow.
  */
 const EDITS: readonly {
   readonly what: string;
   readonly change: SettingsInput;
   readonly updates: string;
-  /** What the preview says of the pods. */
+  /** The expected text about the pods in the preview. */
   readonly pods: RegExp;
 }[] = [
   {
@@ -101,7 +104,7 @@ describe("a stack's life on the engine", function () {
 
   it("R-PRG-15 the same settings again change nothing, after a look at every live object", async () => {
     const result = await stack.preview(ADOPTED, { refresh: true, expectNoChanges: true });
-    // The adopted namespace is read each time; that changes nothing.
+    // Every preview reads the existing namespace, which is not a change.
     assert.deepEqual(
       Object.keys(result.changes).filter((op) => op !== "read"),
       ["same"],
@@ -268,7 +271,7 @@ describe("a stack's life on the engine", function () {
       claims.items.map(({ metadata }) => metadata?.name),
       ["data-kafka-0"],
     );
-    // A node may take the whole of its termination grace period.
+    // A Kafka node may use its whole termination grace period.
     await pollUntil(
       "no pod is left",
       330,

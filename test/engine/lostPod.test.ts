@@ -1,4 +1,7 @@
-/** What the StatefulSet controller makes of a pod that is lost while a roll is under way, by small pods of no purpose. */
+/**
+ * Tests how the StatefulSet controller replaces a pod that is lost during a rolling restart. The pods run only a pause
+ * container.
+ */
 import assert from "node:assert/strict";
 import { AppsV1Api, KubeConfig, type V1Namespace, type V1StatefulSet } from "@kubernetes/client-node";
 import { ROLLING_UPDATE_STRATEGY } from "../../components/shared/pod.ts";
@@ -9,7 +12,7 @@ import { Pods, pollUntil } from "../support/cluster/kube.ts";
 const NAMESPACE = "test-lost-pod";
 const name = "kafka";
 
-/** @param probe is asked whether a pod is ready */
+/** @param probe the pods' readiness probe */
 const setOf = (probe?: object): unknown => ({
   metadata: { name, namespace: NAMESPACE },
   spec: {

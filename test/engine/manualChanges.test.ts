@@ -1,4 +1,4 @@
-/** Objects that somebody created or changed with kubectl, on a real engine and API server. */
+/** Tests objects that someone has created or changed with kubectl, on a real Pulumi engine and API server. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import type { SettingsInput } from "../../components/schema.ts";

@@ -1,4 +1,7 @@
-/** A second platform of a cluster, whose stack names what the first one has: refused in the preview, by a real API server's word. */
+/**
+ * Checks on a real API server that the preview refuses a second platform whose stack declares objects that belong to
+ * the first platform.
+ */
 import assert from "node:assert/strict";
 import type { V1ConfigMap, V1Namespace, V1Service } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";

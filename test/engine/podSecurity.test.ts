@@ -1,6 +1,6 @@
 /**
- * Pods of every stack in a namespace that enforces the `restricted` standard, by server-side dry run. A StatefulSet or a Job
- * says nothing about that: only their pods are refused, once they are made.
+ * Sends the pods of every stack as a server-side dry run to a namespace that enforces the `restricted` standard.
+ * Sending a StatefulSet or a Job would prove nothing, because Pod Security rejects only their pods.
  */
 import assert from "node:assert/strict";
 import { CoreV1Api, KubeConfig, type V1Namespace, type V1Pod } from "@kubernetes/client-node";
@@ -12,7 +12,7 @@ import { inputAt, resourceKind } from "../support/mocks/world.ts";
 
 const NAMESPACE = "test-restricted";
 
-/** What no pod may have, each laid over one that is taken. */
+/** Settings that no pod may have. Each one is added to a pod that is otherwise accepted. */
 const FORBIDDEN: Readonly<
   Record<
     string,
@@ -32,8 +32,8 @@ const FORBIDDEN: Readonly<
 };
 
 /**
- * A pod as a StatefulSet makes it, with its claims. Its account and priority have to exist before a pod that names them, and
- * are nothing to Pod Security.
+ * Returns a pod as a StatefulSet creates it, with its claims. The ServiceAccount and the PriorityClass are omitted,
+ * because they would have to exist first and do not matter to Pod Security.
  */
 const standalone = ({ resource, pod }: ReturnType<typeof workloadsWithPods>[number]) => {
   const claims = (inputAt(resource, "spec.volumeClaimTemplates") ?? []) as { metadata: { name: string } }[];

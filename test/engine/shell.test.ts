@@ -1,4 +1,4 @@
-/** The shell that pods run, as shellcheck reads it. */
+/** Runs shellcheck on the shell scripts that pods execute. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { globSync } from "node:fs";

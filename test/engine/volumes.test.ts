@@ -1,6 +1,6 @@
 /**
- * Growth of volumes on a real engine and a real API server. The embedded storage does not resize, so the test plays the
- * part of the storage class's resizer: it gives each claim the capacity that it asks for.
+ * Tests volume expansion on a real Pulumi engine and a real API server. The local cluster's storage does not resize, so
+ * the test acts as the StorageClass's resizer and gives each claim the capacity that it requests.
  */
 import assert from "node:assert/strict";
 import { AppsV1Api } from "@kubernetes/client-node";
@@ -49,7 +49,7 @@ describe("volumes that grow", function () {
       items.map(({ metadata, spec }) => [metadata?.name ?? "", spec?.resources?.requests?.["storage"]]),
     );
   };
-  /** Runs something while claims get what they ask for. */
+  /** Runs `work`, and meanwhile gives each claim the capacity that it requests. */
   const resizing = async <T>(work: () => Promise<T>): Promise<T> => {
     const { namespace, core } = stack;
     const resize = async () => {

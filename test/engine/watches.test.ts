@@ -1,11 +1,11 @@
-/** How operators begin to watch: their libraries differ in it, and each has to see what is there already. */
+/** Operators' client libraries start a watch in different ways. Each way must report the objects that already exist. */
 import assert from "node:assert/strict";
 import { KubeConfig, Watch } from "@kubernetes/client-node";
 import { ensureEmbeddedCluster } from "../../local/index.ts";
 
 const PATH = "/api/v1/namespaces/default/services";
 
-/** First event of a watch with these parameters; rejects with the API server's answer where that is an error. */
+/** Returns the first event of a watch with these parameters. Rejects if the API server responds with an error. */
 const firstEvent = (kubeconfig: KubeConfig, parameters: Record<string, string | boolean>): Promise<string> =>
   new Promise((resolve, reject) => {
     const seen = (type: string, object: { readonly metadata?: { readonly name?: string } }) => {

@@ -13,7 +13,7 @@ const make = (externalAccess: Partial<ExternalAccessConfig>) =>
     );
   });
 const isFirst = ({ name }: RecordedResource) => name.endsWith("-bootstrap");
-/** Services for outside, the one to begin with first: they are registered in any order. */
+/** Returns the external Services, sorted with the bootstrap Service first, because they are registered in any order. */
 const outside = (services: readonly RecordedResource[]) =>
   services
     .filter(({ name }) => name.includes("-external-"))

@@ -1,4 +1,4 @@
-/** Who reaches the port of each additional listener, according to the policies of a rendered stack. */
+/** Checks which clients can reach the port of each additional listener under the policies of a rendered stack. */
 import assert from "node:assert/strict";
 import { listeningPorts } from "../../../components/networkPolicies/flows.ts";
 import type { SettingsInput } from "../../../components/schema.ts";

@@ -19,7 +19,7 @@ const policiesOf = async (title: string) => {
   assert.ok(found, title);
   return (await worldOf(found)).policies;
 };
-/** Without those that parts have whatever the stack says. */
+/** Returns the stack's network policies, without the policies that components create regardless of the settings. */
 const ofStack = (resources: readonly RecordedResource[]) =>
   resourcesOfKinds(resources, "NetworkPolicy").filter(({ urn }) => urn.includes("KafkaNetworkPolicies"));
 const named = (policies: readonly PolicyManifest[], name: string) =>
@@ -92,7 +92,8 @@ describe("network policies of a rendered stack", function () {
       others.find((policy) => recordedName(policy) === name),
     );
     assert.ok(platform && clients?.options.dependsOn.includes(platform.urn), "nodes are not cut off from each other");
-    // Nodes wait for the preflight Job, an ensemble waits for nothing else.
+    // Kafka nodes wait for the preflight Job, and ZooKeeper waits for nothing else, so these two must depend on the
+    // policies.
     for (const first of [
       ...resourcesOfKinds(resources, "KafkaPreflight"),
       ...resourcesOfKinds(resources, "ZooKeeperEnsemble"),

@@ -1,4 +1,4 @@
-/** What the ServiceAccounts of the platform's pods bring them. */
+/** Tests the settings that the platform's pods get through their ServiceAccounts. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
@@ -14,7 +14,7 @@ const STACKS: Readonly<Record<string, SettingsInput>> = {
 };
 const clients = { namespaces: { shop: { serviceAccount: "shop" } } };
 
-/** Secrets for images of each account, and the accounts that pods run under. */
+/** Returns the image pull Secrets of each ServiceAccount, and the ServiceAccounts that pods use. */
 async function accounts(stack: SettingsInput, namespace: SettingsInput["namespace"] = {}) {
   const { settings } = loadTestSettings({ ...stack, clients, namespace });
   const { all, resources } = await runWithMocks(() =>

@@ -1,4 +1,6 @@
-/** The CronJob that restarts nodes over renewed certificates: what it may do, and which stacks have it. */
+/**
+ * Tests the CronJob that restarts Kafka nodes after a certificate renewal: its permissions, and which stacks have it.
+ */
 
 import assert from "node:assert/strict";
 import { runAgentCli } from "../../../agent/cli.ts";
@@ -81,7 +83,7 @@ describe("KafkaRenewals", () => {
       grace: 259_200_000,
       settle: 4_500_000,
     });
-    // Each set as long as a roll of it may take.
+    // The timeout is the sum of the time that each StatefulSet's rolling restart may take.
     assert.deepEqual(containerOf(cronJob).command.slice(4), ["--timeout", `${(420 + 2 * 420) * 1000}ms`]);
     assert.equal(inputAt(cronJob, `${TEMPLATE}.activeDeadlineSeconds`), 420 + 2 * 420 + 60);
     const large = ["kafka", "more"].map(
@@ -94,7 +96,7 @@ describe("KafkaRenewals", () => {
     const { command } = containerOf((await make()).one("CronJob"));
     let said = "";
     const out = { write: (text: string) => (said += text) };
-    // It gets as far as the token that this machine has not.
+    // The command runs until it reads the ServiceAccount's files, which do not exist outside a pod.
     assert.equal(await runAgentCli(command.slice(2), { KAFKA_BROKERS: "kafka-0:9092" }, { out, err: out }), 1, said);
     assert.match(said, /^failed: ENOENT: .*\/api\/namespace/);
   });

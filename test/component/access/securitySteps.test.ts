@@ -1,4 +1,7 @@
-/** A running stack goes from plaintext to TLS and logins: what each step registers for nodes, for the agent and for applications. */
+/**
+ * Checks the resources for Kafka nodes, the agent and applications at each step of moving a running stack from
+ * plaintext to TLS with authentication.
+ */
 
 import assert from "node:assert/strict";
 import { COMPONENT_TABLE } from "../../../components/index.ts";

@@ -1,4 +1,4 @@
-/** Every pod that runs the agent has a command line that the agent takes. */
+/** Checks that the agent accepts the command line of every pod that runs it. */
 
 import assert from "node:assert/strict";
 import type { V1PodSpec } from "@kubernetes/client-node";
@@ -22,7 +22,10 @@ interface Container {
   readonly volumeMounts: readonly { readonly mountPath: string }[];
 }
 
-/** Runs the container's command, as the kubelet expands it, with roles that only keep what they were given. */
+/**
+ * Runs the container's command line, with variables expanded as the kubelet does. The agent's commands are replaced by
+ * stubs that only record their arguments.
+ */
 async function started({ command, env }: Container) {
   const variables = Object.fromEntries(env.map(({ name, value }) => [name, value]));
   const expanded = (word: string) =>
@@ -47,7 +50,7 @@ async function started({ command, env }: Container) {
 const containersIn = (resources: readonly { inputs: unknown }[]) =>
   agentContainers(resources.map(({ inputs }) => inputs)) as unknown as Container[];
 
-/** Those that no golden stack has. */
+/** The components that no golden stack enables. */
 const FURTHER_PARTS: SettingsInput = {
   security: { mode: "scram-tls" },
   topics: { items: { orders: {} } },

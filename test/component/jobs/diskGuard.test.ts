@@ -1,4 +1,4 @@
-/** What the disk guard's pod is told and allowed. */
+/** Tests the configuration and the permissions of the disk guard's pod. */
 import assert from "node:assert/strict";
 import { diskGuardCommand } from "../../../components/balance/job/index.ts";
 import type { SettingsInput } from "../../../components/schema.ts";

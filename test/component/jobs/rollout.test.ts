@@ -1,4 +1,4 @@
-/** The Jobs before and after a change of the nodes, and what makes them run. */
+/** Tests the Jobs that run before and after a change to the Kafka nodes, and the changes that trigger them. */
 
 import assert from "node:assert/strict";
 import {

@@ -1,4 +1,4 @@
-/** What the settle Job of a stack is told about load balancers, and which Services it may read. */
+/** Tests the settle Job's input about load balancers, and which Services the Job may read. */
 import assert from "node:assert/strict";
 import { postRolloutCommand } from "../../../components/rollout/job/index.ts";
 import type { SettingsInput } from "../../../components/schema.ts";

@@ -1,4 +1,4 @@
-/** Teams that ask in their own namespaces: what the program that answers them may do there, and what it is told. */
+/** Tests the configuration of the request server, and its permissions in the namespaces where teams make requests. */
 
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";

@@ -1,4 +1,4 @@
-/** Logins of teams: one Secret a namespace, with passwords that follow from one key. */
+/** Tests the teams' credentials. Each namespace gets one Secret, and the passwords are derived from one key. */
 import assert from "node:assert/strict";
 import { KafkaClients } from "../../../compat/classes/clients.ts";
 import { KafkaUsers, type UserArgs } from "../../../compat/classes/users.ts";

@@ -161,7 +161,7 @@ describe("ZooKeeperEnsemble", () => {
         name,
       );
     }
-    // Each step of another authority is another pod, so that members roll.
+    // Each step of a CA rotation changes the pod template, so that the ZooKeeper servers restart.
     const trusts = certificates((await encrypted("trust")).one("StatefulSet"));
     assert.deepEqual(trusts, files("zookeeper-certificate", "kafka-trust-2-1"));
     assert.equal(certificates((await make()).one("StatefulSet")), undefined);

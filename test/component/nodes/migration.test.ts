@@ -1,4 +1,4 @@
-/** What each phase of the way from ZooKeeper to KRaft registers, and in which order. */
+/** Checks which resources each phase of the migration from ZooKeeper to KRaft registers, and in which order. */
 
 import assert from "node:assert/strict";
 import { preflightCommand } from "../../../components/rollout/job/index.ts";
@@ -78,7 +78,7 @@ describe("the way from ZooKeeper to KRaft", function () {
   it("R-CRD-33 stops the controllers, gives ZooKeeper the cluster back, then rolls the brokers", async () => {
     const { one, resources } = await phase("rollback");
     const step = one("Job", "migration-step");
-    // A component is registered, and its children with it, after all that it depends on.
+    // A component and its children are registered only after all of the component's dependencies.
     const after = (component: RecordedResource, earlier: RecordedResource) => {
       assert.ok(component.options.dependsOn.includes(earlier.urn), component.name);
     };
@@ -113,7 +113,7 @@ describe("the way from ZooKeeper to KRaft", function () {
     ] as const) {
       const [only, ...others] = await free(phase(at));
       assert.deepEqual([only?.[0], others], [name, []]);
-      // Left over pods would go on voting.
+      // Orphaned pods would continue to vote.
       assert.match(JSON.stringify(only?.[1]), /"pulumi\.com\/deletionPropagationPolicy":"background"/);
     }
   });
@@ -155,7 +155,10 @@ describe("the way from ZooKeeper to KRaft", function () {
   });
 });
 
-/** Pod templates of brokers, controllers and ensemble, as text; empty where the set is not there. */
+/**
+ * Returns the pod templates of the brokers, the controllers and ZooKeeper as text. The text is empty if the StatefulSet
+ * does not exist.
+ */
 async function templates(made: ReturnType<typeof run>): Promise<string[]> {
   const { all } = await made;
   return ["brokers-nodes", "controllers-nodes", "zookeeper-nodes"].map((name) => {

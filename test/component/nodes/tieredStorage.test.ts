@@ -1,4 +1,7 @@
-/** What `tieredStorage` and `tiered` make of brokers and topics. The cases of their rules are in test/cases/ and test/unit/stacks/state/rules/cases/. */
+/**
+ * Tests the effect of `tieredStorage` and `tiered` on brokers and topics. The test cases for their rules are in
+ * test/cases/ and test/unit/stacks/state/rules/cases/.
+ */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
@@ -168,7 +171,7 @@ describe("a tiered topic", () => {
         kafka: { load: { messagesPerSecond: 1000, recordBytes: 1000 }, storage: { data } },
         topics: { items: { orders: { retention: "365d", tiered } } },
       }).includes("disk-too-small");
-    // A day is 80 GiB, and 30 hours are 101 GiB, of which the disk may be 80 % full.
+    // The load writes 80 GiB in a day and 101 GiB in 30 hours. That data may fill at most 80 % of the disk.
     assert.deepEqual(
       [isTooSmall(false, "150Gi"), isTooSmall(true, "150Gi"), isTooSmall(true, "115Gi")],
       [true, false, true],

@@ -1,4 +1,4 @@
-/** The examples of docs/additions.md, as the program registers it. */
+/** Checks the resources that the program registers for the examples in docs/additions.md. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";

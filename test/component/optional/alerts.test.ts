@@ -43,7 +43,7 @@ describe("rules of Prometheus", () => {
         name: "kafka",
         slackConfigs: [{ apiURL: { name: "slack", key: "url" }, channel: "#kafka-support", sendResolved: true }],
         pagerdutyConfigs: [{ routingKey: { name: "pagerduty", key: "key" }, sendResolved: true }],
-        // Without sender and server the operator would leave every receiver of the cluster as it was.
+        // Without a sender and a mail server, Prometheus Operator would stop updating all receivers in the cluster.
         emailConfigs: [
           {
             to: "kafka@example.com",

@@ -1,4 +1,7 @@
-/** What a stack has of backups: pods, rights and a bucket; nothing where they are off or wait for a key. */
+/**
+ * Tests the pods, permissions and bucket that a stack creates for backups. It creates none of them if backups are
+ * disabled or a required setting is missing.
+ */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
@@ -17,7 +20,7 @@ const stack = (backup: SettingsInput["backup"], others: SettingsInput = {}) =>
     return registerPlatform(settings, createProviders(settings), STUB_PROGRAMS);
   });
 
-/** Everything of backups, by Pulumi name. */
+/** Returns all backup resources by their Pulumi names. */
 const ofBackups = ({ inventory }: MockedRun<unknown>) => inventory().filter((line) => /backup/i.test(line));
 
 interface Pod {
@@ -62,7 +65,7 @@ describe("backups of a stack", () => {
       BACKUP_KEYS: "/etc/kafka-platform/bucket",
       BACKUP_PREFIX: "dev/kafka/",
     });
-    // A Secret that nobody has made yet keeps no pod, and so no change, waiting.
+    // The Secret is optional, so that a missing Secret blocks neither the pod nor the deployment.
     assert.deepEqual(
       pod.volumes.flatMap(({ secret }) => secret ?? []),
       [{ secretName: "backup-keys", optional: true }],
@@ -112,7 +115,7 @@ describe("backups of a stack", () => {
       .map((map) => inputAt(map, "data.kafka-platform-archive"))
       .find(Boolean) as string;
     assert.deepEqual(rights.match(/^allow .*$/gm), ['allow Read on topic "user.events" from "*"']);
-    // A preset may name a topic that a stack deletes.
+    // A preset may list a topic that the stack file deletes.
     const gone = { items: { "user.events": { state: "absent" as const } } };
     for (const without of [stack(SERVER), stack({ ...SERVER, topics: ["user.events"] }, { topics: gone })])
       assert.ok(!(await without).inventory().includes("CronJob backup-archive"));
@@ -155,11 +158,11 @@ describe("backups of a stack", () => {
       [],
     );
     assert.equal(fileOf(off), "absent\n");
-    // Where drills begin, no broker restarts.
+    // Enabling restore drills restarts no broker.
     const nodesOf = ({ all }: MockedRun<unknown>) => all("StatefulSet").map(({ inputs }) => inputs);
     assert.ok(nodesOf(made).length > 0);
     assert.deepEqual(nodesOf(made), nodesOf(off));
-    // Its user goes with that of the archive, so that a stack without archives has nothing new.
+    // The drill's user is declared only together with the archive's user, so a stack without archives is unchanged.
     assert.equal(fileOf(await stack(SERVER, others)), undefined);
   });
 

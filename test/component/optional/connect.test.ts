@@ -54,7 +54,7 @@ describe("KafkaConnect", () => {
     };
     assert.ok((await size({}, scans)) > 67108864);
     assert.equal(await size({ config: { "producer.max.request.size": 8388608 } }, scans), 8388608);
-    // Kafka's own is enough, and workers need no restart.
+    // Kafka's default is large enough here, so the property is omitted and the workers need no restart.
     assert.ok(Number.isNaN(await size({})));
   });
 
@@ -216,7 +216,7 @@ describe("KafkaConnect", () => {
       assert.deepEqual(connectors(made)["shop"], {
         "connector.class": "io.debezium.connector.mysql.MySqlConnector",
         "topic.prefix": "shop",
-        // Its own settings make the brokers' defaults count.
+        // These settings make Connect create the connector's topics, and -1 selects the brokers' defaults.
         "topic.creation.default.partitions": "-1",
         "topic.creation.default.replication.factor": "-1",
         ...config,

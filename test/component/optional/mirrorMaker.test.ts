@@ -15,7 +15,7 @@ function make(input: SettingsInput) {
 
 type World = Awaited<ReturnType<typeof make>>;
 
-/** Settings of one connector of a copy, by default of that which copies records. */
+/** Returns the config of one connector of a replication flow, by default the connector that replicates records. */
 function copyOf(one: World["one"], copy: string, kind = "Source"): Record<string, string> {
   const files = inputAt(one("ConfigMap", "mirror-maker-connectors"), "data") as Record<string, string>;
   const file = JSON.parse(files[`${copy}.${kind}.json`] ?? "{}") as { config?: Record<string, string> };
@@ -111,11 +111,11 @@ describe("KafkaMirrorMaker", () => {
     const ca = (alias: string) => `\${secret:/run/secrets/kafka-platform/logins/${alias}:ca.crt}`;
     assert.equal(dr["producer.override.ssl.truststore.certificates"], ca("dr"));
     assert.equal(mine["source.cluster.ssl.truststore.certificates"], ca("mine"));
-    // The stack's own brokers keep their own.
+    // Connections to the stack's own brokers still trust the stack's own CA.
     assert.equal(msks["producer.override.ssl.truststore.certificates"], ca("own"));
     assert.ok(!Object.keys(eu).some((key) => /^(?:target\.cluster|producer\.override)\..*truststore/.test(key)));
     assert.ok(!Object.keys(msks).some((key) => /^source\.cluster\..*truststore/.test(key)));
-    // What workers say of producers is merged in first, and no connector can take it back.
+    // The workers' producer properties are merged in first, and a connector cannot remove them.
     const properties = inputAt(one("ConfigMap", "mirror-maker-connect-config"), "data") as Record<string, string>;
     assert.doesNotMatch(properties["worker.properties"] ?? "", /^producer\./m);
   });
@@ -156,7 +156,7 @@ describe("KafkaMirrorMaker", () => {
         const [request, buffer] = ["max.request.size", "buffer.memory"].map(
           (key) => config[`producer.override.${key}`],
         );
-        // Kafka's own; a record that does not fit in is refused.
+        // The fallback is Kafka's default buffer size. A producer rejects a record that does not fit in its buffer.
         assert.ok(Number(buffer ?? 33554432) >= Number(request));
         return Number(request);
       });
@@ -210,7 +210,7 @@ describe("KafkaMirrorMaker", () => {
     const workers = ["kafka-platform-mirror-maker-login", "dr-login", "dr-login"];
     assert.deepEqual(secretsOf("mirror-maker-status"), [...workers, "kafka-platform-mirror-maker-login"]);
     assert.deepEqual(secretsOf("mirror-maker-switch"), [...workers, "kafka-admin"]);
-    // A schedule notes where the other cluster ends; clients change over when somebody asks.
+    // The status CronJob records the remote cluster's end offsets on a schedule. The switchover runs only on request.
     assert.deepEqual(
       ["status", "switch"].map((name) => inputAt(one("CronJob", `mirror-maker-${name}`), "spec.suspend")),
       [false, true],

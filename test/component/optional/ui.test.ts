@@ -17,7 +17,7 @@ interface Variable {
   readonly value?: string;
   readonly valueFrom?: { readonly secretKeyRef: { readonly name: string; readonly key: string } };
 }
-/** Variables of the pod; what comes from a Secret as `secret:key`. */
+/** Returns the pod's environment variables. A value from a Secret is shown as `secret:key`. */
 function variables(deployment: RecordedResource): Record<string, string | undefined> {
   const [container] = inputAt(deployment, "spec.template.spec.containers") as { env: Variable[] }[];
   return Object.fromEntries(

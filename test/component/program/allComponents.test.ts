@@ -1,4 +1,7 @@
-/** A stack with all parts on: each is a component of its own, with its own switch and its own policy. */
+/**
+ * Tests a stack with all components enabled. Each is a separate Pulumi component, with its own `enabled` setting and
+ * its own network policy.
+ */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { listKubernetesObjects } from "../../../components/shared/objects.ts";
@@ -82,7 +85,8 @@ describe("a stack with all parts", function () {
   });
 
   it("has names that Kubernetes takes under the longest that settings let pass", async () => {
-    // CronJobs get 11 characters for their Jobs, StatefulSets for the revision of their pods.
+    // Kubernetes appends 11 characters to a CronJob's name for its Jobs, and to a StatefulSet's name for the revision
+    // of its pods.
     const most: Readonly<Record<string, number>> = {
       Service: 63,
       Deployment: 63,

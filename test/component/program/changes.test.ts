@@ -1,4 +1,7 @@
-/** What the rules let through is safe to apply, and what the restart plan says is what the pod templates do. */
+/**
+ * Checks that every change that the rules allow is safe to apply, and that the restart plan matches the changes to the
+ * pod templates.
+ */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { generationSuffix, signingCaGeneration } from "../../../components/certificates/caRotation.ts";
@@ -20,7 +23,7 @@ import { inputAt, type RecordedResource, resourceKind } from "../../support/mock
 import { CHANGE_STARTING_POINTS, settingsChange } from "../../support/settings/arbitraryChanges.ts";
 import { loadTestSettings } from "../../support/settings/load.ts";
 
-/** A cluster id that no template keeps: it is left out of what the plan compares. */
+/** A fixed cluster id. It is removed from the pod templates, because the restart plan does not compare it. */
 const CLUSTER_ID = "AAAAAAAAAAAAAAAAAAAAAA";
 
 const isRefused = (before: Settings, after: Settings): boolean => {
@@ -41,11 +44,14 @@ const recorded = async (settings: Settings): Promise<readonly RecordedResource[]
 const sets = (resources: readonly RecordedResource[]): ReadonlyMap<string, RecordedResource> =>
   new Map(resources.filter((resource) => resourceKind(resource) === "StatefulSet").map((set) => [set.name, set]));
 
-/** Pod template without the cluster id. */
+/** Returns the pod template without the cluster id. */
 const template = (set: RecordedResource, clusterId = CLUSTER_ID): string =>
   JSON.stringify(inputAt(set, "spec.template")).replaceAll(clusterId, "");
 
-/** What the Kubernetes provider replaces a StatefulSet for, and what no claim template can change in place. */
+/**
+ * The fields for which the Kubernetes provider replaces a StatefulSet. `fixedParts` adds the fields of the claim
+ * templates that cannot change in place.
+ */
 const FORCE_NEW = [
   "metadata.name",
   "metadata.namespace",
@@ -66,12 +72,12 @@ interface Claim {
   readonly spec: { readonly accessModes: unknown; readonly storageClassName?: string };
 }
 
-/** What is made once: what it would cost to have it made anew, or not to have it. */
+/** Returns whether a resource must be created only once, because replacing or deleting it would do harm. */
 const isHeld = (one: RecordedResource): boolean =>
   !one.read &&
   (["Namespace", "RandomId", "RandomPassword", "CertManager"].includes(resourceKind(one)) ||
     inputAt(one, "spec.isCA") === true);
-/** What it is replaced for. cert-manager issues anew what has another spec. */
+/** Returns the inputs whose change replaces a resource. cert-manager reissues a certificate whose spec changes. */
 function identity(one: RecordedResource): unknown {
   if (resourceKind(one) === "Namespace") return inputAt(one, "metadata.name");
   // Helm upgrades a release in place, so its version may change.
@@ -80,13 +86,13 @@ function identity(one: RecordedResource): unknown {
   return inputAt(one, "spec") ?? one.inputs;
 }
 
-/** Nodes that a phase of the way to KRaft has done with. */
+/** Returns whether the current phase of the migration to KRaft no longer needs this StatefulSet. */
 const expendable = (set: string, { coordination }: Settings): boolean =>
   ({ ensemble: "zookeeper-nodes", controllers: "controllers-nodes", nothing: "" })[
     migrationPhaseLayout(coordination).expendable
   ] === set;
 
-/** What nobody depends on: it was not in use, or what it is for goes by the settings' own word. */
+/** Returns whether a resource may be deleted, because it was not in use or the new settings remove its purpose. */
 function mayGo({ name, ...one }: RecordedResource, before: Settings, after: Settings): boolean {
   const { mode } = before.security;
   const unencrypted = mode !== "scram-tls" && !usesTls(after);
@@ -111,7 +117,7 @@ function mayGo({ name, ...one }: RecordedResource, before: Settings, after: Sett
   }
 }
 
-/** Shown with what fails, so that the same changes can be drawn again. */
+/** Returns a random seed. Failures print the seed, so that the same changes can be generated again. */
 const newSeed = (): number => Math.floor(Math.random() * 2 ** 31);
 
 describe("changes of settings", function () {
@@ -151,7 +157,7 @@ describe("changes of settings", function () {
       }),
       { numRuns: propertyRunCount(50), seed },
     );
-    // A sample may well draw one kind alone.
+    // A small sample may contain only applied or only refused changes, so the counts are checked only in CI.
     assert.ok(
       !IN_CI || (applied > 5 && refused > 5),
       `seed ${seed}: ${applied} applied, ${refused} refused: too few of one`,

@@ -1,4 +1,7 @@
-/** What a preview announces from the objects in the state, which an earlier release may have built differently. */
+/**
+ * Checks the plan that a preview derives from the objects in the state, which an earlier release may have built
+ * differently.
+ */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { isRestartLine } from "../../../deploy/plan/podChanges.ts";

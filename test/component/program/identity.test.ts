@@ -1,4 +1,4 @@
-/** A stack that was taken down finds the volumes that stayed: cluster id and passwords are those of before. */
+/** Checks that a destroyed stack reuses its remaining volumes, with the same cluster id and passwords as before. */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -16,7 +16,7 @@ import {
 import { inputAt, type MockedRun, type RecordedResource, runWithMocks } from "../../support/mocks/world.ts";
 
 const ID = "q-EqHVvndwpJODR2YTw5rQ";
-/** Every part that draws something. */
+/** A stack with every component that generates random values. */
 const STACK: SettingsInput = {
   preset: "selfmonitor",
   environment: "dev",
@@ -47,14 +47,16 @@ const drawnIn = (found: MockedRun<unknown>): Record<string, string> =>
       .map(([key, value]) => [key, Buffer.from(value, "base64").toString()]),
   );
 
-/** What a cluster has after `destroy` that had drawn other values than the next state would. */
+/**
+ * Returns the claims and generated values that `destroy` leaves behind. The values differ from those of a new state.
+ */
 async function afterDestroy(): Promise<Required<ExistingVolumes>> {
   const names = Object.keys(drawnIn(await run()));
   const drawn = Object.fromEntries(names.map((name) => [name, name === "cluster-id" ? ID : `former-${name}`]));
   return { drawn, claims: CLAIMS };
 }
 
-/** Values of the state's own draws that some object of the cluster has. */
+/** Returns those of the given generated values that appear in any Kubernetes object. */
 function inObjects({ resources }: MockedRun<unknown>, values: readonly string[]): string[] {
   const text = JSON.stringify(
     resources.filter(({ type }) => type.startsWith("kubernetes:")).map(({ inputs }) => inputs),
@@ -147,7 +149,7 @@ describe("what was drawn for a stack", function () {
     const look: VolumeLookup = () => Promise.resolve({ drawn, claims: CLAIMS });
     const again = await run({ last: first.outputs, state, look });
     assert.deepEqual(drawnIn(again), drawn);
-    // Even where the API server says nothing, the cluster id is known.
+    // The cluster id is known even if the API server does not respond.
     const alone = await run({
       last: { ...first.outputs, clusterId: ID },
       state,

@@ -1,4 +1,4 @@
-/** What must hold for every stack file and every preset in every environment. */
+/** Tests the invariants that must hold for every stack file, and for every preset in every environment. */
 
 import assert from "node:assert/strict";
 import { enabledComponentPods } from "../../../components/enabled.ts";
@@ -12,7 +12,7 @@ import { matchesSelector } from "../../support/security/networkPolicy.ts";
 
 const property = (text: string, key: string) => new RegExp(`^${key.replaceAll(".", "\\.")}=(.*)$`, "m").exec(text)?.[1];
 
-/** Kinds that belong to no namespace. */
+/** The cluster-scoped kinds. */
 const OF_THE_CLUSTER = new Set(["Namespace", "ClusterRole", "ClusterRoleBinding"]);
 
 describe("every stack", function () {
@@ -32,7 +32,7 @@ describe("every stack", function () {
 
   itHoldsForEveryStack("gives each resource a provider of its own, never the default one", (resources) => {
     for (const { custom, type, options, urn } of resources) {
-      // The engine keeps a Stash itself.
+      // A Stash needs no provider, because the Pulumi engine manages it.
       if (!custom || type.startsWith("pulumi:")) continue;
       const expected = type.startsWith("kubernetes:") ? "::kubernetes::" : "::random::";
       assert.ok(options.provider.includes(expected), `${urn} has provider "${options.provider}"`);
@@ -118,7 +118,7 @@ describe("every stack", function () {
         assert.ok(budget);
         const members = inputAt(set, "spec.replicas") as number;
         const ensemble = inputAt(set, "metadata.labels.app") === "zookeeper";
-        // An ensemble keeps its majority; every other set lets go of one node at a time.
+        // ZooKeeper must keep its majority. Every other StatefulSet allows one unavailable pod at a time.
         if (ensemble) assert.equal(inputAt(budget, "spec.minAvailable"), members === 1 ? 0 : (members + 1) / 2);
         else assert.equal(inputAt(budget, "spec.maxUnavailable"), 1);
       }
@@ -134,7 +134,7 @@ describe("every stack", function () {
       const path = resourceKind(resource) === "Service" ? "spec.selector" : "spec.selector.matchLabels";
       const matchLabels = inputAt(resource, path) as Labels;
       const app = matchLabels["app"];
-      // A Service of one broker finds it by its name.
+      // A Service for a single broker selects the pod by its name.
       if (app === undefined) continue;
       const own = templates.filter((labels) => labels["app"] === app);
       assert.equal(own.filter((labels) => !(POOL_LABEL in labels)).length, 1, resource.urn);
@@ -170,7 +170,7 @@ describe("every stack", function () {
   itHoldsForEveryStack("keeps secrets out of ConfigMaps, and Secrets secret", (resources) => {
     for (const map of resourcesOfKinds(resources, "ConfigMap")) expectPlain(map);
     for (const secret of resourcesOfKinds(resources, "Secret").filter(({ read }) => !read)) {
-      // One that a program in the cluster fills has neither.
+      // A Secret that a program in the cluster fills has neither field.
       const filled = ["data", "stringData"].filter((field) => inputAt(secret, field) !== undefined);
       for (const field of filled) expectSecret(secret, field);
       if (filled.length === 0) assert.deepEqual(secret.options.ignoreChanges, ["data", "stringData"], secret.urn);
@@ -185,7 +185,7 @@ describe("every stack", function () {
   itHoldsForEveryStack("protects what holds data iff the stack says so, and nothing else", (resources, stack) => {
     const { deletionProtection } = stack.settings();
     for (const resource of resources) {
-      // With the authority goes everybody's trust. ksqlDB reads its state anew from topics.
+      // The CA is protected because all clients trust it. ksqlDB is not, because it rebuilds its state from topics.
       const stateful =
         (["StatefulSet", "RandomId", "Namespace"].includes(resourceKind(resource)) &&
           !resource.read &&

@@ -1,4 +1,4 @@
-/** What must hold for every pod of every stack file and every preset in every environment. */
+/** Tests the invariants that must hold for every pod of every stack file, and of every preset in every environment. */
 import assert from "node:assert/strict";
 import { POOL_LABEL, poolStatefulSetName } from "../../../kafka/brokers/ids.ts";
 import { parseHeapBytes, parseQuantityBytes } from "../../../kafka/values/units.ts";
@@ -18,7 +18,7 @@ describe("every stack's pods", function () {
     let checked = 0;
     for (const { pod, resource } of workloadsWithPods(resources)) {
       for (const { name, command, resources: sizes } of recordedContainers(pod)) {
-        // The last one is the server's; one before it is of the tools that prepare a node.
+        // The last value is the server's heap. An earlier value is for the tools that prepare the Kafka node.
         const heap = /-Xmx(\w+)/.exec(command?.findLast((word) => word.startsWith("KAFKA_HEAP_OPTS=")) ?? "")?.[1];
         if (heap === undefined) continue;
         const share = (parseHeapBytes(heap) ?? 0) / (parseQuantityBytes(sizes?.limits?.["memory"] ?? "0") ?? 0);

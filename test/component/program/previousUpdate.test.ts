@@ -1,4 +1,4 @@
-/** How a stack goes on from what its last `up` left. */
+/** Tests how a deployment continues from the state that the previous deployment left. */
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
 import { rmSync } from "node:fs";

@@ -1,4 +1,4 @@
-/** index.ts as the engine runs it: configuration in, stack outputs out. */
+/** Runs index.ts as the Pulumi engine does, with a configuration as its input and the stack outputs as its result. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import * as pulumi from "@pulumi/pulumi";
@@ -17,7 +17,10 @@ import { projectPath } from "../../support/paths.ts";
 
 const yaml = (file: string) => parse(readFileSync(projectPath(file), "utf8")) as Record<string, unknown>;
 
-/** What the engine hands to the program: the defaults of Pulumi.yaml under the values of the stack file, as text. */
+/**
+ * Returns the configuration that the engine passes to the program. The stack file's values override the defaults in
+ * Pulumi.yaml, and all values are strings.
+ */
 function engineConfig(stack: string, change: Record<string, unknown> = {}): Record<string, string> {
   const declared = yaml("Pulumi.yaml")["config"] as Record<string, { default: unknown }>;
   const defaults = Object.entries(declared).map(([key, { default: value }]) => [`kafka-platform:${key}`, value]);
@@ -28,7 +31,7 @@ function engineConfig(stack: string, change: Record<string, unknown> = {}): Reco
   );
 }
 
-/** @param constructed gets the name of every resource that the program makes, even when it fails */
+/** @param constructed receives the name of every resource that the program creates, even if the program fails */
 const runProgram = async (
   config: Record<string, string>,
   constructed: string[] = [],
@@ -93,10 +96,10 @@ describe("the program", function () {
     const constructed: string[] = [];
     const { resources } = await runProgram(engineConfig("dev"), constructed);
     assert.ok(constructed.includes("brokers-nodes"));
-    // The agent's program is named by its digest, and `direct` has another one.
+    // The name of the agent's bundle contains its digest, and `direct` uses a different bundle.
     const plain = (name: string) => name.replace(/^agent-bundle-.*/, "agent-bundle");
     const names = (of: readonly RecordedResource[]) => of.map(({ type, name }) => `${type} ${plain(name)}`).sort();
-    // What outlives the state is none of a rendering.
+    // The resources that let the stack's identity outlive its state are not part of a rendered stack.
     const own = ["SecretPatch", "Stash"].map((kind) =>
       resources.find(({ type, name }) => type.endsWith(kind) && name.startsWith("identity")),
     );
@@ -257,7 +260,7 @@ describe("a change", function () {
     assert.deepEqual([new Set(marks(cutShort)), new Set(marks(resumed))], [new Set([undefined]), new Set(["1"])]);
     assert.deepEqual(jobs(idle), second);
     assert.deepEqual(record(idle), record(resumed));
-    // Without a new generation the provider may keep an object of before its change.
+    // Without a new generation, the provider may store a version of the object from before the change.
     const again = await runProgram(change, [], outputs, false, record(resumed));
     const waits = [cutShort, resumed, again].map((run) =>
       inputAt(run.one("StatefulSet", "brokers-nodes"), "spec.minReadySeconds"),

@@ -1,4 +1,4 @@
-/** Programs of one's own that make a component alone, as they were written for an earlier commit. */
+/** Runs user programs that were written for an earlier commit, and that create individual components. */
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
 import { resolveOutput, runWithMocks } from "../../support/mocks/world.ts";

@@ -1,4 +1,4 @@
-/** The adapters in compat/, through programs that were written for the released commits and that ran on them. */
+/** Tests the adapters in compat/ with programs that were written for the released commits and that ran on them. */
 import assert from "node:assert/strict";
 import * as pulumi from "@pulumi/pulumi";
 import type * as Register from "../../../compat/adapters/register.ts";

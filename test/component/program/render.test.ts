@@ -155,7 +155,7 @@ spec:
           /^refused: CLUSTER_ID is a placeholder\. Render again with --cluster-id <id>/m,
         );
         assert.deepEqual(readdirSync(paths.data), [], "nothing was begun");
-        // There is no Kafka here: who comes as far as that was let through.
+        // Kafka is not installed here, so a script that fails at formatting has passed the check of the cluster id.
         const formats = /refused: formatting the storage failed/;
         assert.match(start(id, manifest.replaceAll(placeholder, id)), formats);
         for (const directory of Object.values(dataDirectories(paths))) {
@@ -300,7 +300,7 @@ spec:
         assert.equal(status, 1);
         assert.match(stderr, expected);
       };
-      // The placeholder is an id for a cluster that has begun under it.
+      // The placeholder is a valid id, because a cluster may already have been started with it.
       const id = ["--cluster-id", "REPLACE-WITH-CLUSTER-ID"];
       await fails(/^error: .*\n +\[[\w-]+\] /m, "--stack", "dev", "--set", "kafka.replicas=0", ...id);
       await fails(/name a stack, or use --preset/);

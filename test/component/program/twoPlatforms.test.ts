@@ -1,4 +1,4 @@
-/** Platforms with names, parents and providers, in a program of one's own. */
+/** Tests platforms with names, parents and providers in a user's own Pulumi program. */
 import "../../support/mocks/fastSdk.ts";
 import assert from "node:assert/strict";
 import { once } from "node:events";
@@ -17,7 +17,7 @@ import type { StateResources } from "../../../stacks/state/engineCalls.ts";
 import type { RolloutRecord } from "../../../stacks/state/read.ts";
 import { expectSecret, inputAt, type MockedRun, runWithMocks } from "../../support/mocks/world.ts";
 
-/** A provider whose cluster the checks can't ask; those of one folder count as one cluster. */
+/** Creates a provider whose cluster the checks cannot query. Providers with the same folder count as one cluster. */
 const offline = (name: string, folder = name) => new k8s.Provider(name, { renderYamlToDirectory: folder });
 const region = (opts: pulumi.ComponentResourceOptions = {}) =>
   new pulumi.ComponentResource("test:index:Region", "region", {}, opts);
@@ -25,7 +25,7 @@ const inNamespace = (name: string, more: SettingsInput = {}): SettingsInput =>
   deepMergeSettings({ preset: "none", environment: "dev", namespace: { name }, kafka: { replicas: 1 } }, more);
 const volume = (data: string): SettingsInput => ({ kafka: { storage: { data } } });
 
-/** Platforms by name, in one cluster. */
+/** Returns a program that creates the named platforms in one cluster. */
 const platforms = (all: Readonly<Record<string, SettingsInput>>) => async () => {
   const provider = offline("cluster");
   await Promise.all(Object.entries(all).map(([name, one]) => kafkaPlatform(one, { name, provider })));
@@ -198,7 +198,7 @@ describe("platforms in a program of one's own", function () {
     };
     await assert.rejects(runWithMocks(program), /\[setting-is-secret\]/);
     await assert.rejects(async () => a?.outputs, /Platform "b" is refused/);
-    // As the SDK does, for a resource that the program declares later.
+    // The Pulumi SDK makes this call for a resource that the program declares later.
     await assert.rejects(async () => a && pulumi.isSecret(a.brokers));
     await setImmediate();
     process.off("warning", note);
