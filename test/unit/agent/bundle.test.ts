@@ -48,7 +48,7 @@ describe("agent bundle", () => {
         });
       const help = node("--help");
       for (const { name } of roles) assert.match(help, new RegExp(`^ {2}${name} `, "m"));
-      // A role that loads the client library and ends with the code of its failure.
+      // This command loads the Kafka client library and exits with the exit code of its error.
       writeFileSync(join(folder, "client.properties"), "");
       assert.throws(() => node("reconcile", '{"topics":"."}', "--brokers", "127.0.0.1:1"), { status: 64 });
     } finally {

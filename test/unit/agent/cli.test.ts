@@ -10,7 +10,7 @@ import { reconcileCommand } from "../../../components/topics/job/index.ts";
 import { verifyCommand } from "../../../components/verify/job/index.ts";
 import { agentArgv } from "../../support/agent/commandInputs.ts";
 
-/** Runs the command line in this process and gives what it wrote. */
+/** Runs the command line in this process and returns its output. */
 async function agent(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   let stdout = "";
   let stderr = "";
@@ -20,7 +20,7 @@ async function agent(args: readonly string[], env: NodeJS.ProcessEnv = {}) {
   return { code, stdout, stderr };
 }
 
-/** A port of this machine that nothing listens on. */
+/** Returns a local port that nothing listens on. */
 async function closedPort(): Promise<number> {
   const server = createServer();
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));

@@ -11,7 +11,7 @@ import { projectPath } from "../../support/paths.ts";
 
 const BROKER = "127.0.0.1:1";
 
-/** These texts are literals, because they must not follow a change of the functions that render such files. */
+/** These texts are literals, so that they stay the same when the functions that render such files change. */
 const RELEASED_FILES = {
   "topics/orders": "partitions=6\nreplication.factor=3\nmin.insync.replicas=2\nretention.ms=604800000\n",
   "broker-config.json": '{\n  "num.io.threads": "16"\n}\n',
@@ -66,7 +66,7 @@ describe("the agent's legacy flags", () => {
       return run(input, { ...context, connected: (body) => body(kafka.cluster, options) }, flags);
     });
 
-  /** Returns what the command receives, without the fields that are undefined. */
+  /** Returns the input that the command receives, without the fields that are undefined. */
   async function translate(args: string, env?: NodeJS.ProcessEnv): Promise<unknown> {
     let received = "";
     const record: AnyAgentCommand["run"] = (input, { clusterId, timeout }, flags) => {

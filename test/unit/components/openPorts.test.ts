@@ -1,4 +1,7 @@
-/** Which ports of its pods a stack opens to whom, with network policies on: for every stack, and for namespaces and parts in odd combinations. */
+/**
+ * Tests which pod ports are open to which peers if network policies are enabled. Covers every stack, and unusual
+ * combinations of namespaces and components.
+ */
 import assert from "node:assert/strict";
 import { enabledComponentPods } from "../../../components/enabled.ts";
 import { activeNetworkFlows, componentNetworkFlows } from "../../../components/networkPolicies/flows.ts";
@@ -20,7 +23,7 @@ interface Template {
   readonly spec: { readonly containers: readonly { readonly ports?: readonly { readonly containerPort: number }[] }[] };
 }
 
-/** The same with policies, in a namespace of its own and in one that exists, with a Prometheus and without. */
+/** Returns variants with network policies, in a new or an existing namespace, and with or without Prometheus. */
 const combinations = (settings: Settings): Settings[] =>
   [true, false].flatMap((create) =>
     ["monitoring", null].map((namespace) => ({
@@ -75,7 +78,8 @@ describe("with network policies every pod of a stack", () => {
         };
         const parts = enabledComponentPods(stack);
         const flows = [...activeNetworkFlows(stack), ...componentNetworkFlows(parts, stack)];
-        // Parts whose pages say who gets in have a policy for that whatever the stack says.
+        // A component whose documentation restricts who may connect always has a policy for that, whatever the
+        // settings.
         const fences = policies.filter(({ metadata: { name } }) => /-(?:http|rest)$/.test(name));
         const isPeer = (peer: string, source: string) =>
           peer === "outside" ||

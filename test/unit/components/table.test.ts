@@ -1,4 +1,7 @@
-/** The table of components. Much of what is collected from it is keyed by name, so a duplicate name would hide an entry. */
+/**
+ * Tests the table of components. Much of the data derived from it is keyed by name, so a duplicate name would hide an
+ * entry.
+ */
 
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";

@@ -1,4 +1,4 @@
-/** What a stack adds to the platform's pods. The cases of its own rules are in test/cases/additions.ts. */
+/** Tests the additions to the platform's pods. The cases for their rules are in test/cases/additions.ts. */
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { toPodWorkload } from "../../../../components/additions/objects.ts";
@@ -55,7 +55,8 @@ describe("additions to pods", () => {
       };
     });
     const found = workloads({ ...ALL_COMPONENTS_ENABLED, additions }).map(({ template }) => template);
-    // The preflight and the repair Job carry the fingerprints and metadata keys of the nodes' templates, which the additions change.
+    // The preflight and repair Jobs contain the fingerprints and metadata keys of the nodes' pod templates, which the
+    // additions change.
     const comparable = (templates: object): unknown =>
       JSON.parse(
         JSON.stringify(templates)

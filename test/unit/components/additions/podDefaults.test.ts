@@ -1,4 +1,4 @@
-/** What `podDefaults: 2` and `namespace.podUser` change in the pods of all components. */
+/** Tests how `podDefaults: 2` and `namespace.podUser` change the pods of all components. */
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";

@@ -1,4 +1,4 @@
-/** What of a topic is in the bucket, wherever runs of the archive began and ended. */
+/** Tests which records of a topic are in the bucket, wherever the archive runs started and stopped. */
 import assert from "node:assert/strict";
 import { crc32c } from "@platformatic/kafka";
 import { readArchivedPartitions } from "../../../../components/backup/job/archive/inspect.ts";
@@ -16,7 +16,7 @@ describe("the archive of records", () => {
     archive.append("c");
     await archive.run(1_000_000);
     archive.append("d");
-    // What a run that began before the last one writes after it.
+    // Simulate an earlier run that writes its object only after a later run has finished.
     const [early] = archive.objects;
     archive.objects.clear();
     await archive.run();
@@ -34,7 +34,7 @@ describe("the archive of records", () => {
     archive.append("b", "c");
     archive.append("d");
     const topic = archive.log.topics.get("orders");
-    // In the middle of a batch, as a deletion up to an offset leaves it.
+    // The log now starts in the middle of a batch, as it can after records are deleted up to an offset.
     if (topic) topic.start = 2;
     const { code, lines } = await archive.run();
     assert.equal(code, 1);

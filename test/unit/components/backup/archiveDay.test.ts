@@ -12,7 +12,7 @@ describe("a day of a time zone", () => {
     assert.deepEqual(hours("2024-01-01", "UTC"), ["2024-01-01T00:00:00.000Z", 24]);
     assert.deepEqual(hours("2024-03-31", "Europe/Berlin"), ["2024-03-30T23:00:00.000Z", 23]);
     assert.deepEqual(hours("2024-10-27", "Europe/Berlin"), ["2024-10-26T22:00:00.000Z", 25]);
-    // There clocks went from midnight to one.
+    // On this day, the clocks in São Paulo jumped from midnight to 01:00.
     assert.deepEqual(hours("2018-11-04", "America/Sao_Paulo"), ["2018-11-04T03:00:00.000Z", 23]);
   });
   it("is refused where there is none", () => {

@@ -1,4 +1,4 @@
-/** Which topic comes back, of several that had one name. */
+/** Tests which topic is restored if several archived topics had the same name. */
 import assert from "node:assert/strict";
 import { readArchivedPartitions } from "../../../../components/backup/job/archive/inspect.ts";
 import { ARCHIVE_START_MS, emptyArchive, type MemoryArchive } from "../../../support/fakes/archives.ts";
@@ -42,7 +42,8 @@ describe("the archive of records", () => {
 
   it("takes the last topic that a backup or an older one knows, whatever a cluster made after it has written", async () => {
     const [former, lost, later] = [1, 2, 3].map((day) => `2027-01-0${day}T00-00-00Z-0001`);
-    // Lost while its topic, which was restored from the former one's, was not all archived.
+    // The second cluster restored its topic from the first cluster's, and was lost before that topic was fully
+    // archived.
     for (const [id, backup, ...values] of [
       ["first", former, "a", "b"],
       ["restored", lost, "a"],

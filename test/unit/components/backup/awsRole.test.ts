@@ -1,4 +1,4 @@
-/** A backup before a change: what is told of one that could not be made. */
+/** Tests how the backup before a change reports that it could not get AWS credentials. */
 import assert from "node:assert/strict";
 import { backUpBeforeChange } from "../../../../components/backup/job/metadata/beforeChange.ts";
 import { loadS3Credentials } from "../../../../components/backup/job/metadata/credentials.ts";

@@ -8,7 +8,7 @@ import { createReporter } from "../../../../components/shared/runtime/reporter.t
 describe("a backup before a change", () => {
   const silent = { write: () => true };
   const reason = "the Secret of backup.secret has no AWS_ACCESS_KEY_ID";
-  /** What the Job is annotated with when the bucket says this. */
+  /** Returns the annotations that the Job gets if access to the bucket fails with `error`, or succeeds without it. */
   const told = async (isUp: boolean, error: string | undefined, makesBucket = false) => {
     const changes: unknown[] = [];
     const api = () => ({

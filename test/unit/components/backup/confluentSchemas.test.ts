@@ -29,7 +29,7 @@ interface Body {
   readonly references: readonly { readonly subject: string; readonly version: number }[];
 }
 
-/** What Confluent's registry makes of the requests that bring schemas in, and how it lists them: so many at a time. */
+/** The page size of the server below, which imitates how Confluent's registry imports and lists schemas. */
 const PAGE = 2;
 const stored: Stored[] = [];
 const levels = new Map<string, string>();

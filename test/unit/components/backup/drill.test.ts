@@ -15,7 +15,7 @@ const DAY = Date.parse("2024-01-01T00:00:00Z");
 describe("R-DR-05 a restore drill", () => {
   let log: FakeLog;
   let objects: Map<string, Buffer>;
-  /** Topic → how often a restore of it was proven. */
+  /** The number of successful restore drills, by topic. */
   let proven: Record<string, number>;
   const retry = () => ({ deadline: 0, say: () => undefined });
   const store = () => ({ prefix: "dev/", bucket: memoryBucket(objects) });
@@ -23,7 +23,7 @@ describe("R-DR-05 a restore drill", () => {
   const append = (...values: readonly string[]) => {
     for (const [index, value] of values.entries()) log.append("orders", 0, [{ time: DAY + index, value }]);
   };
-  /** An object a batch. */
+  /** Runs the archive, which writes one object for each batch. */
   const run = () =>
     runAgentCommand((out) => archiveTopics(log.cluster, store(), { topics: ["orders"], size: 1, retry }, out));
   const tell = (topic: string) => {
@@ -79,7 +79,7 @@ describe("R-DR-05 a restore drill", () => {
   it("finds a flipped bit in any byte that Kafka reads, and names the object", async () => {
     const [, key = ""] = keys();
     const whole = objects.get(key) ?? Buffer.alloc(0);
-    // Between the length of a batch and its format stands an epoch of the leader that wrote it, which no reader needs.
+    // The leader epoch lies between a batch's length and its magic byte. It is skipped because no reader needs it.
     const epoch = BATCH_FIELD_OFFSETS.length + 4;
     assert.ok(whole.length > BATCH_FIELD_OFFSETS.records);
     for (let at = 0; at < whole.length; at += 1) {
@@ -113,7 +113,7 @@ describe("R-DR-05 a restore drill", () => {
     const [first = ""] = keys();
     const whole = objects.get(first) ?? Buffer.alloc(0);
     objects.set(first, whole.subarray(1));
-    // So little that each drill has one object's turn.
+    // The sample is so small that each drill samples only one object.
     for (let look = 0; look < 5; look += 1) assert.match((await night(1)).problems.join(), new RegExp(first));
     objects.set(first, whole);
     assert.equal((await night(1)).code, 0);
@@ -125,7 +125,7 @@ describe("R-DR-05 a restore drill", () => {
     assert.deepEqual(problems, [
       "s3://memory/dev/records/v1/orders/first/0/00000000000000000001-… is missing: no object has offsets 1 to 1",
     ]);
-    // The archive makes good what it can.
+    // The next archive run fills the gap, because Kafka still has the records.
     await run();
     assert.equal((await night()).code, 0);
   });
@@ -210,7 +210,7 @@ describe("offsets that an archive has no more", () => {
     });
     assert.deepEqual(findMissingOffsetRanges([gap(0, 9)], [], undefined), { lost: [], expired: [gap(0, 9)] });
     assert.deepEqual(findMissingOffsetRanges([gap(0, 9)], [], gap(4, 20)), { lost: [gap(0, 9)], expired: [] });
-    // Never archived, as Kafka had deleted them before.
+    // The missing offsets were never archived, because Kafka had already deleted them.
     assert.deepEqual(findMissingOffsetRanges([], [gap(0, 2), gap(7, 9)], gap(7, 20)), { lost: [], expired: [] });
   });
 });

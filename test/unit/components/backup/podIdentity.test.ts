@@ -115,7 +115,7 @@ describe("EKS Pod Identity", () => {
     await assert.rejects(load(), /token: expected a token of printable characters on one line$/);
   });
 
-  // The backup before a change is silent about a RoleNotAssumedError, because the deployment creates that role later.
+  // The backup before a change does not report a RoleNotAssumedError, because the deployment creates that role later.
   it("reports a missing association as an error that no deployment resolves", async () => {
     await assert.rejects(
       loadS3Credentials(undefined, "eu-central-1", { BACKUP_POD_IDENTITY: "true" }),

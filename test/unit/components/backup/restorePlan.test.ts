@@ -34,7 +34,7 @@ const group = (name: string, ...offsets: number[]) => ({
   offsets: { a: Object.fromEntries(offsets.map((offset, partition) => [String(partition), { offset }])) },
 });
 
-/** What a restore of `backup` says, on a cluster that holds `now`. */
+/** Returns the plan for restoring `backup` to a cluster that contains `now`. */
 function planned(
   backup: Partial<MetadataSnapshot>,
   now: Partial<MetadataSnapshot> & { busy?: string[]; ends?: number[] } = {},

@@ -1,4 +1,4 @@
-/** Archived records on their way into a topic. */
+/** Tests the restore of archived records into a topic. */
 import assert from "node:assert/strict";
 import {
   ARCHIVE_HOUR_MS,

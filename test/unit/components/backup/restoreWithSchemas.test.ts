@@ -30,7 +30,7 @@ describe("a restore of records that name schemas", () => {
 
   before(async () => {
     log.make(TOPIC, "first", 1);
-    // By the schema with the id 2.
+    // The record refers to the schema with id 2.
     log.append(TOPIC, 0, [{ time: 0, value: "\0\0\0\0\u0002x" }]);
     await runAgentCommand((out) => archiveTopics(log.cluster, store, { topics: [TOPIC], size: 1, retry }, out));
     const topics = [{ name: TOPIC, id: "first", partitions: 1, replicationFactor: 1, config: {} }];

@@ -89,7 +89,7 @@ describe("a new registry", () => {
   let held: SubjectBackupEntry[];
   let mode: boolean;
   let opened: number;
-  /** Loses its answer, as a connection that breaks does. */
+  /** Runs at the start of each import. A test can throw here to simulate a broken connection. */
   let breaks: () => void;
   const registry: SchemaRegistryContents = {
     read: () => Promise.resolve(held),
@@ -183,7 +183,7 @@ describe("a new registry", () => {
 });
 
 describe("archived records", () => {
-  /** A length, as Kafka writes it, and the bytes. */
+  /** Encodes a field as in a Kafka record, with its length followed by its bytes. */
   const field = (bytes?: Buffer) => Buffer.concat([Buffer.of(bytes ? bytes.length * 2 : 1), bytes ?? Buffer.of()]);
   const ids = (key?: Buffer, value?: Buffer) =>
     schemaIdsInRecord({

@@ -82,7 +82,7 @@ describe("when the disk guard throttles producers", () => {
 });
 
 describe("a look of the disk guard", () => {
-  /** @param directory gives a broker's free bytes of 10 GiB, and its topics */
+  /** @param directory returns the free bytes on a broker's 10 GiB volume, and the broker's topics */
   const clusterOf = (count: number, directory: (id: number) => { free: number; topics?: object[] }) => {
     const brokers = Array.from({ length: count }, (_, id) => ({ nodeId: id, host: "localhost", port: id }));
     const answer = ({ port = 0 }: { port?: number }, name: string, wanted: unknown) => {

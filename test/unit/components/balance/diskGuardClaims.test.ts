@@ -9,7 +9,7 @@ import { DiskGuardCluster } from "../../../support/fakes/diskGuardCluster.ts";
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
 const TODAY = Date.parse("2026-01-09T00:10:00Z");
 
-/** A broker whose claim was created on this day. Sizes are in GiB. */
+/** A broker and the day on which its claim was created. Sizes are in GiB. */
 interface Broker {
   readonly size: number;
   readonly used: number;
@@ -25,7 +25,7 @@ interface Stack {
   readonly refusal?: string;
 }
 
-/** Runs two checks of the guard. @returns the expansions that it requested, and its log */
+/** Runs two checks of the guard, and returns the expansions that it requested and its log. */
 async function check({ data, max, free = 5, refusal, replicas }: Stack, brokers: readonly Broker[]) {
   const fake = new DiskGuardCluster();
   const claims = new Map<string, ApiJson<V1PersistentVolumeClaim>>();

@@ -31,7 +31,7 @@ function setUp() {
   return {
     fake,
     restart: (free?: number | null) => (guard = newGuard(free)),
-    /** Lets the guard check at this second, while broker 0 has this percentage of 500 GiB free. */
+    /** Runs a check of the guard at the given second, while broker 0 has the given percentage of 500 GiB free. */
     rateAt: async (second: number, percentFree: number) => {
       fake.volumes.set(0, { total: 500 * GIB, free: percentFree * 5 * GIB });
       await guard.look(fake.cluster, second * 1000);

@@ -1,4 +1,4 @@
-/** What the disk guard and the exporter make of an in-memory cluster. */
+/** Tests the disk guard and the exporter against an in-memory cluster. */
 import assert from "node:assert/strict";
 import { StaleThrottleCleaner } from "../../../../components/balance/job/guard/staleThrottles.ts";
 import { DiskMetrics } from "../../../../components/balance/job/metrics.ts";
@@ -10,7 +10,9 @@ import { fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 const GIB = 2 ** 30;
 
 describe("replication throttles that the disk guard finds", () => {
-  /** The guard of a stack whose `rebalance.throttle` is that of `throttledConfigs`, on two brokers. */
+  /**
+   * Sets up two brokers and the guard's cleanup. By default, `rebalance.throttle` is the rate in `throttledConfigs`.
+   */
   function watched(throttle: number | null = 1) {
     const fake = fakeBrokers(2, { "a-0": [0, 1] });
     const leftovers = new StaleThrottleCleaner(throttle);

@@ -111,7 +111,10 @@ describe("the queue of a balance", () => {
 describe("the mover, when a broker fails after its copies have begun", () => {
   const MOVES = [0, 1].map((partition) => move(partition, [0, 1], [2, 1]));
 
-  /** @param isFenced false: broker 1 has crashed, and metadata still lists it @param isr of the partitions from then on */
+  /**
+   * @param isFenced false if the metadata still lists broker 1 after its crash
+   * @param isr the ISR of each partition after the crash
+   */
   async function afterFailure(isFenced: boolean, isr: number[][], more: Partial<BalanceExecutionOptions> = {}) {
     const { brokers } = stateOf();
     const moving = new Set<number>();

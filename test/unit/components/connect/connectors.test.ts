@@ -1,4 +1,4 @@
-/** The agent's connectors role against a small Connect of its own on loopback. */
+/** Tests the agent's `connectors` command against a fake Connect worker on loopback. */
 import assert from "node:assert/strict";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -24,20 +24,20 @@ const CLASSES = ["org.example.MirrorConnector", CHECKPOINTS];
 
 const SECRET = "opensesame";
 
-/** Keeps connectors as Connect does, fills in references before it checks, and refuses a setting `topics` that is empty. */
+/** Stores connectors as Connect does, resolves references before validation, and rejects an empty `topics`. */
 class SmallConnect {
   readonly connectors = new Map<string, Running>();
   readonly writes: string[] = [];
-  /** How often the next connectors fail before they run. */
+  /** The number of times that a task is reported as failed before tasks run. */
   failures = 0;
-  /** How often it still answers as a worker does that is starting. */
+  /** The number of requests that still get a 404 response, as from a worker that is starting. */
   starting = 0;
-  /** How often it is not healthy yet, and knows of no connector until then. */
+  /** The number of health checks that still fail. Until they pass, the worker lists no connectors. */
   reading = 0;
-  /** Whether its plugin fails at each check. */
+  /** Whether the plugin throws an exception in every validation. */
   broken = false;
   exception = "Cannot invoke String.trim()";
-  /** Whether the plugin's checks begin to fail when a task has failed. */
+  /** Whether the plugin's validation starts to throw after a task has failed. */
   breaksOnFailure = false;
   checks = 0;
   #server: Server | undefined;
@@ -58,7 +58,7 @@ class SmallConnect {
           const list = this.reading > 0 ? [] : [...this.connectors];
           const expand = searchParams.getAll("expand");
           const shown = list
-            // As Connect does: a connector without a status is left out of those that are asked for it.
+            // Like Connect, omit a connector that has no status if the request asks for the status.
             .filter(([, { state }]) => state !== "" || !expand.includes("status"))
             .map(([key, one]) => [key, this.#show(one, expand)] as const);
           return void answer.writeHead(200).end(JSON.stringify(Object.fromEntries(shown)));
@@ -115,7 +115,10 @@ class SmallConnect {
 
 const resolved = (text: string): string => text.replace(/\$\{secret:[^}]*\}/g, SECRET);
 
-/** What a plugin makes of its settings: `url` needs a database, `port` a number, which it tells nothing else of. */
+/**
+ * Validates a config as a plugin does. `url` must contain a database. `port` is always rejected as not a number, and
+ * its value is not returned.
+ */
 function checked(config: Readonly<Record<string, string>>) {
   const silent = { definition: { name: "of no interest" }, value: null };
   const told = Object.entries(config).map(([name, declared]) => {

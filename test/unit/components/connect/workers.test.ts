@@ -1,4 +1,4 @@
-/** What workers are told, and how plugins come to them. */
+/** Tests the configuration of Connect workers, and how they get their plugins. */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";

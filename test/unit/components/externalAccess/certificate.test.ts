@@ -1,4 +1,4 @@
-/** The certificate of the external listener: what is asked for, who gets it, and what the exporter reports of it. */
+/** Tests how the external listener's certificate is requested, which pods mount it, and how the exporter reports it. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
@@ -34,7 +34,7 @@ async function render(externalAccess: SettingsInput["externalAccess"] = {}) {
   );
   return {
     names: getAtPath(new Map(named).get("Certificate kafka-outside-certificate"), ["spec", "dnsNames"]),
-    /** The objects that have a text. */
+    /** Returns the names of the objects that contain the text. */
     having: (text: RegExp) =>
       named
         .filter(([, object]) => text.test(JSON.stringify(object)))

@@ -1,4 +1,4 @@
-/** `npm run deploy -- groups`, from its arguments to the requests that brokers get. */
+/** Tests the consumer group commands, from their arguments to the requests that the brokers receive. */
 import assert from "node:assert/strict";
 import { runConsumerGroupAction } from "../../../../components/groups/job/groups.ts";
 import type { OffsetResetTarget } from "../../../../components/groups/job/input.ts";

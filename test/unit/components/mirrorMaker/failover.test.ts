@@ -1,4 +1,4 @@
-/** How clients find their place at another cluster: what the agent decides without asking one. */
+/** Tests the agent's logic for resuming clients on another cluster, without a connection to any cluster. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { mirrorMakerConnectors } from "../../../../components/mirrorMaker/flows.ts";
@@ -255,7 +255,7 @@ describe("groups and losses", () => {
     const at = (time: number, value: string) => ({ time, value });
     const source = memoryLog([at(1_000, "a"), at(1_010, "b"), at(1_005, "c"), at(1_020, "d")], 10);
     const copy = memoryLog([at(1_000, "a"), at(1_005, "c"), at(1_020, "d")]);
-    // Its next one is b, and c has an earlier time by the clock of another producer.
+    // The group's next record is b. Record c has an earlier timestamp, because another producer's clock set it.
     const place = await translateOffset(copy, source, 11, { copied: 14, next: 3 });
     assert.ok(place <= 1, `goes on at ${place}, after c`);
   });

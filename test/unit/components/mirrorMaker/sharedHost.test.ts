@@ -1,4 +1,4 @@
-/** What `dr` does for clients outside that move by a shared DNS name. */
+/** Tests `dr` with external clients that switch clusters through a shared DNS name. */
 import assert from "node:assert/strict";
 import { runFailback } from "../../../../components/mirrorMaker/job/failback.ts";
 import { PRODUCER_ID_MARGIN } from "../../../../components/mirrorMaker/job/producerIds.ts";

@@ -1,4 +1,4 @@
-/** Clients that change over, step by step: what is cut off in between, or was done before, costs no record and no position. */
+/** Tests the steps of a switchover. An interrupted or repeated step must not lose records or consumer offsets. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AuthenticationError, type Connection, Reader, Writer } from "@platformatic/kafka";
@@ -25,7 +25,7 @@ const BACK: ConnectorSpec = {
   },
 };
 
-/** A broker's answer to a reader that has used up its quota: no error, and no topic. */
+/** A broker's response to a consumer that has used up its quota. It contains no error and no topics. */
 const throttled = {
   send: (...args: readonly unknown[]) => {
     const answer = Writer.create().appendInt32(1_000).appendInt16(0).appendInt32(0);
@@ -35,7 +35,7 @@ const throttled = {
   },
 } as unknown as Connection;
 
-/** What a cluster answers to a request that is passed on as it is. */
+/** Forwards a request to the cluster unchanged, and returns the response. */
 const asked = (cluster: KafkaClusterClient, args: readonly unknown[]): Promise<unknown> =>
   (cluster as unknown as { readonly call: (...args: readonly unknown[]) => Promise<unknown> }).call(...args);
 
@@ -109,7 +109,7 @@ describe("clients that change over to the stack", () => {
     const begun = Date.now() - 3_600_000;
     for (let index = 0; index < 2_500; index += 1)
       old.add("events", { time: begun + index * 1_000, value: `e${index}` });
-    // Of a phone that was offline.
+    // This record has an old timestamp, as if it came from a phone that was offline.
     old.add("events", { time: begun + 60_000, value: "late" });
     old.commit("shop", "events", 2_500);
     old.write("settings", "a", "tombstone");
@@ -277,7 +277,7 @@ describe("clients that change over to the stack", () => {
     old.commit(shop, "orders", 1);
     old.commit(stays, "stock", 1);
     const checkpoint = () => workers.found.get("old-to-eu.Checkpoint");
-    /** Groups whose offsets MirrorMaker leaves alone, as it reads its list. */
+    /** Returns the groups whose offsets MirrorMaker does not replicate. The list is matched as in MirrorMaker. */
     const left = (list = checkpoint()?.config["groups.exclude"]) =>
       [shop, stays, "connect-s3"].filter((group) =>
         list?.split(/\s*,\s*/).some((pattern) => new RegExp(`^(?:${pattern})$`).test(group)),

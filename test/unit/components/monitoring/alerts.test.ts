@@ -52,7 +52,7 @@ describe("alerts", () => {
     assert.ok(names.length >= 25);
     assert.ok(names.includes("KafkaCertificateExpiring") && names.includes("ZookeeperNoLeader"));
     assert.ok(!names.includes("KafkaControllerDown"));
-    // Its MirrorMaker 2 waits for another cluster, and has no worker before.
+    // The preset's MirrorMaker 2 has no workers until another cluster is configured.
     assert.ok(!names.includes("KafkaConnectDown"));
   });
 

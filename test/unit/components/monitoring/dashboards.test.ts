@@ -15,13 +15,13 @@ import { exposedMetricMatcher } from "../../../support/monitoring/exposedMetrics
 
 const titles = (keys: readonly (keyof typeof DASHBOARD_LAYOUTS)[]) => keys.map((key) => DASHBOARD_LAYOUTS[key].title);
 
-/** Panels of a dashboard, without its rows. */
+/** Returns the panels of a dashboard, without its rows. */
 const shown = (key: DashboardKey, stack = alertStack()) =>
   (buildGrafanaDashboard(key, DASHBOARD_LAYOUTS[key], stack).panels ?? []).flatMap((panel) =>
     "targets" in panel ? [panel] : [],
   );
 
-/** Values from which a panel has another colour. */
+/** Returns the thresholds at which a panel changes colour, each with its colour. */
 function marks(key: DashboardKey, title: string, stack: AlertSettingsView) {
   const panel = shown(key, stack).find((one) => one.title === title);
   return panel?.fieldConfig?.defaults.thresholds?.steps.map(({ value, color }) => [value, color]);
@@ -82,7 +82,8 @@ describe("dashboards", () => {
   });
 
   it("have titles that Grafana does not cut on a small screen", () => {
-    const letters = 5; // In a column, beside the sign for the description, on a page of 1160 pixels.
+    // This many letters fit into one grid column, next to the description icon, on a page 1160 pixels wide.
+    const letters = 5;
     const all = DASHBOARD_KEYS.flatMap((key) => shown(key));
     const long = all.filter(({ title = "", gridPos }) => title.length > (gridPos?.w ?? 0) * letters);
     assert.deepEqual(

@@ -18,14 +18,14 @@ const MINUTE = 60_000;
 interface Group {
   readonly type: string;
   readonly members: number;
-  /** `topic-partition` → committed offset. */
+  /** The committed offsets, by `topic-partition`. */
   readonly committed: Readonly<Record<string, number>>;
 }
 
-/** Two brokers: the first leads even partitions and coordinates the groups. */
+/** Creates a cluster of two brokers. The first broker leads the even partitions and coordinates the groups. */
 function fakeCluster() {
   const fake = {
-    /** `topic-partition` → its end; none for one without a leader. */
+    /** The end offsets, by `topic-partition`. A partition without a leader has no entry. */
     ends: { "orders-0": 100, "orders-1": 50, "clicks-0": 7 } as Record<string, number>,
     topics: ["orders", "clicks"],
     groups: new Map<string, Group>(),
@@ -162,7 +162,7 @@ describe("the exporter", () => {
     await exporter.look(kafka.cluster);
     assert.equal(value(`kafka_consumergroup_lag${labels}`), 60);
     assert.equal(value(`kafka_consumergroup_lag_seconds${labels}`), 60);
-    // Half of them: written half a minute after the first look.
+    // The group has read half of the new records, so its next record was written 30 seconds after the first poll.
     kafka.groups.set("billing", { type: "classic", members: 2, committed: { "orders-0": 130, "orders-1": 50 } });
     await exporter.look(kafka.cluster);
     assert.equal(value(`kafka_consumergroup_lag_seconds${labels}`), 30);
@@ -310,7 +310,7 @@ describe("the times of proven restores", () => {
         ).text();
       assert.doesNotMatch(told(), /proven/);
       writeFileSync(join(folder, "user.events"), "2027-01-31T03:47:04.000Z");
-      // As Kubernetes mounts a ConfigMap.
+      // Kubernetes creates this entry when it mounts a ConfigMap.
       mkdirSync(join(folder, "..data"));
       assert.match(told(), /^kafka_last_proven_restore_timestamp_seconds\{topic="user\.events"\} 1801367224$/m);
       assert.equal(told().match(/^kafka_last_proven/gm)?.length, 1);

@@ -97,7 +97,7 @@ describe("network policies", () => {
   });
 
   it("let no step of the way to KRaft cut off pods of the step before, which run on until they have rolled", () => {
-    /** What pods of a phase need, while the next phase's policies are in force already. */
+    /** Returns the connections that the pods of a phase need, even when the next phase's policies already apply. */
     const needs = (stage: MigrationStage): [from: string, to: string, port: number][] => {
       const { brokers, controllers } = migrationPhaseLayout(at(stage).coordination);
       const voters = controllers !== "none" && controllers !== "stopped";
@@ -117,7 +117,7 @@ describe("network policies", () => {
       const { forward, back } = MIGRATION_TRANSITIONS[from];
       for (const to of [forward, back].filter((stage) => stage !== undefined)) {
         steps++;
-        // Controllers that are given up before they have led anything.
+        // This step removes the controllers before they have managed anything, so they need no connections.
         const given = from === "controllers" && to === "zookeeper";
         const policies = rendered(at(to));
         for (const [source, target, port] of [...(given ? [] : needs(from)), ...needs(to)]) {
@@ -161,7 +161,7 @@ describe("network policies", () => {
     assert.deepEqual(peers({ create: true, labels: { name: "shop" } }), byName);
     assert.deepEqual(peers({ create: true, labels: { name: "store" } }), byKubernetes);
     assert.deepEqual(peers({ create: true }), byKubernetes);
-    // Labels of a namespace that exists are left alone.
+    // The stack does not change the labels of an existing namespace.
     assert.deepEqual(peers({ labels: { name: "shop" } }), byKubernetes);
   });
 
@@ -232,7 +232,7 @@ describe("network policies", () => {
           assert.ok(isConnectionAllowed(policies, pod("kafka"), pod("kafka"), 9091));
           assert.ok(isConnectionAllowed(policies, pod("kafka-agent"), pod("kafka"), 9092));
         }
-        // Applications beside the platform stay as they were, another Kafka among them.
+        // Other applications in the platform's namespace are not affected, even if one of them is another Kafka.
         const stranger = pod("kafka", "stranger", "192.0.2.1");
         const another = { ...pod("kafka"), labels: { app: "kafka" } };
         assert.equal(isConnectionAllowed(policies, stranger, pod("shop"), port), sharesNamespaceWithClients(input));

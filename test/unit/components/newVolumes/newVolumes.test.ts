@@ -1,4 +1,7 @@
-/** The role that deletes the brokers' claims, and the command around it: whatever happens, no volume goes that Kafka still needs. */
+/**
+ * Tests the agent command that deletes the brokers' claims, and the CLI command that runs it. Neither may ever delete a
+ * volume that Kafka still needs.
+ */
 import assert from "node:assert/strict";
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { VolumeReplacementReport } from "../../../../components/newVolumes/job/input.ts";
@@ -171,7 +174,7 @@ describe("`next volumes`", () => {
   const OLD = { kafka: { storage: { class: "standard", data: "20Gi" } } };
   const NEW = { kafka: { storage: { class: "gp3", data: "10Gi" } } };
 
-  /** A stack whose file says NEW. `steps` is all that was changed, and the question. */
+  /** Creates a stack whose file contains `next`. `steps` records the confirmation prompt and every change. */
   function stack(base: SettingsInput = {}, next: SettingsInput = NEW) {
     const settingsOf = (input: SettingsInput) => loadTestSettings(deepMergeSettings(base, input)).settings;
     const [settings, brokers] = [settingsOf(next), new VolumeReplacementCluster()];

@@ -21,7 +21,7 @@ import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBroker
 
 const IDS = [0, 1, 10, 11, 30];
 
-/** Ten partitions with two replicas each, spread evenly over the holders. */
+/** Creates ten partitions with two replicas each, spread evenly over the brokers in `holders`. */
 function cluster(holders = IDS): FakeBrokers {
   const holder = (index: number) => holders[index % holders.length] ?? -1;
   const fake = fakeBrokers(

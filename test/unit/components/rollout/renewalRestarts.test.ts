@@ -9,7 +9,7 @@ import type { SecuritySettingsView } from "../../../../kafka/security/modes.ts";
 
 const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
-/** Milliseconds between two looks. */
+/** The milliseconds between two runs, by schedule. */
 const PERIODS: Readonly<Record<string, number>> = { "43 3 * * *": DAY, "43 * * * *": HOUR, "*/5 * * * *": HOUR / 12 };
 
 const security = (mode: SecuritySettingsView["security"]["mode"], betweenNodes: "tls" | "scram" = "tls") => ({

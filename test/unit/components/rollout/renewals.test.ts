@@ -1,4 +1,4 @@
-/** Restarts over renewed certificates: which nodes are due, and what is asked of an API server for it. */
+/** Tests which nodes are due for a restart after a certificate renewal, and the requests to the API server. */
 import assert from "node:assert/strict";
 import { createNodePodClient, type NodePodClient } from "../../../../components/rollout/job/renewals/kubernetes.ts";
 import {
@@ -205,7 +205,10 @@ describe("the role that restarts nodes over renewed certificates", () => {
     asked = [];
   });
 
-  /** A cluster: a pod that goes is gone at the second look, comes back not Ready at the third and is Ready at the fourth. */
+  /**
+   * Fakes a cluster in which an evicted pod is gone at the second poll, is back but not Ready at the third, and is
+   * Ready at the fourth.
+   */
   function cluster(
     pods: Record<string, PodWithStartTime>,
     issued = certificate({ notBefore: at(Date.now() - 20 * DAY) }),
@@ -233,7 +236,7 @@ describe("the role that restarts nodes over renewed certificates", () => {
       const look = looks.get(name);
       if (look === undefined) return { status: 200, body: found };
       looks.set(name, look + 1);
-      // At first it looks as if nothing had been asked of it.
+      // At the first poll, the pod looks as if it had not been evicted.
       if (look === 0) return { status: 200, body: found };
       if (look === 1) return { status: 404, body: { message: "gone" } };
       if (look === 3) looks.delete(name);

@@ -1,4 +1,4 @@
-/** What a deployment that changes the number of brokers passes to its preflight and settle Jobs. */
+/** Tests the inputs of the preflight and settle Jobs in a deployment that changes the number of brokers. */
 import assert from "node:assert/strict";
 import {
   expandVolumesCommand,

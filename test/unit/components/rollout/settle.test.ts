@@ -1,4 +1,4 @@
-/** What the agent does once brokers have changed, against an in-memory cluster. */
+/** Tests the agent's steps after brokers have changed, against an in-memory cluster. */
 import assert from "node:assert/strict";
 import { UnsupportedApiError } from "@platformatic/kafka";
 import { readClusterState } from "../../../../components/rollout/job/reassign/state.ts";

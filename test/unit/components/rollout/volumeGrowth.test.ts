@@ -1,4 +1,4 @@
-/** Growth of volume claims, against an API server in memory. */
+/** Tests the expansion of volume claims, against an in-memory API server. */
 
 import assert from "node:assert/strict";
 import type { V1PersistentVolumeClaimStatus } from "@kubernetes/client-node";
@@ -18,7 +18,7 @@ const claim = (asked: string, capacity = asked, change: ClaimStatus = {}): Volum
 });
 const want = { name: "data-kafka-0", size: "2Gi" };
 
-/** Claims by name; what grows has its new capacity at the next look, unless `stuck` says why not. */
+/** Fakes claims by name. An expanded claim has its new capacity at the next poll, unless `stuck` gives a reason. */
 function fakeClaims(claims: Record<string, VolumeClaim | undefined>, stuck?: ClaimStatus, refuses?: string) {
   const patched: string[] = [];
   const fake: VolumeClaimClient = {

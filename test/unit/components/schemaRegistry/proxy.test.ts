@@ -15,7 +15,7 @@ async function listen(server: Server): Promise<URL> {
 
 describe("the proxy before a schema registry", () => {
   const asked: string[] = [];
-  /** Knows the schema `"string"` of the subject `a`, as id 7. */
+  /** A registry that contains the schema `"string"` with id 7, under the subject `a`. */
   const registry = createServer((request, response) => {
     void buffer(request).then((body) => {
       asked.push(`${request.method ?? ""} ${request.url ?? ""} ${request.headers.authorization ?? "-"}`);

@@ -3,7 +3,7 @@ import type { SchemaRegistryClient } from "../../../../components/schemaRegistry
 import { type ReconcileSchemasOptions, reconcileSchemas } from "../../../../components/schemaRegistry/job/schemas.ts";
 import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
 
-/** A registry that takes for compatible whatever does not begin with `bad`. */
+/** Creates a registry that treats every schema as compatible unless it starts with `bad`. */
 function registry(versions: Record<string, string[]>) {
   const registered: string[] = [];
   const api = {

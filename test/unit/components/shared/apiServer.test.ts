@@ -1,4 +1,4 @@
-/** How the agent's Jobs talk to the API server, against a real one over TLS. */
+/** Tests the API client of the agent's Jobs, against a fake API server over real TLS. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -10,7 +10,7 @@ const setTo = (text: string, key: RegExp): string[] =>
     return key.test(line.slice(0, at)) ? [line.slice(at + 1)] : [];
   });
 
-/** Every operation that Kafka 4.3 knows, and whether it is kept where it was allowed. */
+/** Every operation in Kafka 4.3, and whether the audit log records it when it is allowed. */
 const OPERATIONS = {
   READ: false,
   WRITE: false,
@@ -30,7 +30,7 @@ const camel = (name: string): string =>
   name.toLowerCase().replace(/(?:^|_)([a-z])/g, (_, first: string) => first.toUpperCase());
 const said = (result: string, word: string, operation: string, user = "ann"): string =>
   `Principal = User:${user} is ${result} ${word} = ${operation} from host = 10.0.0.7 on resource = Topic:LITERAL:a\nb for request = X`;
-/** How each logger picks its lines, as this page reads what is rendered; the cluster tier has the loggers do it. */
+/** Imitates how each logger applies the rendered filter. The cluster tests use the real loggers. */
 const KEEPS: Readonly<Record<string, (text: string, line: string) => boolean>> = {
   "3.9.2": (text, line) => setTo(text, /StringToMatch$/).some((part) => line.includes(part)),
   "4.3.1": (text, line) => {

@@ -1,4 +1,7 @@
-/** Files of teams as layers of a stack's settings: merged, named by `config explain`, and refused in the words of their file. */
+/**
+ * Tests team files as layers of a stack's settings. They are merged, `config explain` lists them, and errors refer to
+ * the keys of the team file.
+ */
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -69,10 +72,10 @@ describe("files of teams", () => {
     );
     const topicsOf = (user = books) =>
       user?.acls.filter(({ resource }) => resource === "topic").map(({ operation, name }) => `${operation} ${name}`);
-    // No right on the dead-letter topic of the platform.
+    // The users get no ACL on the platform's dead-letter topic.
     assert.deepEqual([topicsOf(checkout), topicsOf(books)], [["Write shop.orders"], ["Read shop.orders"]]);
     assert.deepEqual(Object.keys(settings.clients.namespaces).sort(), ["billing", "billing-batch", "shop"]);
-    // Steps that the stack file takes are none of a team's.
+    // Multi-step procedures edit the stack file, so none are offered for a team's users.
     assert.ok(!listMultiStepProcedures(settings).some(({ name }) => name.startsWith("user/")));
     assert.deepEqual(settings.teams?.items["shop"]?.topics, {
       "shop.orders": { purpose: "Paid orders", readers: ["billing"] },

@@ -1,4 +1,4 @@
-/** Objects of teams' namespaces, as API servers answer. */
+/** Tests the client for the objects in teams' namespaces, against responses like those of an API server. */
 import assert from "node:assert/strict";
 import type { ApiObjectRef, ApiServerResponse } from "../../../../components/shared/runtime/apiServer.ts";
 import { createTeamObjectsClient } from "../../../../components/teams/job/objects.ts";

@@ -1,4 +1,4 @@
-/** No name ever has two owners, and no right reaches what is another team's. */
+/** Tests that no name has two owners, and that no ACL grants access to another team's resources. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { toStackUserEntry } from "../../../../components/teams/request/items.ts";
@@ -7,7 +7,7 @@ import { validateTeamRequest } from "../../../../components/teams/request/rules.
 import { deriveAcls, EMPTY_ROLE_GRANT, type RoleGrant } from "../../../../kafka/access/roles.ts";
 import { around, team } from "./support.ts";
 
-/** Few letters, so that names meet. */
+/** The alphabet is small, so that names collide. */
 const part = fc.string({ unit: fc.constantFrom("a", "b", ".", "_", "-"), minLength: 1, maxLength: 5 });
 const prefix = fc.tuple(part, fc.constantFrom(".", "_", "-")).map(([start, end]) => `a${start}${end}`);
 const teams = fc

@@ -1,4 +1,4 @@
-/** What a team types: read whole, or refused with line, key and remedy, whatever the text is. */
+/** Tests that any request text is either parsed completely, or rejected with a line, a key and a remedy. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { mergeTeamRequests, parseTeamRequest } from "../../../../components/teams/request/request.ts";

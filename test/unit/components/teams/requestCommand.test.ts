@@ -125,7 +125,7 @@ describe("request check", () => {
     const text = "topics: { shop.a: { partitions: 5 } }\nusers: { app: { reads: [billing.a, billing.b] } }\n";
     const rules = rulesIn((await check(text, "--rules", "rules.yaml")).lines);
     assert.deepEqual(rules, ["team-over-limit", "user-topic-unknown"]);
-    // What billing keeps to itself may be there: it is no error.
+    // The topic that billing does not share may exist, so referring to it is not an error.
     assert.equal((await check(text.replace("5", "3"), "--rules", "rules.yaml")).status, 0);
     assert.match((await run("shpo")).stderr, /found no team shpo, expected one of shop, billing/);
 

@@ -1,4 +1,4 @@
-/** What becomes of requests in teams' namespaces: decisions and answers, without Kafka and without an API server. */
+/** Tests the decisions and replies for requests in teams' namespaces, without Kafka or an API server. */
 import assert from "node:assert/strict";
 import { buildTeamRequestReply } from "../../../../components/teams/job/answer.ts";
 import {
@@ -62,7 +62,10 @@ const heard = (...requests: SubmittedRequest[]): SubmittedTeamRequests => ({ req
 
 const REFUSED = { found: "this", expected: "that", remedy: "correct it" };
 
-/** Decides as the program does, round after round, and remembers as it does. Brokers refuse the topics of `refused`. */
+/**
+ * Returns a function that plans one round and keeps the state for the next round, as the request server does. The
+ * brokers reject the topics in `refused`.
+ */
 function rounds(before: Readonly<Record<string, AppliedTeamState>> = {}, platform = PLATFORM) {
   const memories = new Map(Object.entries(before));
   return (
@@ -273,7 +276,7 @@ users:
       );
     assert.deepEqual(changed(accounts.kept), ["two", "one", "three"].map(account));
     assert.deepEqual(changed([account("one")]), ["two", "three"].map(account));
-    // The Job of an up leaves all of them to the program.
+    // The reconcile Job leaves the accounts in the team's namespace to the request server.
     const ofJob = planAccessChanges([], actual, new Set([account("")]), ["system:serviceaccount:"]);
     assert.deepEqual(
       ofJob.actions.map((action) => action.login),

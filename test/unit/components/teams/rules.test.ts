@@ -1,4 +1,4 @@
-/** Each rule on what teams ask for: a bad request is refused by it, with a remedy, and the rest of the request stands. */
+/** Tests that each rule for team requests rejects a bad entry with a remedy, and accepts the rest of the request. */
 import assert from "node:assert/strict";
 import { toStackUserEntry } from "../../../../components/teams/request/items.ts";
 import { teamLimitProblems } from "../../../../components/teams/request/limits.ts";

@@ -1,4 +1,7 @@
-/** Many teams at once, by their requests and by the Job of an `up`, against a Kafka in memory: what it is asked, and what one team can spoil. */
+/**
+ * Applies many teams at once to an in-memory Kafka, through their requests and through the reconcile Job. Tests the
+ * load on Kafka, and how far one team's failure affects the others.
+ */
 import assert from "node:assert/strict";
 import { mock } from "node:test";
 import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
@@ -16,7 +19,7 @@ import {
 } from "../../../support/fakes/manyTeams.ts";
 
 const TOPICS = 50;
-/** Without an address no password is tried. */
+/** The endpoint has no broker addresses, so no password is tested. */
 const ENDPOINT = { brokers: [], security: { protocol: "SASL_PLAINTEXT" } } as const;
 const POLICY_VIOLATION = 44;
 
@@ -27,7 +30,7 @@ function world(count: number) {
   const kafka = fakeKafka({}, 1);
   const { api: objects, ask, data } = namespacesInMemory(platform);
   const said: string[] = [];
-  /** Answers are weighed as JSON. */
+  /** The size of a response is measured as the length of its JSON. */
   const cost = { requests: 0, bytes: 0 };
   const call: KafkaClusterClient["call"] = async (...request) => {
     const answer = await kafka.cluster.call(...request);
@@ -84,7 +87,7 @@ describe("the topics and users of many teams", function () {
       assert.equal(many.kafka.quotas.length, 117);
       const both = JSON.stringify([few.cost, many.cost]);
       assert.ok(many.cost.requests <= 3 * few.cost.requests && many.cost.requests < 117, both);
-      // A batch of 2,000 topics reads the users of the batches before it, and names get longer.
+      // Allow 10% more, because each batch of 2,000 topics reads the users of earlier batches, and names get longer.
       assert.ok(many.cost.bytes <= 3 * 1.1 * few.cost.bytes, both);
     });
 
@@ -107,7 +110,7 @@ describe("the topics and users of many teams", function () {
     const { kafka, byRequests, answer, said } = world(4);
     const refused = ["CreateTopics? team0.t7", "AlterUserScramCredentials team1.app", "AlterClientQuotas team1.app"];
     kafka.answer = (call, name) => (refused.includes(`${call} ${name}`) ? POLICY_VIOLATION : 0);
-    // The next round would try the passwords that this one has set.
+    // Otherwise the next round would test the passwords that this round has set.
     kafka.before = () => {
       kafka.credentials.clear();
     };
@@ -142,7 +145,7 @@ describe("the topics and users of many teams", function () {
   it("are asked for no faster than brokers show them, and the Job says how many they show", async () => {
     const { kafka, byJob, said } = world(30);
     const call = kafka.cluster.call.bind(kafka.cluster);
-    /** Looks for which the newest topics stay unknown. */
+    /** The number of Metadata requests for which the newest topics remain unknown. */
     let late = 0;
     kafka.cluster.call = async (...request) => {
       const answer = await call(...request);

@@ -1,4 +1,4 @@
-/** The program that answers teams, round after round, with namespaces in memory and a Kafka that takes what it is given. */
+/** Runs the teams' request server for several rounds, with in-memory namespaces and a Kafka that accepts everything. */
 import assert from "node:assert/strict";
 import { mock } from "node:test";
 import type { TeamApplyOutcome } from "../../../../components/teams/job/answer.ts";

@@ -1,4 +1,4 @@
-/** Teams and what they ask for, for tests. */
+/** Test fixtures for teams and their requests. */
 import type { Team } from "../../../../components/teams/request/owner.ts";
 import { parseTeamRequest, type TeamRequest } from "../../../../components/teams/request/request.ts";
 import type { RequestValidationContext } from "../../../../components/teams/request/rule.ts";
@@ -15,14 +15,14 @@ export const team = (name: string, more: Partial<Team> = {}): Team => ({
   ...more,
 });
 
-/** A request that has nothing wrong with its text. */
+/** Parses a request, and throws if its text has any problem. */
 export function request(text: string): TeamRequest {
   const { request: read, problems } = parseTeamRequest(text);
   if (problems.length > 0) throw new Error(JSON.stringify(problems));
   return read;
 }
 
-/** What all of them say, as each is judged. */
+/** Returns the context in which a request is validated, built from all teams and their requests. */
 export const around = (
   teams: readonly Team[],
   requests: Readonly<Record<string, TeamRequest>>,

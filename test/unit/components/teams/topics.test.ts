@@ -1,4 +1,4 @@
-/** What people and Prometheus are told of teams' topics: text that teams have typed stays text. */
+/** Tests how teams' topics are shown to people and to Prometheus. Text from teams must always be treated as text. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -1,4 +1,7 @@
-/** The workflow that everybody's pull requests start: main's code, and of the pull request nothing but plain files. */
+/**
+ * Tests the workflow that anyone's pull request starts. It runs the code of main, and takes only plain files from the
+ * pull request.
+ */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import {

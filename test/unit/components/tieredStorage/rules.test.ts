@@ -1,4 +1,4 @@
-/** The checks of tiered storage beyond one case for each rule: remedies that work, and valid stacks that stay quiet. */
+/** Tests that the remedies of the tiered storage rules work, and that valid stacks get no warnings. */
 import assert from "node:assert/strict";
 import type { Settings } from "../../../../components/settings.ts";
 import type { JsonObject } from "../../../../components/shared/settings/path.ts";

@@ -14,7 +14,7 @@ import { defaultMetadataVersion, finalisedFeatureLevels, metadataVersionLevel } 
 import { KAFKA_VERSION_LINES } from "../../../../kafka/versions.ts";
 import { type FakeKafka, fakeKafka } from "../../../support/fakes/fakeKafka.ts";
 
-/** Runs the role against a fake cluster without topics. */
+/** Runs `reconcile` against a fake cluster without topics. */
 async function run(
   kafka: FakeKafka,
   brokerConfig: Record<string, string> | undefined,
@@ -197,7 +197,7 @@ describe("broker configuration", () => {
 });
 
 describe("features of the cluster", () => {
-  /** A cluster formatted at 3.9 whose brokers are of 4.3. */
+  /** Creates a cluster that was formatted by Kafka 3.9 and whose brokers run 4.3. */
   const upgraded = () => {
     const kafka = fakeKafka();
     kafka.finalised.set("metadata.version", 21);

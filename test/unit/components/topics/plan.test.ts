@@ -20,7 +20,7 @@ const wanted = (spec: Partial<TopicSpec> = {}): TopicSpec => ({
   recreate: false,
   ...spec,
 });
-/** What each topic of a stack states. */
+/** The configs that every topic of a stack sets explicitly. */
 const OWN = { "cleanup.policy": "delete", "compression.type": "producer", "min.insync.replicas": "2" };
 const found = (topic: Partial<ActualTopic> = {}): ActualTopic => ({
   name: "user.events",
@@ -251,7 +251,7 @@ describe("topic plan, for any desired and actual topics", () => {
   });
 });
 
-/** What Kafka holds after the actions: the plan's meaning, told a second time. */
+/** Returns the topics after the actions. This is a second, independent implementation of the plan's effect. */
 function applied(actions: readonly TopicAction[], before: ReadonlyMap<string, ActualTopic>): Map<string, ActualTopic> {
   const after = new Map(before);
   for (const action of actions) {

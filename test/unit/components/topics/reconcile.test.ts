@@ -24,7 +24,7 @@ const existing = (spec: Partial<TopicSpec> = {}) => {
   return { partitions, replicationFactor, config: { ...config } };
 };
 
-/** Runs the role against a fake cluster and gives its exit code, lines and document. */
+/** Runs `reconcile` against a fake cluster, and returns its exit code, output lines and JSON report. */
 async function run(
   kafka: FakeKafka,
   desired: readonly TopicSpec[],
@@ -149,7 +149,7 @@ describe("reconcile", () => {
     const kafka = fakeKafka({ a: existing() });
     const now = Date.now;
     const begun = now();
-    // Half a minute passes between what was read and the first look.
+    // Half a minute passes between reading the declared topics and the brokers' first response.
     Date.now = () => now() + (kafka.calls.length > 0 ? 30_000 : 0);
     try {
       const grown = [topic("a", { partitions: 6 })];

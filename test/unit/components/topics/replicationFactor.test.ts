@@ -1,4 +1,7 @@
-/** Other numbers of copies, by the role `reconcile`: in an order in which no partition ever asks for more copies than are in sync. */
+/**
+ * Tests how `reconcile` changes replication factors. It must order the steps so that min.insync.replicas never exceeds
+ * the size of a partition's ISR.
+ */
 import assert from "node:assert/strict";
 import { type ReconcileOptions, reconcileCluster } from "../../../../components/topics/job/reconcile.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
@@ -12,15 +15,15 @@ const OF_REPLICAS = /^(Metadata|ListPartitionReassignments|AlterPartitionReassig
 
 interface World {
   readonly cluster: KafkaClusterClient;
-  /** Where replicas are. */
+  /** The fake that tracks the placement of replicas. */
   readonly brokers: FakeBrokers;
-  /** What is configured. */
+  /** The fake that tracks the configs. */
   readonly kafka: FakeKafka;
-  /** Partitions that took no write with acks=all at some moment. */
+  /** The partitions that would have rejected a write with acks=all at some point. */
   readonly shut: Set<string>;
 }
 
-/** @param minInSync of the brokers, and of the topics that state it themselves: all but `__consumer_offsets` */
+/** @param minInSync min.insync.replicas of the brokers, and of every topic except `__consumer_offsets` */
 function world(count: number, layout: Record<string, number[]>, minInSync: number): World {
   const brokers = fakeBrokers(count, layout);
   const topics = Object.entries(layout).map(([name, { length: replicationFactor }]) => {
@@ -58,7 +61,7 @@ const orders = (replicationFactor: number, minInSync: number): TopicSpec => ({
   state: "present",
   recreate: false,
 });
-/** Brings `orders` and Kafka's own topics to a number of copies, or only says what it would take. */
+/** Changes the replication factor of `orders` and the internal topics. With `check`, it only reports the changes. */
 const run = (of: World, copies: number, minInSync: number, change: Partial<ReconcileOptions> = {}) =>
   runAgentCommand((out) =>
     reconcileCluster(
@@ -121,7 +124,7 @@ describe("reconcile with another replication factor", () => {
     one.brokers.pace = 12;
     await assert.rejects(run(one, 3, 2, { deadline: Date.now() + 500 }), /still to move/);
     assert.deepEqual([begun(one), minima(one)[0]], [1, "1"]);
-    // A scheduled run finds the numbers of copies as they are declared.
+    // To a scheduled run, the replication factors already appear to match the declared ones.
     await assert.rejects(
       run(one, 3, 2, { deadline: Date.now() + 300, replication: undefined, unattended: true }),
       /still to move/,

@@ -1,4 +1,4 @@
-/** The topics of the four systems, written out once more by hand. */
+/** Compares the topics of the four presets with separately written values. */
 import assert from "node:assert/strict";
 import type { Settings } from "../../../../components/settings.ts";
 import type { PresetName } from "../../../../stacks/presets/index.ts";

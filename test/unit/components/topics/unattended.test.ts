@@ -33,7 +33,7 @@ describe("a run that nobody looks at", () => {
       change("cleanup.policy", "compact,delete", "delete"),
       change("max.message.bytes", "10", null),
     ];
-    // A topic of the stack's own states what brokers leave to their defaults.
+    // The stack's topics set these configs explicitly, so only broker configs can lack a previous value.
     const stated = left.filter(({ from }) => from !== null);
     for (const [action, kept] of [
       [{ kind: "alter", topic: "orders" }, stated],

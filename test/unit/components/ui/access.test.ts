@@ -17,7 +17,7 @@ const STAFF: Readonly<Record<string, readonly string[]>> = {
   joan: ["staff"],
 };
 
-/** Says who somebody is, by the code that he was sent back with. */
+/** Creates an OIDC issuer that treats the authorization code as the name of the user. */
 function startIssuer(): Server {
   const server = createServer((request, response) => {
     const { port } = server.address() as AddressInfo;
@@ -79,7 +79,7 @@ describe("who sees what in the web UI", () => {
       login: "",
       asksForLogin: false,
       services: enabledServiceUrls(settings),
-      // Settings take https alone.
+      // The issuer is replaced here, because the settings accept only https URLs.
       oidc: { ...oidc, issuer: `http://127.0.0.1:${(issuer.address() as AddressInfo).port}/staff` },
     });
     assert.deepEqual(variables["OIDC_CLIENT_SECRET"], { of: "people", key: "clientSecret" });

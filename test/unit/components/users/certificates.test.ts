@@ -1,4 +1,4 @@
-/** The way of certificate users from the stack file to Kafka's ACLs and quotas, and back from a backup. */
+/** Follows certificate users from the stack file to Kafka's ACLs and quotas, and through a restore from a backup. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { platformAccess } from "../../../../components/access.ts";
@@ -34,7 +34,7 @@ const bothKinds = (orders: UserItems[string] = {}, billing: UserItems[string] = 
   billing: { ...RIGHTS, certificateSubjects: { company: [AWKWARD_SUBJECT] }, ...billing },
 });
 
-/** Returns what the reconcile Job reads: the declared users as parsed from their files, and the owned prefixes. */
+/** Returns the reconcile Job's input, which is the declared users as parsed from their files and the owned prefixes. */
 function jobInput(input: SettingsInput) {
   const settings = uncheckedSettings(input);
   const { users, objects } = platformAccess(settings, { used: {}, unused: [] });

@@ -21,7 +21,7 @@ const ACTIONS = [
   { kind: "credential", login: "shop", change: "create" },
 ] as const;
 
-/** Applies to a cluster that answers the first requests with these errors. */
+/** Applies changes to a cluster that responds to the first requests with these error codes. */
 async function applied(...errors: number[]) {
   const calls: string[] = [];
   const call = (_: unknown, name: string) => {
@@ -81,7 +81,7 @@ describe("entries that deny something", () => {
     ...own,
   });
 
-  /** What a cluster has after an `up` with these users. */
+  /** Returns the cluster's state after a deployment with these users. */
   function after(found: ActualAccess, ...users: UserSpec[]): ActualAccess {
     const credentials = new Map(found.credentials);
     const fitting = new Set(found.fitting);

@@ -1,4 +1,4 @@
-/** What follows from a stack's settings for its users. */
+/** Tests the users, ACLs and quotas that are derived from a stack's settings. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { formatAcl } from "../../../../kafka/access/acl.ts";

@@ -1,4 +1,4 @@
-/** What the verification expects of a stack with pools. */
+/** Tests the verification of a stack with pools. */
 import assert from "node:assert/strict";
 import { verifyJobExpectations } from "../../../../components/verify/expectations.ts";
 import { listExpectedClaims } from "../../../../components/verify/health.ts";

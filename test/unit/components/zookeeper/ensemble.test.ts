@@ -1,4 +1,4 @@
-/** A ZooKeeper ensemble's configuration and scripts, and what brokers on it are told. */
+/** Tests the configuration and scripts of a ZooKeeper ensemble, and the configuration of the brokers that use it. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -161,7 +161,7 @@ describeOnLinux("a member's init script", () => {
         { length: members },
         (_, n) => `server.${100 - n}=zookeeper-${n}.zookeeper.kafka.svc:2888:3888\n`,
       ).join("");
-    /** What members answer to mntr; whoever is not named does not answer. A pause ends the script. */
+    /** Sets the members' responses to `mntr`. Unlisted members do not respond. A call of `sleep` kills the script. */
     const answers = (of: Record<string, string>) => {
       const cases = Object.entries(of).map(([pod, text]) => `${pod}.*) printf '${text}' ;;`);
       writeFileSync(join(root, "timeout"), `#!/bin/sh\ncase "$5" in ${cases.join(" ")} *) exit 1 ;; esac\n`, {
@@ -234,7 +234,7 @@ describeOnLinux("a member's init script", () => {
       const start = Date.now();
       const env = { PATH: `${root}:${process.env["PATH"] ?? ""}`, HOSTNAME: "zookeeper-1" };
       assert.equal(spawnSync(command, args, { encoding: "utf8", env }).status, 0);
-      // On a busy machine a second goes by before the first answer.
+      // The threshold is generous, because even the first response can take a second on a busy machine.
       return Date.now() - start > 4_000 ? "waits" : "goes";
     };
     assert.equal(stop(3, ["zookeeper-0", "zookeeper-1", "zookeeper-2"]), "goes");

@@ -1,4 +1,4 @@
-/** How far a ZooKeeper ensemble speaks TLS: what its members, its clients and its tools are told in each state. */
+/** Tests the configuration of a ZooKeeper ensemble's members, clients and tools at each stage of enabling TLS. */
 import assert from "node:assert/strict";
 import {
   brokerProperties,
@@ -75,7 +75,7 @@ describe("TLS of a ZooKeeper ensemble", () => {
         [after, before],
       ] as const) {
         assert.ok(one.quorum ? other.certified : other.unified, `${state}: what one member speaks the other takes`);
-        // Brokers follow the ensemble there, and go ahead of it on the way back.
+        // Brokers enable TLS after the ensemble does, and disable it before the ensemble does.
         assert.ok(!one.brokers || (before.certified && after.certified), `${state}: a broker with TLS finds a port`);
       }
       assert.ok(!(after.enforced && !before.brokers), `${state}: nobody is shut out who still speaks plain text`);

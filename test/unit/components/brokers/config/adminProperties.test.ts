@@ -1,4 +1,4 @@
-/** The file by which Kafka's own tools get in at the node whose pod they run in. */
+/** Tests the properties file with which Kafka's own tools connect to the node in whose pod they run. */
 import assert from "node:assert/strict";
 import { adminConfigFiles, adminConfigPath } from "../../../../../components/brokers/config/adminProperties.ts";
 import {
@@ -20,7 +20,7 @@ const tools = (input: ServerPropertiesInput) => mapOf(adminConfigFiles(input, "b
 const quorumTools = (input: ServerPropertiesInput) =>
   mapOf(adminConfigFiles(input, "controller")["admin-controller.properties"] ?? []);
 
-/** Protocol of the listener that a node has at a port of its own. */
+/** Returns the protocol of the node's listener on the given port. */
 function protocolAt(node: GroupedProperties, port: string): string | undefined {
   const found = mapOf(node);
   const [, name = ""] = new RegExp(`(\\w+)://:${port}\\b`).exec(found.get("listeners") ?? "") ?? [];
@@ -29,7 +29,7 @@ function protocolAt(node: GroupedProperties, port: string): string | undefined {
 const portOf = (address: string | undefined) => address?.replace(/^localhost:/, "") ?? "";
 
 const MODES: readonly SecurityMode[] = ["plaintext", "scram", "scram-tls"];
-/** The states from a mode to another one, an `up` each. */
+/** Returns the states on the way from one security mode to another. Each step is one deployment. */
 function way(
   from: SecurityMode,
   towards: SecurityMode,

@@ -1,4 +1,7 @@
-/** Other passwords of the platform on a running cluster: at no moment of any roll is a node, a Job or a tool refused. */
+/**
+ * Tests the rotation of the platform's passwords on a running cluster. No node, Job or tool may be rejected at any
+ * point of a rolling restart.
+ */
 import assert from "node:assert/strict";
 import { adminConfigFiles } from "../../../../../components/brokers/config/adminProperties.ts";
 import {
@@ -44,7 +47,7 @@ interface Login {
   readonly username: string;
   readonly password: string;
 }
-/** What a running cluster of a state knows: the SCRAM credentials that the agent left there, as user → file of the password. */
+/** Returns the SCRAM credentials that the agent has stored in a cluster in this state, as password files by user. */
 const credentials = (input: ServerPropertiesInput) => new Map(Object.entries(initialScramUsers(input)));
 
 const found = (properties: GroupedProperties) => new Map(flattenProperties(properties));
@@ -60,7 +63,7 @@ const jaas = (node: GroupedProperties, listener: string, mechanism: string) =>
 const supers = (node: GroupedProperties) =>
   (found(node).get("super.users") ?? "").split(";").map((one) => one.slice(5));
 
-/** Whether a node lets a login in at its listener for controllers. */
+/** Returns whether the node's controller listener accepts the login. */
 const opensPlain = (node: GroupedProperties, { username, password }: Login) =>
   file(parseJaasOptions(jaas(node, "controller", "plain") ?? "")?.[`user_${username}`]) === password;
 
@@ -92,7 +95,7 @@ describe("other passwords of the platform", () => {
               for (const node of [to.broker, to.controller])
                 assert.ok(supers(node).includes(NODE_CERTIFICATE_COMMON_NAME), what);
             }
-            // The agent writes after the roll, so that until then there is what was there before.
+            // The agent writes credentials after the rolling restart, so the previous credentials apply until then.
             if (toBrokers) assert.equal(known.get(toBrokers.username), toBrokers.password, what);
             if (toBrokers) assert.ok(supers(to.broker).includes(toBrokers.username), what);
             for (const dialling of [by.broker, by.controller]) {

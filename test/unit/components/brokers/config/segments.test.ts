@@ -1,4 +1,4 @@
-/** Retention deletes whole segments: how long each takes records follows from it. */
+/** Tests how the segment roll time is derived from the retention, because retention deletes only whole segments. */
 import assert from "node:assert/strict";
 import { clusterWideBrokerConfig } from "../../../../../components/brokers/config/serverProperties.ts";
 import type { SettingsInput } from "../../../../../components/schema.ts";

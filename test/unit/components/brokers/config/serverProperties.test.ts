@@ -14,7 +14,7 @@ import { flattenProperties, type GroupedProperties } from "../../../../../kafka/
 import { findKafkaVersionInfo, KAFKA_VERSION_LINES } from "../../../../../kafka/versions.ts";
 import { DEDICATED, INPUT, withKafka } from "../../../../support/nodes/serverInput.ts";
 
-/** Fails to compile when the settings stop feeding the properties as they are. */
+/** Fails to compile if the settings can no longer be passed directly as the input of the properties. */
 const fits = (settings: Settings): ServerPropertiesInput => settings;
 
 const map = (properties: GroupedProperties) => new Map(flattenProperties(properties));

@@ -1,4 +1,4 @@
-/** The brokers of the four systems, written out once more by hand, down to the properties that Kafka reads. */
+/** Compares the brokers of the four presets with separately written values, down to the properties that Kafka reads. */
 import assert from "node:assert/strict";
 import { brokerProperties, controllerProperties } from "../../../../../components/brokers/config/serverProperties.ts";
 import { flattenProperties } from "../../../../../kafka/properties.ts";
@@ -9,7 +9,7 @@ const DAY = 86_400_000;
 const SYSTEMS = ["llm-analytics-hub", "voicecore", "selfmonitor", "amazon-api"] as const;
 const ENVIRONMENTS = ["dev", "staging", "prod"] as const;
 
-/** A property of the cluster's nodes: since 4.3 the defaults of new topics are the dedicated controllers'. */
+/** Returns a property of a broker or controller. Since 4.3, dedicated controllers have the defaults for new topics. */
 const property = (preset: PresetName, key: string, environment: PresetEnvironment = "prod") => {
   const { settings } = presetSettings(preset, environment);
   const controllers =
@@ -17,7 +17,7 @@ const property = (preset: PresetName, key: string, environment: PresetEnvironmen
   return new Map([...controllers, ...flattenProperties(brokerProperties(settings))]).get(key);
 };
 
-/** One value for each system in the order of SYSTEMS, from what the production preset says. */
+/** Returns the production value of a setting for each preset, in the order of SYSTEMS. */
 const said = (path: string) => SYSTEMS.map((system) => presetValueAt(system, "prod", path));
 
 describe("settings of brokers", () => {

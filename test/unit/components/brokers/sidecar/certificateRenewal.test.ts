@@ -39,7 +39,10 @@ describe("renewed certificates", () => {
     for (const server of servers) server.close();
   });
 
-  /** A TLS port that serves `first`, and after a reload what is mounted, unless it `fails` in silence as Kafka does. */
+  /**
+   * Opens a TLS port that serves `first`, and the mounted certificate after a reload. If `fails` is set, the reload
+   * fails silently, as it can in Kafka.
+   */
   async function port(name: string, certifiedHost?: string) {
     const server = createServer({ ...first }).listen(0, "localhost");
     servers.push(server);

@@ -8,7 +8,10 @@ import {
 import type { SidecarPeerState } from "../../../../../components/brokers/job/sidecar/rules.ts";
 import { peerStates, runningPeer } from "../../../../support/fakes/peers.ts";
 
-/** One look of node 0: who answers, which others the cluster counts on (default all), and the second of the look. */
+/**
+ * One poll by node 0, with the peers' responses, the peers that are active in the cluster (all by default), and the
+ * time in seconds.
+ */
 interface Look {
   readonly answers: readonly SidecarPeerState[];
   readonly active?: readonly number[];
@@ -18,7 +21,7 @@ interface Look {
 const ALL = [1, 2];
 const stops = (id: number, seen: number[] = []) => runningPeer(id, { stopping: true, seen });
 
-/** Whether node 0 takes it for a whole stop after the last look. */
+/** Returns whether node 0 concludes after the last poll that the whole cluster is stopping. */
 function judged(...looks: readonly Look[]): boolean {
   let history: LastPeerStatesByNodeId = new Map();
   let whole = false;

@@ -1,4 +1,4 @@
-/** The gate: among peers that run at the same time, in every order that a scheduler finds, and alone. */
+/** Tests the shutdown gate on one node, and on concurrent peers in the orders that a scheduler generates. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import type { SidecarClusterReader } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
@@ -65,7 +65,7 @@ describe("sidecar gate", function () {
     const address = { host: "localhost", port: 1 };
     const replica: HostedReplica = { topic: "orders", partition: 0, leader: 0, replicas: [0, 1, 2], isr: [0, 1] };
     const node: LocalKafkaNode = { id: 0, broker: address, controller: undefined, kraft: true, voters: new Map() };
-    /** Two peers go on; the stop of node 0 would take its partition below its minISR. */
+    /** Two peers keep running. Stopping node 0 would take its partition below min.insync.replicas. */
     const held: SidecarClusterReader = {
       node,
       metadata: () => Promise.resolve({ brokers: new Map(), controller: 0, held: [replica] }),
@@ -135,7 +135,7 @@ describe("sidecar gate", function () {
       void gate.enter();
       await new Promise(setImmediate);
       const before = gate.state().passed;
-      // The hook does not wait for an answer that comes much later.
+      // The preStop hook does not wait for a response that arrives much later.
       clock = STOP_BUDGET_MS;
       assert.deepEqual([before, gate.state().passed], [false, true]);
     });

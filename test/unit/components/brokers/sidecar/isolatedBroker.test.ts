@@ -1,4 +1,4 @@
-/** Which brokers stay in service while parts of a cluster do not hear each other. */
+/** Tests which brokers stay ready during a network partition. */
 import assert from "node:assert/strict";
 import type { SidecarClusterReader } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
 import type { QuorumStatus } from "../../../../../components/brokers/job/sidecar/protocol/quorumRequests.ts";
@@ -8,17 +8,17 @@ import { peerStates, runningPeer } from "../../../../support/fakes/peers.ts";
 
 interface Network {
   readonly brokers: number;
-  /** Nodes that hear each other; default: all of them. */
+  /** The groups of nodes that can reach each other. By default, all nodes can. */
   readonly parts?: readonly (readonly number[])[];
   readonly dead?: readonly number[];
-  /** Their servers are too busy to answer, and their sidecars are not. */
+  /** The nodes whose Kafka server is too busy to respond, although their sidecar still responds. */
   readonly busy?: readonly number[];
-  /** The node that leads the quorum; default: none does. */
+  /** The leader of the quorum. By default, there is no leader. */
   readonly leader?: number;
   readonly combined?: boolean;
   /** False for brokers on ZooKeeper, which have no quorum. */
   readonly kraft?: boolean;
-  /** Brokers that the cluster has fenced, as those know that hear the leader. */
+  /** The fenced brokers. Only nodes that can reach the leader know that these brokers are fenced. */
   readonly fenced?: readonly number[];
 }
 
@@ -31,7 +31,7 @@ describe("a broker that nobody hears", () => {
     const ids = [...Array(brokers).keys()];
     const hears = (one: number, other: number) =>
       !dead.includes(other) && (parts?.some((part) => part.includes(one) && part.includes(other)) ?? true);
-    /** Whoever does not hear the leader knows what was true before. */
+    /** Returns the brokers that a node knows. A node that cannot reach the leader still lists the fenced brokers. */
     const known = (by: number) =>
       ids.filter((one) => !(leader !== undefined && hears(by, leader) && fenced.includes(one)));
     const metadata: BrokerMetadataView = {
@@ -68,7 +68,7 @@ describe("a broker that nobody hears", () => {
       members: never,
     };
   };
-  /** Brokers that are in service once those that were have looked at themselves again and again. */
+  /** Returns the brokers that are still ready after many readiness checks. Each broker starts out ready. */
   const inService = async (network: Network): Promise<number[]> => {
     const ids = [...Array(network.brokers).keys()].filter((id) => network.dead?.includes(id) !== true);
     const found = await Promise.all(

@@ -65,7 +65,7 @@ describe("the sidecar's log levels", () => {
   };
   const levelsOf = (...loggers: string[]) => loggers.map((logger) => server.level(logger));
 
-  /** Starts a sidecar and waits for its first check. @returns a function that lets it make more checks */
+  /** Starts a sidecar and waits for its first check. Returns a function that runs more checks. */
   async function startSidecar(applied = "applied"): Promise<(polls?: number) => Promise<void>> {
     const sidecar = new EventEmitter();
     const files = {

@@ -1,4 +1,7 @@
-/** A combined node that stops after the others have taken the quorum with them: the sidecar's verdict, and the shell that acts on it. */
+/**
+ * Tests a combined node that stops after the quorum was lost because the other nodes stopped. Covers the sidecar's
+ * decision and the shell script that acts on it.
+ */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -19,7 +22,7 @@ describe("a combined node that stops last", () => {
   describe("its sidecar", () => {
     const address = { host: "localhost", port: 1 };
     const voters = new Map([0, 1, 2].map((id) => [id, address]));
-    /** The verdict and its second, where the server would close its port after 300 s. */
+    /** Returns the decision and the second at which it is made. By default, the server closes its port after 300 s. */
     const verdict = async (at: (second: number) => Partial<SidecarClusterReader>) => {
       let clock = 0;
       const now = () => at(clock / 1000);
@@ -58,11 +61,11 @@ describe("a combined node that stops last", () => {
   describeOnLinux("process 1 of its container", () => {
     const SHELL = projectPath("components/brokers/start/shell");
     const THREE = "process.roles=broker,controller\ncontroller.quorum.voters=0@a:1,1@b:1,2@c:1\n";
-    /** Takes SIGTERM as a stuck broker does, and ends at SIGQUIT. */
+    /** A server that keeps running after SIGTERM, as a stuck broker does, and exits on SIGQUIT. */
     const SERVER = `process.on("SIGTERM", () => console.log("TERM")).on("SIGQUIT", () => process.exit(7));
       console.log(process.pid); setTimeout(() => {}, 60_000);`;
 
-    /** @returns how the container ends, and whether the server was its first process */
+    /** Returns the container's exit status, and whether the server was its first process. */
     async function stopped(properties: string, isGone: boolean) {
       const folder = mkdtempSync(join(tmpdir(), "kafka-combined-"));
       const sidecar = createShutdownGateServer(() => ({ isQuorumGone: () => Promise.resolve(isGone) }) as SidecarState);

@@ -63,7 +63,7 @@ describe("a voter that has lost its volume", () => {
     const asked: string[] = [];
     const looks = [
       view(replica(100), replica(101), replica(102, gone), next),
-      // The answer had come, and a smaller stack took it out before the next look.
+      // The voter was added successfully, and a scale-down removed it before the next poll.
       view(replica(100), replica(101), next),
       view(replica(100), replica(101), next),
     ];
@@ -92,7 +92,7 @@ describe("a voter that has lost its volume", () => {
     const directory = "0123456789abcdef0123456789abcdef";
     const { version, body } = addVoterRequest({ id: 102, directory }, [{ name: "C", host: "h", port: 9093 }]);
     assert.deepEqual([version, CUSTOM_KAFKA_APIS.AddRaftVoter.version], [0, 0]);
-    // No cluster id, 5 s, the node, its directory, one listener.
+    // The fields are a null cluster id, a timeout of 5 s, the node id, its directory id and one listener.
     assert.equal(body.toString("hex"), `000000138800000066${directory}020243026823850000`);
   });
 
@@ -145,7 +145,7 @@ describe("a node of a dynamic quorum", () => {
   });
 
   it("finds the leader again where all voters have changed between two looks", async () => {
-    // Of the two that answer, one node leads at a time; the other one says nothing of who does.
+    // Two nodes respond, and one of them leads at a time. The other node does not report the leader.
     const leads = { id: 0 };
     const servers = await Promise.all([0, 100].map((id) => quorumServer(() => (leads.id === id ? id : undefined))));
     const [broker = 0, controller = 0] = servers.map((server) => (server.address() as AddressInfo).port);

@@ -1,4 +1,7 @@
-/** Peers of a stack that is deleted as a whole: the Service that names its pods goes before these have stopped. */
+/**
+ * Tests how peers are found while a whole stack is deleted. The Service that provides the pods' DNS names is deleted
+ * before the pods have stopped.
+ */
 import assert from "node:assert/strict";
 import dns from "node:dns";
 import { once } from "node:events";
@@ -22,9 +25,9 @@ const HOSTS = new Map([101, 102].map((id) => [id, hostOf(id)]));
 describeOnLinux("sidecar names", () => {
   const usual = dns.lookup;
   let servers: Server[] = [];
-  /** Names that exist; each of the others is refused as a DNS server does it. */
+  /** The names that resolve, with their addresses. A lookup of any other name fails. */
   let names: Readonly<Record<string, string>>;
-  /** What else may be wrong with a name. */
+  /** The error code of a failed lookup. */
   let code: string;
   let port: number;
 
@@ -59,7 +62,7 @@ describeOnLinux("sidecar names", () => {
     for (const server of servers) server.close();
   });
 
-  /** A controller whose server takes connections and leads nothing. */
+  /** Returns the cluster reader of a controller whose server accepts connections but is not the leader. */
   const controller = (change: Partial<Parameters<typeof createSidecarClusterReader>[0]> = {}) => {
     const own = { host: "127.0.0.1", port };
     const voters = new Map([[100, own], ...[...HOSTS].map(([id, host]) => [id, { host, port: 1 }] as const)]);

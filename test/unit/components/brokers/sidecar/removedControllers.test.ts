@@ -15,17 +15,20 @@ const replicas = (ids: readonly number[], votes: boolean) =>
   ids.map((id) => ({ id, directory: `a${id}`, votes, silent: 100, lag: 100 }));
 
 interface Place {
-  /** Those that vote, the leader first. */
+  /** The voters, with the leader first. */
   readonly voters: readonly number[];
   readonly observers: readonly number[];
-  /** Nodes of which the voters' addresses are listed. */
+  /** The ids of the nodes that are listed as the quorum's bootstrap servers. */
   readonly bootstrap?: readonly number[];
-  /** Registrations that are older than the release, in the order in which the controller finds them. */
+  /** The registrations from an older Kafka release, in the order in which the controller finds them. */
   readonly behind: readonly NodeBelowFeatureLevel[];
   readonly finalised?: number;
 }
 
-/** Runs the watch beside node `id` for some looks. @returns controllers that it has registered anew, and the looks that it took to end */
+/**
+ * Runs the watcher of node `id` for at most `most` polls. Returns the controllers that it registered again, and the
+ * number of polls until it finished.
+ */
 async function watched(id: number, place: Place, most = 20) {
   const { voters, observers, bootstrap, finalised = 29 } = place;
   let behind = [...place.behind];
@@ -96,7 +99,8 @@ describe("controllers that have left the quorum", () => {
       const place = { ...dedicated, observers: [0, 103], behind: [controller(id), controller(0)] };
       assert.deepEqual(await watched(100, place), { registered: [], looks: undefined });
     }
-    // Combined nodes, and brokers until dedicated controllers have taken over: one that lost its volume does not vote yet.
+    // On combined nodes, also while dedicated controllers are taking over, a node that lost its volume is not a voter
+    // again yet.
     for (const bootstrap of [
       [0, 1, 2],
       [0, 1, 2, 100, 101, 102],

@@ -1,4 +1,4 @@
-/** The sidecar's answers, and its end. */
+/** Tests the sidecar's HTTP responses, and when the sidecar exits. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, type Server } from "node:net";

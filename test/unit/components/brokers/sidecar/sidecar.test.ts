@@ -1,4 +1,4 @@
-/** The sidecar's edges: what it reads, asks and answers. */
+/** Tests how the sidecar reads its node's properties, sends requests to Kafka and reports readiness. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
@@ -78,7 +78,7 @@ describe("sidecar", () => {
       }
     };
     const to = (port: number) => sendSidecarRequest({ host: "127.0.0.1", port }, describeQuorumRequest(), 200);
-    // Length, correlation id, tags, error 0 without words, no topics, no nodes, tags.
+    // The fields are the length, the correlation id, tags, error 0 without a message, no topics, no nodes and tags.
     const answer = Buffer.from([0, 0, 0, 11, 0, 0, 0, 0, 0, 0, 0, 0, 1, 1, 0]);
 
     it("are answered in whatever pieces the network makes", async () => {

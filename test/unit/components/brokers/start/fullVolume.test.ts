@@ -1,4 +1,4 @@
-/** A node whose volume is full: Kafka would delete records if it started there. */
+/** Tests the start of a node whose volume is full. Kafka would delete records if it started on that volume. */
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -36,7 +36,7 @@ describeOnLinux("init script on a full volume", () => {
     rmSync(root, { recursive: true });
   });
 
-  /** Starts a node on a volume of this size, in KiB, of which so much is written. */
+  /** Starts a node on a volume of `size` KiB, of which `written` KiB are used. */
   const start = (size: number, written: number): Promise<unknown[]> => {
     const env = {
       PATH: stubVolumeSize(root, size, written),
@@ -98,7 +98,7 @@ describeOnLinux("init script on a full volume", () => {
     await start(1_000 * GIB, 999 * GIB);
     assert.match(log(), /the server runs/);
     assert.equal(reserve(), undefined);
-    // Of a size of 0 `df` says nothing.
+    // With a size of 0, `df` reports no usage.
     await start(0, 0);
     assert.match(log(), /df did not say how full [^]*the server runs/);
   });

@@ -1,4 +1,4 @@
-/** A pod that is told to stop while its node is still being prepared. */
+/** Tests a pod that is terminated while its init script is still preparing the node. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -23,8 +23,8 @@ describeOnLinux("init script that is told to stop", () => {
     rmSync(root, { recursive: true });
   });
 
-  // The kernel sends process 1 of a container no signal that it has not asked for: the server would begin after all, and run
-  // until the pod's time to stop is over.
+  // The kernel delivers a signal to process 1 of a container only if that process has a handler for it. Without a
+  // handler, the server would start anyway and run until the pod's termination grace period is over.
   it("ends by itself, as process 1 has to, and starts no server", async () => {
     const at = (file: string) => join(root, file);
     const paths = nodePathsUnder(root);

@@ -1,4 +1,4 @@
-/** What a node starts with: its configuration, made from its template, and its command. */
+/** Tests the configuration that a node renders from its template at startup, and the command that starts it. */
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** The hook before a stop, as the kubelet runs it, against gates that answer, do not, and come back. */
+/** Runs the preStop hook as the kubelet does, against shutdown gates that respond, fail to respond, or recover. */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
@@ -8,7 +8,7 @@ import { promisify } from "node:util";
 import { stopGateScript } from "../../../../../components/brokers/start/probes.ts";
 import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 
-/** Runs the hook against a gate that treats each request in its own way, and gives what it was asked. */
+/** Runs the hook against a gate that has one handler for each request, and returns the requests and the outcome. */
 async function hook(limit: number, ...gate: ((response: ServerResponse) => unknown)[]) {
   const asked: string[] = [];
   const http = createServer((request, response) => {

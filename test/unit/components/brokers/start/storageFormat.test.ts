@@ -1,4 +1,4 @@
-/** How a node formats its storage, once, and which storage it refuses. */
+/** Tests that a node formats its storage only once, and which storage it rejects. */
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -147,7 +147,7 @@ exec ./storage.sh "$@"
     voted(...["kafka-0", "kafka-1", "kafka-2"].map((pod) => `${pod} may-be-empty`));
     assert.match(start("kafka-0"), /^2 --standalone /);
     assert.equal(existsSync(log), false);
-    // What it has begun stays.
+    // The node keeps the metadata log of the quorum that it has started.
     mkdirSync(log);
     writeFileSync(join(log, "00000000000000000000-0000000000.checkpoint"), "voters");
     assert.match(start("kafka-0"), /^2 .*is formatted/s);

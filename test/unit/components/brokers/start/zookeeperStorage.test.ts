@@ -1,4 +1,4 @@
-/** The init script of a broker on ZooKeeper, and of a controller that is about to take over from it. */
+/** Tests the init script of a broker on ZooKeeper, and of a controller that is about to take over from ZooKeeper. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -13,7 +13,7 @@ import { stubVolumeSize } from "../../../../support/nodes/volumeSize.ts";
 
 const CLUSTER = "-kU3OEVBNTcwNTJENDM2Qg";
 
-/** Stands in for ZooKeeper and its client: nodes are files, and it answers as the real client does. */
+/** Stands in for ZooKeeper and its client. It stores znodes as files, and responds as the real client does. */
 const SHELL = `#!/bin/sh
 [ ! -e away ] || { echo "KeeperErrorCode = ConnectionLoss for /cluster"; exit 1; }
 echo "Connecting to $1"

@@ -1,4 +1,4 @@
-/** Plans for brokers that join or go, where partitions differ in size. */
+/** Tests the plans for adding and removing brokers when partitions differ in size. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { createBalanceGoals } from "../../../../../components/balance/job/goals.ts";
@@ -25,7 +25,7 @@ const MIB = 2 ** 20;
 const bytesOf = (moves: readonly PartitionMove[]) => sum(moves.map(({ bytes }) => bytes));
 const heldBy = (partitions: readonly PartitionLoad[], id: number) =>
   sum(partitions.map(({ replicas, size }) => (replicas.includes(id) ? size : 0)));
-/** As Kafka places them on three brokers. */
+/** Returns a topic's partitions, placed on three brokers as Kafka places them. */
 const topicOf = (topic: string, partitions: number, size: number): PartitionLoad[] =>
   Array.from({ length: partitions }, (_, n) => ({
     ...emptyPartition(topic, n, [n % 3, (n + 1) % 3, (n + 2) % 3]),
@@ -50,7 +50,8 @@ describe("R-OPS-02 plans by size", () => {
         const moves = planScaleUp(brokers, partitions, joined);
         const done = placementAfterMoves(partitions, moves);
         for (const id of joined) assert.ok(Math.abs(heldBy(done, id) / average - 1) < 0.11, `seed ${seed}, ${id}`);
-        // What old brokers have too much has to leave, as far as the new ones can take it; and those have to be filled.
+        // Any plan must fill the new brokers, and must move the old brokers' excess as far as the new brokers have
+        // room.
         const excess = sum(ids.map((id) => Math.max(0, heldBy(partitions, id) - 1.1 * average)));
         const least = Math.max(0.9 * average * joined.length, Math.min(excess, 1.1 * average * joined.length));
         assert.ok(bytesOf(moves) < 1.05 * least, `seed ${seed}: ${bytesOf(moves) / least} times the least`);
@@ -82,7 +83,7 @@ describe("R-OPS-02 plans by size", () => {
   it("give new brokers a share of each topic and of its leaders, be it empty, small or large", () => {
     const sizes = { empty: 0, small: MIB, medium: 50 * MIB, large: GIB, largest: 2 * GIB };
     const partitions = Object.entries(sizes).flatMap(([topic, size]) => topicOf(topic, 30, size));
-    // A tenth of each volume is the file system's own.
+    // The file system itself uses a tenth of each volume.
     const brokers = brokersInRacks(5, 0).map((broker) => ({ ...broker, other: broker.capacity / 10 }));
     const done = placementAfterMoves(partitions, planScaleUp(brokers, partitions, [3, 4]));
     for (const topic of Object.keys(sizes)) {

@@ -21,11 +21,11 @@ import {
   topicPartitionLabel,
 } from "../../../../support/generators/placements.ts";
 
-/** Small partitions are spread over all brokers, whichever have joined. */
+/** Plans to spread small partitions over all brokers, regardless of which brokers are new. */
 const spreadEmpty = (placements: readonly PartitionLoad[], brokers: readonly BrokerCapacity[]) =>
   planScaleUp(brokers, placements, []);
 
-/** What holds of every plan: the same partitions, the same replication factor, known brokers, none twice. */
+/** Asserts that a plan keeps the partitions and their replication factor, and uses only known, distinct brokers. */
 function expectSound(
   before: readonly PartitionPlacement[],
   moves: readonly PartitionMove[],
@@ -52,7 +52,7 @@ describe("reassignment plans", () => {
           expectSound(placements, moves, brokers);
           const now = replicasPerBroker(placementAfterMoves(placements, moves), brokers);
           assert.ok(maxMinusMin(now) <= 1, now.join());
-          // What any plan must copy at least: each broker to its share, the larger shares to the fullest.
+          // The fewest copies are needed if each broker ends up with its share, and the fullest get the larger shares.
           const before = replicasPerBroker(placements, brokers).sort((a, b) => b - a);
           const total = before.reduce((sum, load) => sum + load, 0);
           const share = (rank: number) => Math.floor(total / before.length) + (rank < total % before.length ? 1 : 0);

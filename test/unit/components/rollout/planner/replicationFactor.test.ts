@@ -16,7 +16,7 @@ import {
 
 type Held = PartitionLoad & { readonly isr: readonly number[] };
 
-/** Clusters of which a seed says who is in sync, and how many copies each topic is to have. */
+/** Clusters with a random ISR for each partition and a random target replication factor for each topic. */
 const changes = fc
   .tuple(fc.oneof(arbitraryClusters, arbitraryFilledClusters), fc.infiniteStream(fc.nat(1000)))
   .map(([{ brokers, placements }, deal]) => {

@@ -1,4 +1,4 @@
-/** Whether the cluster that answers is the stack's own, and keeps its voters. */
+/** Tests the check that the responding cluster belongs to the stack and keeps its voters. */
 import assert from "node:assert/strict";
 import { UnsupportedApiError } from "@platformatic/kafka";
 import {

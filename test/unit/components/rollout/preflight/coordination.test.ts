@@ -1,4 +1,4 @@
-/** Whether brokers are where a phase may begin, by what each of them says of itself. */
+/** Tests the check that a migration phase may begin, based on the state that each broker reports. */
 import assert from "node:assert/strict";
 import { findMigrationPhaseBlocker } from "../../../../../components/rollout/job/preflight/coordination.ts";
 import type { MigrationPhase } from "../../../../../kafka/coordination.ts";

@@ -1,4 +1,4 @@
-/** Whether a stack's addresses can lead anywhere in the Kubernetes cluster that the agent runs in. */
+/** Tests the check that a stack's addresses match the domain of the Kubernetes cluster in which the agent runs. */
 import assert from "node:assert/strict";
 import { findClusterDomainMismatch } from "../../../../../components/rollout/job/preflight/domain.ts";
 

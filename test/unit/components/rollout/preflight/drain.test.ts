@@ -1,4 +1,4 @@
-/** How the agent empties brokers that are about to go, against an in-memory cluster. */
+/** Tests how the agent drains brokers that are about to be removed, against an in-memory cluster. */
 import assert from "node:assert/strict";
 import { MIB } from "../../../../../kafka/values/units.ts";
 import { throttledConfigs, usePreflightRunner } from "../../../../support/agent/preflight.ts";
@@ -87,7 +87,7 @@ describe("preflight", function () {
     fake.late = 3;
     const begun = fake.partitions.get("a-0");
     assert.ok(begun);
-    // By a run that was cut short: this one sees its end, and then four replicas for a while.
+    // An interrupted run started this move. The new run sees the move finish, but still sees four replicas for a while.
     begun.target = { replicas: [2, 0, 1], looks: 3 };
     begun.replicas = [2, 0, 1, 3];
     const { code, report, lines } = await flight(fake, { replicas: 3, lag: 3_000, checks: false });

@@ -1,4 +1,4 @@
-/** Whether a ZooKeeper ensemble can spare one more member, by what its members answer. */
+/** Tests the check that a ZooKeeper ensemble can lose one more member, based on its members' responses. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer, type Server } from "node:net";
@@ -7,7 +7,7 @@ import {
   findEnsembleProblems,
 } from "../../../../../components/rollout/job/preflight/ensemble.ts";
 
-/** What a member answers to `mntr`: one that has no majority beside it, one that serves, with its list of so many. */
+/** The responses to `mntr` from a member without a quorum, and from a serving member that lists `listed` members. */
 const ALONE = "This ZooKeeper instance is not currently serving requests\n";
 const serving = (listed: number) => `zk_version\t3.8.4\nzk_server_state\tfollower\nzk_quorum_size\t${listed}\n`;
 

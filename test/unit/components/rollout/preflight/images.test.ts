@@ -1,4 +1,4 @@
-/** The check that the images of the nodes can be pulled, and what `deploy up` prints about containers that fail. */
+/** Tests the check that the nodes' images can be pulled, and the output of `up` about containers that fail. */
 import assert from "node:assert/strict";
 import type { PreflightInput } from "../../../../../components/rollout/job/index.ts";
 import { findImagePullProblems, type ImageCheckSpec } from "../../../../../components/rollout/job/preflight/images.ts";

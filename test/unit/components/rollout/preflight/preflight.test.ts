@@ -1,4 +1,4 @@
-/** What the agent asks of a cluster before its brokers change, against an in-memory one. */
+/** Tests the agent's checks before brokers change, against an in-memory cluster. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer } from "node:net";

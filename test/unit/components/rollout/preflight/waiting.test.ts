@@ -1,4 +1,4 @@
-/** What the agent waits for before brokers change, against an in-memory cluster. */
+/** Tests the conditions that the agent waits for before brokers change, against an in-memory cluster. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";

@@ -1,4 +1,4 @@
-/** Replicas end up where they are safe: not planned around a broker that is down, and not on a volume that would be too full. */
+/** Tests that replica placement is not planned around a broker that is down, and does not overfill a volume. */
 import assert from "node:assert/strict";
 import { findConflictingJob, type JobSummary } from "../../../../../components/balance/job/otherJobs.ts";
 import { drainBrokers, spreadOntoNewBrokers } from "../../../../../components/rollout/job/reassign/reassign.ts";
@@ -23,7 +23,7 @@ import { replicaLayout } from "../../../../support/agent/runCommand.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
 import { GIB } from "../../../../support/generators/unevenClusters.ts";
 
-/** Three replicas of each partition, in turn on the first brokers. */
+/** Returns a layout with three replicas of each partition, assigned round-robin to the first brokers. */
 const roundRobin = (partitions: number, brokers: number) =>
   topicLayout("t", partitions, (at) => [0, 1, 2].map((step) => (at + step) % brokers));
 const factor = (replicas: number) => new Map([["t", replicas]]);
@@ -189,7 +189,7 @@ describe("a new broker whose volume is smaller than the expanded ones", () => {
     Date.now = realNow;
   });
 
-  /** Each look at the cluster takes four minutes. */
+  /** Starts a scale-up in which each poll of the cluster takes four minutes. */
   function scaleUp(expandedAfterMinutes: number): { fake: FakeBrokers; moved: Promise<number> } {
     const fake = Object.assign(fakeBrokers(4, roundRobin(200, 3)), { volume: 338 * GIB, pace: 0 });
     fake.volumes.set(3, 100 * GIB);

@@ -1,4 +1,4 @@
-/** How throttles are removed once nothing moves. */
+/** Tests how throttles are removed after all reassignments have finished. */
 import assert from "node:assert/strict";
 import { reassignAndWait } from "../../../../../components/rollout/job/reassign/reassign.ts";
 import type { KafkaClusterClient } from "../../../../../kafka/client/connection.ts";

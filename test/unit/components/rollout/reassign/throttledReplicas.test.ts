@@ -1,4 +1,4 @@
-/** Which replicas are under the throttle while partitions move, and whose throttles a run may change. */
+/** Tests which replicas are throttled during a reassignment, and which throttles a run may change. */
 import assert from "node:assert/strict";
 import {
   drainBrokers,
@@ -46,7 +46,7 @@ function reassigning(): FakeBrokers {
   return Object.assign(fake, { volume: 100 * GIB });
 }
 
-/** The lists of the topic whenever the cluster is asked what moves, while this many partitions do. */
+/** Records the topic's throttled replica lists at each poll that finds this many partitions being reassigned. */
 function listsWhileMoving(fake: FakeBrokers, partitions: number): (string | undefined)[][] {
   const seen: (string | undefined)[][] = [];
   fake.before = (call) => {
