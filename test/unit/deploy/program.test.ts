@@ -19,7 +19,7 @@ describe("what pulumi runs", function () {
   }
 
   it("ends where its engine was killed, which has closed what it writes to", async () => {
-    // As the SDK reports what nobody has caught.
+    // The handler prints uncaught exceptions, as the Pulumi SDK does.
     const code = `process.on("uncaughtException", (error) => console.error(error));
       import("./deploy/program.mjs").then(() => setInterval(() => console.error("there"), 20));`;
     const child = spawn(process.execPath, ["--eval", code], { cwd: PROJECT_ROOT, stdio: ["ignore", "ignore", "pipe"] });

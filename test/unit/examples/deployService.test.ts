@@ -1,4 +1,7 @@
-/** examples/deploy-service by HTTP. test/endurance/deployService.test.ts has it with an engine, a broker and a browser. */
+/**
+ * Tests examples/deploy-service over HTTP. test/endurance/deployService.test.ts tests it with an engine, a broker and a
+ * browser.
+ */
 import assert from "node:assert/strict";
 import { existsSync, globSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -47,7 +50,7 @@ describe("the deploy service", () => {
   let service: ServiceUnderTest;
   const { log } = console;
   beforeEach(async () => {
-    // Mocha reports by the same function.
+    // Suppress only the service's log lines, because Mocha also reports through console.log.
     mock.method(console, "log", (...said: unknown[]) => {
       if (!String(said[0]).startsWith('{"time"')) log(...said);
     });
@@ -124,7 +127,7 @@ describe("the deploy service", () => {
       await service.approve("bob", await service.propose("alice"));
       await refused(service.post("carol", "/proposals/1/close"), 403, /Only alice@example\.com and members of/);
       assert.doesNotMatch(await service.page("carol", "/proposals/1"), /\/close/);
-      // The same plan takes over the approval, but not the right to discard it.
+      // A proposal with the same plan inherits the approval, but its author may not discard the approved proposal.
       assert.equal((await service.propose("carol")).state, "approved");
       await refused(service.post("carol", "/proposals/2/close"), 403, /Only alice@example\.com/);
       assert.equal((await service.post("dana", "/proposals/2/close")).status, 303);

@@ -1,4 +1,7 @@
-/** The way from ZooKeeper to KRaft: its phases, what nodes are told in each, and the scripts between them. */
+/**
+ * Tests the phases of the migration from ZooKeeper to KRaft, the node configuration in each phase, and the scripts that
+ * run between phases.
+ */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -132,7 +135,7 @@ describeOnLinux("the scripts between two phases", () => {
     rmSync(root, { recursive: true });
   });
 
-  /** @param shell stands in for ZooKeeper's client; it reads commands and notes them in `commands` */
+  /** @param shell stands in for ZooKeeper's client. The commands that it reads are recorded in the file `commands`. */
   const run = (script: typeof waitForMetadataCopyScript, shell: string, commands: Record<string, string> = {}) => {
     const tools = {
       "shell.sh": `#!/bin/sh\ntee -a ${root}/commands | { ${shell} ; }\n`,

@@ -1,4 +1,4 @@
-/** What the user reads when the local cluster falls back to the embedded cluster, which a stand-in replaces here. */
+/** Tests the messages when the local cluster falls back to the embedded cluster, which is replaced by a stand-in. */
 import assert from "node:assert/strict";
 import { registerHooks } from "node:module";
 import { pathToFileURL } from "node:url";

@@ -10,7 +10,7 @@ describe("local engine: the user's own comes first", () => {
   let root: string;
   let env: NodeJS.ProcessEnv;
 
-  /** Puts an executable that prints its own place under the test's folder. */
+  /** Creates an executable that prints its own path, under the test's folder. */
   const program = (...path: string[]): string => {
     const file = join(root, ...path);
     mkdirSync(dirname(file), { recursive: true });
@@ -18,7 +18,7 @@ describe("local engine: the user's own comes first", () => {
     return file;
   };
   const standIns = (): string => dirname(program("standins/pulumi-resource-random"));
-  /** What Go would have built, so that nothing is built here. */
+  /** Creates placeholders for the binaries that Go would build, so that the test builds nothing. */
   const prebuilt = (): void => {
     for (const name of ["pulumi", "pulumi-language-nodejs", "pulumi-resource-kubernetes"] as const) {
       const folder = goBinariesFolder(join(root, "cache"), name);

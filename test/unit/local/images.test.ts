@@ -34,7 +34,7 @@ import { loadSettings } from "../../../stacks/settings/load.ts";
 import { describeOnLinux } from "../../support/linuxOnly.ts";
 import { projectPath } from "../../support/paths.ts";
 
-/** A folder for the test that runs. */
+/** The temporary folder of the current test. */
 let root: string;
 const inFolder = (): void => {
   beforeEach(() => {

@@ -127,7 +127,7 @@ describe("random provider: over the wire", () => {
   type Reply<T> = (error: grpc.ServiceError | null, response: T) => void;
   const urn = `urn:pulumi:dev::kafka-platform::kafka:index:KafkaClusterId$${token("Password")}::a`;
 
-  /** Asks the provider one thing as the engine would. */
+  /** Sends one request to the provider, as the engine would. */
   async function ask<T>(send: (client: Client, reply: Reply<T>) => void): Promise<{ error: string; response: T }> {
     const { port, stop } = await startRandomProviderServer();
     const client = new providerService.ResourceProviderClient(`127.0.0.1:${port}`, grpc.credentials.createInsecure());

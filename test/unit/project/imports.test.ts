@@ -1,4 +1,4 @@
-/** How the files of the source depend on each other. */
+/** Checks the dependencies between the source files. */
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -14,7 +14,7 @@ const textOf = (file: string): string => readFileSync(projectPath(file), "utf8")
 const imported = (file: string): string[] =>
   [...textOf(file).matchAll(IMPORT)].map(([, path = ""]) => join(dirname(file), path));
 
-/** The first way from a file back to itself. */
+/** Returns the first import cycle that it finds. */
 function circleIn(imports: ReadonlyMap<string, readonly string[]>): string[] | undefined {
   const clear = new Set<string>();
   const walk = (file: string, way: readonly string[]): string[] | undefined => {
@@ -36,7 +36,7 @@ function circleIn(imports: ReadonlyMap<string, readonly string[]>): string[] | u
 
 const EDGES = FILES.flatMap((file) => imported(file).map((next) => [file, next] as const));
 
-/** Lowest first; the folders of one row don't import each other. */
+/** The layers, lowest first. Folders in the same layer must not import each other. */
 const LAYERS = [["kafka/"], ["components/shared/"], ["components/"], ["agent/", "stacks/"], ["deploy/"]];
 const folderOf = (file: string) => LAYERS.flat().find((folder) => file.startsWith(folder));
 const layerOf = (file: string) => LAYERS.findIndex((row) => row.includes(folderOf(file) ?? ""));
@@ -97,7 +97,7 @@ describe("a folder of source, of unit or component tests, or of test helpers", (
 });
 
 describe("one place alone", () => {
-  // The benchmark compares with a program without any of this.
+  // bench/ is exempt, because the benchmark includes a plain Pulumi program for comparison.
   const having = (text: RegExp) => FILES.filter((file) => !file.startsWith("bench/") && text.test(textOf(file))).sort();
 
   it("hands objects of Kubernetes to Pulumi, but for the provider", () => {

@@ -1,4 +1,4 @@
-/** Checks that the output and the figures in README.md are what the commands print for README's stack file. */
+/** Checks that the output and the figures in README.md match the commands' output for README's stack file. */
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

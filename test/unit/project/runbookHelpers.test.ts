@@ -1,4 +1,4 @@
-/** The function `zkshell` of the ZooKeeper runbook, typed with stand-ins for kubectl and for the tool of an image. */
+/** Runs the `zkshell` function from the ZooKeeper runbook, with stand-ins for kubectl and for the tool in the image. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -10,7 +10,7 @@ describe("the functions of runbooks", () => {
   for (const tool of ["zookeeper-shell.sh", "zookeeper-shell"]) {
     it(`ask ZooKeeper in an image that has ${tool}`, () => {
       const image = mkdtempSync(join(tmpdir(), "runbooks-"));
-      // kubectl runs in place what is to run in a pod.
+      // The stand-in for kubectl runs the command locally instead of in a pod.
       const programs = { kubectl: 'while [ "$1" != -- ]; do shift; done; shift; exec "$@"', [tool]: 'echo "$*"' };
       for (const [name, script] of Object.entries(programs))
         writeFileSync(join(image, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });

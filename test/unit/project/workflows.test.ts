@@ -1,4 +1,4 @@
-/** The workflows of GitHub, and their scripts with stand-ins for `kafka-platform` and `gh`. */
+/** Tests the GitHub workflows, and runs their scripts with stand-ins for `kafka-platform` and `gh`. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import {
@@ -90,7 +90,7 @@ describe("workflows", () => {
 
   it("keep a fork's code away from credentials", () => {
     for (const name of readdirSync(join(GITHUB, "workflows"))) {
-      // That of teams takes no code of a pull request, as test/unit/components/teams/workflow.test.ts proves.
+      // teams.yml runs no code from a pull request, as test/unit/components/teams/workflow.test.ts verifies.
       assert.equal("pull_request_target" in workflow(name).on, name === "teams.yml", name);
     }
     for (const name of ["preview.yml", "teams.yml"])
@@ -130,7 +130,10 @@ describe("workflows", () => {
 });
 
 describe("publishing a release", () => {
-  /** @param isDraft what `gh release view` says; empty where there is no such release @returns the other calls of `gh` */
+  /**
+   * Runs the publishing step, and returns its calls of `gh` other than `gh release view`.
+   * @param isDraft the output of `gh release view`, or an empty string if the release does not exist
+   */
   function published(isDraft: string): string[] {
     const gh = 'gh() { if [ "$2" = view ]; then [ -n "$DRAFT" ] && echo "$DRAFT"; else echo "gh $2"; fi; }';
     const script = `${gh}\n${workflow("release.yml").jobs["publish"]?.steps.at(-1)?.run ?? ""}`;
@@ -157,7 +160,7 @@ describeOnLinux("the workflows' scripts", () => {
   const REFUSAL: Review = { ...PLAN, outcome: "refused" };
   const PACKAGE_COMMAND = "node_modules/.bin/kafka-platform";
 
-  /** Runs a step's text as GitHub does, in a project whose only program is `command`. */
+  /** Runs a step's script as GitHub does, in a project whose only program is `command`. */
   function run(
     step: Step | undefined,
     review: Review | undefined,

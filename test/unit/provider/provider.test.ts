@@ -1,4 +1,7 @@
-/** The package for other languages: its schema, and what it makes of inputs. test/endurance/languages.test.ts has it with an engine. */
+/**
+ * Tests the schema of the package for other languages, and how it converts inputs. test/endurance/languages.test.ts
+ * tests the package with an engine.
+ */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -54,7 +57,7 @@ describe("the schema of the Pulumi package", () => {
   const { types } = buildPulumiPackageSchema();
   const named = (name: string) => types[`kafka-platform:index:${name}`]?.properties ?? {};
 
-  /** The paths at which a typed language could not write this value. */
+  /** Returns the paths at which a typed language could not express this value. */
   function misfits(value: unknown, type: PulumiTypeSpec | undefined, path: string): string[] {
     if (type === undefined) return [path];
     if (value === null || value === undefined || type.$ref === "pulumi.json#/Any") return [];
@@ -180,10 +183,10 @@ describe("the inputs of the component in other languages", () => {
 });
 
 describe("the organization of a component in another language", () => {
-  // As each `construct` has it: the SDK's settings, and so the mocks, hold for this call alone.
+  // As in each `construct` call, the SDK's settings, including the mocks, apply only within the call.
   const { withLocalStorage } = sdkState as unknown as { withLocalStorage: <T>(run: () => T) => T };
 
-  /** @param stacks those that the backend has */
+  /** @param stacks the stacks that exist in the backend */
   const organizationIn = (told: string, ...stacks: string[]): Promise<string> =>
     withLocalStorage(async () => {
       const call = ({ inputs }: pulumi.runtime.MockCallArgs) => {

@@ -1,4 +1,4 @@
-/** The search for secrets finds what gets out, in whatever it is wrapped. */
+/** Tests that the search for secrets finds a leaked secret, however it is encoded or embedded. */
 import assert from "node:assert/strict";
 import { generateKeyPairSync } from "node:crypto";
 import type { V1Secret } from "@kubernetes/client-node";

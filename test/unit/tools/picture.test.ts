@@ -1,4 +1,4 @@
-/** What `npm run picture` asks Prometheus for, and that it draws no panel without data. */
+/** Tests the Prometheus queries of `npm run picture`, and that it draws no panel without data. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";

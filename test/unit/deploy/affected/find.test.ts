@@ -27,7 +27,7 @@ const app = (user: object): SettingsInput => ({
   teams: { items: { billing: { contact: "#billing" } } },
   users: { items: { app: { namespaces: ["billing"], roles: [{ role: "producer", topics: ["orders"] }], ...user } } },
 });
-/** It needs all three lookups. */
+/** Returns a plan that needs all three lookups. */
 const riskyPlan = (): PlannedSettings =>
   plan(
     { kafka: { version: "3.9.2" }, externalAccess: { enabled: true, hostTemplate: "kafka-{id}.example.com" } },

@@ -21,7 +21,7 @@ const recordsOf = (topic: string) => `restore-records --topic ${topic} --to ${to
 describe("R-BKP-05 backup -- recover", () => {
   let folder: string;
   let api: FakeJobs;
-  /** Parts that each `up` left out. */
+  /** The components that each deployment left out. */
   let ups: (readonly string[])[];
   let refuses: (call: number) => boolean;
 
@@ -42,7 +42,7 @@ describe("R-BKP-05 backup -- recover", () => {
     await recoverPlatform("lost", engine, { yes: true, env: KEYS, ...options, say, up });
     return said.join("\n");
   };
-  /** What pods were told to do, without their login. */
+  /** Returns the agent commands that the Jobs ran, except for `backup-list`. */
   const roles = () =>
     api.jobs
       .map(({ spec }) => spec.template.spec.containers[0]?.command.slice(2).join(" ") ?? "")

@@ -1,6 +1,6 @@
 /**
- * Runs every command form of the released commits, with each of its flags. The expected values in the tables are what
- * the code of 7152b08 does, which has all forms of the earlier releases. Never change a row to suit new code, because
+ * Runs every command form of the released commits, with each of its flags. The expected values in the tables record the
+ * behaviour of 7152b08, which supports all forms of the earlier releases. Never change a row to suit new code, because
  * users' scripts depend on it. test/endurance/releasedCommands.test.ts runs the forms on a real engine and real pods.
  */
 import assert from "node:assert/strict";

@@ -5,7 +5,10 @@ import {
   parseTcpPeers,
 } from "../../../../deploy/cluster/connections.ts";
 
-/** As a broker's pod has it: two listeners, a connection of its own to a peer, and clients by IPv4, mapped IPv4 and IPv6. */
+/**
+ * The TCP tables of a broker's pod. They contain two listeners, an outgoing connection to a peer, and clients that use
+ * IPv4, IPv4-mapped IPv6 and IPv6.
+ */
 const TABLES = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode
    0: 00000000:2384 00000000:0000 0A 00000000:00000000 00:00000000 00000000  1000        0 1 1 0 100 0 0 10 0
    1: 0500F40A:2384 0700F40A:C350 01 00000000:00000000 00:00000000 00000000  1000        0 2 1 0 20 4 30 10 -1

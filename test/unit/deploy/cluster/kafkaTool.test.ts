@@ -1,4 +1,4 @@
-/** `npm run deploy -- tool`, with stand-ins for the tools of an image. */
+/** Tests how `exec` runs Kafka's tools in a pod, with stand-ins for the tools in the image. */
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -25,7 +25,7 @@ describe("deploy: tool", function () {
   const program = (name: string, script: string): void => {
     writeFileSync(join(api.folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   };
-  /** Prints its arguments, or the flags that it knows. */
+  /** Creates a tool that prints its arguments, or its supported flags if it is called with `--help`. */
   const tool = (name: string, flags = ""): void => {
     program(name, `case "$*" in *--help) echo "${flags}" >&2; exit 1;; esac; printf '%s|' "$@"`);
   };

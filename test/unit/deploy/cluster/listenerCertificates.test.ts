@@ -1,4 +1,4 @@
-/** What `verify` and `status` learn from the certificates that brokers present, with TLS servers on loopback as brokers. */
+/** Tests how `verify` and `status` check the brokers' certificates, with TLS servers on loopback as brokers. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, createServer as createTcpServer, type Server } from "node:net";

@@ -1,4 +1,4 @@
-/** What is told of pods while an operation waits for them: which are not ready, and which can't be before something is done. */
+/** Tests the messages about pods that an operation waits for, both pods that are not ready and pods that are stuck. */
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { SHARED_SERVICES } from "../../../../components/shared/services.ts";
@@ -22,7 +22,7 @@ const step: Step = {
 const PERIOD = 20;
 
 describe("deploy: pods that are waited for", () => {
-  /** @param looks what each look finds */
+  /** @param looks the result of each poll */
   const told = async (looks: readonly PodDiagnosis[], isLong = true) => {
     const messages: Message[] = [];
     const asked: (readonly string[])[] = [];

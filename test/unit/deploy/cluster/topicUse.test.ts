@@ -39,7 +39,7 @@ describe("deploy: who", () => {
       acl("billing.app.2", "READ", "DENY", "10.0.0.9"),
       acl("watcher", "DESCRIBE"),
       ...["partner", "partner.2"].flatMap((login) => [acl(login, "READ"), acl(login, "ALL", "DENY")]),
-      // Its second login still works.
+      // The second login of the user `half` still works.
       ...[acl("half", "ALL"), acl("half.2", "ALL"), acl("half", "ALL", "DENY")],
     ];
     const answers = { "kafka-acls.sh": acls.join("\n"), "kafka-consumer-groups.sh": GROUPS };

@@ -1,4 +1,4 @@
-/** What is told of nodes that wait before their server starts. */
+/** Tests the messages about Kafka nodes that are waiting to start their server. */
 import assert from "node:assert/strict";
 import { describeWaitingKafkaNodes } from "../../../../deploy/cluster/waitingNodes.ts";
 import { startFakeJobs } from "../../../support/fakes/fakeJobs.ts";

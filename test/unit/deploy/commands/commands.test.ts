@@ -1,4 +1,4 @@
-/** `init`, the sums of `config check`, `preview --set`, and which platform `backup` and `dr` act on. */
+/** Tests `init`, the totals of `config check`, `preview --set`, and which platform `backup` and `dr` act on. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -82,7 +82,7 @@ describe("commands", function () {
         ?.split("\n")
         .map((line) => line.split(/ {2,}/)) ?? [];
     assert.deepEqual(rows[0], ["REQUESTS", "PODS", "CORES", "MEMORY", "DISK"]);
-    // With the sidecars' 10m each.
+    // The CPU total includes 10m for each sidecar.
     assert.match(rows.find(([app]) => app === "kafka")?.join() ?? "", /^kafka,3,3\.03,[\d.]+ GiB,300 GiB$/);
     const pods = rows.slice(1, -1).reduce((sum, row) => sum + Number(row[1]), 0);
     assert.deepEqual(rows.at(-1)?.slice(0, 2), ["total", String(pods)]);

@@ -1,4 +1,4 @@
-/** The next step of a long change in the stack file: only what is applied stays there. */
+/** Tests the next step of a multi-step change. The step stays in the stack file only if it was applied. */
 import { strict as assert } from "node:assert";
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

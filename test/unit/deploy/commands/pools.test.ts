@@ -1,4 +1,4 @@
-/** What the benchmark, the replacement of volumes and the diagnosis of pods do in a stack with pools. */
+/** Tests the benchmark, volume replacement and pod diagnosis in a stack with pools. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { describeUnscheduledPod } from "../../../../deploy/cluster/podDiagnosis.ts";

@@ -1,4 +1,4 @@
-/** Which refusals of pods end a deployment, and what the deployment then reports. */
+/** Tests which pod rejections stop a deployment, and how the deployment reports them. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -134,7 +134,7 @@ describe("the watcher of refused pods", () => {
     new: { inputs: { metadata: { name: "kafka", namespace: "kafka" } } },
   };
 
-  /** @param polls what each poll finds; "done" ends the step while the poll finds a refusal */
+  /** @param polls the result of each poll. With "done", the step finishes while the poll finds a rejection. */
   async function refusedAfter(polls: readonly (string | Error | undefined)[]): Promise<string[]> {
     const left = [...polls];
     const watcher = watchForRefusedPods(() => {

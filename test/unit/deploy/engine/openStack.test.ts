@@ -28,7 +28,7 @@ describe("a stack that is created for a copy of its stack file", () => {
       project = parse(readFileSync(join(args.workDir, "Pulumi.yaml"), "utf8")) as object;
       return Promise.resolve({});
     });
-    // The CLI is cached by PATH, so a PATH of its own keeps the stand-in from other tests.
+    // The CLI is cached by PATH, so a separate PATH prevents other tests from getting the stand-in.
     await openPulumiStack("dev", { workDir, configFile: "copy.yaml", create: true, env: { PATH: workDir } });
     return project?.backend?.url;
   }

@@ -1,4 +1,4 @@
-/** What an operation does whose npm was told to end. */
+/** Tests how an operation reacts when the npm process that started it is terminated. */
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -16,7 +16,7 @@ describe("an operation that npm runs", function () {
   this.timeout(240_000);
 
   const endOf = async (env: NodeJS.ProcessEnv): Promise<string> => {
-    // The second command keeps every shell from making way for the first.
+    // The trailing `true` prevents the shell from replacing itself with the first command.
     const shell = spawn("sh", ["-c", '"$0" --input-type=module --eval "$1"; true', process.execPath, WORK], { env });
     let said = "";
     for await (const chunk of shell.stdout) {

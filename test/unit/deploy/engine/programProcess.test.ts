@@ -1,4 +1,4 @@
-/** The process that runs the program for a preview and the `up` after it. */
+/** Tests the process that runs the Pulumi program for a preview and the following deployment. */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";

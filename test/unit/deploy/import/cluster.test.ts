@@ -1,4 +1,4 @@
-/** What becomes of a cluster's sizes, listeners and rights in the stack file. */
+/** Tests how a cluster's sizes, listeners and ACLs are imported into the stack file. */
 import assert from "node:assert/strict";
 import { parse } from "yaml";
 import { mergeBrokerConfigs } from "../../../../deploy/import/brokerConfig.ts";
@@ -156,7 +156,7 @@ describe("import: rights", () => {
       "allow.everyone.if.no.acl.found": "true",
     });
     assert.match(notes.join("\n"), /has no authorizer .*\n.*User:root, User:ops.*\n.*allow\.everyone/);
-    // A broker names the properties of its authorizer without their values.
+    // A broker lists the properties of its authorizer without their values.
     const hidden = describeNonAclAccess({ "authorizer.class.name": "some.Authorizer", "super.users": "" });
     assert.match(hidden.join("\n"), /super users, whose names the brokers do not report/);
     assert.deepEqual(describeNonAclAccess({ "authorizer.class.name": "some.Authorizer" }), []);
@@ -227,7 +227,7 @@ describe("import: client properties", () => {
   for (const [what, login] of forms)
     it(`may have ${what}, as Java reads them`, async () => {
       const text = `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n${login}\n`;
-      // Nobody answers there: the file was read.
+      // Nothing listens on this port, so the connection error shows that the file was parsed.
       const failed = inFolder({ "client.properties": text }, (folder) =>
         readClusterFromBrokers(["localhost:1"], `${folder}/client.properties`),
       );

@@ -1,4 +1,4 @@
-/** Nothing of another Kafka disappears without a word: each field, property and config alone changes what is written. */
+/** Tests that an import drops nothing silently. Each field, property and config must change the result on its own. */
 import assert from "node:assert/strict";
 import { convertBrokerProperties } from "../../../../deploy/import/brokerProperties.ts";
 import { generateImportedStackFile } from "../../../../deploy/import/stackFile.ts";
@@ -9,7 +9,10 @@ import { cluster, inFolder, type Specs, specs } from "./strimziFixtures.ts";
 
 const TODAY = "2026-12-01";
 
-/** Fields of Strimzi's resources of v1, v1beta2 and v1beta1, by where they are; what is only ever left out as a whole is one. */
+/**
+ * The fields of Strimzi's v1, v1beta2 and v1beta1 resources, by parent path. A section that is always skipped as a
+ * whole counts as one field.
+ */
 const FIELDS: Readonly<Record<keyof Specs, Readonly<Record<string, string>>>> = {
   Kafka: {
     kafka:
@@ -46,7 +49,7 @@ const FIELDS: Readonly<Record<keyof Specs, Readonly<Record<string, string>>>> = 
   },
 };
 
-/** A property's name has dots of its own. */
+/** Splits a path into keys. The name of a Kafka property stays one key, although it contains dots. */
 const stepsOf = (path: string): string[] => {
   const [, before = "", name] = /^(.*?\bconfig)\.(.+)$/.exec(path) ?? [];
   return name === undefined ? path.split(".").filter(Boolean) : [...before.split(".").filter(Boolean), name];
@@ -85,7 +88,7 @@ describe("import: every field of Strimzi's resources", () => {
 
 describe("import: every property that Kafka knows", () => {
   const version = defaultKafkaVersion("kraft");
-  /** None that is a default of ours; where a key can't have it, it is named. */
+  /** A value that is none of the platform's defaults. If it is invalid for a key, the import reports that key. */
   const VALUE = "17";
 
   it("of brokers is taken over or named", () => {

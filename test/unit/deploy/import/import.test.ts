@@ -1,4 +1,4 @@
-/** A stack file for what another Kafka has. */
+/** Tests the stack file that is generated from an existing Kafka cluster. */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-/** Imports the further listeners of a Strimzi cluster and of Bitnami's chart. */
+/** Imports the additional listeners of a Strimzi cluster and of Bitnami's chart. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { readClusterFromBitnami } from "../../../../deploy/import/bitnami/index.ts";

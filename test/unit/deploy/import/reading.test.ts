@@ -1,4 +1,4 @@
-/** Files with Strimzi's resources as people have them, and what is said of those that can't be read. */
+/** Tests reading Strimzi resources from realistic files, and the errors for files that cannot be read. */
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { readClusterFromStrimzi } from "../../../../deploy/import/strimzi/index.ts";

@@ -1,4 +1,4 @@
-/** Resources of Strimzi for tests: a cluster named events with three brokers, and folders to read them from. */
+/** Strimzi fixtures for a cluster named `events` with three brokers, and temporary folders to read them from. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -12,7 +12,7 @@ export interface Specs {
   readonly KafkaUser: Tree;
 }
 
-/** One of each kind, with as little as each needs to come over without a word. */
+/** Returns one spec of each kind, with the minimum that it needs to be imported without any notes. */
 export const specs = (): Specs => ({
   Kafka: {
     kafka: {
@@ -41,7 +41,10 @@ export const specs = (): Specs => ({
 
 const NAMES: Readonly<Record<string, string>> = { Kafka: "events", KafkaNodePool: "main", KafkaTopic: "orders" };
 
-/** A resource as JSON, which is YAML too. @param metadata in place of a name by kind and the label of events */
+/**
+ * Returns a resource as JSON, which is also valid YAML.
+ * @param metadata overrides the default name for the kind, or the label of the cluster `events`
+ */
 export function resource(kind: string, spec: unknown, metadata: Tree = {}): string {
   const usual = { name: NAMES[kind] ?? "billing", labels: { "strimzi.io/cluster": "events" } };
   return JSON.stringify({ apiVersion: "kafka.strimzi.io/v1", kind, metadata: { ...usual, ...metadata }, spec });
@@ -49,11 +52,11 @@ export function resource(kind: string, spec: unknown, metadata: Tree = {}): stri
 
 export const documents = (...texts: readonly string[]): string => texts.join("\n---\n");
 
-/** All of the specs as one text. */
+/** Returns the resources for all specs as one text. */
 export const cluster = (all: Partial<Specs> = {}): string =>
   documents(...Object.entries({ ...specs(), ...all }).map(([kind, spec]) => resource(kind, spec)));
 
-/** Gives the folder with these files, for as long as the work takes. */
+/** Calls `work` with a temporary folder that contains these files, and deletes the folder afterwards. */
 export function inFolder<T>(files: Readonly<Record<string, string | Uint8Array>>, work: (folder: string) => T): T {
   const folder = mkdtempSync(join(tmpdir(), "import-"));
   try {

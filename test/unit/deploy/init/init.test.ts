@@ -1,4 +1,4 @@
-/** What `init` does in folders that are not empty, and which environment it chooses. */
+/** Tests `init` in folders that are not empty, and which environment it chooses. */
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

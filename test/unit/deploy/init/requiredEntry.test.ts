@@ -1,4 +1,4 @@
-/** Pulumi's runner must call the program of a project whatever its package.json says. */
+/** Pulumi's runner must call a project's program regardless of the contents of its package.json. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";

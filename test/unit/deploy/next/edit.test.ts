@@ -1,4 +1,4 @@
-/** A step that is written into a stack file changes what it is about, and nothing else. */
+/** Tests that writing a step into a stack file changes the step's settings and nothing else. */
 import { strict as assert } from "node:assert";
 import { differsOnlyByChanges, editStackFile } from "../../../../deploy/next/edit.ts";
 import type { SettingChange } from "../../../../deploy/next/steps.ts";

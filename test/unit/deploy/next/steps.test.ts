@@ -1,4 +1,4 @@
-/** Each step that is offered is one that the change rules take, and the steps end where they are to lead. */
+/** Tests that the change rules accept every step that is offered, and that the steps reach their goal. */
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
 import type { Settings } from "../../../../components/settings.ts";
@@ -18,7 +18,7 @@ const settingsOf = (text: string): Settings => {
   return loadSettings(input, { today }).settings;
 };
 
-/** Goes on by the steps forward until there are none, or the procedure is back where nothing is under way. */
+/** Applies forward steps until none is left, or until the procedure is no longer in progress. */
 function follow(text: string, name: string): { readonly states: string[]; readonly settings: Settings } {
   const states: string[] = [];
   let [file, settings] = [text, settingsOf(text)];

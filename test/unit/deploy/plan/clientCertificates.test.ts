@@ -1,4 +1,4 @@
-/** What the plan, `rotate` and `topic` say about users and listeners with client certificates. */
+/** Tests the output of the plan, `rotate` and `topic` for users and listeners with client certificates. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { findRiskyChanges } from "../../../../deploy/affected/changes.ts";

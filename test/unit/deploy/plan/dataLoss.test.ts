@@ -48,7 +48,7 @@ describe("deploy: what a plan may lose", () => {
 
 describe("deploy: what a destroy takes", () => {
   const NAMESPACE = "kubernetes:core/v1:Namespace";
-  /** What a preview of `destroy` says, as the engine's events have it. */
+  /** Returns the data loss that a preview of `destroy` reports, based on the engine's events for these resources. */
   const said = (...resources: readonly { type: string; name: string; state: object; op?: string }[]) => {
     const { onEvent, collected } = createEngineEventCollector(stripColours);
     for (const { type, name, state, op = "delete" } of resources) {
@@ -237,7 +237,7 @@ describe("deploy: text for people", () => {
       return collected().changesOutputs;
     };
     assert.deepEqual(
-      // The first one comes before the program has said its outputs.
+      // In the first case, the program has not reported its outputs yet.
       [differs(), differs([{ a: 1 }, { a: 1 }]), differs([{ a: 1 }, { a: 1 }], [{ a: 1 }, { a: 2 }])],
       [true, false, true],
     );

@@ -1,4 +1,7 @@
-/** What an approver reads, what a stack file may say before it is reviewed, and what ESC environments give to a command. */
+/**
+ * Tests the plan that an approver reads, the limits on an unreviewed stack file, and the values that ESC environments
+ * provide to a command.
+ */
 import assert from "node:assert/strict";
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -147,7 +150,7 @@ describe("deploy: in a project's folder", () => {
   });
 
   describe("ESC environments", () => {
-    /** A CLI that notes its calls, and answers `env open` as Pulumi's does. */
+    /** Creates a fake CLI that records its calls, and responds to `env open` as Pulumi's CLI does. */
     function cli(): deploy.EngineOptions {
       mkdirSync(join(dir, "bin"));
       const script = `#!/bin/sh

@@ -1,4 +1,4 @@
-/** What a user sees while an operation runs, on a terminal and in a log. */
+/** Tests the progress output of an operation, on a terminal and in a log. */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-/** Making a release, and previewing one: with real git and npm, on a project whose program only tells what it finds. */
+/** Tests creating and previewing a release with real git and npm, on a project whose program only prints its inputs. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import {
@@ -27,7 +27,7 @@ const RESTARTS = "### What restarts\n\nBrokers.";
 const ENTRY = `${RESTARTS}\n\n### Added\n\n- A key.`;
 const changelog = (unreleased: string) => `# Changelog\n\n## Unreleased\n\n${unreleased}\n\n## 0.9.0\n\nThe first.\n`;
 
-/** Refuses a stack file that says "old", as a new rule would. */
+/** Rejects a stack file that contains only "old", as a new rule would. */
 const COMMAND = `
 import { readFileSync } from "node:fs";
 const stack = readFileSync("Pulumi.prod.yaml", "utf8");

@@ -1,4 +1,4 @@
-/** What Argo CD and Flux would do with rendered objects, according to their annotations. */
+/** Tests how Argo CD and Flux would treat the rendered objects, according to their annotations. */
 import assert from "node:assert/strict";
 import type { RenderedManifest } from "../../../../deploy/render/manifests.ts";
 import { renderStackManifests } from "../../../../deploy/render/objects.ts";

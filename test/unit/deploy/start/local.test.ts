@@ -1,4 +1,4 @@
-/** What `--local` and `npm start` make of a stack file, and what they need for it. */
+/** Tests how `--local` and `npm start` adapt a stack file, and what they require to run it. */
 import { strict as assert } from "node:assert";
 import { parse } from "yaml";
 import { localClusterRequirements, needsCloudAccess, tryLoadLocalSettings } from "../../../../deploy/start/local.ts";

@@ -1,10 +1,10 @@
-/** `npm start` after an `up` that was stopped between the deletion of a Job and its replacement. */
+/** Tests `npm start` after a deployment that was stopped between deleting a Job and creating its replacement. */
 import assert from "node:assert/strict";
 import { EngineError, ResourceFailedError } from "../../../../deploy/engine/errors.ts";
 import { retryWithRefresh } from "../../../../deploy/start/refresh.ts";
 
 describe("the up of npm start", () => {
-  /** Whether each try refreshed, where all of them fail so. */
+  /** Fails every attempt with this message, and returns whether each attempt used a refresh. */
   async function tries(message: string, isPreview = false): Promise<boolean[]> {
     const refreshed: boolean[] = [];
     const failure = isPreview

@@ -1,4 +1,4 @@
-/** What `status` and `verify` find out about users' certificates, from an API server on loopback. */
+/** Tests how `status` and `verify` check users' certificates, against an API server on loopback. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer, type Server } from "node:http";

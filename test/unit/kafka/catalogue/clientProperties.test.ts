@@ -1,4 +1,4 @@
-/** What the stack recommends to clients: values that they take, and no secret in the ConfigMap. */
+/** Tests that the recommended client properties have valid values, and that the ConfigMap contains no secret. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { type JavaClientKind, knownClientConfigKeys } from "../../../../kafka/catalogue/catalogue.ts";

@@ -12,10 +12,10 @@ import {
 } from "../../../../kafka/client/connection.ts";
 import { isTransientError } from "../../../../kafka/client/retry.ts";
 
-// Error 0, one API: ApiVersions from 0 to 3; no throttle, no tags.
+// The response has error 0, one API (ApiVersions, versions 0 to 3), no throttle time and no tags.
 const VERSIONS = Buffer.from([0, 0, 2, 0, 18, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0]);
 
-/** Tells the versions that it speaks, whatever it is asked. */
+/** Sends the ApiVersions response to every request. */
 function answer(socket: Socket): void {
   socket.on("data", (request) => {
     const size = Buffer.from([0, 0, 0, 4 + VERSIONS.length]);
@@ -62,7 +62,7 @@ describe("connection", () => {
     const sasl = { mechanism: "SCRAM-SHA-512", username: "app", password: "secret" } as const;
     cluster = createKafkaClusterClient({ brokers: [dying.address], security: { protocol: "SASL_PLAINTEXT", sasl } });
     await assert.rejects(fetchApiVersions(cluster), isTransientError);
-    // What the library tells afterwards would end the process.
+    // Wait for any error that the library emits afterwards, because an unhandled error would crash the process.
     await setImmediate();
   });
 

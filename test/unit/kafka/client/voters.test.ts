@@ -1,4 +1,7 @@
-/** Voters that join and leave, against an in-memory quorum that takes one change at a time and loses answers. */
+/**
+ * Tests adding and removing voters, against an in-memory quorum that accepts one change at a time and can lose
+ * responses.
+ */
 import assert from "node:assert/strict";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { addQuorumVoters, type DesiredVoters, removeQuorumVoters } from "../../../../kafka/client/voters.ts";
@@ -15,9 +18,9 @@ class FakeQuorum {
   observers: Member[];
   leader: number;
   readonly calls: string[] = [];
-  /** Answers that get lost though the change is made. */
+  /** The number of responses that are lost although the change is applied. */
   lost = 0;
-  /** Code by which each change is refused. */
+  /** The error code with which every change is rejected. */
   refusal = 0;
 
   constructor(voters: number[], observers: number[] = []) {

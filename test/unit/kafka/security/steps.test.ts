@@ -1,4 +1,7 @@
-/** From one security mode to another on a running cluster: at no moment of any roll is a node, a Job or an application refused. */
+/**
+ * Tests changing the security mode of a running cluster. No node, Job or application may be rejected at any point of a
+ * rolling restart.
+ */
 import assert from "node:assert/strict";
 import {
   brokerProperties,
@@ -26,7 +29,7 @@ const ON_ZOOKEEPER: ServerPropertiesInput = {
 };
 const CLUSTERS = { combined: INPUT, dedicated: DEDICATED, "on ZooKeeper": ON_ZOOKEEPER };
 
-/** All steps from a mode to another one, the state before the first included. */
+/** Returns the initial state, and the state after each step from one mode to another. */
 function way(input: ServerPropertiesInput, from: SecurityMode, towards: SecurityMode): ServerPropertiesInput[] {
   const states: ServerPropertiesInput[] = [{ ...input, security: { mode: from, betweenNodes: "tls" } }];
   for (;;) {
@@ -46,7 +49,7 @@ const pairs = MODES.flatMap((from) => MODES.filter((to) => to !== from).map((to)
 const found = (properties: GroupedProperties) => new Map(flattenProperties(properties));
 type Found = ReturnType<typeof found>;
 
-/** What a node shows at an address: port → protocol of the listener there. */
+/** Returns the protocol of each of a node's listeners, by port. */
 function shown(node: Found): Map<string, string> {
   const protocols = new Map((node.get("listener.security.protocol.map") ?? "").split(",").map((one) => split(one)));
   return new Map(
@@ -63,13 +66,15 @@ const split = (pair: string): [string, string] => {
 const protocolOf = (node: Found, name: string) =>
   new Map((node.get("listener.security.protocol.map") ?? "").split(",").map((one) => split(one))).get(name);
 
-/** How a node dials brokers: where a peer says that this listener is. */
+/** Asserts that node `by` can reach broker `at` on the port that `at` advertises for the inter-broker listener. */
 function brokersAreReached(by: Found, at: Found, message: string) {
   const name = by.get("inter.broker.listener.name") ?? assert.fail("no listener");
   const [, port = ""] = new RegExp(`${name}://[^,]*:(\\d+)`).exec(at.get("advertised.listeners") ?? "") ?? [];
   assert.equal(shown(at).get(port), protocolOf(by, name), `${message}: ${name}`);
 }
-/** How a node dials voters: by address, in the protocol of its first controller listener. */
+/**
+ * Asserts that node `by` can reach voter `at` on the voter's port, with the protocol of its first controller listener.
+ */
 function votersAreReached(by: Found, at: Found, message: string) {
   const [name = ""] = (by.get("controller.listener.names") ?? "").split(",");
   const [, port = ""] = /@[^,]*:(\d+)/.exec(by.get("controller.quorum.voters") ?? "") ?? [];
@@ -83,7 +88,7 @@ describe("from one security mode to another", () => {
       assert.equal(states.length, 4);
       states.forEach((state, index) => {
         states.forEach((other, later) => {
-          // Back is as good as on; and open beside, as long as nothing uses it, may close again.
+          // A step back is also a single step. For example, additional listeners may be closed while they are unused.
           assert.equal(isSingleSecurityStep(state, other), Math.abs(index - later) <= 1, `${index} → ${later}`);
         });
       });

@@ -15,7 +15,7 @@ describe("the longest time between two runs of a schedule", () => {
     "0 8,20 * * *": 12 * HOUR,
     "0 8-18/2 * * *": 14 * HOUR,
     "0 1 1 * *": 31 * DAY,
-    // Either day is enough where both are named.
+    // If both the day of the month and the day of the week are specified, either one is enough.
     "0 1 1 * mon": 7 * DAY,
     "0 1 */2 * mon": 2 * DAY,
     "0 0 29 2 *": 1461 * DAY,

@@ -1,4 +1,4 @@
-/** Which cluster a command reaches by $KUBECONFIG: several files count together, as kubectl has it. */
+/** Tests which cluster a command reaches through $KUBECONFIG. Several files are merged, as in kubectl. */
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -4,7 +4,7 @@ import type { ClusterNeeds } from "../../../../stacks/clusterCheck/needs.ts";
 import { ALL_COMPONENTS_ENABLED } from "../../../support/settings/allComponents.ts";
 import { check, PRODUCTION } from "./support.ts";
 
-/** Returns what the check asks the cluster about, or undefined if it sends no request. */
+/** Returns the facts that the check requests from the cluster, or undefined if it sends no request. */
 async function requestedNeeds(input: SettingsInput, before?: SettingsInput): Promise<ClusterNeeds | undefined> {
   let requested: ClusterNeeds | undefined;
   const record = (needs: ClusterNeeds) => {

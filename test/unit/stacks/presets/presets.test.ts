@@ -1,4 +1,4 @@
-/** What the presets of the four systems say, and that each of them loads. */
+/** Tests the values of the four presets, and that each preset loads. */
 import assert from "node:assert/strict";
 import type { PresetName } from "../../../../stacks/presets/index.ts";
 import { buildSettingsLayers } from "../../../../stacks/settings/layers.ts";
@@ -16,7 +16,7 @@ import {
 const SYSTEMS = ["llm-analytics-hub", "voicecore", "selfmonitor", "amazon-api"] as const;
 const ENVIRONMENTS = ["dev", "staging", "prod"] as const;
 
-/** One value for each system in the order of SYSTEMS, from what the production preset says. */
+/** Returns the production value of a setting for each preset, in the order of SYSTEMS. */
 const said = (path: string) => SYSTEMS.map((system) => presetValueAt(system, "prod", path));
 
 describe("settings presets", () => {
@@ -245,9 +245,10 @@ describe("settings presets", () => {
         assert.equal(settings.preset, preset);
         const open = settings.security.mode === "plaintext" ? ["external-access-open"] : [];
         const outside = settings.externalAccess.enabled ? ["external-host-example", ...open] : [];
-        // Its users are not stated.
+        // This preset declares no users.
         const users = preset === "llm-analytics-hub" ? ["logins-without-users"] : [];
-        // No system says where plugins, its other cluster or its bucket are: these parts wait. On dev nobody has asked for plugins.
+        // No preset specifies a plugin source, a remote cluster or a bucket, so these components wait for their
+        // settings. In dev, no plugins are requested.
         const waiting = [
           ...(settings.connect.enabled && environment !== "dev" ? ["connect-plugin-waits"] : []),
           ...(settings.mirrorMaker.enabled ? ["mirror-maker-without-cluster"] : []),

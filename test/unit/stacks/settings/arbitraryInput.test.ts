@@ -1,4 +1,4 @@
-/** Whatever a stack file says: it loads into settings that hold together, or it is refused by named rules. */
+/** Tests that any stack file either loads into consistent settings, or is rejected by rules with an id. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import { DEFAULT_SETTINGS } from "../../../../components/defaults.ts";
@@ -25,7 +25,7 @@ import { TODAY } from "../../../support/settings/load.ts";
 const RULE_NAMES = new Set([...SETTINGS_RULES.map(({ id }) => id), ...Object.keys(PARSE_PROBLEM_SUMMARIES)]);
 const SEED = 20_261_121;
 
-/** Every path that some preset gives a value, so that random values land where they matter. */
+/** Every path that has a value in some preset, so that the random values go to real settings. */
 const PATHS = [
   ...new Set(
     (["selfmonitor", "voicecore", "llm-analytics-hub", "amazon-api"] as const)
@@ -158,7 +158,7 @@ describe("settings, whatever the input", () => {
         const byFile = attempt(withValueAtPath(base, path, changed));
         const lines = (result: LoadedSettings | readonly SettingsProblem[]) =>
           (isRefused(result) ? result : result.warnings).map(formatProblem);
-        // An empty value of a whole key says nothing in a file, where it may be the project's default.
+        // Skip top-level keys, because a file ignores an empty value there, which may be the project's default.
         fc.pre(path.length > 1);
         assert.deepEqual(lines(bySet), lines(byFile));
       }),

@@ -1,4 +1,4 @@
-/** The remedy for another tool's key, or for a switch that does not exist, keeps what the user meant. */
+/** Tests that the remedy for another tool's key, or for a switch that does not exist, preserves the user's intent. */
 import assert from "node:assert/strict";
 import { DEFAULT_SETTINGS } from "../../../../components/defaults.ts";
 import {

@@ -1,4 +1,4 @@
-/** The JSON Schema by which editors complete and check stack files. */
+/** Tests the JSON Schema that editors use to complete and validate stack files. */
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";

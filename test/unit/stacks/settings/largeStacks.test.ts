@@ -1,4 +1,7 @@
-/** What a check of a stack file costs: it grows as topics and users do, not with the square of their number, and loads no more than it needs. */
+/**
+ * Tests that the cost of checking a stack file grows linearly with the number of topics and users, and that the check
+ * loads no more than it needs.
+ */
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { largeStackSettings } from "../../../../bench/large.ts";

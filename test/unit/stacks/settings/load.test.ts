@@ -1,4 +1,4 @@
-/** From layers to settings: merging, where each value is from, and what follows from others. */
+/** Tests how layers are merged into settings, the origin of each value, and derived values. */
 import assert from "node:assert/strict";
 import { DEFAULT_SETTINGS } from "../../../../components/defaults.ts";
 import { formatSettingPath, omitAtPath } from "../../../../components/shared/settings/path.ts";

@@ -1,11 +1,11 @@
-/** Values and keys as other tools have them: the refusal says what to write in their place, and that is taken. */
+/** Tests values and keys in the style of other tools. The error must suggest a replacement that is then accepted. */
 import assert from "node:assert/strict";
 import { type JsonObject, parseSettingPath, withValueAtPath } from "../../../../components/shared/settings/path.ts";
 import { parsePulumiYaml } from "../../../../stacks/settings/files/engineYaml.ts";
 import { formatProblem } from "../../../../stacks/settings/load.ts";
 import { settingsProblems } from "../../../support/settings/load.ts";
 
-/** The remedy for one value, without warnings about what it would mean. */
+/** Returns the remedy of the error for one value, and ignores warnings. */
 function remedyFor(path: string, value: unknown): string | undefined {
   const problems = settingsProblems(withValueAtPath({}, parseSettingPath(path), value));
   return problems.find((problem) => problem.severity === "error" && problem.path === path)?.remedy;

@@ -1,4 +1,4 @@
-/** A secret that somebody typed is in nothing that people are shown, whichever mapping it stands in and whatever form it has. */
+/** Tests that a plain-text secret appears in no output, whichever mapping contains it and whatever form it has. */
 import assert from "node:assert/strict";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import type { JsonObject } from "../../../../components/shared/settings/path.ts";
@@ -20,7 +20,7 @@ import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
 import { cluster, inFolder, specs } from "../../deploy/import/strimziFixtures.ts";
 
 const MARKER = "hunter2marker";
-/** Refused in plain text wherever they reach a ConfigMap. */
+/** The keys whose plain-text values are rejected wherever they would end up in a ConfigMap. */
 const CERTAIN = ["ssl.keystore.password", "database.password", "password", "client.secret", "token", "private.key"];
 const KEYS = [...CERTAIN, "sasl.jaas.config", "webhook", "api.key", "userPasswd", "aws.credentials"];
 const VALUES: readonly unknown[] = [
@@ -32,7 +32,7 @@ const VALUES: readonly unknown[] = [
 ];
 
 const CONNECTOR = { class: "org.example.Sink" };
-/** Mappings that programs get as they are. */
+/** The mappings that are passed to programs unchanged. */
 const PASSED_ON: Readonly<Record<string, (config: JsonObject) => JsonObject>> = {
   "the brokers": (config) => ({ kafka: { config } }),
   "a topic": (config) => ({ topics: { items: { a: { partitions: 1, config } } } }),
@@ -58,14 +58,14 @@ const WRONG: Readonly<Record<string, (config: JsonObject) => JsonObject>> = {
   "an unsplit path": (config) =>
     Object.fromEntries(Object.entries(config).map(([key, value]) => [`kafka.config.${key}`, value])),
 };
-/** Whoever insists on a secret in plain text has it in the stack, and still in no message. */
+/** The overrides that allow a plain-text secret in the stack. Even then, no message may contain the secret. */
 const INSISTS = ["unknown-broker-key", "unknown-topic-key", "secret-in-plain-text", "connect-secret-in-config"].map(
   (rule) => ({ rule, reason: "a trial", until: "2026-12-01" }),
 );
 
 const problemTexts = (problems: readonly SettingsProblem[]): string[] => [
   ...problems.map(formatProblem),
-  // As `config check --json` prints them.
+  // `config check --json` prints the problems in this form.
   ...problems.map((problem) => JSON.stringify(problem)),
 ];
 
@@ -81,7 +81,7 @@ function attempt(input: JsonObject): LoadedSettings | readonly SettingsProblem[]
 const before = loadTestSettings({}).settings;
 const old = flattenAppliedSettings(before);
 
-/** As a preview tells of settings, from the engine's events. */
+/** Returns the settings changes that a preview shows, built from the engine's events. */
 function settingsPlan(previous: object, next: object): string[] {
   const [type, name] = ["pulumi:index:Stash", "applied"];
   const urn = `urn:pulumi:prod::kafka-platform::${type}::${name}`;

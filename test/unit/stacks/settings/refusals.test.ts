@@ -1,4 +1,4 @@
-/** How refusals read, and what an override does to them. */
+/** Tests the wording of rule errors, and how an override affects them. */
 import assert from "node:assert/strict";
 import { formatProblem, SettingsError } from "../../../../stacks/settings/load.ts";
 import {

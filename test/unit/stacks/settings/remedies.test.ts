@@ -1,4 +1,4 @@
-/** What a remedy says to set can be typed in, and leads on: in stack files of which each value could have been meant. */
+/** Tests that the assignments in remedies are valid input and make progress, on stack files with plausible values. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import type { SettingsInput } from "../../../../components/schema.ts";
@@ -15,7 +15,7 @@ const SAYS_SO = /[a-zA-Z][\w.-]*(?:\["[^"]+"\][\w.]*)*(?:\[\d+\]\.\w+)?=[^\s,;:]
 const same = (one: SettingsProblem, other: SettingsProblem): boolean =>
   one.rule === other.rule && one.path === other.path;
 
-/** What is told to be set, but for values that only the reader knows, such as `<host:port>`, and quoted subjects. */
+/** Returns the assignments in a remedy, except for quoted subjects and placeholders such as `<host:port>`. */
 const told = ({ remedy }: SettingsProblem): string[] =>
   [...(remedy.replace(/^write '.*'/, "").match(SAYS_SO) ?? [])].filter((pair) => !pair.includes("<"));
 
@@ -68,7 +68,7 @@ describe("remedies, taken at their word", () => {
 
   it("go in no circle: followed one after the other, none leads back to where another began", () => {
     fc.assert(
-      // Of several remedies the first, or the last.
+      // If there are several remedies, follow either the first or the last.
       fc.property(plausibleSettings, fc.constantFrom(0, -1), (input, which) => {
         let stack = input;
         const set = new Map<string, string>();

@@ -1,4 +1,4 @@
-/** An engine that is too old for the program is refused in words of its own; the engine here answers as such ones do. */
+/** Tests that an engine that is too old gets a specific error. The fake engine responds as old engines do. */
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import * as grpc from "@grpc/grpc-js";
@@ -13,7 +13,7 @@ const { RequirePulumiVersionResponse } = sdk("./proto/engine_pb") as {
   RequirePulumiVersionResponse: new () => unknown;
 };
 
-/** What the program says to an engine; undefined where it goes on. */
+/** Returns the program's error for this engine, or undefined if the program continues. */
 async function told(requirePulumiVersion?: Answer): Promise<unknown> {
   const server = new grpc.Server();
   server.addService(EngineService, requirePulumiVersion === undefined ? {} : { requirePulumiVersion });
@@ -35,7 +35,7 @@ async function told(requirePulumiVersion?: Answer): Promise<unknown> {
 }
 
 describe("the engine", () => {
-  // Files that run after this one in the same process would still ask its engine.
+  // Otherwise, later test files in the same process would still call this file's engine.
   after(() => {
     pulumi.runtime.resetOptions("", "", -1, "", "", false, "");
   });

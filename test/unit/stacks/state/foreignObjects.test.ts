@@ -1,4 +1,4 @@
-/** What is there already, and somebody else's: the stack is refused before it touches any of it. */
+/** Tests that a deployment is rejected before it touches existing objects that belong to someone else. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -29,7 +29,7 @@ const shop = (create?: boolean, more: SettingsInput = {}): SettingsInput => ({
 const OURS: ObjectOwnership = { labels: platformPodSelector({}), platforms: [] };
 const of = (...platforms: string[]): ObjectOwnership => ({ ...OURS, platforms });
 
-/** What the stack is told of a cluster with these objects, `Kind namespace/name`. */
+/** Returns the errors for a cluster that contains these objects, which are keyed by `Kind namespace/name`. */
 async function problems(there: Readonly<Record<string, ObjectOwnership>>, next: SettingsInput, before?: SettingsInput) {
   const asked: string[] = [];
   const find: OwnerLookup = (_, objects) => {
@@ -132,7 +132,7 @@ describe("what is there before a stack makes it", () => {
       /clients\.namespaces\.shop: found no entry[^]*deletes it, but the platform in namespace other/,
     );
     assert.equal((await there(of("kafka"))).text, "");
-    // One that was there before the stack is let go of.
+    // A namespace that the stack did not create is not deleted, so there is no problem.
     assert.equal((await problems({ "Namespace shop": of("other") }, without, shop())).text, "");
   });
 

@@ -1,4 +1,4 @@
-/** test/component/program/identity.test.ts has the identity of a whole program. */
+/** test/component/program/identity.test.ts tests the identity in a whole program. */
 import assert from "node:assert/strict";
 import { findClusterIdentity } from "../../../../stacks/state/identity.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";

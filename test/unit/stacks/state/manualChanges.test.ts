@@ -1,4 +1,7 @@
-/** What the plan reports about fields that were changed with kubectl. test/engine/manualChanges.test.ts has it with a real API server. */
+/**
+ * Tests how the plan reports fields that were changed with kubectl. test/engine/manualChanges.test.ts tests this with a
+ * real API server.
+ */
 import assert from "node:assert/strict";
 import { formatProblem } from "../../../../components/shared/settings/problem.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";

@@ -1,4 +1,7 @@
-/** What a plan lists first: lost records, revoked access and safeguards that are switched off. Also after interrupted deployments. */
+/**
+ * Tests the notices at the top of a plan about lost records, revoked access and disabled safeguards, including after
+ * interrupted deployments.
+ */
 import assert from "node:assert/strict";
 import { describePodSets } from "../../../../components/podSets.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
@@ -267,7 +270,7 @@ describe("the restart plan after an interrupted deployment", () => {
     formatRestartPlan(planPodChangesWithHistory(last, last.applied ?? {}, settings(next), rolledOut));
   const interrupted = (): PreviousUpdate => begun(deployed(image("kafka")), image("kafak"));
 
-  /** What the state has of the controllers' StatefulSet. */
+  /** Returns the controllers' StatefulSet as it is recorded in the state. */
   function stored(input: SettingsInput, updatedReplicas: number): RolledOutTemplates {
     const { name, replicas, template } = describePodSets(settings(input))[0] ?? assert.fail();
     const outputs = {

@@ -16,7 +16,7 @@ import { enforceChangeRules } from "../../../../stacks/state/rules/check.ts";
 import { loadTestSettings, type SetValues } from "../../../support/settings/load.ts";
 
 const settings = (set: SetValues = {}): Settings => loadTestSettings({}, set).settings;
-/** As a program wrote them that did not have the setting yet. */
+/** Returns the values as an older release would have stored them, before the setting existed. */
 const older = (values: AppliedSettingsByPath, setting: string): AppliedSettingsByPath =>
   Object.fromEntries(Object.entries(values).filter(([path]) => !path.startsWith(setting)));
 const plan = (before: SetValues, after: SetValues): string[] =>
@@ -55,7 +55,7 @@ describe("the restart plan", () => {
 
   it("names no rule that was allowed among the reasons", () => {
     const allowUnsafe = [{ rule: "voters-changed", reason: "tried by hand", until: "2026-12-01" }];
-    // No setting alone gives other pods here.
+    // In this case, no single setting changes the pods on its own.
     const replicas = (brokers: number): SetValues => ({ "kafka.replicas": brokers, "controllers.replicas": 1 });
     const lines = plan(replicas(1), { ...replicas(3), allowUnsafe }).join("\n");
     assert.match(lines, /restarts.*because of\n.*\n {2}kafka\.replicas: 1 → 3/);

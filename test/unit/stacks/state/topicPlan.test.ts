@@ -1,4 +1,4 @@
-/** A change of topics and users in words. */
+/** Tests how a plan describes changes to topics and users. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { formatTopicPlan } from "../../../../stacks/state/topicPlan.ts";

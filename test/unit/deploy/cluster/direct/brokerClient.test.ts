@@ -22,7 +22,7 @@ const API_VERSIONS = 18;
 const DOMAIN = "kafka-headless.kafka.svc.cluster.local";
 const addressOf = (pod: string) => ({ host: `${pod}.${DOMAIN}`, port: 9092 });
 
-/** Responds to every request as to ApiVersions, and puts its id into the throttle time. */
+/** Sends an ApiVersions response to every request, with the broker's id as the throttle time. */
 const brokerWithId = (id: number) => (socket: Socket) =>
   socket.on("data", (request: Buffer) => {
     const response = Writer.create()

@@ -1,4 +1,4 @@
-/** Stack files as people write and save them: each is taken as the engine takes it, or refused with its cause. */
+/** Tests that realistic stack files are either read as the engine reads them, or rejected with the cause. */
 import assert from "node:assert/strict";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -293,7 +293,7 @@ describe("stack files", () => {
     after(() => {
       pulumi.runtime.setAllConfig({});
     });
-    /** What the engine makes of a file: defaults of the project, and what it took from the file. */
+    /** Returns the config that the engine passes on, which is the project's defaults plus the values in `taken`. */
     const config = (taken: Readonly<Record<string, string>>) => {
       const defaults = Object.entries(read(SHARED)).map(([key, value]) => [
         key,

@@ -1,4 +1,4 @@
-/** Files of teams that lie where nobody reads them, or one over the other. */
+/** Tests team files that are never read because of their location, and team files that override each other. */
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-/** What the rules and hints do for client certificates, beyond the cases in cases/clientCertificates.ts. */
+/** Tests the rules and hints for client certificates, beyond the cases in cases/clientCertificates.ts. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { getAtPath, parseSettingPath, withValueAtPath } from "../../../../../components/shared/settings/path.ts";

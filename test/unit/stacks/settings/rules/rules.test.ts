@@ -1,4 +1,4 @@
-/** Each rule: a bad input is refused by exactly that rule, and the nearest good one passes. */
+/** Tests that for each rule, a bad input is rejected by exactly that rule, and the nearest good input passes. */
 
 import assert from "node:assert/strict";
 import { serialize } from "node:v8";
@@ -63,7 +63,10 @@ const CASES: CasesByRule = {
   ...Object.fromEntries(COMPONENT_CASES.flatMap(({ rules = {} }) => Object.entries(rules))),
 };
 
-/** Found before there are settings; test/unit/stacks/settings/files/source.test.ts and test/unit/components/teams/ have them. */
+/**
+ * The rules that are checked before the settings exist. They are tested in
+ * test/unit/stacks/settings/files/source.test.ts and test/unit/components/teams/.
+ */
 const ELSEWHERE = [
   ...["team-file-unused", "team-in-two-places"],
   ...["topic-duplicate", "duplicate-key", "stack-file-unreadable", "set-malformed"],
@@ -73,7 +76,7 @@ const ELSEWHERE = [
 
 const goodResults = new Map<string, string[]>();
 
-/** Many cases have the same good neighbour, which is loaded only once. */
+/** Returns the rules that a good input violates. The result is cached, because many cases share a good input. */
 function rulesViolatedByGood(good: RuleCase["good"]): string[] {
   const key = serialize(good).toString("base64");
   const rules = goodResults.get(key) ?? violatedRules(good);

@@ -1,4 +1,4 @@
-/** What the rollout record and the rules know about broker pools, after finished and interrupted deployments. */
+/** Tests how the rollout record and the rules track broker pools, after finished and interrupted deployments. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { SettingsError, type SettingsProblem } from "../../../../../components/shared/settings/problem.ts";

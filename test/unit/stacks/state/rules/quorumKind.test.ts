@@ -1,4 +1,4 @@
-/** Which kind of quorum a stack gets that states none. */
+/** Tests which kind of quorum a stack gets if it does not specify one. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";

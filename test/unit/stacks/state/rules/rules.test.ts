@@ -1,4 +1,4 @@
-/** Each change rule: a bad change is refused by exactly that rule, and the nearest good one passes. */
+/** Tests that each change rule is the only rule to reject its bad changes, and that the nearest good change passes. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { formatProblem, SettingsError } from "../../../../../components/shared/settings/problem.ts";
@@ -71,7 +71,7 @@ describe("change rules", () => {
 
   it("has a case for every rule, and an id that no rule of the settings has", () => {
     const ids = CHANGE_RULES.map(({ id }) => id);
-    // test/unit/components/teams/files.test.ts has the last one.
+    // user-changes-hands is tested in test/unit/components/teams/files.test.ts.
     const known = [...Object.keys(CHANGE_CASES), UNREADABLE_SETTINGS_RULE.id, "user-changes-hands"];
     assert.deepEqual(known.sort(), [...ids].sort());
     assert.equal(new Set([...ids, ...SETTINGS_RULES.map(({ id }) => id)]).size, ids.length + SETTINGS_RULES.length);
@@ -158,7 +158,7 @@ describe("a refused change", () => {
       message = error.message;
     }
     assert.match(message, /^2 problems with the change\n/);
-    // A warning refuses nothing, so it is not among them.
+    // The message includes the warning, but a warning does not count as a blocking violation.
     assert.match(message, /\[topic-left-out\]/);
     assert.deepEqual(
       parseBlockingRuleViolations(message).map(({ rule }) => rule),

@@ -1,4 +1,4 @@
-/** What an `up` that did not finish leaves for the rules to compare with. */
+/** Tests which settings the change rules compare with after an interrupted deployment. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
 import type { SettingsInput } from "../../../../../components/schema.ts";
@@ -28,7 +28,7 @@ const words = (generation: number, rotation: "done" | "trust" | "use"): Settings
   security: { mode: "scram-tls", platformPasswords: { generation, rotation } },
 });
 
-/** A stack and its ups, each brought to its end or not; what the rules refuse changes nothing. */
+/** Simulates a stack's deployments, which finish or are interrupted. A rejected deployment changes nothing. */
 class Ups {
   private last: PreviousUpdate = {};
 
@@ -48,7 +48,7 @@ class Ups {
     this.up(input, false);
     return this;
   }
-  /** What the rules say; fails where they let it pass. */
+  /** Returns the rules' error message, and fails if the rules accept the change. */
   refused(input: SettingsInput): string {
     try {
       this.up(input, false);
@@ -90,7 +90,7 @@ describe("a step after an up that did not finish", () => {
     assert.match(text, /^1 problem with the change\n/);
     assert.match(text, /previously scram-tls with plaintext alongside\), compared with an interrupted deployment$/m);
     assert.match(text, /Fix: +finish the interrupted deployment .* next step, set security\.mode=plaintext, /);
-    // Half of the way back leaves nodes behind as well.
+    // An interrupted rollback also leaves some nodes with the newer settings.
     ups.cutShort(BESIDE);
     assert.match(ups.refused(ALONE), /compared with an interrupted deployment/);
     ups.done(BESIDE).done(ALONE);

@@ -1,4 +1,4 @@
-/** What brokers are to keep up with. */
+/** The cases for benchmark targets. */
 import type { CasesByRule } from "./case.ts";
 
 const target = (messagesPerSecond: number) => ({ benchmark: { target: { messagesPerSecond, p99: null } } });

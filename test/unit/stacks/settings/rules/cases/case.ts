@@ -1,11 +1,14 @@
-/** What the cases of the rules are made of. */
+/** Types and builders for the cases of the rules. */
 
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { JsonObject } from "../../../../../../components/shared/settings/path.ts";
 
 export type { CasesByRule } from "../../../../../support/settings/ruleCases.ts";
 
-/** Three brokers and three controllers that no rule of production has anything against but the missing encryption. */
+/**
+ * Returns a production stack with three brokers and three controllers. By default, it has neither encryption nor rack
+ * awareness.
+ */
 export const production = (input: SettingsInput = {}): SettingsInput => ({
   preset: "none",
   environment: "prod",

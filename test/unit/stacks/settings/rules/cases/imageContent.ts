@@ -1,4 +1,4 @@
-/** What the brokers' image holds: classes, and the Java that takes JVM flags. */
+/** The cases for the contents of the brokers' image, such as its classes and the JVM flags that its Java accepts. */
 
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { JsonObject } from "../../../../../../components/shared/settings/path.ts";
@@ -11,7 +11,7 @@ const CRUISE_CONTROL = "com.linkedin.kafka.cruisecontrol.metricsreporter.CruiseC
 const JMX = "org.apache.kafka.common.metrics.JmxReporter";
 const OWN = "registry.example/kafka-with-plugins:4.3.2";
 
-/** A key, a class that Kafka's image lacks, and what the image has in its place. */
+/** A key, a class that Kafka's image lacks, and an alternative that the image contains. */
 const CLASSES = [
   ["metric.reporters", `${JMX}, ${CRUISE_CONTROL}`, JMX],
   [
@@ -22,10 +22,10 @@ const CLASSES = [
   ["group.consumer.assignors", "range,org.example.Assignor", "range"],
   ["create.topic.policy.class.name", "org.example.Policy", ""],
   ["client.quota.callback.class", "org.example.Quotas", ""],
-  // In the jar of Kafka's tests alone.
+  // This class exists only in Kafka's test jar.
   ["remote.log.storage.manager.class.name", "org.apache.kafka.server.log.remote.storage.LocalTieredStorage", ""],
   ["rlmm.config.remote.log.metadata.producer.interceptor.classes", "org.example.Interceptor", ""],
-  // No row of its own: every key that ends so takes a class.
+  // This key is not listed in kafka/pluginClasses.ts, but every key that ends in `.class` takes a class name.
   [
     "rlmm.config.remote.log.metadata.producer.partitioner.class",
     "org.example.Partitioner",
@@ -40,7 +40,7 @@ const AVRO = "io.confluent.connect.avro.AvroConverter";
 const classes = (key: string, value: string, image?: string): SettingsInput =>
   kafka({ ...(image === undefined ? {} : { image }), config: value === "" ? {} : { [key]: value } });
 
-/** The same in an image that has the plugins of its good neighbours. */
+/** Returns the same cases with a custom image, so that the plugin classes in their good inputs are accepted. */
 const withPlugins = (cases: CasesByRule[string] = []): CasesByRule[string] => {
   const inOwnImage = (input: SettingsInput | JsonObject) => deepMergeSettings(input, kafka({ image: OWN }));
   return cases.map((one) => ({ ...one, bad: inOwnImage(one.bad), good: inOwnImage(one.good) }));

@@ -14,7 +14,7 @@ const OUTSIDE: SettingsInput = {
   externalAccess: { enabled: true, hostTemplate: "kafka-{id}.corp.test", sourceRanges: ["203.0.113.0/24"] },
 };
 
-/** Values that brokers refuse, and the nearest that they take; a word of what is expected. */
+/** Values that brokers reject, the nearest values that they accept, and a part of the expected message. */
 const CONFLICTS: readonly (readonly [bad: Values, good: Values, says: string])[] = [
   [
     { "group.streams.session.timeout.ms": 30_000 },

@@ -2,7 +2,7 @@
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import { type CasesByRule, LONG, names, topics } from "./case.ts";
 
-/** What Kubernetes refuses, and the nearest that it takes. */
+/** Schedules that Kubernetes rejects, each with the nearest schedule that it accepts. */
 const SCHEDULES = [
   ["0 0 * * 7", "0 0 * * 0"],
   ["*/0 * * * *", "*/1 * * * *"],
@@ -15,7 +15,7 @@ const SCHEDULES = [
 type Toleration = NonNullable<NonNullable<SettingsInput["scheduling"]>["tolerations"]>[number];
 const tolerating = (toleration: Toleration): SettingsInput => ({ scheduling: { tolerations: [toleration] } });
 
-/** A user `admin` whose application lives in the platform's namespace. */
+/** Returns a stack with a user `admin` whose application runs in the platform's namespace. */
 const loginBesideThePlatform = (client: string): SettingsInput => ({
   ...names({ client }),
   ...topics({ orders: {} }),

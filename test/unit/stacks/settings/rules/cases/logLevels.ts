@@ -9,7 +9,7 @@ const workers = (logLevels: Levels, others = {}) => ({ connect: { enabled: true,
 const REST = "org.apache.kafka.connect.runtime.rest";
 const TOKEN_LOGGER = "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler";
 
-/** A case in which one logger of the nodes has a bad level, and the good neighbour replaces or adds levels. */
+/** Returns a case in which one logger of the nodes has a bad level, and the good input replaces or adds levels. */
 const onNodes = (logger: string, level: string, good: Levels, says: string): RuleCase => ({
   what: `${logger}: ${level}`,
   bad: nodes({ [logger]: level }),

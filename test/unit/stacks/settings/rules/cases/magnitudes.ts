@@ -1,4 +1,4 @@
-/** Numbers without their unit, or with another one than was meant. */
+/** Numbers with a missing or unintended unit. */
 import type { CasesByRule } from "./case.ts";
 
 const shop = (quotas: object) => ({

@@ -1,4 +1,4 @@
-/** Stars and blanks in lists of names, as people write them. */
+/** Asterisks and spaces that people commonly write in lists of names. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { CasesByRule } from "./case.ts";
 

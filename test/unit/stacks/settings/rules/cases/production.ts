@@ -1,4 +1,4 @@
-/** Production, what is not built yet, and overrides. */
+/** The cases for the production profile and for overrides. */
 import { type CasesByRule, kafka, production } from "./case.ts";
 
 export const PRODUCTION: CasesByRule = {

@@ -1,7 +1,7 @@
 /** Keys and values that the schema refuses. */
 import { type CasesByRule, kafka } from "./case.ts";
 
-/** What containerd refuses, and the nearest that it takes. */
+/** Image names that containerd rejects, each with the nearest name that it accepts. */
 const IMAGES = [
   ["docker.io//apache/kafka", "docker.io/apache/kafka"],
   ["registry..test/kafka", "registry.test/kafka"],

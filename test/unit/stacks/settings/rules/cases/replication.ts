@@ -1,4 +1,4 @@
-/** Copies of a record. */
+/** The cases for replication. */
 import { type CasesByRule, kafka, production, topics } from "./case.ts";
 
 const LOAD = { messagesPerSecond: 1_000, recordBytes: 10_240 };

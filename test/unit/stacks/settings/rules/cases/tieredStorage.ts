@@ -89,7 +89,7 @@ export const TIERED_STORAGE: CasesByRule = {
   ],
 };
 
-/** What brokers and topics keep locally against what they keep at all: rows of `property-over-another`. */
+/** The cases of `property-over-another` that compare local retention with total retention, on brokers and topics. */
 export const LOCAL_RETENTION: CasesByRule[string] = [
   {
     what: "local retention over the whole of it",

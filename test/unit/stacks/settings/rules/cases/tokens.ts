@@ -1,4 +1,4 @@
-/** Logins by tokens: what keeps one application from being taken for another. */
+/** The cases for token authentication, whose rules prevent one application from being mistaken for another. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { CasesByRule } from "./case.ts";
 

@@ -1,4 +1,4 @@
-/** Settings that nothing reads, as their part is off. */
+/** Settings that have no effect because their component is disabled. */
 import type { CasesByRule } from "./case.ts";
 
 const bucket = { bucket: "kafka-backups", region: "eu-central-1", secret: "backup-keys" };

@@ -1,4 +1,4 @@
-/** Users and what they may do. */
+/** Users and their permissions. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import { type CasesByRule, topics } from "./case.ts";
 

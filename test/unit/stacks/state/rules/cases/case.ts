@@ -1,23 +1,23 @@
-/** What the cases of the change rules are made of. */
+/** Types and builders for the cases of the change rules. */
 
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { MigrationPhase } from "../../../../../../kafka/coordination.ts";
 
 export interface ChangeCase {
-  /** What is wrong, as the end of "refuses …". */
+  /** The bad change, worded to complete the title "refuses …". */
   readonly what: string;
   readonly from: SettingsInput;
   readonly bad: SettingsInput;
   readonly good: SettingsInput;
-  /** Path that the problem names. */
+  /** The path of the setting that the problem refers to. */
   readonly at: string;
-  /** A word that its text must hold. */
+  /** A phrase that the problem's text must contain. */
   readonly says: string;
-  /** Rows of the requirements that the case proves. */
+  /** The ids of the requirements that the case verifies. */
   readonly rows?: string;
 }
 
-/** Rule → its cases. */
+/** The cases, by rule id. */
 export type ChangeCases = Readonly<Record<string, readonly ChangeCase[]>>;
 
 export const zookeeper = (replicas: number): SettingsInput => ({

@@ -1,4 +1,4 @@
-/** Changes to client certificates: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to client certificates, each with the nearest change that passes. */
 import { CA_CERTIFICATE } from "../../../../../support/security/caCertificate.ts";
 import { createTestCa } from "../../../../../support/security/certificates.ts";
 import {

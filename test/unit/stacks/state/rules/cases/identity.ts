@@ -1,4 +1,4 @@
-/** Changes of what a platform is known by, and what others live in: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to the platform's identity, addresses and namespaces, each with the nearest change that passes. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import { type ChangeCases, zookeeper } from "./case.ts";
 

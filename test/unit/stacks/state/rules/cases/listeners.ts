@@ -1,4 +1,4 @@
-/** Changes of listeners and access from outside: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to listeners and external access, each with the nearest change that passes. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import { type ChangeCases, zookeeper } from "./case.ts";
 

@@ -1,4 +1,4 @@
-/** Changes of memory: what the rule refuses, and the nearest change that passes. */
+/** Rejected changes to memory, each with the nearest change that passes. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { ChangeCases } from "./case.ts";
 

@@ -1,4 +1,4 @@
-/** Changes of the way out of ZooKeeper: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes in the migration from ZooKeeper, each with the nearest change that passes. */
 import { type ChangeCases, phase, zookeeper } from "./case.ts";
 
 export const MIGRATION: ChangeCases = {
@@ -16,7 +16,7 @@ export const MIGRATION: ChangeCases = {
       rows: "R-CRD-31",
       from: phase("controllers"),
       bad: phase("brokers-kraft"),
-      // Where the `up` to dual-write has not come to its end.
+      // This rollback is needed if the deployment of dual-write did not finish.
       good: phase("rollback"),
       at: "coordination.phase",
       says: "set coordination.phase=dual-write",

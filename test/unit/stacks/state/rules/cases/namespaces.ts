@@ -1,4 +1,4 @@
-/** Changes of the namespace's ceilings: what the rule refuses, and the nearest change that passes. */
+/** Rejected changes to the namespace's quota and LimitRange, each with the nearest change that passes. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { ChangeCases } from "./case.ts";
 

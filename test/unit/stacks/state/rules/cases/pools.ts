@@ -1,4 +1,4 @@
-/** Changes of broker pools: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to broker pools, each with the nearest change that passes. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import { poolA, withPools } from "../../../../../support/settings/poolChanges.ts";
 import { type ChangeCases, phase } from "./case.ts";

@@ -1,4 +1,4 @@
-/** Changes of voters, members and brokers that go: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to voters and ZooKeeper members, and broker removals, each with the nearest change that passes. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import { type ChangeCases, events, zookeeper } from "./case.ts";
 

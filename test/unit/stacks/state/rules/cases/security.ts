@@ -1,4 +1,4 @@
-/** Changes of modes of security, authorities and passwords of the platform: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to security modes, CAs and platform passwords, each with the nearest change that passes. */
 
 import type { CaRotationPhase } from "../../../../../../components/certificates/caRotation.ts";
 import type { SettingsInput } from "../../../../../../components/schema.ts";

@@ -1,4 +1,4 @@
-/** Changes of volumes: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to volumes, each with the nearest change that passes. */
 import { type ChangeCases, zookeeper } from "./case.ts";
 
 export const STORAGE: ChangeCases = {

@@ -1,4 +1,4 @@
-/** Changes of tiered storage: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to tiered storage, each with the nearest change that passes. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import { ENCRYPTED, KEY_MOUNT, keyMount, keyPair, STORE } from "../../../../../cases/tieredStorage.ts";
 import { type ChangeCases, events } from "./case.ts";

@@ -1,4 +1,4 @@
-/** Changes between passwords and tokens: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes between passwords and tokens, each with the nearest change that passes. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { ChangeCases } from "./case.ts";
 

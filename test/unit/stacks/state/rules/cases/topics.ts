@@ -1,4 +1,4 @@
-/** Changes of topics: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to topics, each with the nearest change that passes. */
 import { type ChangeCases, events } from "./case.ts";
 
 export const TOPICS: ChangeCases = {

@@ -1,4 +1,4 @@
-/** Changes of users: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to users, each with the nearest change that passes. */
 import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { ChangeCases } from "./case.ts";
 

@@ -1,4 +1,4 @@
-/** Changes of releases and metadata versions: what each rule refuses, and the nearest change that passes. */
+/** Rejected changes to Kafka and metadata versions, each with the nearest change that passes. */
 import { type ChangeCases, events, zookeeper } from "./case.ts";
 
 export const VERSIONS: ChangeCases = {
