@@ -134,7 +134,7 @@ describe("additional listeners on pods", function () {
     assert.deepEqual(answered, Object.values(expectedBrokers()).flat(), log);
   });
 
-  it("carries records through the load balancers, and through the bootstrap Service's new port", async () => {
+  it("writes and reads records through the load balancers, and through the bootstrap Service's new port", async () => {
     const login = await platform.login(USER_SECRET);
     const internal = `kafka.${platform.stack.namespace}.svc.cluster.local:9096`;
     for (const bootstrap of ["kafka.office.test:9443", internal]) {

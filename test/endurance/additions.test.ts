@@ -54,7 +54,7 @@ describe("the example of docs/additions.md", function () {
   });
   after(() => platform.close());
 
-  it("has a shipper that prints the broker's log", async () => {
+  it("runs a log shipper that prints the broker's log", async () => {
     const request = { namespace: platform.stack.namespace, name: BROKER, container: "log-shipper" };
     await pollUntil("the broker's start in the shipper's output", 30, async () =>
       (await platform.pods.core.readNamespacedPodLog(request)).includes("Kafka Server started"),
@@ -82,7 +82,7 @@ describe("the example of docs/additions.md", function () {
     assert.ok(status?.initContainerStatuses?.find(({ name }) => name === SIDECAR.name)?.state?.running);
   });
 
-  it("finishes a pod that a command copies from a Job with a native sidecar", async () => {
+  it("lets a pod complete that a command has copied from a Job with a native sidecar", async () => {
     const { kubeconfig } = embeddedClusterPaths(cacheFolder());
     const pod = await readJobPodSpec({ kubeconfig }, platform.stack.namespace, "kafka-verify");
     assert.equal(pod.initContainers?.at(-1)?.name, SIDECAR.name);

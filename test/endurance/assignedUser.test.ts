@@ -104,7 +104,7 @@ describe("a stack with namespace.podUser assigned", function () {
     await platform.close();
   });
 
-  it("runs the broker and the Connect worker as a user without a name, in the group 0", async () => {
+  it("runs the broker and the Connect worker with a UID that has no passwd entry, and with GID 0", async () => {
     const [worker] = await platform.pods.untilReady("kafka-connect", 1);
     const workerName = worker?.metadata?.name ?? "";
     for (const pod of ["kafka-0", workerName])

@@ -11,7 +11,7 @@ import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
 
-describe("another authority takes over", function () {
+describe("rotating the CA", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
   const trusted = async () => String((await platform.login("kafka-admin", platform.stack.namespace)).tls?.ca);
@@ -34,11 +34,11 @@ describe("another authority takes over", function () {
   });
   after(() => platform.close());
 
-  it("R-TLS-03 is refused at once, with the next step named", async () => {
+  it("R-TLS-03 is refused in a single deployment, and the error shows the next step", async () => {
     await assert.rejects(step(2, "done"), /generation 2, trust/);
   });
 
-  it("R-TLS-03 R-OPS-01 by its steps, a roll each, under load: nothing is lost, and the first one is trusted no more", async () => {
+  it("R-TLS-03 R-OPS-01 takes three steps under load, loses no records, and leaves no node with a certificate of the old CA", async () => {
     const first = await trusted();
     const underLoad = async (event: EventName, ...steps: (() => Promise<unknown>)[]) => {
       // Two rolling restarts of six Kafka nodes can outlast a load with the default limits.

@@ -72,12 +72,12 @@ describe("backups of a platform on pods", function () {
     await s3.stop();
   });
 
-  it("R-TOP-17 a change goes on where its backup fails, with a warning that says why", async () => {
+  it("R-TOP-17 a deployment continues if its backup fails, and a warning gives the reason", async () => {
     const [warning = ""] = told(await platform.up({ topics: { items: { "one.more": {} } } }));
     assert.match(warning, /No backup was made before this change: .*AWS_ACCESS_KEY_ID/);
   });
 
-  it("R-BKP-01 R-BKP-04 a backup is made by a login that may change nothing, and nothing differs from it", async () => {
+  it("R-BKP-01 R-BKP-04 a backup succeeds once its Secret exists, and `diff` then finds no difference", async () => {
     await makeSecret(s3.secret);
     await withAdmin(await admin(), async (one) => {
       await one.createTopics({
@@ -110,7 +110,7 @@ describe("backups of a platform on pods", function () {
     assert.deepEqual([(backups as unknown[]).length, archives], [2, []]);
   });
 
-  it("R-BKP-05 R-VAL-22 all but the records comes back after the loss of the platform with its volumes", async () => {
+  it("R-BKP-05 R-VAL-22 everything except the records is restored after the platform and its volumes are lost", async () => {
     await platform.destroy();
     await platform.up();
     await makeSecret(s3.secret);

@@ -24,7 +24,7 @@ const PARTITIONS = 60;
 const RATE = "follower.replication.throttled.rate";
 const UNLIMITED = "9223372036854775807";
 
-describe("balance of two uneven brokers under load", function () {
+describe("rebalancing two unevenly loaded brokers while a client writes", function () {
   this.timeout(600_000);
   let platform: PlatformUnderTest;
   let target: BalanceJobLocation;
@@ -105,7 +105,7 @@ describe("balance of two uneven brokers under load", function () {
     await platform.close();
   });
 
-  it("shows the plan and moves nothing; the disk guard has nothing to do on a shared disk", async () => {
+  it("only shows the plan without --yes, and the disk guard takes no action on a shared disk", async () => {
     const unconfirmed = await command();
     assert.equal(unconfirmed.code, 2);
     assert.match(unconfirmed.stdout, /^broker +disk[^]* partitions to move: /);
@@ -121,7 +121,7 @@ describe("balance of two uneven brokers under load", function () {
     assert.match(log, /watching the volumes of brokers 0, 1\n$/);
   });
 
-  it("is paused: the copies that run are finished, and no throttle stays", async () => {
+  it("can be paused, and leaves no replication throttle behind", async () => {
     const { ended } = await copying();
     assert.equal((await command("--pause")).code, 0);
     assert.equal((await ended).outcome, "paused");
@@ -129,7 +129,7 @@ describe("balance of two uneven brokers under load", function () {
     assert.equal((await runBalanceJob(target, "plan")).outcome, "planned");
   });
 
-  it("is killed, and says that the same command goes on", async () => {
+  it("tells you to run the same command again if its process is killed", async () => {
     const { ended } = await copying();
     const pods = await platform.pods.list("kafka-agent");
     const mover = pods.findLast(
@@ -139,7 +139,7 @@ describe("balance of two uneven brokers under load", function () {
     await assert.rejects(ended, /run the same command again to continue/);
   });
 
-  it("gives way to an up, which succeeds", async () => {
+  it("pauses when a deployment starts, and the deployment succeeds", async () => {
     // The low throttle keeps the run busy until the next deployment begins. That deployment raises the throttle again.
     await platform.up({ kafka: { rebalance: { throttle: "100Ki" } } });
     const { ended } = await copying();
@@ -149,7 +149,7 @@ describe("balance of two uneven brokers under load", function () {
     assert.match(reason ?? "", /a deployment is in progress/);
   });
 
-  it("then gets even, with every record, and a second run has nothing to do", async () => {
+  it("evens out the disk usage without losing records, and has nothing to do in a second run", async () => {
     const { outcome, plan } = JSON.parse((await command("--yes", "--json")).stdout) as BalanceReport;
     assert.equal(outcome, "done");
     const [first = 0, second = 0] = plan?.after.map(({ disk }) => disk) ?? [];

@@ -10,7 +10,7 @@ import { AUTH_MODES } from "../support/settings/authModes.ts";
 const TOPIC = "orders.placed";
 const GROUP = "load-before";
 
-describe("a stack that is brought back", function () {
+describe("a stack that is destroyed and deployed again on its retained volumes", function () {
   this.timeout(900_000);
   const [, mode] = AUTH_MODES;
   assert.ok(mode);
@@ -24,7 +24,7 @@ describe("a stack that is brought back", function () {
   });
   after(() => platform.close());
 
-  it("has its records, positions of groups, passwords and authority again", async () => {
+  it("keeps its records, consumer group offsets, passwords and CA", async () => {
     // The test keeps these credentials throughout, like an external client that is never reconfigured.
     const login = await mode.app(platform);
     const { brokers, ...access } = login;

@@ -96,7 +96,7 @@ for (const version of [defaultKafkaVersion("kraft"), OLDEST_VERSION])
     }
 
     function itKeepsCertificatesApart(when: string): void {
-      it(`has stored no path of these listeners ${when}`, async () => {
+      it(`stores no TLS settings of the additional listeners in the dynamic broker config ${when}`, async () => {
         await pollUntil("the sidecar has reloaded the listeners", 60, async () => {
           const log = await logOf("sidecar");
           return ["APPS", "PARTNERS", "VENDORS"].every((name) => log.includes(`EXTRA_${name} serves the mounted`));
@@ -144,7 +144,7 @@ for (const version of [defaultKafkaVersion("kraft"), OLDEST_VERSION])
         assert.doesNotMatch(await logOf("kafka"), /Failed to map name/);
       });
 
-      it(`refuses the handshake of every other CA at each port ${when}`, async () => {
+      it(`rejects the TLS handshake on each port if the certificate is from any other CA ${when}`, async () => {
         const certificates = {
           node: await readKeyPair("kafka-certificate"),
           platform: issue(platformCa, "kafka-broker"),

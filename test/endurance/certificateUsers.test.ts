@@ -199,12 +199,12 @@ describe("users with client certificates on pods", function () {
     await platform.close();
   });
 
-  it("lets both kinds write", async () => {
+  it("can write with certificates from the platform's CA and from a company's CA", async () => {
     await assertPrincipals(SCENARIOS.flatMap(principalsOf));
     await assertWrites(...Object.values(writers).flat());
   });
 
-  it("enforces their quotas", async () => {
+  it("are throttled by their quotas", async () => {
     // Brokers average over ten seconds, so 1.6 MB at 100 KiB/s delay the next request by about five seconds.
     const delayAfterBurst = async (writer: Writer): Promise<number> => {
       for (const value of ["a", "b"]) await writer.send(value.repeat(800_000));
@@ -216,12 +216,12 @@ describe("users with client certificates on pods", function () {
       assert.ok(delay > 2_000, `delayed by ${delay} ms`);
   });
 
-  it("denies the open connections of locked and removed users", async () => {
+  it("are denied on their open connections once they are locked or removed", async () => {
     await platform.up(SECOND);
     await assertDenied(...writers.locked, ...writers.removed);
   });
 
-  it("logs a denied subject as the stack file needs it", async () => {
+  it("appear in the broker's log when denied, with the subject in the format of the stack file", async () => {
     const pod = { name: "kafka-0", namespace: platform.stack.namespace, container: "kafka" };
     const log = await platform.pods.core.readNamespacedPodLog(pod);
     const denials = log.split("\n").filter((line) => line.includes("User:dn:"));
@@ -231,7 +231,7 @@ describe("users with client certificates on pods", function () {
     );
   });
 
-  it("accepts the old and the new certificates during a rotation", async () => {
+  it("can write with the old and the new certificates during a rotation", async () => {
     successors = [
       connect(PLATFORM_PORT, await deliveredCertificate("rotated")),
       connect(COMPANY_PORT, issueCertificate(companyCa, `/${NEXT_SUBJECT}`)),
@@ -239,14 +239,14 @@ describe("users with client certificates on pods", function () {
     await assertWrites(...writers.rotated, ...successors);
   });
 
-  it("revokes the old certificates for open connections too, and unlocks users", async () => {
+  it("are denied with revoked certificates, even on open connections, and can write again once unlocked", async () => {
     await platform.up(THIRD);
     await assertDenied(...writers.rotated);
     await assertWrites(...successors, ...writers.locked);
     await assertPrincipals(FINAL_PRINCIPALS);
   });
 
-  it("restores from a backup only the rights of certificates that a user has now", async () => {
+  it("get ACLs restored from a backup only for their current certificates", async () => {
     const principal = `User:dn:company:${subjectOf("locked")}`;
     await admin.call("controller", "DeleteAcls", [{ ...MATCH_ALL_ACLS_FILTER, principal }]);
     await assertDenied(...writers.locked.slice(1));
@@ -263,11 +263,11 @@ describe("users with client certificates on pods", function () {
     await assertPrincipals(FINAL_PRINCIPALS);
   });
 
-  it("changes nothing in a second deployment", async () => {
+  it("cause no changes in a second deployment", async () => {
     await platform.up(THIRD, { expectNoChanges: true });
   });
 
-  it("passes verify", async () => {
+  it("pass the listener and certificate checks of `verify`", async () => {
     const { healthy, checks, lines } = await platform.stack.verify();
     assert.ok(healthy, lines.join("\n"));
     assert.deepEqual(
@@ -277,7 +277,7 @@ describe("users with client certificates on pods", function () {
     );
   });
 
-  it("shows in the status when a copy is deleted", async () => {
+  it("are reported by `status` if the Secret with their certificate is deleted from the client namespace", async () => {
     const { certificateCopies, problems, unseen } = await platform.stack.status();
     const states = certificateCopies?.map(({ state }) => state);
     assert.deepEqual(

@@ -50,7 +50,7 @@ const GROUPS = {
 } as const;
 const LOGIN = "old-login";
 
-describe("applications change over between a Kafka of old and a stack", function () {
+describe("applications that switch between an existing Kafka cluster and a stack", function () {
   this.timeout(900_000);
   const folder = mkdtempSync(join(tmpdir(), "moving-in-"));
   let old: PlainKafka;
@@ -198,7 +198,7 @@ describe("applications change over between a Kafka of old and a stack", function
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("R-DR-02 they move in one after the other, and each group goes on at its next record", async () => {
+  it("R-DR-02 switch over one topic at a time, and no consumer group misses a record", async () => {
     const { lines: compared } = await dr(["rehearse"]);
     assert.match(compared, /equal: \d+ records of 6 partitions/);
     const { lines: first } = await dr(["switch", "--topics", "payments", "--yes"], move(shop, ["payments"]));
@@ -215,7 +215,7 @@ describe("applications change over between a Kafka of old and a stack", function
     }
   });
 
-  it("R-DR-02 they return with what was written since, and the copy goes on", async () => {
+  it("R-DR-02 fail back with the records written since the switchover, and replication resumes", async () => {
     const { code } = await dr(["back", "--yes"], move(old.login("shop"), TOPICS));
     assert.equal(code, 0);
     for (const writer of Object.values(writers)) await writer.more(50);
@@ -225,7 +225,7 @@ describe("applications change over between a Kafka of old and a stack", function
     assert.deepEqual(await judged(shop), CLEAN);
   });
 
-  it("R-DR-05 after a kill -9 of all of that Kafka they go on with what was copied, and the command knows what was not", async () => {
+  it("R-DR-05 fail over after a kill -9 of the old cluster, and the command prints the first missing offsets", async () => {
     const [worker] = await here.pods.list("kafka-mirror-maker");
     const copying = await here.pods.mainProcess(worker?.metadata?.name ?? "");
     process.kill(copying, "SIGSTOP");

@@ -29,7 +29,7 @@ describe("a rotation of the clients' CA", function () {
   });
   after(() => test.close());
 
-  it("keeps the certificate in the step trust, and delivers both CAs while the brokers' CA is rotated", async () => {
+  it("keeps the client's certificate in the `trust` step, and delivers both broker CAs if they rotate too", async () => {
     test.platform.keep({ certificates: { authority: { generation: 2, rotation: "trust" } } });
     assert.equal(await rotate("trust"), true);
     const current = await test.delivered();
@@ -39,7 +39,7 @@ describe("a rotation of the clients' CA", function () {
     await assertAccepted(current);
   });
 
-  it("has delivered a certificate of the new CA when the step sign ends, and accepts both", async () => {
+  it("delivers a certificate of the new CA in the `sign` step, and accepts the old and the new certificate", async () => {
     assert.equal(await rotate("sign"), false);
     const current = await test.delivered();
     assert.deepEqual(
@@ -50,7 +50,7 @@ describe("a rotation of the clients' CA", function () {
     await assertAccepted(current);
   });
 
-  it("rejects the old CA's certificate after the step done", async () => {
+  it("rejects the old CA's certificate after the `done` step", async () => {
     assert.equal(await rotate("done"), true);
     await test.run(readPageBlocks("Rotate the clients' CA", "sh").join(""));
     await assertAccepted(await test.delivered());

@@ -56,7 +56,7 @@ describe("client certificates", function () {
   });
   after(() => test.close());
 
-  it("lets a Java client and a librdkafka client connect as the page says", async () => {
+  it("let a Java client and a librdkafka client connect as documented", async () => {
     const [copy = "", java = ""] = readPageBlocks("Connect a client", "sh");
     assert.match(await test.run(copy), /^subject=CN ?= ?orders:1\nnotAfter=/);
     for (const file of ["Java.java", "librdkafka.py"])
@@ -70,7 +70,7 @@ describe("client certificates", function () {
     );
   });
 
-  it("lets a Java client with a company's certificate connect as the page says", async () => {
+  it("let a Java client connect as documented if they come from a company's CA", async () => {
     write("company.crt", companyCa.cert);
     write("company.key", companyCa.key);
     write("ca.crt", String(test.platform.outputs["ca"]));
@@ -87,7 +87,7 @@ describe("client certificates", function () {
     assert.match(await test.run(consume, programs), /^from (Java|librdkafka)/m);
   });
 
-  it("gives a user with a password no password settings for the listeners that need certificates", async () => {
+  it("work for a user that also has a password, whose Secret has no settings for the mTLS listeners", async () => {
     const { pods, clientNamespace: namespace } = test.platform;
     const { data = {} } = await pods.core.readNamespacedSecret({ name: "kafka-client-audit", namespace });
     assert.deepEqual(
@@ -97,7 +97,7 @@ describe("client certificates", function () {
     assert.deepEqual(await topicNames((await test.delivered("kafka-client-audit-tls")).client), ["orders"]);
   });
 
-  it("allows the delivery only its sources and targets, and no CA's Secret", async () => {
+  it("are delivered by a ServiceAccount that can access only the source and target Secrets, and no CA's Secret", async () => {
     const { stack, clientNamespace } = test.platform;
     const secret = (verb: string, name?: string, namespace = stack.namespace): AccessQuery => ({
       verb,
@@ -127,7 +127,7 @@ describe("client certificates", function () {
       );
   });
 
-  it("delivers a renewed certificate without a deployment, and logs no key", async () => {
+  it("are delivered after a renewal without a deployment, and no key is logged", async () => {
     const previous = await test.delivered();
     await test.run(readPageBlocks("Renewal", "sh").join(""));
     const log = await deliverNow();
@@ -138,7 +138,7 @@ describe("client certificates", function () {
     for (const { client } of [previous, renewed]) assert.deepEqual(await topicNames(client), ["orders"]);
   });
 
-  it("delivers a new generation and deletes a removed user's Secret, with no key in the state", async () => {
+  it("are delivered for a new generation and deleted for a removed user, with no key in the state", async () => {
     const { platform } = test;
     const previous = await test.delivered();
     platform.keep({
@@ -156,7 +156,7 @@ describe("client certificates", function () {
     assert.ok(!containsKey(state, previous) && !containsKey(state, current));
   });
 
-  it("keeps the Secret's content during a refresh, which stores the key only in encrypted form", async () => {
+  it("stay in their Secret during a refresh, which stores the key only in encrypted form", async () => {
     const { platform } = test;
     const delivered = await test.delivered();
     await platform.up({}, { refresh: true, expectNoChanges: true });

@@ -72,7 +72,7 @@ describe("the command line on a user's own backend and kubeconfig", function () 
     });
   });
 
-  it("names its target first, and deploys only after a confirmation", async () => {
+  it("prints the target stack and context first, and deploys only after a confirmation", async () => {
     const { stderr } = await run("up <stack>", 2);
     assert.equal(
       stderr.split("\n")[0],
@@ -98,7 +98,7 @@ describe("the command line on a user's own backend and kubeconfig", function () 
     await run("preview <stack> --expect-no-changes");
   });
 
-  it("names the group that reads a topic, and deletes the topic only with --allow-data-loss", async () => {
+  it("lists the group that reads a topic, and deletes the topic only with --allow-data-loss", async () => {
     await run("exec <stack> -- kafka-console-producer.sh --topic orders", 0, "one\ntwo\n");
     await run(
       "exec <stack> -- kafka-console-consumer.sh --topic orders --group reports --from-beginning --max-messages 1",

@@ -126,13 +126,13 @@ describe("Kafka Connect with a database at both ends", function () {
     plugins.stop();
   });
 
-  it("R-CON-09 brings rows that were there, and those that come, from one table into the other", async () => {
+  it("R-CON-09 copies existing and new rows from one table to the other", async () => {
     await pollUntil("100 rows are copied", 120, async () => (await copied()) === 100);
     await insert(101, 200);
     await pollUntil("200 rows are copied", 60, async () => (await copied()) === 200);
   });
 
-  it("R-CON-03 loses nothing and writes nothing twice when a worker dies, and goes on within a minute", async () => {
+  it("R-CON-03 loses and duplicates no rows when a worker dies, and resumes its tasks within a minute", async () => {
     const before = await status("shop");
     assert.ok(before?.pod, "the source runs on a worker");
     await insert(201, 1_200);
@@ -168,7 +168,7 @@ describe("Kafka Connect with a database at both ends", function () {
     assert.deepEqual(output.trim().split(/\s+/), ["debezium", "jdbc", "node"]);
   });
 
-  it("keeps the password out of what Connect shows", async () => {
+  it("does not expose the database password in its REST API", async () => {
     const [worker] = await platform.pods.list("kafka-connect");
     const answer = await fetch(`http://${worker?.status?.podIP ?? ""}:8083/connectors?expand=info`);
     const text = await answer.text();

@@ -127,13 +127,13 @@ describe("automatic restarts of connectors", function () {
     await platform.close();
   });
 
-  it("is switched on while connectors are failing, and restarts no worker", async () => {
+  it("can be enabled while connectors are failing, without a worker restart", async () => {
     await platform.up({ connect: { autoRestart: true, connectors: { "opted-out": { autoRestart: false } } } });
     await assertWorkerWasNotRestarted();
     assert.match(await readRestartsLog(), /recovering has failed, .*NoSuchFileException: \/tmp\/orders\.txt/);
   });
 
-  it("brings the task back once its file appears, without a deployment", async () => {
+  it("recover a failed task once its missing file exists, without a deployment", async () => {
     assert.deepEqual(await readStates(), FAILED_STATES);
     await inWorker(`mkdir ${LATER_FOLDER} && : > ${LATER_FILE}`);
     await produce("while it was down");
@@ -145,18 +145,18 @@ describe("automatic restarts of connectors", function () {
     assert.equal((await inWorker(`cat ${FILE}`)).trim(), "while it was down");
   });
 
-  it("leaves a paused, a switched and an opted-out connector as they are", async () => {
+  it("skip a paused connector, a switched-over connector and a connector that has opted out", async () => {
     assert.deepEqual(await readStates(), { ...FAILED_STATES, recovering: "RUNNING RUNNING" });
     assert.doesNotMatch(await readRestartsLog(), /restarted (?!recovering)/);
   });
 
-  it("is switched off, and restarts no worker", async () => {
+  it("can be disabled without a worker restart", async () => {
     await platform.up();
     await pollUntil("the pod is gone", 20, async () => (await platform.pods.list(RESTARTS_APP)).length === 0);
     await assertWorkerWasNotRestarted();
   });
 
-  it("is stopped by autoRestart: false even if the connectors' Job fails", async () => {
+  it("are stopped by autoRestart: false even if the connectors' Job fails", async () => {
     await platform.up({ connect: { autoRestart: true } });
     await platform.pods.untilReady(RESTARTS_APP, 1);
 

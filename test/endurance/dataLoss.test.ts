@@ -90,7 +90,7 @@ describe("a change that deletes records", function () {
     payments: { state: "absent" },
   });
 
-  it("comes first in JSON and in plain Pulumi, even behind 45 new topics", async () => {
+  it("is listed first in the JSON plan and in `pulumi preview`, even among 45 new topics", async () => {
     const billing = Object.fromEntries(Array.from({ length: 45 }, (_, index) => [`billing.t${index}`, {}]));
     configure({ ...billing, ...orders("30d") });
     const json = await plan();
@@ -121,7 +121,7 @@ describe("a change that deletes records", function () {
     assert.deepEqual({ losesData, isUpToDate }, { losesData: false, isUpToDate: true });
   });
 
-  it("needs no further flag in unattended calls, which print it", async () => {
+  it("is applied without an extra flag in unattended deployments, which print the data loss", async () => {
     configure(orders("20d"));
     assert.match((await deploy("up", "--yes")).stdout, /Data that is lost:\n {2}orders: retention\.ms 30d → 20d/);
     configure(orders("10d"));
@@ -133,7 +133,7 @@ describe("a change that deletes records", function () {
     assert.match(library.stderr, /deletes data:\n {2}orders: retention\.ms 10d → 5d/);
   });
 
-  it("has true restarts in its plan after a deployment that restarted the broker and then failed", async () => {
+  it("leaves an accurate restart plan if its deployment restarts the broker and then fails", async () => {
     const shrunk: Topics = { ...orders("5d"), orders: { retention: "5d", partitions: 1 } };
     configure(shrunk, "288m", allowUntilTomorrow("the reconcile Job must fail", "partitions-decreased"));
     const failed = await run([process.execPath, "deploy/command.mjs", "deploy", "up", STACK, "--yes"]);

@@ -139,7 +139,7 @@ describe("the deploy service, in a browser", function () {
     rmSync(home, { recursive: true, force: true });
   });
 
-  it("alice proposes, bob approves, and carol, who comes late, watches it being applied", async () => {
+  it("one user proposes a change, a second approves it, and a third joins later and watches the deployment", async () => {
     await visit("alice", "/");
     await browser.type("title", "A platform for orders");
     await browser.submit("Preview");
@@ -156,7 +156,7 @@ describe("the deploy service, in a browser", function () {
     await platform.pods.untilReady("kafka", 1);
   });
 
-  it("the plan of a pull request says what restarts and why", async () => {
+  it("the plan of a pull request shows the restart and the setting that causes it", async () => {
     repository.pullRequest(7, { [FILE]: stackFile("300m", { refunds: { partitions: 3 } }) });
     await visit("alice", "/");
     await browser.type("title", "A topic for refunds, and more heap");
@@ -177,7 +177,7 @@ describe("the deploy service, in a browser", function () {
     }).trim();
   }
 
-  it("an account that may only read, as that of the workflows' previews, gets the same fingerprint", async () => {
+  it("a preview with a read-only ServiceAccount, as in the CI workflows, gets the same fingerprint", async () => {
     const { namespace } = platform.stack;
     const [name, account] = [`${namespace}-reader`, `--serviceaccount=${namespace}:reader`];
     kube("create", "serviceaccount", "reader");
@@ -198,7 +198,7 @@ describe("the deploy service, in a browser", function () {
     assert.equal(fingerprint, await browser.evaluate('document.querySelector("[name=fingerprint]").value'));
   });
 
-  it("the API server takes its manifests", () => {
+  it("the API server accepts the service's manifests", () => {
     const taken = kube("apply", "--dry-run=server", "--validate=strict", "--filename", join(folder, "kubernetes.yaml"));
     assert.equal(taken.split("\n").length, 4);
   });
@@ -235,7 +235,7 @@ describe("the deploy service, in a browser", function () {
     },
   };
   for (const [parts, change] of Object.entries(differences)) {
-    it(`a difference in ${parts} after the approval is refused, and nothing is touched`, async () => {
+    it(`a plan that differs in ${parts} after its approval is rejected, and nothing is changed`, async () => {
       const approved = readFileSync(stateFile, "utf8");
       await browser.submit("Approve");
       change();
@@ -254,7 +254,7 @@ describe("the deploy service, in a browser", function () {
     });
   }
 
-  it("killed in the middle of a rolling restart, it says so at its next start, and the change is finished", async () => {
+  it("the service reports that it was killed during a rolling restart, and a new approval finishes the change", async () => {
     const former = (await platform.pods.get("kafka-0")).metadata?.uid;
     await browser.submit("Approve");
     await browser.submit("Apply");
@@ -279,7 +279,7 @@ describe("the deploy service, in a browser", function () {
     assert.match(JSON.stringify(pod?.spec), /-Xmx300m/);
   });
 
-  it("a deletion behind 45 new topics comes first, and is approved only with the stack's name", async () => {
+  it("a topic deletion is listed before 45 new topics, and is approved only after the stack's name is typed", async () => {
     const billing = Array.from({ length: 45 }, (_, index) => [`billing.t${index}`, { partitions: 1 }] as const);
     const topics = { ...Object.fromEntries(billing), refunds: { partitions: 3 } };
     repository.pullRequest(8, { [FILE]: stackFile("300m", topics, "absent") });
@@ -306,7 +306,7 @@ describe("the deploy service, in a browser", function () {
     await browser.submit("Close without applying");
   });
 
-  it("nothing secret is in a page, the log or the history", async () => {
+  it("no secret appears in a page, the log or the history", async () => {
     await visit("carol", "/");
     await photograph("home");
     const { items } = await platform.pods.core.listNamespacedSecret({ namespace: platform.stack.namespace });

@@ -75,7 +75,7 @@ describe("the disk guard on a small volume", function () {
     await volume.close();
   });
 
-  it("throttles a producer at full speed, though its user has a quota of its own, and the broker never stops", async () => {
+  it("throttles a producer that writes at full speed, even if its user has a quota, and the broker keeps running", async () => {
     assert.equal(await rate(), undefined);
     const { bytes } = await write(1_000 * MIB);
     await pollUntil("producers are throttled", 120, rate);
@@ -87,7 +87,7 @@ describe("the disk guard on a small volume", function () {
     assert.deepEqual(withoutGuardQuotas(await readClientQuotas(cluster)), declared);
   });
 
-  it("has asked for a larger volume, up to kafka.storage.max", async () => {
+  it("requests a larger volume, up to kafka.storage.max", async () => {
     const claim = await platform.pods.core.readNamespacedPersistentVolumeClaim({
       name: "data-kafka-0",
       namespace: platform.stack.namespace,
@@ -95,7 +95,7 @@ describe("the disk guard on a small volume", function () {
     assert.equal(claim.spec?.resources?.requests?.["storage"], "500Mi");
   });
 
-  it("shows in the metrics, by what the exporter's user may ask, with a forecast", async () => {
+  it("appears in the metrics, with a forecast, when they are collected as the exporter's user", async () => {
     const exporter = await connect("kafka-platform-exporter-login");
     const metrics = new DiskMetrics((line) => assert.fail(line));
     await metrics.look(exporter).finally(() => exporter.close());
@@ -114,7 +114,7 @@ describe("the disk guard on a small volume", function () {
     assert.notEqual(await rate(), undefined);
   });
 
-  it("lets producers go once there is room, also after it was killed", async () => {
+  it("stops throttling producers once there is free space, even after the guard was killed", async () => {
     const pod = await guardPod();
     assert.equal(await restarts(pod), 0);
     await platform.pods.killProcess(pod);
@@ -127,7 +127,7 @@ describe("the disk guard on a small volume", function () {
     writer?.stop();
   });
 
-  it("leaves no quota behind when it is switched off, and the up restarts no broker", async () => {
+  it("removes its quotas when it is disabled, and that deployment restarts no broker", async () => {
     const { metadata } = await platform.pods.get("kafka-0");
     await platform.up({ kafka: { diskGuard: null, storage: { max: null } } });
     await pollUntil("no quota or marker of the guard", 120, async () =>

@@ -18,7 +18,7 @@ import { pollUntil } from "../support/cluster/kube.ts";
 
 const LOGIN = { mechanism: "PLAIN", username: "guard", password: "only-for-this-test" } as const;
 
-describe("the disk guard beside a broker that hangs", function () {
+describe("the disk guard in a cluster with a hung broker", function () {
   this.timeout(300_000);
   let folder: string;
   let brokers: LocalBrokers;
@@ -56,7 +56,7 @@ describe("the disk guard beside a broker that hangs", function () {
   });
 
   for (const when of ["before the guard logs in", "while the guard is connected"] as const)
-    it(`removes quotas and is Ready if the broker stops ${when}`, async () => {
+    it(`becomes Ready and removes its quotas if the broker hangs ${when}`, async () => {
       const options: KafkaClusterClientOptions = {
         brokers: (brokers.further["APPS"] ?? []).toReversed(),
         security: { protocol: "SASL_PLAINTEXT", sasl: LOGIN },

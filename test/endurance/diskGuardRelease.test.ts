@@ -193,7 +193,7 @@ describe("producers that the disk guard has throttled", function () {
       await assertNoneFailed();
     });
 
-  it("write again after a second throttling that follows the first at once, and a quota that was added meanwhile", async () => {
+  it("write again after being throttled twice in quick succession, with a quota added in the meantime", async () => {
     await declare([OF_CLIENT]);
     await begin(500, slowAndFast());
     await throttle(4);
@@ -226,7 +226,7 @@ describe("producers that the disk guard has throttled", function () {
     await assertRelease();
   });
 
-  it("write again after 100 s with 1 % free and a restart of the guard, if four producers of full requests share a client id", async () => {
+  it("write again after 100 s at 1 % free space and a guard restart, if four busy producers share a client id", async () => {
     const shared = [1, 2, 3, 4].map((at) => ({
       name: `shared-${at}`,
       user: "shop",
@@ -250,7 +250,7 @@ describe("producers that the disk guard has throttled", function () {
     await assertRelease();
   });
 
-  it("are free of all of the guard's quotas and markers once it is switched off", async () => {
+  it("are left with none of the guard's quotas and markers once the guard is disabled", async () => {
     await declare([OF_USER]);
     await begin(20, []);
     await throttle(4);

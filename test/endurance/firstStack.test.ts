@@ -57,7 +57,7 @@ describe("the stack that init writes", function () {
   });
 
   // A terminal keeps fewer lines than a pipe, because it shows the running steps in place.
-  it("starts with at most 40 lines after the builds, none of which looks like an error", () => {
+  it("prints at most 40 lines after the builds when it starts, and no line looks like an error", () => {
     const lines = startOutput.trimEnd().split("\n");
     const lastBuild = lines.findLastIndex((line) => /^ {2}(?:building|downloading|making|unpacking) /i.test(line));
     const shown = lines.slice(lastBuild + 1);
@@ -80,7 +80,7 @@ describe("the stack that init writes", function () {
     assert.match(await run(tool("--controller kafka-metadata-quorum.sh describe --status")), /^LeaderId: /m);
   });
 
-  it("says who uses its topic; Ctrl-C ends a tool in the pod, too", async () => {
+  it("lists the users and groups of its topic, and Ctrl-C also stops a Kafka tool inside the pod", async () => {
     const reader = begin(tool("kafka-console-consumer.sh --topic orders --group reports"));
     const membersAre = (members: number) =>
       pollUntil(`group reports to have ${members} members`, 180, async () => {
@@ -96,14 +96,14 @@ describe("the stack that init writes", function () {
     );
   });
 
-  it("previews a setting that its file doesn't have", async () => {
+  it("previews a setting from --set without changing the stack file", async () => {
     const before = readFileSync(FILE, "utf8");
     const plan = await run(`deploy preview ${STACK} --local --set topics.items.orders.partitions=12`);
     assert.match(plan, /orders.*6.*12/);
     assert.equal(readFileSync(FILE, "utf8"), before);
   });
 
-  it("is backed up by its name", async () => {
+  it("can be backed up with `backup now --stack`", async () => {
     const s3 = await startS3Server("kafka-backups", EMBEDDED_NETWORK.node);
     try {
       const namespace = `kafka-${STACK}`;

@@ -19,7 +19,7 @@ const ONE: SettingsInput = {
 };
 const WITH_TOPIC: SettingsInput = { ...ONE, topics: { items: { orders: {} } } };
 
-describe("a first up where brokers run", function () {
+describe("a deployment into a namespace where brokers already run", function () {
   this.timeout(600_000);
   let stack: StackUnderTest;
   /** The same stack with an empty state. */
@@ -40,7 +40,7 @@ describe("a first up where brokers run", function () {
     return items.map(({ metadata }) => `${metadata?.name} ${metadata?.resourceVersion}`);
   };
 
-  it("goes on where it has made them itself before it was interrupted", async () => {
+  it("succeeds if an interrupted first deployment of the same stack created the brokers", async () => {
     const stop = new AbortController();
     const interrupted = assert.rejects(stack.up(ONE, { signal: stop.signal }), CancelledError);
     await pollUntil("the brokers' StatefulSet", 240, async () => (await sets()).length > 0);
@@ -51,7 +51,7 @@ describe("a first up where brokers run", function () {
     await stack.preview(ONE, { expectNoChanges: true });
   });
 
-  it("goes on by a refresh in npm start where an object of the state is gone", async () => {
+  it("is retried with a refresh, as in npm start, if an object in the state was deleted", async () => {
     await stack.core.deleteNamespacedConfigMap({ namespace: stack.namespace, name: "kafka-topics-init" });
     const said: string[] = [];
     await retryWithRefresh(
@@ -61,7 +61,7 @@ describe("a first up where brokers run", function () {
     assert.equal(said.length, 1);
   });
 
-  it("is refused without their state, each time, and touches nothing", async () => {
+  it("is refused on every attempt if the state is empty, and changes nothing", async () => {
     const before = await writers();
     const isRefusal = (error: unknown) =>
       error instanceof RefusedByRuleError && error.problems[0]?.rule === "platform-runs-already";
@@ -73,7 +73,7 @@ describe("a first up where brokers run", function () {
     assert.deepEqual(await writers(), before);
   });
 
-  it("takes them over where it is told to, without a restart", async () => {
+  it("adopts the brokers without a restart if PULUMI_K8S_UPSERT_EXISTING_OBJECTS is set", async () => {
     const pod = async () => (await new Pods(stack.kubeconfig, stack.namespace).get("kafka-0")).metadata?.uid;
     const before = await pod();
     const env = { PULUMI_K8S_UPSERT_EXISTING_OBJECTS: "true" };

@@ -62,13 +62,13 @@ describe("a broker on a full disk", function () {
       platform.stack.namespace,
     ]);
 
-  it("starts once more on its reserve, with every record", async () => {
+  it("restarts once by using its reserved disk space, and keeps every record", async () => {
     await filled(false);
     await platform.pods.untilReady("kafka", 1);
     assert.deepEqual(await readTopic(platform.client, TOPIC), records);
   });
 
-  it("then waits and says why, ends at once when its pod is deleted, and starts once an up has made room, with every record", async () => {
+  it("then waits and reports why, exits promptly if its pod is deleted, and starts with every record on an expanded volume", async () => {
     await filled(true);
     const why = async () => (await waiting())[0];
     const told =

@@ -34,7 +34,7 @@ describe("three combined nodes that stop for good", function () {
     });
   const left = async () => (await platform.pods.list("kafka")).length;
 
-  it("write a thread dump when process 1 is asked for one", async () => {
+  it("write a thread dump when process 1 receives SIGQUIT", async () => {
     await platform.pods.exec("kafka-0", ["sh", "-c", "kill -QUIT 1"]);
     await pollUntil("a thread dump", 60, async () => (await log()).includes("Full thread dump"));
   });

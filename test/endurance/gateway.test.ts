@@ -68,7 +68,7 @@ function loadBalancer(address: string, service: string): () => void {
   };
 }
 
-describe("clients outside, through a gateway", function () {
+describe("external access through a gateway", function () {
   this.timeout(900_000);
   const root = createTestCa("a public root");
   // The local cluster's cert-manager reads the Secrets of ClusterIssuers from the `cert-manager` namespace.
@@ -157,7 +157,7 @@ describe("clients outside, through a gateway", function () {
     await Promise.all([gateway?.close(), removeIssuer(), platform.close()]);
   });
 
-  it("creates routes beside load balancers, and says why the gateway refuses them until it admits the namespace", async () => {
+  it("adds routes while keeping the load balancers, and reports why the gateway rejects them until it allows the namespace", async () => {
     let admitted: Promise<unknown> | undefined;
     const onEvent = (event: DeployEvent) => {
       if (event.kind === "message" && /refuses TLSRoute .*: NotAllowedByListeners/.test(event.message.text))
@@ -172,7 +172,7 @@ describe("clients outside, through a gateway", function () {
     await clientsGoOn();
   });
 
-  it("changes the type to gateway without a restart, once DNS leads there", async () => {
+  it("changes the type to gateway without a restart, once DNS points to the gateway", async () => {
     clients?.resolve(new Map(HOSTS.map((host) => [host, ADDRESS])));
     const running = await uids();
     await platform.up(THROUGH_GATEWAY);
@@ -183,7 +183,7 @@ describe("clients outside, through a gateway", function () {
     await clientsGoOn();
   });
 
-  it("R-OPS-02 has the route of a new broker before its pod", async () => {
+  it("R-OPS-02 has the route of a new broker accepted before the StatefulSet is scaled up", async () => {
     const from = platform.events.length;
     await platform.up({ ...THROUGH_GATEWAY, kafka: { replicas: 3 } });
     const at = (kind: string, end: string) =>
@@ -196,7 +196,7 @@ describe("clients outside, through a gateway", function () {
     await clientsGoOn();
   });
 
-  it("R-OPS-02 keeps the route of a removed broker, so that its host shows no foreign certificate", async () => {
+  it("R-OPS-02 keeps the route of a removed broker, so that its host name does not serve an unrelated certificate", async () => {
     await platform.up(THROUGH_GATEWAY);
     assert.equal((await uids()).length, 2);
     assert.ok((await routes()).includes("kafka-2-external"));
@@ -220,7 +220,7 @@ describe("clients outside, through a gateway", function () {
     await clientsGoOn();
   });
 
-  it("rolls the brokers, and then deletes the route of the removed one", async () => {
+  it("deletes the removed broker's route after the next rolling restart", async () => {
     const running = await uids();
     await platform.up({ ...THROUGH_GATEWAY, kafka: { heap: "240m" }, verify: { enabled: true } });
     assert.ok((await uids()).every((uid) => !running.includes(uid)));
@@ -238,7 +238,7 @@ describe("clients outside, through a gateway", function () {
       );
   });
 
-  it("fails the verification, with the reason, where the gateway refuses routes later", async () => {
+  it("fails the verification and shows the reason if the gateway rejects the routes later", async () => {
     await admit("another");
     const { healthy, lines } = await platform.stack.verify();
     assert.equal(healthy, false);

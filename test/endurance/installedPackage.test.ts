@@ -40,13 +40,13 @@ describe("the installed package", function () {
     }
   }
 
-  it("runs from its archive", async () => {
+  it("works when it is installed from its tarball", async () => {
     const command = await install("archive", ARCHIVE, EMBEDDED);
     await worksIn("archive", command);
     assert.match(await command("init"), /kept {2}Pulumi\.dev\.yaml/);
   });
 
-  it("runs by a git address, and asks for what builds a cluster where it needs it", async () => {
+  it("works when it is installed from a git URL, and `start` asks for kafka-platform-embedded if it is missing", async () => {
     const address = `git+file://${ROOT}`;
     const alone = await install("git", address);
     await alone("init");

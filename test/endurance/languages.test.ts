@@ -68,7 +68,7 @@ describe("the YAML example, on pods", function () {
     assert.match(await example().operate("preview"), CREATES);
   });
 
-  it("brings up a broker with the topic, at the address that the program exports", async () => {
+  it("deploys a broker with the topic, at the address that the program exports", async () => {
     await example().operate("up");
     const { brokers, clientConfigMap } = await example().outputs();
     assert.equal(clientConfigMap, "test-yaml-apps/kafka-client");
@@ -83,21 +83,21 @@ describe("the YAML example, on pods", function () {
     }
   });
 
-  it("changes nothing in a second up", async () => {
+  it("changes nothing in a second deployment", async () => {
     assert.match(await example().operate("up"), NO_CHANGES);
   });
 
-  it("is refused fewer partitions, in the words of the rule", async () => {
+  it("fails with the rule's message if the partition count is lowered", async () => {
     example().edit("partitions: 6", "partitions: 3");
     assert.match(await refusal(example(), "up"), FEWER_PARTITIONS);
   });
 
-  it("has forgotten nothing by the refusal", async () => {
+  it("still refuses that change in the next preview, and keeps its outputs", async () => {
     assert.match(await refusal(example(), "preview"), FEWER_PARTITIONS);
     assert.match(String((await example().outputs())["brokers"]), /^kafka-0\./);
   });
 
-  it("is destroyed", async () => {
+  it("can be destroyed", async () => {
     assert.match(await example().pulumi("destroy", "--yes", "--skip-preview"), /- \d\d+ deleted/);
   });
 });
@@ -108,7 +108,7 @@ const WRITING_FILES = [
 ] as const;
 
 for (const { language, six, three } of WRITING_FILES) {
-  describe(`the ${language} example, writing files`, function () {
+  describe(`the ${language} example, rendering manifests to files`, function () {
     this.timeout(900_000);
     const example = exampleIn(language, `test-${language}`);
 
@@ -116,7 +116,7 @@ for (const { language, six, three } of WRITING_FILES) {
       assert.match(await example().operate("preview"), CREATES);
     });
 
-    it("makes the objects of its settings, of which one is null", async () => {
+    it("renders the objects for its settings, including a setting that is null", async () => {
       await example().operate("up");
       assert.match(String((await example().outputs())["brokers"]), new RegExp(`^kafka-0\\..*test-${language}-kafka`));
       const objects = rendered(example(), "rendered/*/*.yaml");
@@ -125,17 +125,17 @@ for (const { language, six, three } of WRITING_FILES) {
       if (language === "python") assert.match(objects, /"name\\*":\\*"Order\\*"/, "the text of order.avsc");
     });
 
-    it("changes nothing in a second up", async () => {
+    it("changes nothing in a second deployment", async () => {
       assert.match(await example().operate("up"), NO_CHANGES);
     });
 
-    it("is refused fewer partitions, in the words of the rule", async () => {
+    it("fails with the rule's message if the partition count is lowered", async () => {
       example().edit(six, three);
       assert.match(await refusal(example(), "up"), FEWER_PARTITIONS);
     });
 
     if (language === "python")
-      it("is told what a misspelt key may mean", async () => {
+      it("suggests the correct key for a misspelt key", async () => {
         example().edit('"retention"', '"retension"');
         assert.match(await refusal(example(), "preview"), /\[unknown-key\] .*retension[^]* did you mean retention\?/);
       });
@@ -163,7 +163,7 @@ describe("other programs in YAML", function () {
     properties: { renderYamlToDirectory: folder },
   });
 
-  it("are refused a secret, which is not shown", async () => {
+  it("are refused if a setting is a secret, and the error does not show its value", async () => {
     program(
       { kafka: platform({ labels: { of: "${token}" } }) },
       { config: { token: { type: "string", secret: true } } },
@@ -174,18 +174,18 @@ describe("other programs in YAML", function () {
     assert.doesNotMatch(said, /not-for-manifests/);
   });
 
-  it("are refused a preview with a setting that is not known yet", async () => {
+  it("are refused in a preview if the value of a setting is not known yet", async () => {
     program({ files: writingTo("files"), kafka: platform({ labels: { of: "${files.id}" } }) });
     assert.match(await refusal(example(), "preview"), /\[setting-not-known\] labels\.of$/m);
   });
 
-  it("are refused two platforms in one namespace", async () => {
+  it("are refused if two platforms share a namespace", async () => {
     const same = platform({ namespace: { name: "test-other-kafka" } });
     program({ one: same, two: same });
     assert.match(await refusal(example(), "preview"), /\[platforms-collide\] namespace\.name/);
   });
 
-  it("have two platforms, each with its provider, its settings and its memory", async () => {
+  it("can contain two platforms, each with a separate provider, settings and deployment history", async () => {
     mkdirSync(join(example().folder, "teams"));
     writeFileSync(join(example().folder, "teams", "shop.yaml"), "topics:\n  shop.carts: { partitions: 2 }\n");
     const both = (partitions: number) => ({

@@ -113,7 +113,7 @@ describe("listeners with certificates from existing Secrets", function () {
   });
   after(() => platform.close());
 
-  it("waits with a reason until the Secrets exist, and then serves a PKCS #1 RSA key to TLS 1.2 clients", async () => {
+  it("report that they are waiting for the Secrets, and then serve a PKCS #1 RSA key to TLS 1.2 clients", async () => {
     const rsa = issueCorp("kafka", undefined, RSA_KEY_OPTIONS);
     corp = { ...rsa, key: String(createPrivateKey(rsa.key).export({ type: "pkcs1", format: "pem" })) };
     external = serverCertificate(root, "kafka", [PUBLIC_HOST], undefined, RSA_KEY_OPTIONS);
@@ -133,7 +133,7 @@ describe("listeners with certificates from existing Secrets", function () {
     assert.deepEqual(await servedFromSecrets(), expectedSerials());
   });
 
-  it("serves a renewal with another subject and key type without a restart, while a client writes", async () => {
+  it("serve a renewed certificate with another subject and key type without a restart, while a client writes", async () => {
     const running = await starts();
     const load = await startLoad({
       ...(await platform.login("kafka-client-app")),
@@ -156,7 +156,7 @@ describe("listeners with certificates from existing Secrets", function () {
     assert.deepEqual(await starts(), running);
   });
 
-  it("keeps its certificates if the Secrets are expired or deleted, and still renews the nodes' certificate", async () => {
+  it("keep their certificates if the Secrets are expired or deleted, while the nodes' certificate is still renewed", async () => {
     const running = await starts();
     await storeSecret(CORP_SECRET, issueCorp("kafka", [-2, -1]));
     await platform.pods.core.deleteNamespacedSecret({ name: PUBLIC_SECRET, namespace: platform.stack.namespace });
@@ -179,13 +179,13 @@ describe("listeners with certificates from existing Secrets", function () {
     await platform.pods.untilReady("kafka", 1, 10);
   });
 
-  it("has stored no path for an additional listener", async () => {
+  it("have no TLS settings in the dynamic broker config if they are additional listeners", async () => {
     const stored = await kafkaTool(platform, "kafka-configs.sh", "--describe", "--broker", "0");
     assert.match(stored, /listener\.name\.client_tls\.ssl\.truststore\.location/);
     assert.doesNotMatch(stored, /listener\.name\.extra_\w+\.ssl\./);
   });
 
-  it("has the expiry of the served certificate reported by the exporter", async () => {
+  it("are monitored by the exporter, which reports the expiry of the served certificate", async () => {
     const expiry = Date.parse(new X509Certificate(corp.cert).validTo) / 1000;
     const line = `not_after_timestamp_seconds{broker="0",listener="extra_office"} ${expiry}\n`;
     const [exporter] = await platform.pods.untilReady("kafka-exporter", 1);

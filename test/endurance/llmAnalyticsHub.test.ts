@@ -38,7 +38,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
   });
   after(() => platform.close());
 
-  it("R-USR-01 R-USR-04 R-TLS-02 the platform's Jobs log in over TLS: every topic is there, three times, and the verification is green", async () => {
+  it("R-USR-01 R-USR-04 R-TLS-02 the Jobs authenticate over TLS, create every topic with three replicas, and pass the verification", async () => {
     assert.equal(TOPICS.length, 14);
     const found = await topicFacts(await admin(), TOPICS);
     assert.deepEqual(
@@ -49,7 +49,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     assert.equal((await platform.pods.jobLog("kafka-verify")).succeeded, true);
   });
 
-  it("R-LSN-02 R-LSN-03 every listener is SASL_SSL, the one among brokers and the one for outside too", async () => {
+  it("R-LSN-02 R-LSN-03 every listener uses SASL_SSL, including the inter-broker and the external listener", async () => {
     const { tls } = await admin();
     const ca = String(tls?.ca);
     for (const { metadata, status } of await platform.pods.list("kafka")) {
@@ -66,14 +66,14 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     }
   });
 
-  it("R-TLS-02 a scanner finds protocols and ciphers of today alone, at the listener for outside too", async () => {
+  it("R-TLS-02 a TLS scan finds only modern protocols and ciphers, including on the external listener", async () => {
     const host = (await platform.pods.get("kafka-0")).status?.podIP ?? "";
     const stranger = clientCertificate(createTestCa("another authority"), "stranger", -1, 1);
     for (const port of [9091, 9092, 9094])
       assert.deepEqual(await scanTls(host, port, stranger), MODERN_TLS_SCAN, String(port));
   });
 
-  it("R-USR-05 a user does what its roles say and nothing else, and nobody is let in without a login", async () => {
+  it("R-USR-05 a user cannot create a topic outside its roles, and a client without credentials is rejected", async () => {
     await assert.rejects(
       withAdmin(await ingest(), (one) => one.createTopics({ topics: ["mine"], partitions: 1, replicas: 1 })),
     );
@@ -82,7 +82,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     await assert.rejects(withAdmin(nobody, (one) => one.listTopics()));
   });
 
-  it("R-TLS-02 R-CRD-11 the ensemble takes certificates of its authority, and nobody without one or with a foreign one", async () => {
+  it("R-TLS-02 R-CRD-11 ZooKeeper accepts the CA's certificates, and rejects clients with no certificate or one from another CA", async () => {
     const { namespace } = platform.stack;
     const { data = {} } = await platform.pods.core.readNamespacedSecret({ name: "kafka-certificate", namespace });
     const file = (name: string) => Buffer.from(data[name] ?? "", "base64").toString();
@@ -105,7 +105,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     }
   });
 
-  it("R-CRD-14 R-USR-04 plain text on 2181 gets four-letter words answered, but no broker's id and no user's hash", async () => {
+  it("R-CRD-14 R-USR-04 the plaintext port 2181 answers four-letter words, but exposes no broker registration or SCRAM credential", async () => {
     for (const host of await addresses("zookeeper")) assert.equal(await sendFourLetterWord(host, "ruok"), "imok");
     for (const path of ["/brokers/ids/0", "/config/users/kafka-admin"]) {
       const wanted = path.startsWith("/brokers") ? /"endpoints"/ : /SCRAM-SHA-512/;
@@ -114,7 +114,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     }
   });
 
-  it("R-TLS-02 every broker is connected to 2281 of a member, and none to 2181", async () => {
+  it("R-TLS-02 every broker is connected to ZooKeeper's TLS port 2281, and none to port 2181", async () => {
     const brokers = await addresses("kafka");
     const accepted = async (port: number) => {
       const all = [0, 1, 2].map((member) => connectedAddresses(platform.pods, `zookeeper-${member}`, port));
@@ -132,7 +132,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     );
   });
 
-  it("R-TLS-03 R-CRD-12 the CronJob restarts members with an older certificate under load, one at a time: nothing is lost", async () => {
+  it("R-TLS-03 R-CRD-12 the CronJob restarts ZooKeeper members with an older certificate one at a time, and loses no records", async () => {
     const load = await startLoad({ ...(await ingest()), topic: "llm-events" });
     await load.more(300);
     const uids = async () => (await platform.pods.list("zookeeper")).map(({ metadata }) => metadata?.uid);
@@ -152,7 +152,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     assertIntactDelivery(await load.stop(), 600, "ZooKeeper members restart to load a renewed certificate");
   });
 
-  it("R-OPS-01 rolls all brokers under load, with passwords among them that ZooKeeper holds: nothing is lost", async () => {
+  it("R-OPS-01 a rolling restart under load loses no records, with the inter-broker credentials stored in ZooKeeper", async () => {
     const load = await startLoad({ ...(await ingest()), topic: "llm-events" });
     await load.more(300);
     await platform.up({ kafka: { heap: "400m" } });

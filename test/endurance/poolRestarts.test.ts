@@ -112,7 +112,7 @@ describe("restarts of three pools", function () {
     await assertNothingLost("A deployment restarts three pools, and a broker of the second pool is slow to catch up");
   });
 
-  it("takes back a change that broke the second pool only if that pool restarts first", async () => {
+  it("reverts a change that broke the second pool only if that pool restarts first", async () => {
     const replaced = await trackReplacedPods();
     // The JVM rejects a soft limit above the heap, and only the heap of pool b is that small.
     const broken = { kafka: { jvmOptions: ["-XX:SoftMaxHeapSize=240m"] } };

@@ -81,7 +81,7 @@ describe("Prometheus with its operator", function () {
     removeKinds();
   });
 
-  it("R-MON-01 R-MON-02 finds every pod that tells something by the stack's monitors, and each answers", async () => {
+  it("R-MON-01 R-MON-02 discovers every pod that exposes metrics through the stack's monitors, and all targets are up", async () => {
     const pods = await pollUntil("all targets to be up", 120, async () => {
       const { activeTargets } = (await prometheus.ask("targets?state=active")) as {
         activeTargets: { health: string; labels: Record<string, string> }[];
@@ -97,7 +97,7 @@ describe("Prometheus with its operator", function () {
     ]);
   });
 
-  it("R-ALR-07 R-DSH-04 has every series that a rule or a panel reads", async () => {
+  it("R-ALR-07 R-DSH-04 has the series that the alert rules and dashboard panels query", async () => {
     const admin = await platform.login("kafka-admin", platform.stack.namespace);
     const load = await startLoad({ ...admin, topic: "user.events" });
     await load.more(1000, 120);
@@ -125,7 +125,7 @@ describe("Prometheus with its operator", function () {
     assert.deepEqual(Object.fromEntries(missing), {});
   });
 
-  it("R-ALR-01 tells Alertmanager of a consumer group that falls behind", async () => {
+  it("R-ALR-01 sends an alert to Alertmanager when a consumer group falls behind", async () => {
     assert.ok(!(await prometheus.alerts()).includes("KafkaConsumerLagHigh"));
     const { brokers, ...access } = await platform.login("kafka-admin", platform.stack.namespace);
     const producer = new Producer({ clientId: "behind", bootstrapBrokers: [...brokers], ...access });

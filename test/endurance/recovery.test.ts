@@ -79,7 +79,7 @@ describe("a platform whose cluster and state are lost", function () {
     await s3.stop();
   });
 
-  it("R-BKP-05 R-DR-05 comes back by one command: topics, ACLs, groups, and records that the registry's schemas read", async () => {
+  it("R-BKP-05 R-DR-05 is recovered with one command, including topics, ACLs, group offsets, records and their schemas", async () => {
     // Register another schema first, so that an empty registry would give the topic's schema a different id.
     const first = { type: SchemaType.AVRO, schema: ORDER.replace("Order", "First") } as const;
     await registry.register(first, { subject: "first-value" });

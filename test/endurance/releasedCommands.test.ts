@@ -76,7 +76,7 @@ describe("the released command forms on pods", function () {
     assert.ok(Array.isArray(await deployJson("connections")));
   });
 
-  it("deploy tool reads the records of start, groups resets the reader, and who shows its lag", async () => {
+  it("deploy tool reads the records that start wrote, groups resets the consumer group, and who shows its lag", async () => {
     const consume = "kafka-console-consumer.sh --topic orders --group app --from-beginning --max-messages 7";
     await deploy("tool", consume);
     assert.partialDeepStrictEqual(await deployJson("groups", "app"), [{ group: "app", topics: [{ topic: "orders" }] }]);
@@ -110,7 +110,7 @@ describe("the released command forms on pods", function () {
     assert.match(report, /\b100 records\b/);
   });
 
-  it("deploy next writes a step into the stack file and deploys it, so that preview and up find nothing", async () => {
+  it("deploy next writes a step into the stack file and deploys it, so that the next preview shows no changes", async () => {
     assert.partialDeepStrictEqual(await deployJson("next"), [{ name: "user/app", isUnderWay: false }]);
     assert.partialDeepStrictEqual(await deployJson("next", "user/app --yes"), { operation: "up" });
     assert.match(readFileSync(FILE, "utf8"), /generation: 2/);

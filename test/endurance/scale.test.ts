@@ -25,7 +25,7 @@ const SMALL = {
 /** A topic whose partitions hold from 1.25 to 7 MiB. */
 const UNEVEN = { topic: "uneven", partitions: 24, records: (partition: number) => 20 + 4 * partition };
 
-describe("three brokers, five, and three again", function () {
+describe("scaling from three brokers to five and back", function () {
   this.timeout(900_000);
   let platform: PlatformUnderTest;
   let load: RunningLoad | undefined;
@@ -91,13 +91,13 @@ describe("three brokers, five, and three again", function () {
   };
   const uids = async () => (await platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
 
-  it("the first up finds at once that there is no cluster to ask", async () => {
+  it("the preflight Job of the first deployment detects that no cluster exists yet", async () => {
     const { succeeded, log } = await platform.pods.jobLog("kafka-preflight");
     assert.ok(succeeded);
     assert.match(log, /^no cluster yet: kafka-headless\.test-scale\.svc\.cluster\.local has no address$/m);
   });
 
-  it("R-OPS-01 R-OPS-02 two more brokers join and take their share, with writes all along and nothing lost", async () => {
+  it("R-OPS-01 R-OPS-02 two new brokers get their share of the replicas under load, and no record is lost", async () => {
     const assignments = Array.from({ length: UNEVEN.partitions }, (_, partition) => ({
       partition,
       brokers: [partition % 3, (partition + 1) % 3],
@@ -137,7 +137,7 @@ describe("three brokers, five, and three again", function () {
     assert.match(log, /settled: 5 brokers, every replica in sync; \d+ partitions moved onto brokers 3, 4/);
   });
 
-  it("R-OPS-02 two brokers go, emptied first, with writes all along and nothing lost", async () => {
+  it("R-OPS-02 two brokers are drained and then removed under load, and no record is lost", async () => {
     load = await startLoad({ ...platform.client, topic: "user.events" });
     await load.more(300);
     const onFive = await uneven();
@@ -187,7 +187,7 @@ describe("three brokers, five, and three again", function () {
     assert.match(settle.log, /brokers 3, 4 unregistered/);
   });
 
-  it("R-OPS-02 R-PRG-15 an `up` that is interrupted in mid-drain is taken up again by the next one, with nothing lost", async () => {
+  it("R-OPS-02 R-PRG-15 the next deployment resumes an interrupted drain, and no record is lost", async () => {
     await platform.up({ kafka: { replicas: 5 } });
     await fill("analytics.events", 12);
     load = await startLoad({ ...platform.client, topic: "user.events" });
@@ -221,7 +221,7 @@ describe("three brokers, five, and three again", function () {
     );
   });
 
-  it("R-OPS-02 more copies than brokers would stay stop the scale-down before anything is touched", async () => {
+  it("R-OPS-02 a scale-down fails before any broker is stopped if a topic has more replicas than brokers would remain", async () => {
     await withAdmin(platform.client, (admin) =>
       admin.createTopics({ topics: ["made.by.hand"], partitions: 1, replicas: 3 }),
     );

@@ -103,7 +103,7 @@ describe("a schema registry", function () {
     assert.deepEqual(await ask(`/subjects/${SUBJECT}/versions`), [1, 2]);
   });
 
-  it("applications may ask for a schema as they register it, and register none of their own", async () => {
+  it("returns the id when an application registers a declared schema, and rejects an undeclared schema", async () => {
     const known = { type: SchemaType.AVRO, schema: schema(ID, AMOUNT) } as const;
     const { id } = await client().register(known, { subject: SUBJECT });
     assert.equal(id, await client().getLatestSchemaId(SUBJECT));
@@ -148,7 +148,7 @@ describe("a schema registry", function () {
     assert.equal(await client().getLatestSchemaId(SUBJECT), id);
   });
 
-  it("leaves nothing but its topics where it is switched off", async () => {
+  it("leaves only its topics behind when it is disabled", async () => {
     await platform.up({ schemaRegistry: { enabled: false } });
     const { core } = platform.pods;
     const { namespace } = platform.stack;

@@ -11,7 +11,7 @@ import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../support/setting
 
 const requested = ({ spec }: V1PersistentVolumeClaim) => spec?.resources?.requests?.["storage"];
 
-describe("three brokers whose volumes are to be smaller", function () {
+describe("three brokers that move to smaller volumes", function () {
   this.timeout(1_800_000);
   let platform: PlatformUnderTest;
 
@@ -23,7 +23,7 @@ describe("three brokers whose volumes are to be smaller", function () {
   });
   after(() => platform.close());
 
-  it("get them one at a time, filled by the others, and no pod restarts for the new set", async () => {
+  it("replace their volumes one at a time without losing records, and do not restart when the StatefulSet is recreated", async () => {
     const { core } = platform.pods;
     const { kubeconfig, namespace } = platform.stack;
     const smaller = { kafka: { storage: { data: "1Gi" } } };

@@ -44,7 +44,7 @@ async function interruptAt(platform: PlatformUnderTest, change: SettingsInput, r
   assert.ok(stop.signal.aborted, `the remedy was not printed:\n${messages.slice(-20).join("\n")}`);
 }
 
-describe("the way back with one controller", function () {
+describe("recovering from a bad setting with one controller", function () {
   this.timeout(600_000);
   let platform: PlatformUnderTest;
   const uidOf = async (pod: string) => (await platform.pods.get(pod)).metadata?.uid;
@@ -91,7 +91,7 @@ describe("the way back with one controller", function () {
   });
 });
 
-describe("the way back with three combined nodes", function () {
+describe("recovering from a bad setting with three combined nodes", function () {
   this.timeout(600_000);
   let platform: PlatformUnderTest;
 
