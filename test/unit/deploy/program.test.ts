@@ -6,7 +6,7 @@ import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 const LOAD =
   'import("./deploy/load.mjs").then(({ load }) => load("index")).then((own) => process.stdout.write(typeof own.default))';
 
-describe("what pulumi runs", function () {
+describe("the Pulumi program's entry point", function () {
   this.timeout(240_000);
   for (const [node, flags] of [
     ["a Node that takes TypeScript", []],
@@ -18,7 +18,7 @@ describe("what pulumi runs", function () {
     });
   }
 
-  it("ends where its engine was killed, which has closed what it writes to", async () => {
+  it("exits with 1 if its standard error is closed, as happens when the engine is killed", async () => {
     // The handler prints uncaught exceptions, as the Pulumi SDK does.
     const code = `process.on("uncaughtException", (error) => console.error(error));
       import("./deploy/program.mjs").then(() => setInterval(() => console.error("there"), 20));`;

@@ -7,7 +7,7 @@ import { goBinariesFolder, stagingModuleDirectives } from "../../../local/build/
 import { buildFolderOnce, cacheFolder, cacheKey, withCacheLock } from "../../../local/cache.ts";
 import { itOnLinux } from "../../support/linuxOnly.ts";
 
-describe("local cache: built once, never half", () => {
+describe("the local build cache", () => {
   let root: string;
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "local-cache-"));
@@ -16,13 +16,13 @@ describe("local cache: built once, never half", () => {
     rmSync(root, { recursive: true });
   });
 
-  it("is where the user wants it", () => {
+  it("is in KAFKA_PLATFORM_CACHE, or else under XDG_CACHE_HOME, or else under ~/.cache", () => {
     assert.equal(cacheFolder({ KAFKA_PLATFORM_CACHE: "/own", XDG_CACHE_HOME: "/xdg" }), "/own");
     assert.equal(cacheFolder({ KAFKA_PLATFORM_CACHE: "", XDG_CACHE_HOME: "/xdg" }), "/xdg/kafka-platform");
     assert.match(cacheFolder({}), /\/\.cache\/kafka-platform$/);
   });
 
-  it("has keys that show the version and change with version and recipe alone", () => {
+  it("has keys that include the version, and change only with the version or the recipe", () => {
     const key = cacheKey("pulumi", "3.230.0", { flags: 1 });
     assert.match(key, /^pulumi-3\.230\.0-[0-9a-f]{8}$/);
     assert.equal(key, cacheKey("pulumi", "3.230.0", { flags: 1 }));
@@ -30,12 +30,12 @@ describe("local cache: built once, never half", () => {
     assert.notEqual(key, cacheKey("pulumi", "3.230.0", { flags: 2 }));
   });
 
-  it("names each tool's folder by its own version", () => {
+  it("includes each tool's version in the name of its folder", () => {
     assert.match(goBinariesFolder("/cache", "kubernetes"), /^\/cache\/tools\/kubernetes-1\.34\.2-[0-9a-f]{8}\/bin$/);
     assert.match(goBinariesFolder("/cache", "coredns"), /^\/cache\/tools\/coredns-1\.12\.4-[0-9a-f]{8}\/bin$/);
   });
 
-  it("builds what is missing, once", async () => {
+  it("builds a missing folder only once", async () => {
     let builds = 0;
     const build = (folder: string): Promise<void> => {
       builds += 1;
@@ -48,7 +48,7 @@ describe("local cache: built once, never half", () => {
     assert.deepEqual(readdirSync(join(root, "a/b")), ["tool"]);
   });
 
-  it("leaves nothing of a build that failed, and builds again", async () => {
+  it("removes the files of a failed build, and builds again on the next call", async () => {
     const folder = join(root, "tool");
     const failing = buildFolderOnce(folder, (temporary) => {
       writeFileSync(join(temporary, "half"), "");
@@ -60,7 +60,7 @@ describe("local cache: built once, never half", () => {
     assert.ok(existsSync(folder));
   });
 
-  it("removes what a build that was killed left behind", async () => {
+  it("removes the temporary folder of a build that was killed", async () => {
     mkdirSync(join(root, ".tool.x1y2z3"));
     mkdirSync(join(root, ".toolbox.x1y2z3"));
     await buildFolderOnce(join(root, "tool"), () => Promise.resolve());
@@ -101,7 +101,7 @@ describe("local cache: built once, never half", () => {
     );
   });
 
-  it("asks for Kubernetes' own modules by their published versions", () => {
+  it("pins Kubernetes' staging modules to their published versions", () => {
     const goMod =
       "replace (\n\tk8s.io/api => ./staging/src/k8s.io/api\n\tk8s.io/cri-api => ./staging/src/k8s.io/cri-api\n)\n";
     assert.deepEqual(stagingModuleDirectives(goMod, "1.34.2"), [

@@ -52,7 +52,7 @@ describe("the local cluster on a laptop", () => {
     });
 
     for (const tool of TOOLS) {
-      it(`cannot get or break hosts on ${tool}`, async () => {
+      it(`rejects the commands that add or disrupt hosts on ${tool}`, async () => {
         laptop.installClusterTool(tool);
         await laptop.start();
         laptop.takeCalls();
@@ -101,7 +101,7 @@ describe("the local cluster on a laptop", () => {
       assert.deepEqual(laptop.takeCalls(), []);
     });
 
-    it("uses the next tool if one fails, and leaves nothing of the failed one", async () => {
+    it("uses the next tool if one fails, and cleans up after the failed tool", async () => {
       laptop.install("kind", 'case "$1" in create) echo "no space left" >&2; exit 1 ;; esac');
       laptop.installClusterTool("k3d");
       assert.equal((await laptop.start()).origin, "k3d");
@@ -206,7 +206,7 @@ describe("the local cluster on a laptop", () => {
     });
   });
 
-  describe("and the size of the engine's machine", () => {
+  describe("and the size of the container engine's machine", () => {
     const devStack = () => localClusterRequirements(tryLoadLocalSettings("dev"), "dev");
 
     it("is read from Podman if Docker is stopped, and a stack that is too large creates nothing", async () => {
@@ -219,7 +219,7 @@ describe("the local cluster on a laptop", () => {
       assert.doesNotMatch(laptop.takeCalls().join("\n"), /kind create/);
     });
 
-    it("can be changed with `podman machine` only where Podman has such a machine", () => {
+    it("gets a remedy for each operating system, with `podman machine` only on macOS", () => {
       const [requests, machine] = [
         { cpu: 1, memory: 2 * GIB },
         { cpus: 5, memory: 2 * GIB, arch: "arm64" },
@@ -235,7 +235,7 @@ describe("the local cluster on a laptop", () => {
       }
     });
 
-    it("keeps the components of a cluster that has no record of it, and refuses nothing", async () => {
+    it("is ignored for a cluster without a recorded size, which keeps its components and accepts the stack", async () => {
       laptop.installDocker();
       laptop.installClusterTool("kind");
       rmSync(join(dirname((await laptop.start()).kubeconfig), "machine.json"));
@@ -294,7 +294,7 @@ describe("the local cluster on a laptop", () => {
       assert.deepEqual(componentsOmittedLocally("dev", await laptop.start()), []);
     });
 
-    it("does not delay the first records with ksqlDB or the web UI", () => {
+    it("defers the optional components, such as ksqlDB and the web UI, to a later deployment", () => {
       assert.deepEqual(componentsToDeployLater("dev"), ["schemaRegistry", "connect", "ksqldb", "ui"]);
     });
   });

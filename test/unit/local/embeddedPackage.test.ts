@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { assertCompatibleEmbeddedModule, loadEmbeddedModule } from "../../../local/embeddedPackage.ts";
 
 describe("the package kafka-platform-embedded", () => {
-  it("is rejected with a remedy if it exports the names of an earlier commit", async () => {
+  it("is rejected with a remedy if it has the exports of an older version", async () => {
     const current = await loadEmbeddedModule();
     assert.equal(assertCompatibleEmbeddedModule(current), current);
     const earlier = { ensureKubectl: current.ensureKubectl, upSteps: current.clusterStartupSteps };

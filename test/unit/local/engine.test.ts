@@ -6,7 +6,7 @@ import { delimiter, dirname, join } from "node:path";
 import { goBinariesFolder } from "../../../local/build/go.ts";
 import { ensurePulumiEngine, findInstalledEngine } from "../../../local/engine.ts";
 
-describe("local engine: the user's own comes first", () => {
+describe("local engine: choosing between installed and built Pulumi binaries", () => {
   let root: string;
   let env: NodeJS.ProcessEnv;
 
@@ -57,7 +57,7 @@ describe("local engine: the user's own comes first", () => {
     assert.equal(found.providers.random, provider);
   });
 
-  it("does not take for the user's what it built itself, where that is on PATH already", () => {
+  it("does not mistake its own built binaries on PATH for the user's installation", () => {
     const [built, standIn] = [program("cache/tools/p/bin/pulumi"), program("cache/stand-ins/s/pulumi-resource-random")];
     const path = [dirname(built), dirname(standIn), join(root, "bin")].join(delimiter);
     const found = findInstalledEngine({ ...env, PATH: path });
@@ -72,18 +72,18 @@ describe("local engine: the user's own comes first", () => {
     assert.deepEqual([found.pulumi, found.providers.kubernetes, found.languageHost], [cli, kubernetes, host]);
   });
 
-  it("passes over an installed provider of another version than the SDK's, which the engine would not take", () => {
+  it("ignores an installed provider whose version differs from the SDK's", () => {
     program("home/.pulumi/plugins/resource-kubernetes-v4.9.0/pulumi-resource-kubernetes");
     program("home/.pulumi/plugins/resource-kubernetes-v4.100.0/pulumi-resource-kubernetes");
     assert.equal(findInstalledEngine(env).providers.kubernetes, undefined);
   });
 
-  it("passes over a file that may not be run", () => {
+  it("ignores a file that is not executable", () => {
     writeFileSync(join(root, "bin/pulumi"), "");
     assert.equal(findInstalledEngine(env).pulumi, undefined);
   });
 
-  it("says which piece is built and which is a stand-in, and how to get the real one", async () => {
+  it("reports which binaries are built and which are stand-ins, and how to install the real provider", async () => {
     prebuilt();
     const engine = await ensurePulumiEngine({ env, standIns: standIns() });
     assert.equal(engine.pulumiOrigin, "built");
@@ -93,7 +93,7 @@ describe("local engine: the user's own comes first", () => {
     assert.match(engine.describe().join("\n"), /pulumi plugin install resource random \d/);
   });
 
-  it("keeps a built engine's home out of the user's and downloads nothing behind the stand-ins' back", async () => {
+  it("gives a built engine a separate PULUMI_HOME, and disables automatic plugin downloads", async () => {
     prebuilt();
     const engine = await ensurePulumiEngine({ env, standIns: standIns() });
     assert.equal(engine.env["PULUMI_HOME"], join(root, "cache/pulumi-home"));
@@ -101,7 +101,7 @@ describe("local engine: the user's own comes first", () => {
     assert.ok(engine.env["PATH"]?.split(delimiter).includes(dirname(engine.pulumi)));
   });
 
-  it("uses the user's pieces alone when all are there", async () => {
+  it("uses only the user's binaries if all of them are installed", async () => {
     for (const name of ["pulumi", "pulumi-language-nodejs", "pulumi-resource-kubernetes", "pulumi-resource-random"]) {
       program("bin", name);
     }
@@ -113,7 +113,7 @@ describe("local engine: the user's own comes first", () => {
     );
   });
 
-  it("exposes only what is missing, the stand-in run by this very Node", async () => {
+  it("adds only the missing binaries to PATH, and runs the stand-in with the current Node.js", async () => {
     program("bin/pulumi");
     program("bin/pulumi-language-nodejs");
     program("home/.pulumi/plugins/resource-kubernetes-v4.34.2/pulumi-resource-kubernetes");
@@ -125,7 +125,7 @@ describe("local engine: the user's own comes first", () => {
     assert.deepEqual([engine.providers.kubernetes.origin, engine.providers.random.origin], ["found", "stand-in"]);
   });
 
-  it("leaves what the user set as it is", async () => {
+  it("does not override environment variables that the user has set", async () => {
     prebuilt();
     const own = { PULUMI_HOME: join(root, "own"), PULUMI_SKIP_UPDATE_CHECK: "false" };
     const engine = await ensurePulumiEngine({ env: { ...env, ...own }, standIns: standIns() });
@@ -133,14 +133,14 @@ describe("local engine: the user's own comes first", () => {
     assert.equal(engine.env["PULUMI_SKIP_UPDATE_CHECK"], undefined);
   });
 
-  it("leaves PULUMI_HOME alone where the user's plugins are in it", async () => {
+  it("does not change PULUMI_HOME if it contains the user's plugins", async () => {
     prebuilt();
     program("home/.pulumi/plugins/resource-kubernetes-v4.34.2/pulumi-resource-kubernetes");
     const engine = await ensurePulumiEngine({ env, standIns: standIns() });
     assert.equal(engine.env["PULUMI_HOME"], undefined);
   });
 
-  it("asks once whether it can be fetched, and goes on with what was built", async () => {
+  it("tries the download only once, and falls back to the built engine", async () => {
     prebuilt();
     writeFileSync(join(root, "bin/npx"), `#!/bin/sh\necho "$*" >> ${root}/called\nexit 1\n`, { mode: 0o755 });
     const said: string[] = [];

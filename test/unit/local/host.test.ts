@@ -3,8 +3,8 @@ import { goVersionProblem, type HostFacts, unsupportedHostMessage } from "../../
 
 const bare: HostFacts = { platform: "linux", arch: "x64", uid: 0, distribution: "debian 12", go: "1.26.8" };
 
-describe("local host: where the embedded cluster runs, and what a refusal says", () => {
-  it("runs as root on Debian 12 with Go", () => {
+describe("local host: the requirements of the embedded cluster", () => {
+  it("are met by root on Debian 12 with Go", () => {
     assert.equal(unsupportedHostMessage(bare), undefined);
   });
 
@@ -22,7 +22,7 @@ describe("local host: where the embedded cluster runs, and what a refusal says",
     ["an old Go", { go: "1.9.7" }, /The `go` on PATH is 1\.9\.7\. Install Go 1\.25 or later/],
   ];
   for (const [what, change, says] of cases) {
-    it(`refuses ${what}, and tells the way that needs none of this`, () => {
+    it(`are not met with ${what}, and the error suggests using another cluster`, () => {
       const text = unsupportedHostMessage({ ...bare, ...change }) ?? "";
       assert.match(text, says);
       assert.match(text, /Install the Pulumi CLI\n.* that cluster's kubeconfig/);
@@ -30,12 +30,12 @@ describe("local host: where the embedded cluster runs, and what a refusal says",
     });
   }
 
-  it("names all problems at once", () => {
+  it("are all listed in one error if several are not met", () => {
     const text = unsupportedHostMessage({ ...bare, uid: 1000, go: undefined, distribution: "fedora 44" }) ?? "";
     assert.equal(text.split("\n").filter((line) => line.startsWith("  - ")).length, 3);
   });
 
-  it("takes Go from 1.25 on", () => {
+  it("include Go 1.25 or later", () => {
     assert.deepEqual(
       ["1.24.9", "1.25", "1.25.0", "1.100.1", "2.0"].map((version) => goVersionProblem(version) === undefined),
       [false, true, true, true, true],

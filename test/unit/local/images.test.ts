@@ -45,8 +45,8 @@ const inFolder = (): void => {
   });
 };
 
-describe("local images: releases of Kafka", () => {
-  it("are those that a stack names, and without a stack the default ones", () => {
+describe("local images: the Kafka releases to build", () => {
+  it("are the releases in the stack's images, or the default releases without a stack", () => {
     const named = ["apache/kafka:4.2.1", "docker.io/apache/kafka:3.9.1", "own.test/apache/kafka:4.1.0", "node:24"];
     assert.deepEqual(kafkaVersionsInImages(named), ["4.2.1", "3.9.1"]);
     const { settings } = loadSettings({ preset: "none", kafka: { version: "4.2.1" } }, { today: "2026-01-01" });
@@ -73,7 +73,7 @@ describeOnLinux("local images: docker-archives", () => {
     );
   const names = (tar: string): string[] => execFileSync("tar", ["-tf", tar], { encoding: "utf8" }).trim().split("\n");
 
-  it("tells why containerd does not take them, and leaves no process that waits for it", async () => {
+  it("reports containerd's error if the import fails, and leaves no child process running", async () => {
     const base = await layer("base", { "etc/large": "x".repeat(10 ** 6) });
     const ctr = join(root, "ctr");
     writeFileSync(ctr, '#!/bin/sh\ncase "$*" in *import*) echo "no space left" >&2; exit 1 ;; esac\n', { mode: 0o755 });
@@ -88,7 +88,7 @@ describeOnLinux("local images: docker-archives", () => {
     assert.deepEqual(running(), []);
   });
 
-  it("packs several images with a shared layer once, by digests that hold", async () => {
+  it("packs a layer that several images share only once, with correct digests", async () => {
     const base = await layer("base", { "etc/os": "debian", "usr/share/doc/x": "left out" }, ["./usr/share/doc/*"]);
     const top = await layer("top", { "opt/app": "1" });
     const images: ContainerImage[] = [
@@ -137,7 +137,7 @@ describeOnLinux("local images: docker-archives", () => {
     ]);
   });
 
-  it("gives the same content the same key, and another one another", async () => {
+  it("gives identical content the same fingerprint, and different content a different fingerprint", async () => {
     const one = await layer("one", { file: "same" });
     const two = await layer("two", { file: "same" });
     const three = await layer("three", { file: "other" });
@@ -190,7 +190,7 @@ describe("local images: Kafka's launchers read the environment as the official o
     assert.ok(!java.some((option) => option.startsWith("-Xlog:gc") || option === "-name"));
   });
 
-  it("run the tools of each line by their own classes, quietly", () => {
+  it("run each tool with the main class of its Kafka release, and with the logging config for tools", () => {
     const last = (version: string, script: string) => launch(version, script).at(-2);
     assert.equal(last("3.9.2", "kafka-acls.sh"), "kafka.admin.AclCommand");
     assert.equal(last("4.3.1", "kafka-acls.sh"), "org.apache.kafka.tools.AclCommand");
@@ -200,7 +200,7 @@ describe("local images: Kafka's launchers read the environment as the official o
     assert.ok(launch("4.3.1", "kafka-topics.sh").includes("-Xmx256M"));
   });
 
-  it("are there for every tool that a page names", () => {
+  it("exist for every tool that the docs mention", () => {
     const docs = projectPath("docs");
     const pages = readdirSync(docs, { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".md"));
     const text = pages.map((page) => readFileSync(join(docs, page), "utf8")).join("\n");
@@ -213,7 +213,7 @@ describe("local images: Kafka's launchers read the environment as the official o
     );
   });
 
-  it("hold ZooKeeper in 3.9 alone", () => {
+  it("include ZooKeeper in Kafka 3.9, but not in Kafka 4", () => {
     assert.ok("bin/zookeeper-server-start.sh" in kafkaInstallationFiles("3.9.2"));
     assert.ok(!("bin/zookeeper-server-start.sh" in kafkaInstallationFiles("4.3.1")));
     const zookeeper = launch("3.9.2", "zookeeper-server-start.sh", { EXTRA_ARGS: "" }).at(-2);
@@ -221,10 +221,10 @@ describe("local images: Kafka's launchers read the environment as the official o
   });
 });
 
-describe("local images: ZooKeeper's launcher reads what the official one does", () => {
+describe("local images: ZooKeeper's launcher reads the same settings as the official one", () => {
   inFolder();
 
-  it("takes configuration and JVM settings from ZOOCFGDIR, with an own -Xmx last, and ends in java", () => {
+  it("starts java with the configuration and JVM settings from ZOOCFGDIR, including the heap size", () => {
     for (const [file, content] of Object.entries(ZOOKEEPER_LAUNCH_SCRIPTS)) {
       mkdirSync(dirname(join(root, "zookeeper", file)), { recursive: true });
       writeFileSync(join(root, "zookeeper", file), content, { mode: 0o755 });
@@ -242,7 +242,7 @@ describe("local images: ZooKeeper's launcher reads what the official one does", 
     assert.deepEqual(java.slice(-2), ["org.apache.zookeeper.server.quorum.QuorumPeerMain", join(root, "conf/zoo.cfg")]);
   });
 
-  it("brings the module for Prometheus with every release", () => {
+  it("includes the Prometheus metrics module in each release", () => {
     for (const version of ["3.8.3", "3.8.4"]) {
       assert.ok(zookeeperMavenArtifacts(version).some(([, name]) => name === "zookeeper-prometheus-metrics"));
     }

@@ -19,7 +19,7 @@ const PREBUILT = {
 /** No Go is on PATH, so this error shows that the build from source was attempted. */
 const FROM_SOURCE = /kubernetes [\d.]+ is built from source\. There is no `go` on PATH/;
 
-describe("the programs of Kubernetes", () => {
+describe("the Kubernetes binaries", () => {
   const path = process.env["PATH"];
   let root: string;
   let cache: string;
@@ -87,7 +87,7 @@ describe("the programs of Kubernetes", () => {
     assert.match(lines.join("\n"), /because the download failed[^]*the channel is unreachable/);
   });
 
-  itOnLinux("are found where Go has just built them", async () => {
+  itOnLinux("are found in the folder where Go has just built them", async () => {
     for (const name of ["flock", "sh", "cat", "nice"])
       symlinkSync(findExecutable(name, path) ?? assert.fail(name), join(root, name));
     installTool(

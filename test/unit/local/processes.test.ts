@@ -16,7 +16,7 @@ import { type EmbeddedClusterPaths, embeddedClusterPaths } from "../../../local/
 import { describeOnLinux } from "../../support/linuxOnly.ts";
 
 // Processes are identified through /proc.
-describeOnLinux("local processes: only what was started is ended", () => {
+describeOnLinux("local processes: the supervisor of the control plane", () => {
   let root: string;
   let at: EmbeddedClusterPaths;
   const part = (...args: string[]): ControlPlaneProcess => ({
@@ -38,7 +38,7 @@ describeOnLinux("local processes: only what was started is ended", () => {
     rmSync(root, { recursive: true });
   });
 
-  it("starts once, and again when it died", async () => {
+  it("starts a process once, and again after it has died", async () => {
     assert.equal(await startClusterProcess(at, sleeper()), true);
     const pid = findRunningPid(at, "part");
     assert.ok(pid);
@@ -49,21 +49,21 @@ describeOnLinux("local processes: only what was started is ended", () => {
     assert.equal(await startClusterProcess(at, sleeper()), true);
   });
 
-  it("starts again when its configuration or its command line changed", async () => {
+  it("restarts a process if its configuration or its command line has changed", async () => {
     await startClusterProcess(at, sleeper());
     writeFileSync(join(root, "config"), "2");
     assert.equal(await startClusterProcess(at, sleeper()), true);
     assert.equal(await startClusterProcess(at, part("-c", "exec sleep 31")), true);
   });
 
-  it("runs in a session of its own", async () => {
+  it("runs a process as the leader of a new session", async () => {
     await startClusterProcess(at, sleeper());
     const pid = findRunningPid(at, "part") ?? 0;
     const session = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]?.split(" ")[3];
     assert.equal(session, String(pid));
   });
 
-  it("never takes another process with the same pid for its own", async () => {
+  it("does not stop an unrelated process that has the same pid", async () => {
     const other = spawn("sleep", ["30"]);
     const pid = other.pid ?? 0;
     mkdirSync(at.pids, { recursive: true });
@@ -74,7 +74,7 @@ describeOnLinux("local processes: only what was started is ended", () => {
     await terminateProcess(pid, ["SIGKILL"]);
   });
 
-  it("explains a part that ends by the end of its log and where it is", async () => {
+  it("reports a process that exits at startup, with the end of its log and the log's path", async () => {
     const failing = part("-c", "echo port 6443 is taken; exit 1");
     await startClusterProcess(at, failing);
     await assert.rejects(
@@ -88,7 +88,7 @@ describeOnLinux("local processes: only what was started is ended", () => {
     );
   });
 
-  it("explains a part that does not answer in time", async () => {
+  it("reports a process that does not become healthy in time", async () => {
     await startClusterProcess(at, sleeper());
     const deaf = { ...sleeper(), healthy: () => Promise.resolve(false) };
     await assert.rejects(waitForProcessHealthy(at, deaf, undefined, 0.3), /part did not become healthy within 0\.3 s/);

@@ -24,7 +24,7 @@ const drawn = (name: string, inputs: PropertyMap): { id: string; outputs: Proper
   createRandomResource(token(name), inputs, false);
 
 describe("random provider: values", () => {
-  it("a password is as long as asked, secret, and not its own identifier", () => {
+  it("a password has the requested length, is secret, and is not used as the resource id", () => {
     const { id, outputs } = drawn("Password", { length: 24 });
     assert.equal(id, "none");
     assert.equal(isSecretEnvelope(outputs["result"]), true);
@@ -32,7 +32,7 @@ describe("random provider: values", () => {
     assert.equal(outputs["special"], true);
   });
 
-  it("every wanted class is there often enough, and no unwanted one at all", () => {
+  it("a string has the minimum count of each enabled character class, and no disabled class", () => {
     const options = fc.record({
       minLower: fc.nat(5),
       minUpper: fc.nat(5),
@@ -52,7 +52,7 @@ describe("random provider: values", () => {
     );
   });
 
-  it("own special characters replace the usual ones", () => {
+  it("overrideSpecial replaces the default special characters", () => {
     const only = { length: 50, lower: false, upper: false, numeric: false, special: true, overrideSpecial: "_" };
     assert.equal(generateRandomString(only), "_".repeat(50));
   });
@@ -62,12 +62,12 @@ describe("random provider: values", () => {
     [{ length: 8, lower: false, upper: false, numeric: false, special: false }, /At least one of lower/],
     [{ length: 0 }, /length: found 0/],
   ] as const) {
-    it(`refuses ${JSON.stringify(inputs)}`, () => {
+    it(`a password with ${JSON.stringify(inputs)} is rejected`, () => {
       assert.throws(() => drawn("Password", inputs), message);
     });
   }
 
-  it("an id has all its forms, of the same bytes, each with the prefix", () => {
+  it("an id has the same bytes and the prefix in every encoding", () => {
     const { id, outputs } = drawn("Id", { byteLength: 16, prefix: "c-" });
     const bytes = Buffer.from(id, "base64url");
     assert.equal(bytes.length, 16);
@@ -77,7 +77,7 @@ describe("random provider: values", () => {
     assert.equal(outputs["dec"], `c-${BigInt(`0x${bytes.toString("hex")}`)}`);
   });
 
-  it("bytes are secret in both forms", () => {
+  it("bytes are secret in both hex and base64", () => {
     const { outputs } = drawn("Bytes", { length: 8 });
     assert.ok(isSecretEnvelope(outputs["hex"]) && isSecretEnvelope(outputs["base64"]));
     assert.match(unwrapSecretProperties(outputs)["hex"] as string, /^[0-9a-f]{16}$/);
@@ -88,14 +88,14 @@ describe("random provider: values", () => {
     assert.deepEqual([...seen].sort(), [1, 2, 3]);
   });
 
-  it("strings, uuids and pets are their own identifiers", () => {
+  it("a string is its own resource id, and the ids of UUIDs and pet names have the expected format", () => {
     const text = drawn("String", { length: 5, special: false });
     assert.equal(text.outputs["result"], text.id);
     assert.match(drawn("Uuid", {}).id, /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/);
     assert.match(drawn("Pet", { prefix: "a", length: 3 }).id, /^a(-[a-z]+){3}$/);
   });
 
-  it("a preview predicts the inputs and leaves the result open, as do inputs that are not known yet", () => {
+  it("the result is unknown in a preview, and also if an input is still unknown", () => {
     assert.deepEqual(createRandomResource(token("Uuid"), { keepers: { a: "1" } }, true), {
       id: "",
       outputs: { keepers: { a: "1" }, result: UNKNOWN_VALUE_SENTINEL },
@@ -106,7 +106,7 @@ describe("random provider: values", () => {
     );
   });
 
-  it("any changed input or keeper replaces; a default that is spelled out does not", () => {
+  it("a changed input or keeper causes a replacement, but an explicit default value does not", () => {
     const { outputs } = drawn("Password", { length: 8, keepers: { a: "1" } });
     const changed = (news: PropertyMap): string[] => diffRandomInputs(token("Password"), outputs, news);
     assert.deepEqual(changed({ length: 8, keepers: { a: "1" }, special: true }), []);
@@ -114,7 +114,7 @@ describe("random provider: values", () => {
     assert.deepEqual(changed({ length: 8 }), ["keepers"]);
   });
 
-  it("names what it does not offer", () => {
+  it("an unsupported resource type is rejected with a list of the supported types", () => {
     assert.throws(
       () => drawn("Shuffle", {}),
       /RandomShuffle: not supported by the built-in substitute for the random provider; expected one of RandomPassword/,
@@ -122,7 +122,7 @@ describe("random provider: values", () => {
   });
 });
 
-describe("random provider: over the wire", () => {
+describe("random provider: the gRPC interface", () => {
   type Client = InstanceType<typeof providerService.ResourceProviderClient>;
   type Reply<T> = (error: grpc.ServiceError | null, response: T) => void;
   const urn = `urn:pulumi:dev::kafka-platform::kafka:index:KafkaClusterId$${token("Password")}::a`;
@@ -143,12 +143,12 @@ describe("random provider: over the wire", () => {
     }
   }
 
-  it("secrets and unknown values survive the trip", () => {
+  it("secrets and unknown values survive a round trip through protobuf", () => {
     const values: PropertyMap = { a: wrapInSecretEnvelope({ b: UNKNOWN_VALUE_SENTINEL }), list: [1, true, null, "x"] };
     assert.deepEqual(fromProtobufStruct(toProtobufStruct(values)), values);
   });
 
-  it("a create returns its identifier and outputs", async () => {
+  it("Create returns the resource id and the outputs", async () => {
     const request = new providerPb.CreateRequest();
     request.setUrn(urn);
     request.setProperties(toProtobufStruct({ length: 9 }));
@@ -157,7 +157,7 @@ describe("random provider: over the wire", () => {
     assert.equal(isSecretEnvelope(fromProtobufStruct(response.getProperties())["result"]), true);
   });
 
-  it("a difference says what replaces", async () => {
+  it("Diff lists the properties that cause a replacement", async () => {
     const request = new providerPb.DiffRequest();
     request.setUrn(urn);
     request.setOlds(toProtobufStruct({ length: 9 }));
@@ -167,7 +167,7 @@ describe("random provider: over the wire", () => {
     assert.equal(response.getChanges(), providerPb.DiffResponse.DiffChanges.DIFF_SOME);
   });
 
-  it("wrong inputs and what it lacks are refused by name", async () => {
+  it("Check lists the invalid inputs, and Invoke is rejected as unsupported", async () => {
     const request = new providerPb.CheckRequest();
     request.setUrn(urn);
     request.setNews(toProtobufStruct({ lenght: 9 }));

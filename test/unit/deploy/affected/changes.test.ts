@@ -42,7 +42,7 @@ describe("changes that can affect clients", () => {
     assert.deepEqual(titles(orders(compacted), orders()), ["The retention of topic orders drops to 7d"]);
   });
 
-  it("include what an interrupted deployment may have applied", () => {
+  it("include changes to settings that an interrupted deployment may have applied", () => {
     const changes = findRiskyChanges([settings(orders()), settings(orders({ retention: "30d" }))], settings(orders()));
     assert.deepEqual(
       changes.map(({ title }) => title),
@@ -80,7 +80,7 @@ describe("changes that can affect clients", () => {
         .join()
         .replace("Listener office on port 9095 ", "");
 
-    it("include its removal, and another port, name, address or certificate", () => {
+    it("include its removal, and a changed port, name, address or certificate", () => {
       assert.deepEqual(titles(stack({ office }), stack({})), ["Listener office on port 9095 closes"]);
       assert.deepEqual(titles(stack({ office }), stack({ other: office })), [
         "Listener office on port 9095 is replaced by another listener",
@@ -92,13 +92,13 @@ describe("changes that can affect clients", () => {
       assert.equal(effectOf({}, { certificate: { secret: "corp-tls" } }), "gets its certificate from another source");
     });
 
-    it("include another class, which replaces the load balancers", () => {
+    it("include a changed load balancer class, which replaces the load balancers", () => {
       const aws = { loadBalancerClass: "service.k8s.aws/nlb" };
       assert.equal(effectOf(aws, { loadBalancerClass: "corp.test/other" }), "changes the class of its load balancers");
       assert.equal(effectOf(aws, aws), "");
     });
 
-    it("include fewer sources", () => {
+    it("include narrower source ranges and fewer admitted namespaces", () => {
       assert.equal(effectOf({}, { sourceRanges: ["10.0.0.0/8"] }), "admits only 10.0.0.0/8");
       const billing = { apps: { ...apps, namespaces: ["billing"] } };
       assert.deepEqual(titles(stack({ apps }), stack(billing)), [

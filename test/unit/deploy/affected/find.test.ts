@@ -82,7 +82,7 @@ describe("finding who is affected", function () {
     assert.equal(requests, 0);
   });
 
-  it("names a user who loses access, and its team, without asking the cluster", async () => {
+  it("reports a user who loses access, and the user's team, without contacting the cluster", async () => {
     for (const [change, effect] of [
       [{ state: "locked" }, /^locked/],
       [{ roles: [] }, /^loses .*orders/],
@@ -132,7 +132,7 @@ describe("finding who is affected", function () {
     assert.ok(affected.seconds < 3, `it took ${affected.seconds} s`);
   });
 
-  it("names the permission that the account lacks", async () => {
+  it("reports the permission that the account lacks", async () => {
     status = 403;
     const { notes = [] } = (await findAffected("shop", riskyPlan(), options)) ?? {};
     assert.equal(notes.filter((note) => note.endsWith("permission to list pods in namespace kafka.")).length, 3);

@@ -24,7 +24,7 @@ const affected = (...changes: AffectedChange[]): Affected => ({
 });
 
 describe("the section on who is affected", () => {
-  it("tells nobody apart from unchecked", () => {
+  it('distinguishes "nobody found" from "could not be checked"', () => {
     const result = affected(deletion([group("ledger")], false), deletion([]), deletion([], false));
     assert.deepEqual(formatAffected(result), [
       "Who is affected:",
@@ -39,7 +39,7 @@ describe("the section on who is affected", () => {
     assert.match(affectedMarkdown(affected(deletion([]))), /^\*\*Who[^]*nobody found/);
   });
 
-  it("shows a group's name as text, whatever characters it has", () => {
+  it("escapes control characters and Markdown in a group's name", () => {
     const result = affected(deletion([group("a\u001b[2J\n### b | `c` @all")]));
     assert.ok(formatAffected(result)[2]?.includes("a?[2J?### b"));
     assert.ok(affectedMarkdown(result).includes("| group `` a?[2J?### b \\| `c` @all `` |"));

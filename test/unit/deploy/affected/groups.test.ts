@@ -77,7 +77,7 @@ describe("the groups that a change affects", () => {
     assert.deepEqual([isComplete, notes[0]], [false, "The offsets of group app could not be read."]);
   });
 
-  it("are incomplete if a group rebalances, unless its offsets show what it reads", async () => {
+  it("are incomplete if a group is rebalancing, unless its offsets show which topics it reads", async () => {
     const rebalancing = {
       ListGroups: () => listed("classic", "PreparingRebalance"),
       DescribeGroups: () => classic("PreparingRebalance", [{ memberMetadata: Buffer.alloc(0) }]),

@@ -30,7 +30,7 @@ describe("old clients in a broker's log", () => {
     ]);
   });
 
-  it("have their IPv6 address as Kubernetes writes it", () => {
+  it("have their IPv6 address in the compressed form that Kubernetes uses", () => {
     const [request] = parseOldRequests(produceLine(2, "fd00:0:0:0:0:0:0:1:9092-fd00:0:0:0:0:0:0:2a:50732-9"));
     assert.equal(request?.address, "fd00::2a");
   });
@@ -84,7 +84,7 @@ describe("the summary of old clients", () => {
     assert.match(notes[0] ?? "", /the last 2 hours/);
   });
 
-  it("adds up the requests that no logged client explains, and names the command that identifies them", () => {
+  it("adds up the requests of unidentified clients, and suggests the command that identifies them", () => {
     const counts = [
       ["Produce v2", 600],
       ["Fetch v3", 700],

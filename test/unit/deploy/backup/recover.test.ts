@@ -62,13 +62,13 @@ describe("R-BKP-05 backup -- recover", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("shows its steps, and changes nothing before it is told to", async () => {
+  it("prints its steps and changes nothing without --yes", async () => {
     const said = await attempt({ yes: false });
     assert.match(said, /^\+ up without connect$[^]*^\+ restore records of clicks$\n^\+ up$/m);
     assert.deepEqual([ups, api.jobs, api.secrets.size, api.configMaps.size], [[], [], 0, 0]);
   });
 
-  it("restores the newest backup of the lost cluster, records after it, and starts applications last", async () => {
+  it("restores the lost cluster's newest backup, then the records, and starts Connect last", async () => {
     assert.match(await attempt(), /recovered in \d+ s: applications can start/);
     assert.deepEqual(ups, [["connect"], []]);
     assert.deepEqual(roles(), [`restore ${OF_BEFORE} --yes`, recordsOf("orders"), recordsOf("clicks")]);
@@ -76,7 +76,7 @@ describe("R-BKP-05 backup -- recover", () => {
     assert.equal(api.configMaps.size, 0);
   });
 
-  it("continues after the last step that was done, though brokers are there by then", async () => {
+  it("resumes after the last completed step, even though brokers exist by then", async () => {
     refuses = (call) => call === 2;
     await assert.rejects(attempt(), /no node has room/);
     const before = roles().length;
@@ -86,7 +86,7 @@ describe("R-BKP-05 backup -- recover", () => {
     assert.deepEqual([ups.length, roles().length], [3, before]);
   });
 
-  it("leaves a cluster alone that has brokers, or their volumes", async () => {
+  it("rejects a cluster that already has brokers or broker volumes", async () => {
     api.objects.set("statefulsets", [{ metadata: { name: "kafka" } }]);
     await assert.rejects(attempt(), /already has brokers\. .* npx kafka-platform backup restore \S+$/);
     api.objects.clear();
@@ -95,7 +95,7 @@ describe("R-BKP-05 backup -- recover", () => {
     assert.deepEqual(ups, []);
   });
 
-  it("says what is missing before it changes anything", async () => {
+  it("reports missing or unusable credentials and settings before it changes anything", async () => {
     await assert.rejects(attempt({ env: {} }), /set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY in the environment/);
     await assert.rejects(attempt({ env: { ...KEYS, AWS_SESSION_TOKEN: "t" } }), /AWS_SESSION_TOKEN is set/);
     await assert.rejects(attempt({}, { backup: { enabled: false } }), /backup\.enabled is false/);
@@ -103,7 +103,7 @@ describe("R-BKP-05 backup -- recover", () => {
     assert.deepEqual([ups, api.configMaps.size], [[], 0]);
   });
 
-  it("asks which backup it is where an `up` into the empty cluster has made some since the loss", async () => {
+  it("asks for --backup if an empty cluster was deployed and backed up after the loss", async () => {
     const empty = "2024-02-02T02-17-04Z-0002";
     api.log = [
       `${NEWER}  by schedule: 2 topics`,
@@ -120,7 +120,7 @@ describe("R-BKP-05 backup -- recover", () => {
     assert.equal(ups.length, 2);
   });
 
-  it("restores the records of that backup's topics, also after it was cut off between the two", async () => {
+  it("restores the records from the same backup as the topics, even after an interruption", async () => {
     api.pod = () => ({ phase: api.jobs.length > 1 ? "Failed" : "Succeeded" });
     await assert.rejects(attempt({ backup: OF_BEFORE }), /continues from this step/);
     await assert.rejects(
@@ -133,7 +133,7 @@ describe("R-BKP-05 backup -- recover", () => {
     assert.deepEqual(roles().slice(-2), [recordsOf("orders"), recordsOf("clicks")]);
   });
 
-  it("continues from the note of an earlier release, whose pods it renews before", async () => {
+  it("resumes a recovery that an earlier release started, and redeploys before it restores records", async () => {
     const done =
       "up without connect\nrestore topics, ACLs, quotas, committed offsets and schemas\nrestore records of orders";
     api.configMaps.set("kafka-recovery", { data: { begun: "2024-02-01T00:00:00.000Z", done } });
@@ -141,7 +141,7 @@ describe("R-BKP-05 backup -- recover", () => {
     assert.deepEqual([ups, roles()], [[["connect"], []], [recordsOf("clicks")]]);
   });
 
-  it("ends with what records were restored without, also after it was cut off in between", async () => {
+  it("lists the records that were not restored at the end of its output, even after an interruption", async () => {
     api.log += "\n! without 3 records of another topic";
     refuses = (call) => call === 2;
     await assert.rejects(attempt(), /no node has room/);
@@ -150,7 +150,7 @@ describe("R-BKP-05 backup -- recover", () => {
     assert.match(await attempt(), ends);
   });
 
-  it("stops where the bucket has no backup of before", async () => {
+  it("fails if the bucket has no backup from before the recovery", async () => {
     api.log = `${NEWER}  by schedule: 2 topics`;
     await assert.rejects(
       attempt(),

@@ -12,21 +12,21 @@ const stepsOf = (input: SettingsInput) =>
 const METADATA = "restore topics, ACLs, quotas, committed offsets and schemas";
 
 describe("R-BKP-05 the steps of a recovery", () => {
-  it("bring the records of each archived topic back after the metadata", () => {
+  it("restore the records of each archived topic after the metadata", () => {
     assert.deepEqual(stepsOf({ backup: { ...SERVER, topics: ["orders", "clicks"] } }), [
       ...["up", METADATA],
       ...["restore records of orders", "restore records of clicks"],
     ]);
   });
-  it("start what consumes by itself last of all", () => {
+  it("start Connect last, after the metadata is restored", () => {
     const connect = { enabled: true };
     assert.deepEqual(stepsOf({ backup: SERVER, connect }), ["up without connect", METADATA, "up"]);
   });
-  it("start the registry at once with EKS Pod Identity, whose role exists already", () => {
+  it("start Schema Registry immediately with EKS Pod Identity, because its IAM role already exists", () => {
     const backup = { enabled: true, region: "eu-central-1", bucket: "ours", podIdentity: true };
     assert.deepEqual(stepsOf({ backup, schemaRegistry: { enabled: true } }), ["up", METADATA]);
   });
-  it("leave out the registry until the role is there that reads its schemas", () => {
+  it("leave out Schema Registry until the IAM role that reads its schemas exists", () => {
     const [connect, schemaRegistry] = [{ enabled: true }, { enabled: true }];
     const backup = { enabled: true, region: "eu-central-1", oidcProvider: OIDC };
     assert.deepEqual(stepsOf({ backup, connect, schemaRegistry }), [

@@ -60,7 +60,7 @@ describe("the command tree", () => {
     }
   });
 
-  it("offers --json wherever a command has a result of its own", () => {
+  it("offers --json for every command except exec, completion and the local commands", () => {
     const without = commands.filter(({ definition }) => !optionsOf(definition).some(({ long }) => long === "--json"));
     assert.deepEqual(
       without.map(({ name }) => name).filter((name) => !name.startsWith("local ")),
@@ -108,7 +108,7 @@ describe("the command tree", () => {
     assert.equal((await run("check prod --set kafka.replicas=2")).status, 3);
   }).timeout(120_000);
 
-  it("does nothing if npm has kept an option that selects the cluster", () => {
+  it("does nothing if npm has consumed the --context option instead of passing it on", () => {
     const env = { ...process.env, npm_lifecycle_event: "deploy", npm_config_context: "true" };
     const args = [projectPath("deploy/command.mjs"), "deploy", "destroy", "prod"];
     const { status, stderr } = spawnSync(process.execPath, args, { env, encoding: "utf8" });

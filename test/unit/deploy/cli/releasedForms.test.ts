@@ -68,7 +68,7 @@ describe("the released command forms", () => {
     });
   }
 
-  it("deploy up --approved deploys the plan that deploy preview --json has shown, without a question", async () => {
+  it("deploy up --approved deploys the plan that deploy preview --json has shown, without a prompt", async () => {
     const given = { step: "replace" } as const;
     const { stdout } = await workstation.run("deploy preview shop --json", given);
     const line = `deploy up shop --approved ${(JSON.parse(stdout) as { fingerprint: string }).fingerprint}`;

@@ -18,7 +18,7 @@ describe("wrapLines", () => {
     ]);
   });
 
-  it("leaves tables and pipes alone", () => {
+  it("does not wrap table rows or piped output", () => {
     const row = "kafka-0  broker  ready  0  35m  81% of 252 GiB";
     assert.deepEqual(wrap(row), [row]);
     assert.equal(wrapLines("one two three", { columns: 5 }), "one two three");

@@ -21,7 +21,7 @@ const TABLES = `  sl  local_address rem_address   st tx_queue rx_queue tr tm->wh
 `;
 
 describe("connections to brokers", () => {
-  it("are those that others have opened, with addresses as people write them", () => {
+  it("include only established inbound connections, with readable IPv4 and IPv6 addresses", () => {
     assert.deepEqual(parseTcpPeers(TABLES), [
       { port: 9092, address: "10.244.0.7" },
       { port: 9192, address: "10.244.0.10" },
@@ -29,7 +29,7 @@ describe("connections to brokers", () => {
     ]);
   });
 
-  it("say which of them the next up ends", () => {
+  it("are marked if the next deployment closes them", () => {
     const of = (port: number, closes: boolean) => ({ port, from: "shop/orders-0", count: 2, closes });
     assert.equal(
       formatClientTcpConnections([of(9092, true), of(9192, false)]),

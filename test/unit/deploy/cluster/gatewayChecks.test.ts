@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { describeRouteRejection, type TlsRoute } from "../../../../deploy/cluster/rejectedRoutes.ts";
 
-describe("why a route is refused", () => {
+describe("the explanation of a rejected TLSRoute", () => {
   const edge = { name: "edge", namespace: "gateways" };
   const route = (conditions: Record<string, string>, parentRef = edge): TlsRoute => ({
     metadata: { namespace: "kafka", name: "kafka-0-external" },
@@ -20,7 +20,7 @@ describe("why a route is refused", () => {
     },
   });
 
-  it("says nothing of one that works", () => {
+  it("is empty if the Gateway accepts the route", () => {
     assert.deepEqual(describeRouteRejection(route({ Accepted: "Accepted", ResolvedRefs: "ResolvedRefs" })), []);
   });
 
@@ -38,7 +38,7 @@ describe("why a route is refused", () => {
     assert.match(describeRouteRejection(route({ Accepted: "UnsupportedValue" })).join(), /: UnsupportedValue\.$/);
   });
 
-  it("doesn't take silence, or the answer of a former Gateway, for acceptance", () => {
+  it("reports that no controller has answered if the status is missing or from a previous Gateway", () => {
     const { metadata, spec } = route({});
     for (const one of [{ metadata, spec }, route({ Accepted: "Accepted" }, { ...edge, name: "former" })])
       assert.match(describeRouteRejection(one).join(), /^No controller has answered .* Gateway gateways\/edge exists/);

@@ -8,7 +8,7 @@ describe("the report in a Job's log", () => {
   };
   const written = JSON.stringify(report, null, 2).split("\n");
 
-  it("is read whole, wherever a line of standard error lands in it", () => {
+  it("is parsed completely, wherever lines from standard error interrupt it", () => {
     for (let at = 0; at <= written.length; at += 1) {
       const log = ["first", ...written.toSpliced(at, 0, "paused: a deployment runs", "  0   12 %"), ""].join("\n");
       assert.deepEqual(splitJobLog(log), { report, lines: ["first", "paused: a deployment runs", "  0   12 %"] });

@@ -38,7 +38,7 @@ describe("the JSON result of a Job", () => {
     assert.equal(documentOf(SHAPES.drill, undefined, "ImagePullBackOff").message, "ImagePullBackOff");
   });
 
-  it("is a refusal if a restore has refused a part", () => {
+  it('has the outcome "refused" if a restore exits with 3, even if its report has "restored"', () => {
     assert.equal(documentOf(SHAPES.restore, 3, { outcome: "restored" }).outcome, "refused");
   });
 
@@ -46,7 +46,7 @@ describe("the JSON result of a Job", () => {
     assert.equal(documentOf(SHAPES["backup-show"], 0, '    "name": "orders"', "}").outcome, "failed");
   });
 
-  it("accepts what the agent of an earlier release writes", () => {
+  it("accepts the output of an earlier release's agent", () => {
     assert.deepEqual(documentOf(SHAPES["backup-list"], 0, []), {
       outcome: "listed",
       backups: [],

@@ -45,7 +45,7 @@ describe("deploy: tool", function () {
   });
   const SERVER = "--bootstrap-server localhost:9094";
 
-  it("passes on arguments, input, output and exit code, and keeps its own flags", async () => {
+  it("passes on arguments, input, output and exit code, but not the --pod and --kubeconfig flags", async () => {
     program("kafka-topics.sh", 'shift 4; printf "%s|" "$@"; cat; echo warning >&2; exit 7');
     const child = command("kafka-topics.sh", "--topic", "a b", "--pod", "kafka-1", "-1", "$HOME", "--help");
     child.stdin.end("héllo");
@@ -71,7 +71,7 @@ describe("deploy: tool", function () {
     assert.equal(output, "unset\nunset\nunset\nunset\n -Da='b c' -Dd=e-X\n");
   });
 
-  it("refuses the brokers of another environment, unless their context is named", async () => {
+  it("rejects brokers of another environment, unless the context is specified explicitly", async () => {
     const { kubeconfig } = api;
     await assert.rejects(
       resolveStackCluster("prod", { kubeconfig }),
@@ -84,7 +84,7 @@ describe("deploy: tool", function () {
   });
 
   // The tool is found through /proc.
-  itOnLinux("ends the tool in the pod on Ctrl-C", async () => {
+  itOnLinux("stops the tool in the pod on Ctrl-C", async () => {
     const ended = join(api.folder, "ended");
     program("kafka-topics.sh", `trap 'touch ${ended}; exit' TERM; echo begun; for _ in $(seq 120); do sleep 1; done`);
     const child = command("kafka-topics.sh");
@@ -95,12 +95,12 @@ describe("deploy: tool", function () {
     while (!existsSync(ended)) await new Promise((resolve) => setTimeout(resolve, 50));
   });
 
-  it("fails where the connection ends before the tool", async () => {
+  it("fails if the connection closes before the tool exits", async () => {
     program("kafka-topics.sh", "kill -9 $$");
     await assert.rejects(run(["kafka-topics.sh"]), /connection to pod kafka-0 ended before the command did/);
   });
 
-  it("gives each tool its login as the pod's release takes it", async () => {
+  it("passes the login with the flag that the tool supports in the pod's Kafka release", async () => {
     for (const [name, former] of [
       ["kafka-console-consumer.sh", "--consumer.config"],
       ["kafka-console-producer.sh", "--producer.config"],
@@ -113,7 +113,7 @@ describe("deploy: tool", function () {
     }
   });
 
-  it("knows the tools that are called in another way, and leaves a given address or login alone", async () => {
+  it("adapts the flags to each tool, and does not override an address or login that the user gives", async () => {
     for (const name of ["cluster", "dump-log", "producer-perf-test", "topics"]) tool(`kafka-${name}.sh`);
     for (const [words, expected] of [
       [["kafka-cluster.sh", "cluster-id"], `cluster-id ${SERVER} --config admin.properties`],
@@ -125,7 +125,7 @@ describe("deploy: tool", function () {
       assert.equal(await argumentsOf(words), expected);
   });
 
-  it("asks a controller", async () => {
+  it("connects to a KRaft controller if the controller option is set", async () => {
     tool("kafka-features.sh");
     assert.match((await run(["kafka-features.sh"], { controller: true })).stderr, /it is no KRaft controller/);
     writeFileSync(join(api.folder, "admin-controller.properties"), "bootstrap.controllers=localhost:9093\n");
@@ -136,7 +136,7 @@ describe("deploy: tool", function () {
     assert.match(api.execs[1] ?? "", /kafka-controller-0/);
   });
 
-  it("finds tools in Confluent's image, names one that is not there, and runs nothing but tools", async () => {
+  it("finds tools in Confluent's image, reports a missing tool, and runs only Kafka's client tools", async () => {
     tool("kafka-topics");
     assert.match(await argumentsOf(["kafka-topics.sh", "--list"]), /--list$/);
     const stderr = "kafka-topic.sh: the image has no such tool\n";
@@ -145,7 +145,7 @@ describe("deploy: tool", function () {
       await assert.rejects(run([name]), /expected one of Kafka's client tools/);
   });
 
-  it("picks a broker that is ready, and any controller that runs", () => {
+  it("selects a ready broker, or a running controller even if it is not ready", () => {
     const pod = (name: string, status: string, more = {}) =>
       ({
         metadata: { name, ...more },

@@ -151,7 +151,7 @@ describe("the certificates that listeners present", function () {
     assert.match(await verify(), /^skip .*no ready broker has this listener$/);
   });
 
-  it("make the status unhealthy if one broker still presents an expired one", async () => {
+  it("make the status report a problem if one broker still presents an expired certificate", async () => {
     const expiryProblems = async () => (await status()).problems.filter(({ message }) => message.includes("expired"));
     await present(["*.corp.test"]);
     assert.deepEqual(

@@ -71,7 +71,7 @@ describe("load balancers without an address", () => {
     assert.match((await describeRejectedLoadBalancers(client(), settings)).join(), /Failed: still wrong/);
   });
 
-  it("tells an internal load balancer with Elastic IPs from a wrong number of them", async () => {
+  it("suggests different remedies for Elastic IPs on an internal load balancer and for a wrong number of Elastic IPs", async () => {
     const remedyFor = (message: string) => up(clientWith([warningEvent(message)]));
     assert.match(
       await remedyFor("EIP allocations can only be set for internet facing load balancers"),
@@ -80,7 +80,7 @@ describe("load balancers without an address", () => {
     assert.match(await remedyFor("count of EIP allocations (1) and subnets (2) must match"), /for each subnet/);
   });
 
-  it("asks for the AWS Load Balancer Controller if the Service was left to it and nothing happens", async () => {
+  it("suggests installing the AWS Load Balancer Controller if the Service needs it and no controller answers", async () => {
     const events = [warningEvent("Ensuring load balancer", { type: "Normal" })];
     const withType = (type: string) =>
       up(clientWith(events, { annotations: { "service.beta.kubernetes.io/aws-load-balancer-type": type } }));
@@ -133,7 +133,7 @@ describe("the load balancers of additional listeners", () => {
     );
   });
 
-  it("name the class if no controller has answered, even if another listener has a controller", async () => {
+  it("get a warning about their class if no controller has answered, even if another listener has a controller", async () => {
     const { warnings } = await checkLoadBalancers(officeWith([]), settingsWith({ loadBalancerClass: "corp.test/lb" }));
     assert.match(
       warnings.join(),

@@ -27,7 +27,7 @@ describe("a pod that a command runs", () => {
   const run = () => runOneOffJob(api, { namespace: "kafka", name: "kafka-restore", pod, seconds: 60 });
 
   for (const fault of [503, 429, "reset"] as const) {
-    it(`is made once and watched to its end, though every other request ends in ${fault}`, async () => {
+    it(`is created once and watched until it exits, even if every second request fails with ${fault}`, async () => {
       let calls = 0;
       api.disturb = () => ((calls += 1) % 2 === 1 ? fault : undefined);
       assert.deepEqual(await run(), { succeeded: true, log: "done", exitCode: undefined, tooLong: false });
@@ -35,7 +35,7 @@ describe("a pod that a command runs", () => {
     });
   }
 
-  it("asks again no sooner than a busy API server wants it", async () => {
+  it("is requested again only after the Retry-After delay of a busy API server", async () => {
     const times: number[] = [];
     const answer = await retryApiRequest(() => {
       times.push(Date.now());
@@ -47,7 +47,7 @@ describe("a pod that a command runs", () => {
     assert.ok(second - first >= 990, String(second - first));
   });
 
-  it("is named where the API server refuses to tell more of it", async () => {
+  it("is reported as possibly still running if the API server forbids listing pods", async () => {
     api.disturb = (call) => (call.endsWith("/pods") ? 403 : undefined);
     await assert.rejects(
       run(),
@@ -55,14 +55,14 @@ describe("a pod that a command runs", () => {
     );
   });
 
-  it("keeps its log where it takes too long, and says so", async () => {
+  it("keeps its log and reports the time limit if it exceeds its deadline", async () => {
     api.pod = () => ({ phase: "Failed", reason: "DeadlineExceeded" });
     const { succeeded, log, tooLong } = await run();
     assert.deepEqual([succeeded, tooLong], [false, true]);
     assert.equal(log, "done\nstopped after 1m, which is the Job's time limit");
   });
 
-  it("reports the scheduler's reason if it found no node, although Kubernetes has deleted it", async () => {
+  it("reports the scheduler's reason if it was unschedulable, even after Kubernetes has deleted it", async () => {
     const message = "0/1 nodes are available: 1 Insufficient cpu.";
     const statuses = [{ phase: "Pending", conditions: [{ type: "PodScheduled", status: "False", message }] }];
     api.pod = () => {
@@ -76,7 +76,7 @@ describe("a pod that a command runs", () => {
     assert.deepEqual([result.succeeded, result.tooLong], [false, undefined]);
   });
 
-  it("is not needed to see whether a Secret has a key, which an account that may see none takes for granted", async () => {
+  it("is not needed to check for a key in a Secret, and the key is assumed to exist if access is forbidden", async () => {
     const has = (secret: string, key: string) => hasSecretKey(api, { namespace: "kafka", secret, key });
     api.secrets.set("hook", { url: "aHR0cDov" });
     assert.deepEqual(
@@ -87,7 +87,7 @@ describe("a pod that a command runs", () => {
     assert.equal(await has("gone", "url"), true);
   });
 
-  it("is asked again for a command in it where the API server is busy", async () => {
+  it("has an exec request retried if the API server is busy", async () => {
     const calls: string[] = [];
     api.disturb = (call) => (calls.push(call) > 2 ? 403 : 503);
     const place = { namespace: "kafka", pod: "kafka-0", container: "kafka" };
@@ -109,7 +109,7 @@ describe("a pod that a command runs", () => {
       api.scheduled.push(pod);
     });
 
-    it("restores records once at a time into a topic: the same command watches it, another is refused", async () => {
+    it("runs one restore per target topic: the same command follows the running Job, and a different restore is rejected", async () => {
       api.pod = () => ({ phase: "Running" });
       const first = restore("orders");
       while (api.jobs.length === 0) await new Promise((resolve) => setTimeout(resolve, 50));
@@ -136,7 +136,7 @@ describe("a pod that a command runs", () => {
       assert.equal(api.jobs.length, 1);
     });
 
-    it("says where the beginning of a large backup is missing", async () => {
+    it("warns if the beginning of a large backup's output is missing", async () => {
       api.scheduled.push({ containers: [{ name: "backup", command: ["node", "agent.mjs", "backup"] }] });
       api.log = 'topics  {"name":"z"}';
       assert.match((await show()).stderr, /The beginning is missing.*--only/);

@@ -21,7 +21,7 @@ const step: Step = {
 };
 const PERIOD = 20;
 
-describe("deploy: pods that are waited for", () => {
+describe("deploy: pods that a deployment waits for", () => {
   /** @param looks the result of each poll */
   const told = async (looks: readonly PodDiagnosis[], isLong = true) => {
     const messages: Message[] = [];
@@ -46,17 +46,17 @@ describe("deploy: pods that are waited for", () => {
   };
   const stuck = (...lines: string[]): PodDiagnosis => ({ stuck: lines, unready: [] });
 
-  it("are warned of once where they are stuck, and only those that a second look finds too", async () => {
+  it("get one warning if they are stuck in two consecutive polls", async () => {
     assert.deepEqual((await told([stuck("a", "b"), stuck("a"), stuck("a")])).warnings, ["a"]);
   });
 
-  it("are warned of at the first look, and only once, if their image is missing or their memory ran out", async () => {
+  it("get one warning at the first poll if their image is missing or their memory ran out", async () => {
     const failing = { ...stuck("a", "b"), urgent: ["a"] };
     assert.deepEqual((await told([failing])).warnings, ["a"]);
     assert.deepEqual((await told([failing, failing])).warnings, ["a", "b"]);
   });
 
-  it("are named while they are not ready, each time that these are others", async () => {
+  it("are listed whenever the set of unready pods changes", async () => {
     const looks = [["kafka/kafka-0"], ["kafka/kafka-0"], ["kafka/kafka-2"], []].map((unready) => ({
       stuck: [],
       unready,
@@ -66,13 +66,13 @@ describe("deploy: pods that are waited for", () => {
     assert.equal(messages[0]?.urn, step.urn);
   });
 
-  it("are looked for where something takes long, in its namespace; a cluster that does not tell is no failure", async () => {
+  it("are polled only during a slow step, in that step's namespace, and a failed poll is ignored", async () => {
     const { warnings, asked, found } = await told([stuck("a")]);
     assert.deepEqual([warnings, asked, found], [[], ["kafka"], []]);
     assert.equal((await told([stuck("a")], false)).asked, undefined);
   });
 
-  it("are told of in the scheduler's words, with what to do", () => {
+  it("are reported with the scheduler's message and a remedy if they are unschedulable", () => {
     const message =
       "0/1 nodes are available: 1 Insufficient cpu. no new claims to deallocate, preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.";
     const pod = (status: string, more: object) => ({
@@ -97,7 +97,7 @@ describe("deploy: pods that are waited for", () => {
     assert.deepEqual(settings, ["kafka", "controllers", "zookeeper", "ksqldb"]);
   });
 
-  it("are told of with their node where that is dead, and how they get another one", () => {
+  it("are reported with their Kubernetes node and a remedy if that node is dead", () => {
     const pod = (name: string, nodeName: string) => ({
       metadata: { namespace: "kafka", name },
       spec: { nodeName },

@@ -2,12 +2,12 @@ import { strict as assert } from "node:assert";
 import type { V1PodSpec } from "@kubernetes/client-node";
 import { addRoundTripToPod } from "../../../../deploy/cluster/roundTrip.ts";
 
-describe("deploy: records written and read back", () => {
+describe("deploy: the records of a round trip", () => {
   for (const [what, found, expected] of [
     ["with the admin's login in place of the verification's", ["kafka-verify"], ["kafka-admin"]],
     ["without a login where nobody logs in", [], []],
   ] as const) {
-    it(`go to any topic, ${what}`, () => {
+    it(`can be written to any topic, ${what}`, () => {
       const volumes = [{ name: "tmp" }, ...found.map((secretName) => ({ name: "login", secret: { secretName } }))];
       const written: unknown = { containers: [{ name: "verify", command: ["agent.mjs", "verify"] }], volumes };
       const pod = written as V1PodSpec;

@@ -193,7 +193,7 @@ describe("topic describe", () => {
     });
   });
 
-  it("points to status if no broker answers, but passes a missing permission on", async () => {
+  it("suggests the status command if no broker answers, but rethrows a missing permission", async () => {
     await assert.rejects(
       describeWith(() => Promise.reject(new BrokerDeadlineError("Too late."))),
       {

@@ -32,7 +32,7 @@ const kafka =
     Promise.resolve({ code: tool === failing ? 1 : 0, stdout: answers[tool] ?? "", stderr: "" });
 
 describe("deploy: who", () => {
-  it("names users by their ACLs, groups by their offsets and members, and the team", async () => {
+  it("lists the topic's team, the users from its ACLs, and its groups with members and lag", async () => {
     const acls = [
       ...["shop.api", "shop.api.2"].map((login) => acl(login, "WRITE")),
       acl("billing.app.2", "READ"),
@@ -58,14 +58,14 @@ describe("deploy: who", () => {
     ]);
   });
 
-  it("says that everybody may where Kafka has no authorizer", async () => {
+  it("reports anonymous access if Kafka has no authorizer", async () => {
     const answers = { "kafka-topics.sh": "logs\n", "kafka-acls.sh": "errors.SecurityDisabledException: No Authorizer" };
     const use = await readTopicUsage("logs", settings, kafka(answers, "kafka-acls.sh"));
     assert.deepEqual(use, { topic: "logs", team: null, contact: "#kafka", anonymous: true, users: [], groups: [] });
     assert.match(formatTopicUsage(use), /Every client .* without a login\.\n\nNo consumer group reads this topic\./);
   });
 
-  it("takes neither a misspelt topic nor a failed tool for a topic that nobody uses", async () => {
+  it("fails for a misspelt topic or a failed tool, instead of reporting an unused topic", async () => {
     const answers = { "kafka-topics.sh": "logs\n" };
     await assert.rejects(readTopicUsage("log", settings, kafka(answers)), /Topic "log" not found/);
     await assert.rejects(readTopicUsage("logs", settings, kafka(answers, "kafka-acls.sh")), /kafka-acls\.sh .* failed/);

@@ -87,7 +87,7 @@ describe("deploy: verify", () => {
     assert.deepEqual([healthy, warnings, text.includes(finding)], [true, [finding], false]);
   });
 
-  it("passes no new flag to the agent of an earlier release, and warns of what was not checked", async () => {
+  it("passes no new flag to the agent of an earlier release, and warns about the skipped checks", async () => {
     const earlier = ["node", "agent.mjs", "verify", '{"spec":"spec.json"}', "--timeout", "150s"];
     deployed(earlier);
     const { healthy, warnings, command } = await run();
@@ -112,7 +112,7 @@ describe("deploy: verify", () => {
     );
   });
 
-  it("says what the account may not list, without failing", async () => {
+  it("skips a check and reports the reason if the account may not list Services", async () => {
     api.disturb = (call) => (call.endsWith("/services") ? 403 : undefined);
     const { healthy, text } = await run();
     assert.equal(healthy, true);
@@ -147,7 +147,7 @@ describe("deploy: verify", () => {
     );
   });
 
-  it("names a dead node with its pods, and does not wait long for what was there", async () => {
+  it("reports a dead Kubernetes node with its pods, and shortens the Job's timeout", async () => {
     const condition = (type: string, status: string) => ({ conditions: [{ type, status, message: "it is silent." }] });
     api.others.push({
       metadata: { name: "kafka-0", namespace: "kafka" },
@@ -163,7 +163,7 @@ describe("deploy: verify", () => {
     assert.deepEqual(command?.slice(-2), ["--timeout", "10s"]);
   });
 
-  it("shows no line for what the stack lacks, but keeps those lines in its result", async () => {
+  it("hides checks that do not apply to the stack, but keeps them in its result", async () => {
     api.log = [
       "skip  namespace: the API server knows; this Job runs in it",
       "waiting for brokers registered (1 s): 2/3 brokers, without 0",
@@ -277,7 +277,7 @@ describe("deploy: verify", () => {
       ]);
     });
 
-    it("misses a broker that was deployed, but not a pod that is being removed", async () => {
+    it("reports a deployed broker that is missing, but not a pod that is being removed", async () => {
       brokers([READY, READY, undefined, CRASHED], 2);
       const failures = (await run()).shown.filter((line) => line.startsWith("FAIL"));
       assert.match(
@@ -286,7 +286,7 @@ describe("deploy: verify", () => {
       );
     });
 
-    it("checks the pools that run, even if the stack file lacks them, and starts the Job while one has a ready broker", async () => {
+    it("checks running pools even if the stack file lacks them, and starts the Job if any pool has a ready broker", async () => {
       brokers([CRASHED, CRASHED, CRASHED]);
       const pool = { metadata: { name: "kafka-a" }, spec: { replicas: 2 } };
       api.objects.set("statefulsets", [...(api.objects.get("statefulsets") ?? []), pool]);

@@ -59,7 +59,7 @@ describe("deploy: the zones in verify", () => {
     return lines.join("\n");
   }
 
-  it("shows the zones of each set, and passes those of the brokers to the agent", async () => {
+  it("shows the zones of each StatefulSet, and passes the brokers' zones to the agent", async () => {
     place("kafka", "abc");
     place("kafka-controller", "cab");
     assert.deepEqual((await run(DEDICATED, SPREAD)).split("\n"), [
@@ -116,7 +116,7 @@ describe("deploy: the zones in verify", () => {
     assert.match(text, /^ok {4}topics survive/m);
   });
 
-  it("does not vouch for a quorum with a voter that has no zone", async () => {
+  it("skips the quorum check if the zone of a voter is unknown", async () => {
     place("kafka", "abc");
     place("kafka-controller", "ab-");
     assert.match(await run(DEDICATED, SPREAD), /^skip {2}quorum .*: no zone is known for kafka-controller-2$/m);
@@ -131,7 +131,7 @@ describe("deploy: the zones in verify", () => {
     assert.match(text, /^warn {2}topics .* all running brokers are in one zone/m);
   });
 
-  it("uses the racks if it may not read nodes, and says what it skipped", async () => {
+  it("uses the brokers' racks if it may not read nodes, and reports the skipped check", async () => {
     place("kafka", "aab");
     forbidNodes();
     const combined = { controllers: { mode: "combined" }, rackAwareness: { enabled: true } } as const;
@@ -144,7 +144,7 @@ describe("deploy: the zones in verify", () => {
     assert.doesNotMatch(text, /racks match/);
   });
 
-  it("needs no right to read nodes if Kubernetes has copied their zones to the pods", async () => {
+  it("needs no permission to read nodes if Kubernetes has copied the zone labels to the pods", async () => {
     place("kafka", "abc", true);
     place("kafka-controller", "abb", true);
     forbidNodes();

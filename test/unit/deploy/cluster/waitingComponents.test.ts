@@ -13,7 +13,7 @@ import {
 
 const BACKUP = { enabled: true, endpoint: "http://127.0.0.1:9", bucket: "kafka-backups", secret: "bucket-keys" };
 
-describe("deploy: parts that cannot do their work", () => {
+describe("deploy: components that do not work yet", () => {
   let folder: string;
   before(() => {
     folder = mkdtempSync(join(tmpdir(), "kafka-platform-waiting-"));
@@ -45,7 +45,7 @@ describe("deploy: parts that cannot do their work", () => {
     return findFailingComponents("dev", { configFile }, of);
   };
 
-  it("are tried by their own pods, which change nothing", async () => {
+  it("include backups if a read-only probe in a backup pod fails", async () => {
     const reason = "the Secret of backup.secret has no AWS_ACCESS_KEY_ID; expected a key of that name";
     assert.deepEqual(await found(BACKUP, cluster(false, `waiting\nfailed: ${reason}\n`)), [
       `Backups cannot be made: ${reason}. If you plan to restore the records of a lost cluster, restore their schemas before any application writes (docs/backup-recovery.md)`,
@@ -54,7 +54,7 @@ describe("deploy: parts that cannot do their work", () => {
     assert.deepEqual(await found(BACKUP, cluster(true, "no backup in kafka-backups/dev/")), []);
   });
 
-  it("are receivers of alerts too, of which the operator takes none where a Secret is missing", async () => {
+  it("include alert receivers if a Secret is missing, because Prometheus Operator then ignores all receivers", async () => {
     const notify = {
       slack: { channel: "#kafka", secret: "slack-hook" },
       pagerduty: { secret: "on-call" },
@@ -101,7 +101,7 @@ describe("deploy: parts that cannot do their work", () => {
     assert.deepEqual(await found({ enabled: false }, cluster(true, ""), {}, { connect }), []);
   });
 
-  it("are not tried where they are off, or wait for a setting, which a rule says", async () => {
+  it("are not probed if they are disabled, or if a rule already warns about a missing setting", async () => {
     const never = cluster(false, "tried");
     assert.deepEqual(await found({ enabled: false }, never), []);
     assert.deepEqual(await found({ ...BACKUP, secret: null }, never), []);
@@ -109,7 +109,7 @@ describe("deploy: parts that cannot do their work", () => {
     assert.deepEqual(selectBlockedComponentWarnings(said), said.slice(0, 1));
   });
 
-  it("fail no command where the cluster gives no answer, and stand at its end", async () => {
+  it("get a note instead of an error if the cluster does not answer", async () => {
     const silent: ComponentProbeClient = {
       ...cluster(true, ""),
       findPodSpec: () => Promise.reject(new Error("connect ECONNREFUSED")),

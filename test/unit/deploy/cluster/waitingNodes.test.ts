@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { describeWaitingKafkaNodes } from "../../../../deploy/cluster/waitingNodes.ts";
 import { startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
 
-describe("deploy: nodes that wait", () => {
-  it("are told of in their own words, from the container that prepares them", async () => {
+describe("deploy: Kafka and ZooKeeper nodes that wait to start", () => {
+  it("are reported with the reason from the log of the container that is starting", async () => {
     const running = { running: {} };
     const pods: Readonly<Record<string, object>> = {
       "kafka-0": { containerStatuses: [{ name: "kafka", state: running, started: true }] },

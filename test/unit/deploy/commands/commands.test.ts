@@ -51,14 +51,14 @@ describe("commands", function () {
       assert.ok(files.includes("secret-my-shop-apps-kafka-client-app.yaml"), files.join());
     });
 
-    it("overwrites nothing, and in a checkout writes no project", async () => {
+    it("keeps an existing stack file, and writes no project files in a checkout", async () => {
       const before = readFileSync(join(PROJECT_ROOT, "Pulumi.dev.yaml"), "utf8");
       const { stdout } = await runCommandInProcess("init", []);
       assert.match(stdout, /^kept {2}Pulumi\.dev\.yaml\n\n.*\n {2}npx kafka-platform start dev\n/);
       assert.equal(readFileSync(join(PROJECT_ROOT, "Pulumi.dev.yaml"), "utf8"), before);
     });
 
-    it("refuses a name that no stack can have", async () => {
+    it("rejects an invalid stack name", async () => {
       const { code, stderr } = await run("init --stack ../shop");
       assert.deepEqual([code, existsSync(join(folder, "Pulumi.yaml"))], [1, false]);
       assert.match(stderr, /'\.\.\/shop' is invalid\. Expected letters/);
@@ -71,7 +71,7 @@ describe("commands", function () {
     assert.match(stdout, /^IMAGE +PODS\nmirror\.example\.com\/apache\/kafka:\S+ +kafka\b/m);
   });
 
-  it("config check ends with what the stack requests", async () => {
+  it("config check ends with the stack's resource requests", async () => {
     const sizes = "--set kafka.resources.requests.cpu=1 --set kafka.storage.data=100Gi --set kafka.replicas=3";
     const { stdout } = await runCommandInProcess("config", `check --preset none --env dev ${sizes}`.split(" "));
     const rows =
@@ -130,7 +130,7 @@ describe("commands", function () {
   describe("preview --set", () => {
     const file = join(PROJECT_ROOT, "Pulumi.prod.yaml");
 
-    it("gives the engine a file that says what `config check --set` checks, and removes it", async () => {
+    it("gives the engine a temporary stack file with the same settings as `config check --set`, and removes it", async () => {
       const set = parseSetOverrides([
         "kafka.heap=768m",
         "kafka.config.log.cleaner.threads=2",
@@ -146,7 +146,7 @@ describe("commands", function () {
       assert.equal(existsSync(copy), false);
     });
 
-    it("refuses a key that is no setting", async () => {
+    it("rejects a key that is not a setting", async () => {
       const never = () => assert.fail("the engine has run");
       await assert.rejects(
         withOverriddenSettings("prod", file, parseSetOverrides(["kafak.heap=3g"]), never),
@@ -155,7 +155,7 @@ describe("commands", function () {
     });
   });
 
-  it("backup and dr act on the cluster and namespace of the stack that they name, and say so", async () => {
+  it("backup and dr act on the cluster and namespace of the given stack, and print both", async () => {
     const api = await startFakeJobs();
     try {
       const calls: string[] = [];

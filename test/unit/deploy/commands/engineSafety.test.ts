@@ -21,7 +21,7 @@ describe("the commands that run the engine", () => {
     const DESTROY = "destroy shop --yes --allow-data-loss";
 
     for (const line of [DESTROY, "refresh shop", "refresh absent"]) {
-      it(`${line} names the context that the engine uses`, async () => {
+      it(`${line} prints the context that the engine uses`, async () => {
         const { stderr, effects } = await workstation.run(line, { storedContext: "second" });
         assert.match(effects.at(-1) ?? "", /^second, /);
         assert.match(stderr, /^Stack \w+, context second, /);

@@ -126,7 +126,7 @@ describe("the commands that run a Job", () => {
     });
   }
 
-  it("fills the target into the commands that a Job suggests", async () => {
+  it("inserts the stack or namespace into the commands that a Job suggests", async () => {
     agent = () => ({ lines: ["To return, run `npx kafka-platform dr failback <stack>`"] });
     assert.match((await run("dr status shop")).stdout, /dr failback \S+Pulumi\.shop\.yaml`/);
     const target = `--namespace kafka --kubeconfig ${api.kubeconfig}`;
@@ -134,7 +134,7 @@ describe("the commands that run a Job", () => {
     assert.equal(stdout, `To return, run \`npx kafka-platform dr failback ${target}\`\n`);
   });
 
-  it("follows a switchover that is already running, and starts no other move beside it", async () => {
+  it("follows a switchover that is already running, and rejects a failback in the meantime", async () => {
     addJob("kafka-dr-switch-1", podOf("dr-switch", "--yes"));
     assert.deepEqual((await runJson("dr switchover shop"))["outcome"], "done");
     assert.match(String((await runJson("dr failback shop --yes"))["message"]), /^Job kafka-dr-switch-1 is moving/);
@@ -156,7 +156,7 @@ describe("the commands that run a Job", () => {
     });
   }
 
-  it("does not take a misspelt stack for a backup in the default namespace", async () => {
+  it("does not treat a misspelt stack name as a backup id in the default namespace", async () => {
     const { status, stderr } = await run(`backup restore shpo --yes --kubeconfig ${api.kubeconfig}`);
     assert.deepEqual([status, api.jobs], [7, []], stderr);
   });

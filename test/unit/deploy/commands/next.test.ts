@@ -19,7 +19,7 @@ const FILE = "config:\n  kafka-platform:preset: none # ours\n  kafka-platform:to
 const input = { preset: "none", topics: { items: { orders: {} } } } as const;
 const applied = formatAppliedSettings(loadSettings(input, { today: "2027-01-01" }).settings);
 
-describe("the next step of a long change", () => {
+describe("the next step of a multi-step change", () => {
   let folder: string;
   let file: string;
   beforeEach(() => {
@@ -34,12 +34,12 @@ describe("the next step of a long change", () => {
 
   const step = () => selectNextStep(readProcedureStatuses("test", applied, "scram", file), { name: "security" });
 
-  it("is listed with what it does", () => {
+  it("is listed with a description", () => {
     const text = formatProcedureStatuses("test", readProcedureStatuses("test", applied, undefined, file));
     assert.match(text, /^security +plaintext\n +next: adds listeners for scram-tls, for clients on port 9192\n/);
   });
 
-  it("stays in the file once it is applied, even where the `up` fails half-way", async () => {
+  it("stays in the stack file once the deployment has begun, even if the deployment fails", async () => {
     const failing = applyProcedureStep(
       "test",
       step(),
@@ -65,7 +65,7 @@ describe("the next step of a long change", () => {
     assert.equal(readFileSync(file, "utf8"), before, "the same command goes on");
   });
 
-  it("leads back from an upgrade that was not applied", async () => {
+  it("reverts an upgrade in the stack file that was not applied", async () => {
     const kafka = { version: "4.3.2", metadataVersion: "4.2-IV1" };
     const { settings } = loadSettings({ ...input, kafka }, { today: "2027-01-01" });
     writeFileSync(file, `${FILE}  kafka-platform:kafka: { version: 4.3.2, metadataVersion: 4.3-IV0 }\n`);
@@ -101,7 +101,7 @@ describe("the next step of a long change", () => {
     assert.doesNotThrow(() => selectNextStep(all, { name: "security" }));
   });
 
-  it("leaves the file as it was where nothing was touched", async () => {
+  it("leaves the stack file unchanged if the deployment never began", async () => {
     const refused = applyProcedureStep("test", step(), () => Promise.reject(new Error("Nothing was done.")), file);
     await assert.rejects(refused, /Nothing was done/);
     assert.equal(readFileSync(file, "utf8"), FILE);
@@ -123,7 +123,7 @@ describe("the next step of a long change", () => {
     }).timeout(30_000);
   }
 
-  it("is refused by name where there is none", () => {
+  it("is rejected for an unknown procedure, a finished procedure or a stack that was never deployed", () => {
     const all = readProcedureStatuses("test", applied, "plaintext", file);
     assert.throws(
       () => selectNextStep(all, { name: "securty" }),

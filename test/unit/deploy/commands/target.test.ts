@@ -30,7 +30,7 @@ describe("the target of a command", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("is selected by --context even if the stack file names another context, without copying credentials", () => {
+  it("is selected by --context even if the stack file specifies another context, without copying credentials", () => {
     const paths = overrideContext({ kubeconfig, context: "prod" }, "dev");
     for (const pinned of [{}, { context: "dev" }])
       assert.equal(
@@ -66,7 +66,7 @@ describe("the target of a command", () => {
     assert.equal(describeStateBackend("file:///home/a@b/state"), "file:///home/a@b/state");
   });
 
-  it("uses the folder of `start --kubeconfig` only if it holds the stack", () => {
+  it("uses the state folder of `start --kubeconfig` only if that folder contains the stack", () => {
     assert.equal(folderHoldsStack(folder, "shop"), false);
     const stacks = join(folder, "backend/.pulumi/stacks/kafka-platform");
     mkdirSync(stacks, { recursive: true });

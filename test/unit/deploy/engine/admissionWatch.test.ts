@@ -34,8 +34,8 @@ const pod = (kind: string, name: string, created: number, more: object = {}, pha
   status: { phase, conditions: [{ type: "Ready", status: "True" }] },
 });
 
-describe("a refusal of pods", () => {
-  it("lasts if it has repeated during the wait", () => {
+describe("a rejection of pods at admission", () => {
+  it("counts as permanent if it has repeated during the wait", () => {
     assert.equal(findLastingRefusal(BROKERS, [event(SCC)], [pod("StatefulSet", "kafka", -60)]), SCC);
     const ofJob = [0, 7, 31].map((seconds) => event(`(combined from similar events): ${WEBHOOK}`, seconds, seconds));
     assert.equal(findLastingRefusal(BROKERS, ofJob, []), WEBHOOK);
@@ -65,12 +65,12 @@ describe("a refusal of pods", () => {
     ],
     ["a running Job frees the quota", [event(QUOTA)], [pod("Job", "kafka-verify", -60)]],
   ] as const) {
-    it(`may pass if ${what}`, () => {
+    it(`counts as temporary if ${what}`, () => {
       assert.equal(findLastingRefusal(BROKERS, events, pods), undefined);
     });
   }
 
-  it("lasts if no pod is going to free the quota", () => {
+  it("counts as permanent if no pod is going to free the quota", () => {
     const pods = [pod("ReplicaSet", "ui", -60), pod("Job", "kafka-verify", -60, {}, "Succeeded")];
     assert.equal(findLastingRefusal(BROKERS, [event(QUOTA)], pods), QUOTA);
   });
@@ -96,7 +96,7 @@ describe("a refusal of pods", () => {
     assert.deepEqual([await readIfRefused("ui-old"), await readIfRefused("ui-new")], [undefined, WEBHOOK]);
   });
 
-  it("is dated by the cluster's clock, which may differ from the deployer's", async () => {
+  it("is timed with the cluster's clock, which may differ from the deployer's", async () => {
     const readAfter30Seconds = (refusal: object, clusterTime: Date) => {
       const response = { data: { items: [refusal] }, headers: { date: clusterTime.toUTCString() } };
       const core = {
@@ -110,7 +110,7 @@ describe("a refusal of pods", () => {
     assert.equal(await readAfter30Seconds(event(SCC, inAnHour - 60, inAnHour - 120), at(inAnHour)), undefined);
   });
 
-  it("gets one remedy, which does not blame the deployer's credentials", () => {
+  it("gets exactly one remedy, which mentions the deployer's account only for an RBAC error", () => {
     for (const [refusal, remedy] of [
       [SCC, /Set namespace\.podUser=assigned/],
       [QUOTA, /Raise namespace\.quota/],
@@ -125,7 +125,7 @@ describe("a refusal of pods", () => {
   });
 });
 
-describe("the watcher of refused pods", () => {
+describe("the watcher of rejected pods", () => {
   const PERIOD = 2;
   const metadata = {
     op: "create",
@@ -148,11 +148,11 @@ describe("the watcher of refused pods", () => {
     return watcher.refused().map(({ name, message }) => `${name}: ${message}`);
   }
 
-  it("stops the deployment at the second refusal in a row", async () => {
+  it("stops the deployment at the second rejection in a row", async () => {
     assert.deepEqual(await refusedAfter(["first", "second"]), ["brokers-set: second"]);
   });
 
-  it("does not hide a step that failed before the stop, and leaves out those that the stop interrupts", async () => {
+  it("reports a step that failed before it stopped the deployment, but not the steps that it interrupted", async () => {
     const watcher = watchForRefusedPods(() => Promise.resolve(SCC), PERIOD);
     const collector = createEngineEventCollector(String, () => undefined);
     const fail = (name: string) => {
@@ -186,7 +186,7 @@ describe("the watcher of refused pods", () => {
     );
   });
 
-  it("keeps waiting if the refusal passes, the events cannot be read, or the step ends", async () => {
+  it("keeps waiting if the rejection clears, the events cannot be read, or the step finishes", async () => {
     assert.deepEqual(await refusedAfter(["first", undefined, "again", new Error("403"), "again", "done"]), []);
   });
 });

@@ -67,8 +67,8 @@ const REFUSAL = `2 problems in the settings
 also worth a look
 [disk-too-small] kafka.storage.data: found 10Gi, expected at least 12Gi — raise it`;
 
-describe("deploy: from a failure to a typed error", () => {
-  it("reads every broken rule out of the program's words", () => {
+describe("deploy: the classification of engine failures", () => {
+  it("parses every violated rule from the program's error message", () => {
     const refused = classifyEngineFailure(
       new Error("code: 255\n stdout: \n stderr: boom\n err?: x"),
       context({}, [error(REFUSAL)]),
@@ -93,14 +93,14 @@ describe("deploy: from a failure to a typed error", () => {
     assert.equal(exitCodeForError(refused), 3);
   });
 
-  it("takes no other bracket for a rule", () => {
+  it("does not mistake other text in brackets for a rule id", () => {
     assert.deepEqual(
       parseBlockingRuleViolations("[error] kafka: found nothing to do\n[DEP0180] x: found 1, expected 2 — 3"),
       [],
     );
   });
 
-  it("says a failed resource with its own words, not with the engine's summary", () => {
+  it("reports a failed resource with that resource's error, not with the engine's summary", () => {
     const messages = [error("Job failed: unknown topic config 'retention.mss'", STEP.urn), error("update failed")];
     const failed = classifyEngineFailure(new Error("code: 255"), context({}, messages, [STEP]));
     assert.ok(failed instanceof ResourceFailedError);
@@ -108,7 +108,7 @@ describe("deploy: from a failure to a typed error", () => {
     assert.equal(failed.resources[0]?.namespace, "kafka");
   });
 
-  it("says what to do where the words of a failure are known", () => {
+  it("adds a remedy to known error messages", () => {
     const said = "0/1 nodes are available: 1 Insufficient memory.";
     const failed = classifyEngineFailure(new Error("code: 255"), context({}, [error(said, STEP.urn)], [STEP]));
     assert.match(failed.message, /No node has room for the pod\. Add/);
@@ -207,19 +207,19 @@ describe("deploy: from a failure to a typed error", () => {
     assert.match(findRemediesForError(refusal).join(), /list the zones in rackAwareness\.zones/);
   });
 
-  it("tells a full zone from a node without a zone", () => {
+  it("suggests different remedies for a full zone and for a node without a zone label", () => {
     const full = "0/4 nodes are available: 4 node(s) didn't match pod topology spread constraints";
     assert.match(findRemediesForError(`${full}.`).join("\n"), /^Every zone with room [^\n]+strict=false[^\n]+$/);
     assert.match(findRemediesForError(`${full} (missing required label).`).join("\n"), /^The pod needs [^\n]+$/);
   });
 
-  it("knows drift only where no changes were expected", () => {
+  it("reports drift only if no changes were expected", () => {
     const said = new Error("error: no changes were expected for preview but changes were proposed");
     assert.ok(classifyEngineFailure(said, context({ expectNoChanges: true })) instanceof UnexpectedChangesError);
     assert.ok(classifyEngineFailure(said, context()) instanceof EngineError);
   });
 
-  it("reports a stack file with invalid YAML as a refusal that names the line", () => {
+  it("reports a stack file with invalid YAML as a rule violation, with the line number", () => {
     const folder = mkdtempSync(join(tmpdir(), "errors-"));
     try {
       const stackFile = join(folder, "Pulumi.dev.yaml");
@@ -232,7 +232,7 @@ describe("deploy: from a failure to a typed error", () => {
     }
   });
 
-  it("names a missing engine and the remedy", () => {
+  it("reports a missing Pulumi CLI or plugin, with the remedy", () => {
     for (const said of ["spawn pulumi ENOENT", "no resource plugin 'pulumi-resource-random' found in the workspace"]) {
       const missing = classifyEngineFailure(new Error(said), context());
       assert.ok(missing instanceof EngineMissingError, said);
@@ -240,13 +240,13 @@ describe("deploy: from a failure to a typed error", () => {
     }
   });
 
-  it("puts a stop before whatever the engine said when it stopped", () => {
+  it("reports a cancellation instead of the error that the cancelled engine printed", () => {
     assert.ok(
       classifyEngineFailure(new Error("spawn pulumi ENOENT"), context({ cancelled: true })) instanceof CancelledError,
     );
   });
 
-  it("cuts the stack trace off an exception", () => {
+  it("removes the stack trace from an exception", () => {
     assert.equal(stripStackTrace("Error: x\n    at f (a.ts:1:1)\n    at g (b.ts:2:2)"), "Error: x");
   });
 });

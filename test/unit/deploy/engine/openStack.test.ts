@@ -33,7 +33,7 @@ describe("a stack that is created for a copy of its stack file", () => {
     return project?.backend?.url;
   }
 
-  it("is created in the backend that Pulumi.yaml names", async () => {
+  it("is created in the backend that Pulumi.yaml specifies", async () => {
     assert.equal(await createWithBackend("s3://project"), "s3://project");
   });
 

@@ -7,7 +7,7 @@ import { preview, SettingsNotFoundError, up } from "../../../../deploy/index.ts"
 const event = (message: string) => ({ sequence: 0, timestamp: 0, stdoutEvent: { message, color: "never" } });
 
 describe("deploy: a request to stop", () => {
-  it("reaches the engine once, whoever else has told it", async () => {
+  it("is forwarded to the engine only if the engine has not received the signal itself", async () => {
     for (const [message, isPassedOn] of [
       ["^C received; cancelling. If you would like to terminate immediately, press ^C again.", false],
       ["updating", true],
@@ -27,8 +27,8 @@ describe("deploy: a request to stop", () => {
   });
 });
 
-describe("deploy: a stack without its settings", () => {
-  it("is refused before the engine would take all defaults for them", async () => {
+describe("deploy: a stack without a stack file", () => {
+  it("is rejected, so that the engine does not run with default settings", async () => {
     for (const operation of [preview, up]) {
       await assert.rejects(operation("no-such"), (error) => {
         assert.ok(error instanceof SettingsNotFoundError);
@@ -41,7 +41,7 @@ describe("deploy: a stack without its settings", () => {
 });
 
 describe("deploy: the engine's environment", () => {
-  it("has the program reach its engine without a proxy, beside what goes without one already", () => {
+  it("adds loopback to no_grpc_proxy, and keeps the hosts from NO_PROXY", () => {
     const direct = (env: Record<string, string>) => defaultEngineEnvironment(env)["no_grpc_proxy"];
     assert.equal(direct({}), "127.0.0.1,localhost");
     assert.equal(direct({ NO_PROXY: ".corp" }), ".corp,127.0.0.1,localhost");

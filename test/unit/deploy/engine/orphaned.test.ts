@@ -27,7 +27,7 @@ describe("an operation that npm runs", function () {
     return said;
   };
 
-  it("stops where the shell in between has ended, and goes on where it was started by hand", async () => {
+  it("stops if its parent shell exits, but continues if it was started without npm", async () => {
     const byHand = { ...process.env };
     delete byHand["npm_lifecycle_event"];
     assert.equal(await endOf({ ...byHand, npm_lifecycle_event: "deploy" }), "begun\nstopped\n");

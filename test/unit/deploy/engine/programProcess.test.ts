@@ -26,7 +26,7 @@ const answers = (address: string): Promise<boolean> =>
 describe("deploy: the program's process", function () {
   this.timeout(60_000);
 
-  it("answers the engine until it is stopped", async () => {
+  it("accepts connections until it is stopped", async () => {
     const program = startProgramProcess({});
     assert.ok(program);
     const address = await program.address;
@@ -36,7 +36,7 @@ describe("deploy: the program's process", function () {
     await pollUntil("it has ended", 10, async () => !(await answers(address)));
   });
 
-  it("is for projects whose program is this package alone", async () => {
+  it("starts only if the project's program consists of this package's entry file alone", async () => {
     const workDir = mkdtempSync(join(tmpdir(), "kafka-platform-project-"));
     try {
       assert.equal(startProgramProcess({ workDir }), undefined);
@@ -54,7 +54,7 @@ describe("deploy: the program's process", function () {
     }
   });
 
-  it("is what the engine connects to where it runs the program", () => {
+  it("is passed to the engine with --client for preview and up, but not for other commands", () => {
     const calls: string[][] = [];
     const pulumiCommand = { run: (args: string[]) => calls.push(args) };
     const { workspace } = connectStackToProgram(

@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { withGracefulStop } from "../../../../deploy/engine/gracefulStop.ts";
 
-describe("deploy: a stop in the middle of an up", () => {
-  it("reaches the engine's signal alone, and others again after the end", async () => {
+describe("deploy: SIGINT or SIGTERM during a deployment", () => {
+  it("only aborts the engine's signal, and other listeners are restored afterwards", async () => {
     const heard: string[] = [];
     const other = () => heard.push("other");
     process.on("SIGINT", other);

@@ -129,7 +129,7 @@ describe("import --bitnami: nodes", () => {
 });
 
 describe("import --bitnami: properties and topics", () => {
-  it("applies the places for properties in the chart's order", () => {
+  it("merges the sources of broker properties in the chart's order", () => {
     const { config } = read({
       extraConfig: "# comment\na.one=1\na.two=1\na.three=1\na.list=x,\\\n  y\n",
       extraConfigYaml: { "a.three": 3 },
@@ -429,7 +429,7 @@ describe("import --bitnami: the report", () => {
     );
   });
 
-  it("names the switches whose value is the default of only some chart versions", () => {
+  it("reports the switches whose value is the default in only some chart versions", () => {
     const { report } = imported({
       controller: { pdb: { create: false }, containerSecurityContext: { enabled: false } },
       networkPolicy: { enabled: true },
@@ -439,7 +439,7 @@ describe("import --bitnami: the report", () => {
       assert.ok(report.includes(key), key);
   });
 
-  it("names every other value that is left out", () => {
+  it("reports every other value that is not imported", () => {
     const paths = `controller.hostNetwork controller.livenessProbe.periodSeconds controller.persistence.existingClaim broker.minId
       tls.existingSecret existingConfigmap extraEnvVarsSecret log4j2 service.type fullnameOverride extraDeploy image.repository
       metrics.jmx.config provisioning.postScript listeners.extraListeners externalAccess.controller.service.domain misspelled`;
@@ -492,11 +492,11 @@ describe("import --bitnami: files", () => {
     ["Strimzi's resources", release("Kafka", {}), /Use --strimzi/],
   ];
   for (const [what, values, message] of refused)
-    it(`refuses ${what}`, () => {
+    it(`rejects ${what}`, () => {
       assert.throws(() => read(values), message);
     });
 
-  it("refuses Kafka's version in place of the chart's", () => {
+  it("rejects a Kafka version as --chart-version", () => {
     assert.throws(() => read({}, "3.9.0"), /--chart-version: found "3.9.0", expected the chart's version/);
   });
 

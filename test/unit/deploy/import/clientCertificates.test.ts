@@ -32,7 +32,7 @@ describe("import --strimzi: client certificates", () => {
     ["certificate", "certificateSubjects", "password"].map((key) => at(`users.items.${name}.${key}`));
   const PASSWORD = [undefined, undefined, undefined];
 
-  it("gives tls users certificates from the platform, at each listener that took them", () => {
+  it("gives tls users certificates from the platform, and trusts those on each listener with tls authentication", () => {
     const outside = { ...MUTUAL, name: "outside", port: 9097, type: "loadbalancer" };
     const clientsCa = { validityDays: 90, certificateExpirationPolicy: "replace-key" };
     const others = [user("orders", "tls"), user("kafka-admin", "tls"), secret(CA_CERTIFICATE)];
@@ -58,7 +58,7 @@ describe("import --strimzi: client certificates", () => {
     assert.doesNotMatch(file.notes.join("\n"), /Secret events|1 Secret/);
   });
 
-  it("asks for the CA of tls-external users, and does not take that of another cluster", () => {
+  it("asks for the CA of tls-external users, and does not use the CA of another cluster", () => {
     const file = imported([MUTUAL], [user("partner", "tls-external"), secret(CA_CERTIFICATE, "logs-clients-ca-cert")]);
     assert.deepEqual(login(file, "partner"), [true, undefined, false]);
     assert.match(file.report, /add the output of "kubectl get secret events-clients-ca-cert -o yaml"/);
@@ -74,7 +74,7 @@ describe("import --strimzi: client certificates", () => {
     }
   });
 
-  it("falls back to passwords if the listener has a type that cannot take certificates", () => {
+  it("falls back to passwords if the listener's type does not support client certificates", () => {
     const file = imported([{ ...MUTUAL, type: "nodeport" }], [user("orders", "tls")]);
     assert.deepEqual([file.at("listeners"), login(file, "orders")], [undefined, PASSWORD]);
     assert.match(file.report, /^listener mutual .*only an internal or loadBalancer entry/m);
@@ -90,7 +90,7 @@ describe("import --bitnami: client certificates", () => {
     );
   const extra = { name: "CERTS", containerPort: 9097, protocol: "SSL" };
 
-  it("takes SSL listeners that require certificates, which is the chart's default", () => {
+  it("imports SSL listeners that require certificates, which is the chart's default", () => {
     const { at, report } = imported({ listeners: { client: { protocol: "SSL" }, extraListeners: [extra] } });
     assert.deepEqual(at("listeners.additional"), {
       certs: { type: "internal", port: 9097, clientCa: "platform" },
@@ -99,7 +99,7 @@ describe("import --bitnami: client certificates", () => {
     assert.match(report, /^listeners\.client: .*connect to port 9095.*certificate: true.*companyCas/m);
   });
 
-  it("lets a listener's sslClientAuth win over that of tls", () => {
+  it("prefers a listener's sslClientAuth to tls.sslClientAuth", () => {
     const extraListeners = [extra, { ...extra, name: "OWN", containerPort: 9098, sslClientAuth: "required" }];
     const listeners = { client: { protocol: "SSL" }, extraListeners };
     const { at, report } = imported({ listeners, tls: { sslClientAuth: "requested" } });
@@ -107,7 +107,7 @@ describe("import --bitnami: client certificates", () => {
     assert.match(report, /extraListeners\[CERTS\]: every client of the stack must log in/);
   });
 
-  it("takes mtls of an old chart, unless its Kafka release cannot have the listener", () => {
+  it("imports mtls from an old chart, unless its Kafka release does not support additional listeners", () => {
     const values = { replicaCount: 3, auth: { clientProtocol: "mtls" } };
     assert.equal(imported(values).at("listeners.additional.mtls.clientCa"), "platform");
     const { at, report } = imported({ ...values, image: { tag: "3.5.0" } });

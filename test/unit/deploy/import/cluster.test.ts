@@ -26,7 +26,7 @@ const withKafka = (kafka: object, others: Partial<Specs> = {}) =>
   imported(cluster({ ...others, Kafka: { kafka: { ...specs().Kafka.kafka, ...kafka } } }));
 
 describe("import: sizes", () => {
-  it("come over, with threads, heap, StorageClass and zones", () => {
+  it("are imported, with threads, heap, StorageClass and rack awareness", () => {
     const pool = {
       ...specs().KafkaNodePool,
       storage: { type: "persistent-claim", size: "2Ti", class: "fast" },
@@ -50,7 +50,7 @@ describe("import: sizes", () => {
     assert.deepEqual(file["rackAwareness"], { enabled: true });
   });
 
-  it("of combined nodes that differ are the largest, and that is said", () => {
+  it("of combined pools that differ are raised to the largest size, which is reported", () => {
     const large = { ...specs().KafkaNodePool, roles: ["broker", "controller"] };
     const small = { ...large, replicas: 2, resources: { limits: { memory: "2Gi" } } };
     const { config, changes } = imported(
@@ -92,7 +92,7 @@ describe("import: sizes", () => {
     });
 
   for (const replicas of [2, 4])
-    it(`of ${replicas} nodes that are both pass the check: voters are odd in number`, () => {
+    it(`of ${replicas} combined nodes lead to dedicated controllers, because the number of voters must be odd`, () => {
       const { config, errors, changes } = imported(
         cluster({
           KafkaNodePool: { ...specs().KafkaNodePool, replicas, roles: ["broker", "controller"] },
@@ -108,7 +108,7 @@ describe("import: sizes", () => {
 describe("import: listeners", () => {
   const inside = { name: "inside", port: 9093, type: "internal", tls: true, authentication: { type: "scram-sha-512" } };
 
-  it("for clients outside and for tokens are named, with the setting to use", () => {
+  it("for external clients and for OAuth are reported, with the setting to use", () => {
     const outside = { name: "outside", port: 9094, type: "nodeport", tls: true, authentication: { type: "tls" } };
     const tokens = {
       ...inside,
@@ -123,13 +123,13 @@ describe("import: listeners", () => {
     assert.match(changes.join("\n"), /port 9092 .*instead of 9093/);
   });
 
-  it("that encrypt don't become plain ones for want of a login", () => {
+  it("with TLS but no authentication become scram-tls, not plaintext", () => {
     const { config, changes } = withKafka({ listeners: [{ ...inside, authentication: undefined }] });
     assert.deepEqual(config["security"], { mode: "scram-tls" });
     assert.match(changes.join("\n"), /clients must log in/);
   });
 
-  it("of Strimzi 0.22 are a mapping", () => {
+  it("are also read from the mapping format of Strimzi 0.22", () => {
     const listeners = { plain: {}, external: { type: "nodeport", overrides: { bootstrap: { nodePort: 30_000 } } } };
     const { notes } = withKafka({ listeners });
     assert.match(notes.join("\n"), /listener external \(nodeport, port 9094\)/);
@@ -137,20 +137,20 @@ describe("import: listeners", () => {
   });
 });
 
-describe("import: rights", () => {
-  it("of super users are named: here they have those of the file", () => {
+describe("import: permissions", () => {
+  it("of super users are not imported, which is reported", () => {
     const { notes } = withKafka({ authorization: { type: "simple", superUsers: ["CN=operator", "billing"] } });
     assert.match(notes.join("\n"), /super users operator, billing: in the stack they have only/);
   });
 
-  it("that everybody had are said to end, with the users that have none then", () => {
+  it("are reported as lost for users without ACLs if the source has no authorizer", () => {
     const idle = { KafkaUser: { authentication: { type: "tls" } } };
     const { notes, changes } = withKafka({ authorization: undefined }, idle);
     assert.match(notes.join("\n"), /allows everything, but billing can do nothing until/);
     assert.match(changes.join("\n"), /billing log in with a password instead of a certificate/);
   });
 
-  it("of brokers that are beyond ACLs are named", () => {
+  it("that broker properties grant outside of ACLs are reported", () => {
     const notes = describeNonAclAccess({
       "super.users": "User:root;User:ops",
       "allow.everyone.if.no.acl.found": "true",
@@ -163,8 +163,8 @@ describe("import: rights", () => {
   });
 });
 
-describe("import: what else is said", () => {
-  it("one line tells why the profile is development, whatever the number of topics", () => {
+describe("import: other notes and defaults", () => {
+  it("one line explains why the profile is development, regardless of the number of topics", () => {
     const topics = ["a", "b", "c"].map((name) => resource("KafkaTopic", { partitions: 1, replicas: 1 }, { name }));
     const { notes, changes } = imported(documents(cluster(), ...topics));
     assert.doesNotMatch(notes.join("\n"), /production/);
@@ -176,17 +176,17 @@ describe("import: what else is said", () => {
     );
   });
 
-  it("topics of Kafka's own programs are named", () => {
+  it("internal topics such as _schemas are reported", () => {
     const { notes } = imported(documents(cluster(), resource("KafkaTopic", { topicName: "_schemas" }, { name: "s" })));
     assert.match(notes.join("\n"), /topics _schemas: /);
   });
 
-  it("topics keep the clean-up that they had of the brokers", () => {
+  it("topics keep the cleanup policy that they inherited from the brokers", () => {
     const { config } = withKafka({ config: { "log.cleanup.policy": "compact" } });
     assert.equal((config["topics"]?.["items"] as Config)["orders"]?.["cleanupPolicy"], "compact");
   });
 
-  it("records of the future stay welcome, as they were up to Kafka 3.9", () => {
+  it("future timestamps are still accepted if the source runs Kafka 3.9, but not if it runs 4.0", () => {
     const limitOf = (version: string) =>
       (withKafka({ version }).config["kafka"]?.["config"] as Config | undefined)?.[
         "log.message.timestamp.after.max.ms"
@@ -195,8 +195,8 @@ describe("import: what else is said", () => {
   });
 });
 
-describe("import: properties of brokers", () => {
-  it("that differ or can't be read are named; those of one value count", () => {
+describe("import: broker properties", () => {
+  it("are imported if all brokers agree, and reported if they differ or cannot be read", () => {
     const { config, notes } = mergeBrokerConfigs([
       new Map([
         ["num.io.threads", "8"],
@@ -225,7 +225,7 @@ describe("import: client properties", () => {
     ],
   ];
   for (const [what, login] of forms)
-    it(`may have ${what}, as Java reads them`, async () => {
+    it(`are parsed like Java properties if they have ${what}`, async () => {
       const text = `security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n${login}\n`;
       // Nothing listens on this port, so the connection error shows that the file was parsed.
       const failed = inFolder({ "client.properties": text }, (folder) =>

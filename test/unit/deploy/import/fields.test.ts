@@ -73,7 +73,7 @@ const read = (all: Specs): string =>
 describe("import: every field of Strimzi's resources", () => {
   const usual = read(specs());
   for (const [kind, places] of Object.entries(FIELDS))
-    it(`of ${kind} is taken over or named`, () => {
+    it(`of ${kind} is imported or reported`, () => {
       for (const [place, fields] of Object.entries(places))
         for (const field of fields.split(" ")) {
           const [name = "", text = "some"] = field.split("=");
@@ -86,18 +86,18 @@ describe("import: every field of Strimzi's resources", () => {
     });
 });
 
-describe("import: every property that Kafka knows", () => {
+describe("import: every known Kafka property", () => {
   const version = defaultKafkaVersion("kraft");
   /** A value that is none of the platform's defaults. If it is invalid for a key, the import reports that key. */
   const VALUE = "17";
 
-  it("of brokers is taken over or named", () => {
+  it("of brokers is imported or reported", () => {
     const written = (config: Record<string, string>) => JSON.stringify(convertBrokerProperties(config, 3));
     const silent = knownConfigKeys(version, "broker").filter((key) => written({ [key]: VALUE }) === written({}));
     assert.deepEqual(silent, []);
   });
 
-  it("of topics is taken over or named", () => {
+  it("of topics is imported or reported", () => {
     const source = { from: "a test", mode: "plaintext", brokers: 3, config: {}, users: [], notes: [] } as const;
     const topic = { name: "orders", partitions: 3, replicationFactor: 3 };
     const written = (config: Record<string, string>) =>

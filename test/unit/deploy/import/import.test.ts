@@ -29,10 +29,10 @@ const settingsOf = (text: string) => {
   return loadSettings(Object.fromEntries(own) as SettingsInput, { today: TODAY }).settings;
 };
 
-describe("import: what users may do", () => {
+describe("import: a user's ACLs", () => {
   const topics = new Set(["orders", "payments"]);
 
-  it("becomes roles where they give the same", () => {
+  it("become roles if the roles grant the same permissions", () => {
     const { grants, acls: others } = convertAclsToRoles(
       acls(
         'Read on topic "orders"',
@@ -54,7 +54,7 @@ describe("import: what users may do", () => {
     assert.deepEqual(others, []);
   });
 
-  it("stays as it is where no role fits: all of it, and nothing more", () => {
+  it("are kept exactly as they are if no role matches", () => {
     const { grants, acls: others } = convertAclsToRoles(
       acls('Read on topic "orders"', 'Write on topic "unknown"', 'Read on topic "*"', 'Alter on topic "orders"'),
       topics,
@@ -67,8 +67,8 @@ describe("import: what users may do", () => {
   });
 });
 
-describe("import: what brokers tell", () => {
-  it("has users that log in by another mechanism than a stack's, and have no rights of their own", async () => {
+describe("import: reading from running brokers", () => {
+  it("includes a user with SCRAM-SHA-256 credentials and no ACLs, and reports the missing ACLs", async () => {
     const credentialInfos = [{ mechanism: ScramMechanisms.SCRAM_SHA_256, iterations: 4096 }];
     const answers: Record<string, unknown> = {
       DescribeUserScramCredentials: { errorCode: 0, results: [{ user: "billing", credentialInfos }] },
@@ -81,7 +81,7 @@ describe("import: what brokers tell", () => {
     assert.match(notes.join("\n"), /permissions of billing: they have no ACL/);
   });
 
-  it("is missing with the reason, where nobody answers", async () => {
+  it("fails with the connection error if no broker answers", async () => {
     await assert.rejects(readClusterFromBrokers(["localhost:1"], undefined), /brokers at localhost:1: .*ECONNREFUSED/);
   });
 });
@@ -123,7 +123,7 @@ describe("import: the stack file", () => {
     notes: [],
   };
 
-  it("gives the same topics, users and sizes, and has no error", () => {
+  it("has the source's topics, users and sizes, and no errors", () => {
     const { text, notes, errors } = generateImportedStackFile(source, TODAY);
     assert.deepEqual(errors, []);
     const { kafka, topics, users, security } = settingsOf(text);
@@ -145,7 +145,7 @@ describe("import: the stack file", () => {
     assert.match(notes.join("\n"), /old\.key=1 of topic payments/);
   });
 
-  it("of one broker is one of a node that is broker and controller", () => {
+  it("uses combined mode for a source with one broker", () => {
     const { text, errors } = generateImportedStackFile(
       { ...source, brokers: 1, topics: [], users: [], mode: "plaintext" },
       TODAY,
@@ -201,7 +201,7 @@ describe("import: Strimzi's resources", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("give the brokers of their pools, topics by their own names, and users with roles", () => {
+  it("provide the brokers from the node pools, topics under their topicName, and users with roles", () => {
     writeFileSync(join(folder, "kafka.yaml"), RESOURCES);
     const { text, errors, changes } = generateImportedStackFile(readClusterFromStrimzi(folder), TODAY);
     assert.deepEqual(errors, []);
@@ -218,7 +218,7 @@ describe("import: Strimzi's resources", () => {
     assert.match(changes.join("\n"), /billing log in with a password instead of a certificate/);
   });
 
-  it("have to name one Kafka", () => {
+  it("must include a resource of kind Kafka", () => {
     writeFileSync(join(folder, "none.yaml"), "kind: ConfigMap\n");
     assert.throws(() => readClusterFromStrimzi(folder), /found 0 resources of kind Kafka, expected one/);
   });

@@ -23,7 +23,7 @@ const READERS = {
 };
 
 for (const [flag, read] of Object.entries(READERS))
-  describe(`import ${flag} refuses`, () => {
+  describe(`import ${flag} rejects`, () => {
     const texts: readonly (readonly [string, string, RegExp])[] = [
       ["aliases that multiply", aliases(20), /once all anchors are written out/],
       ["a mapping that merges itself", "a: &a { <<: *a }", /\*a within &a itself/],
@@ -43,12 +43,12 @@ for (const [flag, read] of Object.entries(READERS))
       });
     });
 
-    itOnLinux("a device without an end", () => {
+    itOnLinux("an endless device such as /dev/zero", () => {
       assert.throws(() => read("/dev/zero"), /found more than 16 MiB/);
     });
   });
 
-describe("import ends", () => {
+describe("import terminates", () => {
   itOnLinux("in a folder with link loops and a pipe", () => {
     inFolder({ "sub/all.yaml": cluster() }, (folder) => {
       for (const name of ["up", "again"]) symlinkSync(folder, join(folder, "sub", name));

@@ -36,7 +36,7 @@ function office(configuration: Tree, others: Tree = {}, kafka: Tree = {}, pool: 
 }
 
 describe("import --strimzi: additional listeners", () => {
-  it("takes a load balancer listener with its class, ranges, annotations and certificate", () => {
+  it("imports a load balancer listener with its class, ranges, annotations and certificate", () => {
     const { listener, report } = office({
       class: "service.k8s.aws/nlb",
       externalTrafficPolicy: "Local",
@@ -111,7 +111,7 @@ describe("import --strimzi: additional listeners", () => {
     assert.match(report, /configuration\.brokers\[2\]\.annotations of listener office/);
   });
 
-  it("keeps a load balancer internal if only a template or only the brokers say so", () => {
+  it("keeps a load balancer internal if only a template or only the per-broker annotations specify that", () => {
     const internal = { [`${AWS}scheme`]: "internal" };
     const service = { metadata: { annotations: internal } };
     const bootstrap = { annotations: { [`${AWS}scheme`]: "internet-facing" } };
@@ -131,7 +131,7 @@ describe("import --strimzi: additional listeners", () => {
     assert.doesNotMatch(report, /it becomes/);
   });
 
-  it("takes the networks of peers only if brokers see the clients' addresses", () => {
+  it("imports the ipBlock peers as source ranges only if brokers see the clients' addresses", () => {
     const networkPolicyPeers = [
       { ipBlock: { cidr: "10.1.0.0/16" } },
       { ipBlock: { cidr: "10.2.0.0/16", except: ["10.2.3.0/24"] } },
@@ -206,7 +206,7 @@ describe("import --strimzi: additional listeners", () => {
     }
   });
 
-  it("refuses more listeners or brokers than a cluster can have", () => {
+  it("rejects more listeners or brokers than a cluster can have", () => {
     const listeners = Array.from({ length: 101 }, () => APPS);
     assert.throws(() => fromStrimzi(listeners), /found 101 listeners, expected at most 100/);
     assert.throws(() => office({}, {}, {}, { replicas: 9_999_999_999 }), /kafka\.replicas/);
@@ -236,7 +236,7 @@ describe("import --bitnami: additional listeners", () => {
     );
   const vpn = { name: "VPN_A", containerPort: 9097, protocol: "SASL_SSL", sslClientAuth: "" };
 
-  it("takes extra listeners with SASL_SSL, and reports the others", () => {
+  it("imports extra listeners with SASL_SSL, and reports the others", () => {
     const extraListeners = [
       vpn,
       { ...vpn, name: "OPEN", protocol: "PLAINTEXT" },
@@ -279,7 +279,7 @@ describe("import --bitnami: additional listeners", () => {
     }
   });
 
-  it("takes the class, the bootstrap Service and a PEM certificate for external access", () => {
+  it("imports the class, the bootstrap Service and a PEM certificate for external access", () => {
     const values = {
       listeners: { external: { protocol: "SASL_SSL" } },
       tls: { type: "PEM", existingSecret: "corp-tls" },

@@ -54,7 +54,7 @@ describe("import --strimzi: logging", () => {
     assert.match(report, /loggers\[log4j.logger.kafka.log\]: .* in Kafka 4.0.0/);
   });
 
-  it("names each key that it leaves out, with the reason", () => {
+  it("reports each key that it leaves out, with the reason", () => {
     const reasons = {
       "logger.authorizer.level": ["WARN", "log-level-protected"],
       "logger.kafka.level": ["TRACE", "log-level-prints-credentials"],

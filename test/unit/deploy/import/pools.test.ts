@@ -79,7 +79,7 @@ describe("import --strimzi: node pools", () => {
     assert.doesNotMatch(report, /largest size/);
   });
 
-  it("keep their own tolerations, and share those that all of them have", () => {
+  it("keep their own tolerations, and move the tolerations that all pools share to scheduling", () => {
     const tolerating = (key: string): Tree => ({ template: { pod: { tolerations: [{ key, operator: "Exists" }] } } });
     const own = imported({ a: tolerating("spot"), b: {} }, tolerating("kafka"));
     assert.deepEqual(
@@ -93,7 +93,7 @@ describe("import --strimzi: node pools", () => {
     );
   });
 
-  it("go into the default pool if they are alike, and a pool without nodes does not count", () => {
+  it("are merged into the default pool if they are identical, ignoring a pool without nodes", () => {
     const { at, notes } = imported({ a: {}, b: {}, old: { replicas: 0, ...withDisk("9Ti") } });
     assert.deepEqual([at("kafka.pools"), at("kafka.replicas"), at("kafka.storage.data")], [undefined, 6, "100Gi"]);
     assert.deepEqual(notes, ["KafkaNodePool old: it has no nodes"]);
@@ -117,7 +117,7 @@ describe("import --strimzi: node pools", () => {
     "fields of nodes": onNodes({ matchExpressions: [isIn(ZONE, "eu-1a")], matchFields: [isIn("metadata.name", "n1")] }),
   };
   for (const [what, affinity] of Object.entries(inexpressible))
-    it(`report an affinity with ${what}, and take no part of it`, () => {
+    it(`report an affinity with ${what}, and import no part of it`, () => {
       const { at, report } = imported({ a: { ...affinity, ...withDisk("1Ti") }, b: {} }, WITH_RACKS);
       assert.deepEqual(at("kafka.pools.a"), { firstId: 10, replicas: 3, storage: { data: "1024Gi" } });
       assert.match(report, /KafkaNodePool template.pod.affinity \(a\)/);
@@ -145,7 +145,7 @@ describe("import --strimzi: node pools", () => {
       assert.deepEqual([errors, pools.map(([name]) => at(`kafka.pools.${name}.firstId`))], [[], firstIds]);
     });
 
-  it("get other names where the stack cannot use theirs", () => {
+  it("are renamed if the stack cannot use their names", () => {
     const names = [
       "controller",
       "0",

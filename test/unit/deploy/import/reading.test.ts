@@ -56,15 +56,15 @@ describe("import: files", () => {
     ],
   ];
   for (const [what, text, expected] of refused)
-    it(`are refused for ${what}, with the place`, () => {
+    it(`are rejected for ${what}, with the location of the error`, () => {
       assert.throws(() => topicsOf({ "a.yaml": cluster(), "b.yaml": text }), expected);
     });
 
-  it("are refused in UTF-16 that doesn't say so", () => {
+  it("are rejected if they are in UTF-16 without a byte-order mark", () => {
     assert.throws(() => topicsOf({ "a.yaml": utf16(cluster(), "") }), /a\.yaml, line 1: .*save the file as UTF-8/);
   });
 
-  it("that can't be read and have nothing of Strimzi are named", () => {
+  it("that cannot be parsed and contain no Strimzi resource are listed in the notes", () => {
     const notes = inFolder(
       { "a.yaml": cluster(), "b.yaml": "a: [1\n" },
       (folder) => readClusterFromStrimzi(folder).notes,
@@ -72,11 +72,11 @@ describe("import: files", () => {
     assert.match(notes.join("\n"), /b\.yaml, which cannot be read/);
   });
 
-  it("that aren't there are said to be missing", () => {
+  it("that do not exist are reported as missing", () => {
     assert.throws(() => readClusterFromStrimzi("/nowhere/at/all"), /found nothing there, expected a file or folder/);
   });
 
-  it("keep whole numbers that JavaScript hasn't got, and truth values of YAML 1.1", () => {
+  it("keep integers beyond JavaScript's safe range, and YAML 1.1 booleans", () => {
     const text = `${resource("Kafka", specs().Kafka)}
 ---
 apiVersion: kafka.strimzi.io/v1
@@ -93,7 +93,7 @@ describe("import: one cluster of several", () => {
   const topic = (partitions: number, metadata: object) =>
     resource("KafkaTopic", { topicName: "orders", partitions }, { ...metadata });
 
-  it("has its own topics alone, and the others are named", () => {
+  it("gets only its own topics, and the topics of other clusters are reported", () => {
     const text = documents(cluster(), topic(1, { ...lab, name: "orders-lab" }));
     const { topics, notes } = inFolder({ "all.yaml": text }, (folder) => readClusterFromStrimzi(folder));
     assert.deepEqual(
@@ -114,7 +114,7 @@ describe("import: one cluster of several", () => {
     assert.deepEqual([partitions("events"), partitions("lab")], [[6], [1]]);
   });
 
-  it("may have another's name in a namespace of its own", () => {
+  it("is chosen by namespace and name if two clusters have the same name", () => {
     const live = { namespace: "live" };
     const text = documents(cluster(), resource("Kafka", specs().Kafka, live), topic(2, live));
     const partitions = (name: string) =>
@@ -124,14 +124,14 @@ describe("import: one cluster of several", () => {
     assert.deepEqual(partitions("live/events"), [2]);
   });
 
-  it("isn't there: the message says what to add", () => {
+  it("fails with a hint on what to add if there is no Kafka resource", () => {
     assert.throws(
       () => topicsOf({ "all.yaml": resource("KafkaTopic", {}) }),
       /found 0 resources of kind Kafka, expected one, only KafkaTopic\. .*kubectl get kafka/,
     );
   });
 
-  it("has the first of two topics by one name, and the other is named", () => {
+  it("gets the first of several topics with the same name, and the duplicates are reported", () => {
     const text = documents(cluster(), topic(1, { name: "again" }));
     const files = { "a.yaml": text, "b.yaml": resource("KafkaTopic", { partitions: 9 }) };
     const { topics, notes } = inFolder(files, (folder) => readClusterFromStrimzi(folder));

@@ -67,7 +67,7 @@ describe("init", () => {
     assert.equal(readFileSync(join(folder, "package.json"), "utf8"), '{"name":"shop"}');
   });
 
-  it("finds the environment in the words of a name", () => {
+  it("infers the environment from the words in a stack name", () => {
     const names = {
       prod: "production Prod_EU shop-prod prd live prod2 shopProd EUProd dev-portal-prod kafkaprod casinoprod1",
       staging: "stage stg preprod pre-prod PreProd staging-live-chat kafkapreprod",

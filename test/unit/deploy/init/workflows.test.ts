@@ -103,7 +103,7 @@ describe("the workflows that init writes", () => {
     for (const path of listed) assert.match(read(path), /stack: \[?shop\b(?!-)/, path);
   });
 
-  it("never replace a file of the user", async () => {
+  it("never overwrite a file that the user wrote", async () => {
     const own = [".nvmrc", ".github/workflows/preview.yml"];
     mkdirSync(join(folder, ".github", "workflows"), { recursive: true });
     for (const path of own) writeFileSync(join(folder, path), "mine\n");

@@ -32,7 +32,7 @@ describe("editing a stack file", () => {
     );
   });
 
-  it("adds what is not there to a flow mapping, a block and the end", () => {
+  it("adds missing keys to a flow mapping, to a block mapping and at the end of the file", () => {
     const edited = edit(
       FILE,
       [["security", "alongside"], { mode: "scram", listeners: { client: { port: 9192 } } }],
@@ -51,7 +51,7 @@ describe("editing a stack file", () => {
     );
   });
 
-  it("takes entries out", () => {
+  it("removes entries", () => {
     assert.equal(edit(FILE, [["kafka", "version"], undefined]), FILE.replace('    version: "4.2.2"\n', ""));
     const two = FILE.replace("{ mode: plaintext }", "{ mode: plaintext, alongside: null, betweenNodes: scram }");
     assert.ok(edit(two, [["security", "alongside"], undefined]).includes("{ mode: plaintext, betweenNodes: scram }"));
@@ -60,7 +60,7 @@ describe("editing a stack file", () => {
     assert.equal(edit(FILE, [["zookeeper", "version"], undefined]), FILE);
   });
 
-  it("keeps a key without the project's name, line ends of Windows and values that are missing", () => {
+  it("handles keys without the project prefix, Windows line endings and empty values", () => {
     const text = "config:\r\n  security:\r\n  kafka: {}\r\n  x:y: 1";
     assert.equal(
       edit(text, [["security", "mode"], "scram"], [["kafka", "heap"], "1g"]),
@@ -68,11 +68,11 @@ describe("editing a stack file", () => {
     );
   });
 
-  it("makes a file of none", () => {
+  it("adds a setting to an empty config section", () => {
     assert.equal(edit("config:\n", [["kafka", "heap"], "1g"]), "config: { kafka-platform:kafka: { heap: 1g } }\n");
   });
 
-  it("refuses a value behind an alias", () => {
+  it("rejects a change to a value behind a YAML alias", () => {
     const text = "a: &a { mode: scram }\nconfig:\n  kafka-platform:security: *a\n";
     assert.throws(() => edit(text, [["security", "mode"], "scram-tls"]), /security cannot be edited in place/);
   });

@@ -37,8 +37,8 @@ function follow(text: string, name: string): { readonly states: string[]; readon
 const FILE = "config:\n  kafka-platform:preset: none\n  kafka-platform:topics: { items: { orders: {} } }\n";
 const LOGINS = `${FILE}  kafka-platform:security: { mode: scram-tls }\n  kafka-platform:clients: { namespaces: { shop: {} } }\n  kafka-platform:users: { items: { billing: { roles: [{ role: consumer, topics: [orders] }] } } }\n`;
 
-describe("steps of long changes", () => {
-  it("lead from plaintext to scram-tls without a port that somebody has to think of", () => {
+describe("the steps of multi-step changes", () => {
+  it("lead from plaintext to scram-tls, and choose the new port automatically", () => {
     const { states, settings } = follow(LOGINS.replace("mode: scram-tls", "mode: plaintext"), "security");
     assert.deepEqual(states, [
       "plaintext",
@@ -49,18 +49,18 @@ describe("steps of long changes", () => {
     assert.equal(settings.listeners.client.port, 9192);
   });
 
-  it("replace a CA, the platform's passwords and a user's", () => {
+  it("rotate the CA, the platform's passwords and a user's password", () => {
     const ended = { ca: "generation 2, done", passwords: "generation 2, done", "user/billing": "password-2" };
     for (const [name, end] of Object.entries(ended)) assert.equal(follow(LOGINS, name).states.at(-1), end, name);
   });
 
-  it("make a static quorum a dynamic one, by way of a log that knows its voters", () => {
+  it("convert a static quorum to a dynamic quorum, after recording the voters in the metadata log", () => {
     const { states, settings } = follow(FILE, "quorum");
     assert.deepEqual(states, ["static", "prepared: the voters are recorded in the metadata log", "dynamic"]);
     assert.equal(settings.coordination.quorum, "dynamic");
   });
 
-  it("have dedicated controllers take over from brokers that vote", () => {
+  it("move the controller role from combined brokers to dedicated controllers", () => {
     const combined = `${FILE}  kafka-platform:coordination: { quorum: dynamic }\n  kafka-platform:controllers: { mode: combined }\n`;
     const { states, settings } = follow(combined, "controllers");
     assert.deepEqual(states, [
@@ -71,7 +71,7 @@ describe("steps of long changes", () => {
     assert.deepEqual([settings.controllers.mode, settings.controllers.joining], ["dedicated", undefined]);
   });
 
-  it("raise a release first, and its metadata version after that", () => {
+  it("upgrade the Kafka version first, and the metadata version afterwards", () => {
     const { states } = follow(`${FILE}  kafka-platform:kafka: { version: 4.1.2 }\n`, "upgrade");
     assert.equal(states.length, 3);
     assert.match(states[1] ?? "", /^Kafka 4\.\d\.\d, metadata version 4\.1-IV1$/);
@@ -92,7 +92,7 @@ describe("steps of long changes", () => {
     assert.match(kraft?.back?.does ?? "", /^restarts the brokers in ZooKeeper mode/);
   });
 
-  it("have a way back from the middle, which the rules take too", () => {
+  it("include a rollback from the middle of a CA rotation, which the change rules accept", () => {
     const open = editStackFile(
       LOGINS,
       "kafka-platform",

@@ -25,7 +25,7 @@ const billing = (...company: string[]): UserItems => ({
 describe("the plan of users with certificates", () => {
   const lines = (before: UserItems, after: UserItems) => formatUserPlan(asApplied(stack(before)), stack(after));
 
-  it("names the certificates that gain access", () => {
+  it("lists the certificates that gain access", () => {
     assert.deepEqual(lines({}, orders()), ["orders: new, and can log in with the certificate of generation 1"]);
     assert.deepEqual(lines({ orders: {} }, { orders: { certificate: true } }), [
       "orders: can log in with the certificate of generation 1",
@@ -36,7 +36,7 @@ describe("the plan of users with certificates", () => {
     assert.deepEqual(lines(billing("CN=a", AWKWARD_SUBJECT), billing(AWKWARD_SUBJECT, "CN=a")), []);
   });
 
-  it("names the certificates that lose access", () => {
+  it("lists the certificates that lose access", () => {
     const overlap = orders({ credential: { generation: 2, keepPrevious: true } });
     assert.deepEqual(lines(orders(), overlap), ["orders: can log in with the certificate of generation 2"]);
     assert.deepEqual(lines(overlap, orders({ credential: { generation: 2 } })), [
@@ -47,13 +47,13 @@ describe("the plan of users with certificates", () => {
     ]);
   });
 
-  it("says that an omitted user loses its certificates", () => {
+  it("reports that an omitted user loses its certificates", () => {
     assert.deepEqual(lines({ ...orders(), other: {} }, {}), [
       "orders: is no longer in the stack file, so it loses the certificate of generation 1",
     ]);
   });
 
-  it("says that the certificates of a locked or removed user can still connect", () => {
+  it("reports that the certificates of a locked or removed user can still connect", () => {
     for (const state of ["locked", "absent"] as const) {
       assert.match(lines(orders(), orders({ state })).join(), /its certificates can still connect/);
       assert.doesNotMatch(lines({ orders: {} }, { orders: { state } }).join(), /certificate/);
@@ -110,7 +110,7 @@ describe("rotate", () => {
     assert.equal(procedure("client-ca", companyOnly), undefined);
   });
 
-  it("says what a new generation replaces, and offers nothing for a company's certificates", () => {
+  it("describes which credentials a new generation replaces, and offers no rotation for a company's certificates", () => {
     const does = (users: UserItems) => procedure(`user/${Object.keys(users).join()}`, stack(users))?.forward?.does;
     assert.equal(does(orders()), "creates a new certificate; the old certificate stays valid");
     assert.equal(

@@ -16,8 +16,8 @@ const step = (op: Step["op"], type: string, name = "kafka"): Step => ({
 });
 const STATEFUL_SET = "kubernetes:apps/v1:StatefulSet";
 
-describe("deploy: what a plan may lose", () => {
-  it("counts a replaced StatefulSet once and leaves an updated one alone", () => {
+describe("deploy: the data loss check of a plan", () => {
+  it("counts a replaced StatefulSet once, and ignores an updated StatefulSet", () => {
     const replaced = step("replace", STATEFUL_SET);
     const plan = [step("create-replacement", STATEFUL_SET), replaced, step("delete-replaced", STATEFUL_SET)];
     assert.deepEqual(losesData([...plan, step("update", STATEFUL_SET, "other")]), [replaced]);
@@ -29,16 +29,16 @@ describe("deploy: what a plan may lose", () => {
     "kubernetes:core/v1:Namespace",
     "random:index/randomId:RandomId",
   ]) {
-    it(`asks before a ${type} is deleted`, () => {
+    it(`counts the deletion of a ${type}`, () => {
       assert.equal(losesData([step("delete", type)]).length, 1);
     });
   }
 
-  it("lets ksqlDB be switched off, which reads its state anew", () => {
+  it("ignores the deletion of ksqlDB's StatefulSet, because ksqlDB rebuilds its state", () => {
     assert.deepEqual(losesData([step("delete", STATEFUL_SET, "ksqldb-servers")]), []);
   });
 
-  it("lets Jobs and ConfigMaps be replaced", () => {
+  it("ignores replaced Jobs and deleted ConfigMaps", () => {
     assert.deepEqual(
       losesData([step("replace", "kubernetes:batch/v1:Job"), step("delete", "kubernetes:core/v1:ConfigMap")]),
       [],
@@ -46,7 +46,7 @@ describe("deploy: what a plan may lose", () => {
   });
 });
 
-describe("deploy: what a destroy takes", () => {
+describe("deploy: the data loss warning of destroy", () => {
   const NAMESPACE = "kubernetes:core/v1:Namespace";
   /** Returns the data loss that a preview of `destroy` reports, based on the engine's events for these resources. */
   const said = (...resources: readonly { type: string; name: string; state: object; op?: string }[]) => {
@@ -66,7 +66,7 @@ describe("deploy: what a destroy takes", () => {
   const own = { type: NAMESPACE, name: "namespace-namespace", state: { inputs: { metadata: { name: "kafka" } } } };
   const shop = { type: NAMESPACE, name: "clients-shop-namespace", state: { inputs: { metadata: { name: "shop" } } } };
 
-  it("is a namespace that the stack has made, with all volumes in it, and with what applications keep there", () => {
+  it("lists the namespaces that the stack created, with their volumes and application data", () => {
     assert.deepEqual(said(brokers, own, shop), [
       "Namespace kafka is deleted with all its volumes, and therefore with all records of this stack",
       "Namespace shop is deleted with everything that applications keep there",
@@ -74,7 +74,7 @@ describe("deploy: what a destroy takes", () => {
     ]);
   });
 
-  it("is no volume where the namespace stays: adopted, handed over or retained", () => {
+  it("reports that the volumes stay if the namespace is adopted, discarded from the state or retained", () => {
     const stay = [
       "The volumes in namespace kafka stay, with all records. The next deployment of this stack reuses them and the passwords",
     ];
@@ -84,7 +84,7 @@ describe("deploy: what a destroy takes", () => {
   });
 });
 
-describe("deploy: events", () => {
+describe("deploy: the collector of engine events", () => {
   const metadata = (op: string, urn: string, more: object = {}): object => ({
     op,
     urn,
@@ -117,7 +117,7 @@ describe("deploy: events", () => {
     assert.doesNotMatch(JSON.stringify([seen, steps]), /hunter2/);
   });
 
-  it("drops the engine's debug noise", () => {
+  it("drops the engine's debug messages", () => {
     const { onEvent, collected } = createEngineEventCollector(stripColours);
     onEvent(event({ diagnosticEvent: { severity: "debug", message: "RegisterResource RPC prepared" } }));
     onEvent(event({ diagnosticEvent: { severity: "warning", message: "<{%fg 3%}>disk is small<{%reset%}>\n" } }));
@@ -125,7 +125,7 @@ describe("deploy: events", () => {
   });
 });
 
-describe("deploy: containers that end", () => {
+describe("deploy: the engine's messages about containers", () => {
   const said = (message: string) => {
     const seen: DeployEvent[] = [];
     const { onEvent, collected } = createEngineEventCollector(stripColours, (one) => seen.push(one));
@@ -133,7 +133,7 @@ describe("deploy: containers that end", () => {
     return [...seen, ...collected().messages].length > 0;
   };
 
-  it("are worth a word where they failed", () => {
+  it("are shown only if the container failed", () => {
     const pod = "[Pod kafka/kafka-preflight-0a1b2c3d-x7k2p]";
     assert.equal(said(`${pod}: Container "preflight" completed with exit code 0\n`), false);
     assert.equal(said(`${pod}: Container "preflight" completed with exit code 1\n`), true);
@@ -143,7 +143,7 @@ describe("deploy: containers that end", () => {
     assert.equal(said(`${ended}java.lang.OutOfMemoryError: Java heap space`), true);
   });
 
-  it("and pods that start are no reason for a warning while an operation waits for them", () => {
+  it("are downgraded to info if they are only progress updates about a starting pod", () => {
     const severity = (ephemeral: boolean) => {
       const { onEvent, collected } = createEngineEventCollector(stripColours, (one) => seen.push(one));
       const seen: DeployEvent[] = [];
@@ -160,8 +160,8 @@ describe("deploy: containers that end", () => {
   });
 });
 
-describe("deploy: secrets in text", () => {
-  it("blanks the values of secret-looking variables, not the paths of files", () => {
+describe("deploy: the redaction of secrets", () => {
+  it("hides the values of environment variables that look like secrets, but not file paths", () => {
     const env = {
       PULUMI_CONFIG_PASSPHRASE: "correct horse",
       PULUMI_CONFIG_PASSPHRASE_FILE: "/etc/pass",
@@ -170,27 +170,27 @@ describe("deploy: secrets in text", () => {
     assert.equal(redactEngineOutput("incorrect: correct horse in /etc/pass", env), "incorrect: [secret] in /etc/pass");
   });
 
-  it("blanks what looks like a credential", () => {
+  it("hides text that looks like a credential", () => {
     const text = `sasl.jaas.config=… username="a" password="b c"; Authorization: Bearer abc.def AKIAABCDEFGHIJKLMNOP`;
     const clean = redactEngineOutput(text, {});
     assert.doesNotMatch(clean, /b c|abc\.def|AKIA/);
     assert.match(clean, /username="a"/);
   });
 
-  it("leaves what an error found in a setting that names a Secret", () => {
+  it("does not hide the error message about a setting that refers to a Secret", () => {
     const line = "[mirror-without-login] mirrorMaker.clusters.dr.secret: found nothing with SASL_SSL, expected a name";
     assert.equal(redactEngineOutput(line, {}), line);
   });
 });
 
-describe("deploy: text for people", () => {
-  it("names counts by what is planned or done", () => {
+describe("deploy: the summary of a preview or deployment", () => {
+  it("words its counts as planned or as done", () => {
     assert.equal(formatChangeCounts({ create: 2, same: 40 }, true), "2 to create, 40 unchanged");
     assert.equal(formatChangeCounts({ create: 2, replace: 1 }, false), "2 created, 1 replaced");
     assert.equal(formatChangeCounts({ delete: 2, discard: 1 }, false), "2 deleted");
   });
 
-  it("takes from a preview what becomes of pods and topics, and shows it", () => {
+  it("shows the planned changes to pods, topics, users and volumes from the preview's outputs", () => {
     const plan = ["brokers: kafka-0 restarts, with downtime, because of", '  kafka.heap: "1g" → "2g"'];
     const { onEvent, collected } = createEngineEventCollector(stripColours);
     const stack = { op: "same", urn: "urn:pulumi:dev::p::pulumi:pulumi:Stack::p-dev", type: "pulumi:pulumi:Stack" };
@@ -224,7 +224,7 @@ describe("deploy: text for people", () => {
     assert.doesNotMatch(text, /hunter2/);
   });
 
-  it("knows where there is nothing to do: outputs are those of before, and no resource changes", () => {
+  it("treats the stack's outputs as unchanged only if the last event has the same old and new outputs", () => {
     const type = "pulumi:pulumi:Stack";
     const stack = { op: "same", urn: `urn:pulumi:dev::p::${type}::p-dev`, type };
     const differs = (...events: readonly (readonly [old: object, next: object])[]) => {
@@ -243,7 +243,7 @@ describe("deploy: text for people", () => {
     );
   });
 
-  it("tells outputs of the stack as the engine's events have them, and no secret", () => {
+  it("reads the stack's outputs from the engine's events, and hides secrets", () => {
     const { onEvent, collected } = createEngineEventCollector(stripColours);
     const secret = { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", ciphertext: "hunter2" };
     const outputs = { bootstrap: "kafka:9092", password: secret, users: [{ name: "app", password: secret }] };
@@ -258,8 +258,8 @@ describe("deploy: text for people", () => {
   });
 });
 
-describe("deploy: outputs for people", () => {
-  it("begin with addresses, and leave out what only the next up reads", () => {
+describe("deploy: the printed stack outputs", () => {
+  it("include addresses, and leave out the internal outputs that only the next deployment reads", () => {
     const text = formatStackOutputs({ appliedShape: "kafka.replicas = 3", bootstrap: "kafka:9092", stepsFinished: 2 });
     assert.deepEqual(JSON.parse(text), { bootstrap: "kafka:9092" });
   });

@@ -41,11 +41,11 @@ const fingerprint = (...resources: readonly Resource[]) =>
 describe("deploy: the fingerprint of a plan", () => {
   const plan = fingerprint(BROKERS, JOB, applied('"2g"'));
 
-  it("is the same for the same plan, in whichever order the engine tells it", () => {
+  it("is the same for the same plan, regardless of the order of the engine's events", () => {
     const later = { ...JOB, op: "update", keys: ["b", "a"] };
     assert.deepEqual(diffFingerprints(plan, fingerprint(applied('"2g"'), later, BROKERS)), []);
   });
-  it("says what differs", () => {
+  it("shows whether the settings, steps, state or target differ", () => {
     const differs = (...resources: readonly Resource[]) => diffFingerprints(plan, fingerprint(...resources));
     assert.deepEqual(differs(BROKERS, JOB, applied('"3g"')), ["settings", "steps"]);
     assert.deepEqual(differs({ ...BROKERS, old: { heap: 3 } }, JOB, applied('"2g"')), ["state"]);
@@ -56,7 +56,7 @@ describe("deploy: the fingerprint of a plan", () => {
     );
     assert.equal(diffFingerprints("yes", plan).length, 5);
   });
-  it("comes with the settings that change", () => {
+  it("is recorded together with the list of changed settings", () => {
     assert.deepEqual(planned(applied('"2g"')).settingsPlan(), ['kafka.heap: "1g" → "2g"']);
   });
 });

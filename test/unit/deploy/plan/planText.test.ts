@@ -129,7 +129,7 @@ describe("the plan in a terminal", () => {
     return { ...plan, affected, warnings: [...plan.warnings, ...asWarnings([WARNING, WARNING])] };
   }
 
-  it("reads losses, restarts, topics, users, who is affected and warnings, and then counts the objects", () => {
+  it("lists losses, restarts, topics, users, who is affected and warnings, and then counts the objects", () => {
     assert.equal(
       formatDeployPlan(fullPlan()),
       `Data that is lost:
@@ -189,7 +189,7 @@ Warnings:
       assert.equal(new Set(text.match(/a-secret-with-a-long-name-\d+/g)).size, names.length);
   });
 
-  it("does not list a ConfigMap as deleted that its next version replaces", () => {
+  it("does not list a ConfigMap as deleted if a new version replaces it", () => {
     const steps = [
       object("create", "ConfigMap kafka-agent-1111bbbb"),
       object("delete", "ConfigMap kafka-agent-0000aaaa"),
@@ -234,14 +234,14 @@ describe("the other settings in a plan", () => {
     assert.deepEqual(settings({ ui: { enabled: true } }, {}), ["ui: switched off"]);
   });
 
-  it("leave the disk guard to the safeguards while it is switched off", () => {
+  it("omit a disabled disk guard, which is listed under the safeguards instead", () => {
     const off: SettingsInput = { kafka: { diskGuard: null } };
     assert.deepEqual(settings({}, off), []);
     assert.match(linesOf(planOfSettings({}, off), "Safeguards that are switched off").join(), /^kafka\.diskGuard/);
     assert.equal(settings(off, {})[0], "kafka.diskGuard: switched on");
   });
 
-  it("only name a component that stays switched off, unless the plan is verbose", () => {
+  it("show only the name of a component that stays switched off, unless the plan is verbose", () => {
     const plan = planOfSettings({}, { schemaRegistry: { replicas: 4 } });
     assert.deepEqual(linesOf(plan, "Other settings"), ["settings of components that are switched off: schemaRegistry"]);
     assert.match(formatDeployPlan(plan, { verbose: true }), /schemaRegistry\.replicas: \d → 4/);
@@ -254,7 +254,7 @@ describe("the other settings in a plan", () => {
     assert.doesNotMatch(formatDeployPlan(plan), /schemaRegistry/);
   });
 
-  it("name the rules that allowUnsafe gains and loses", () => {
+  it("list the rules that are added to and removed from allowUnsafe", () => {
     const allowing = (...rules: string[]): string => JSON.stringify(rules.map((rule) => ({ reason: "tried", rule })));
     const plan = planOf([], { settingsPlan: [`allowUnsafe: ${allowing("a", "b")} → ${allowing("b", "c")}`] });
     assert.deepEqual(linesOf(plan, "Other settings"), ["allowUnsafe: allows c; no longer allows a"]);
@@ -302,7 +302,7 @@ describe("the pods in a plan", () => {
     ]);
   });
 
-  it("include no workload whose pod template stays", () => {
+  it("do not include a workload whose pod template is unchanged", () => {
     const step = object("update", "Deployment ui", { diffs: ["spec.minReadySeconds"] });
     assert.deepEqual(linesOf(planOf([step]), "Pods"), []);
   });
@@ -376,7 +376,7 @@ describe("the plan of a destroy", () => {
 });
 
 describe("the result of a refresh", () => {
-  it("lists what is missing and what differs, and reports no data loss", () => {
+  it("lists missing and changed objects, and reports no data loss", () => {
     const steps = [
       object("delete", "StatefulSet kafka"),
       object("update", "Deployment ui", { diffs: ["spec.replicas"] }),

@@ -23,7 +23,7 @@ const podLines = (restartPlan: string[], step: Step): string[] =>
   formatPodChanges({ restartPlan, steps: [step] } as Partial<OperationResult> as OperationResult);
 
 describe("a plan with broker pools", () => {
-  it("loses no data by deleting an empty pool, unlike any other StatefulSet", () => {
+  it("does not count the deletion of an empty pool as data loss, unlike that of other StatefulSets", () => {
     const empty = poolStep("delete", 0, 0);
     assert.deepEqual(losesData([empty]), []);
     assert.equal(losesData([poolStep("delete", 1, 0)]).length, 1);
@@ -35,7 +35,7 @@ describe("a plan with broker pools", () => {
     assert.deepEqual(podLines(added, poolStep("create", 0, 2)), added);
   });
 
-  it("withdraws the prediction for a pool whose pods restart after all", () => {
+  it('drops the "no restart" line for a pool whose pod template changes', () => {
     const step = poolStep("update", 2, 2, ["spec.template.spec.containers[0].image"]);
     assert.deepEqual(podLines(["brokers: no restart", "pool big-disks: no restart"], step), [
       "brokers: no restart",

@@ -28,7 +28,7 @@ const comment = (parts: readonly deploy.PlanPart[]): string =>
   deploy.reviewMarkdown({ stack: "prod", outcome: "changes", parts, fingerprint: "1.a", losesData: true, steps: 1 });
 
 describe("deploy: the comment of a pull request", () => {
-  it("has the fingerprint, then who loses what, then restarts with their reasons, each once", () => {
+  it("shows the fingerprint, then the losses and affected clients, then each restart reason once", () => {
     const text = comment(deploy.planParts(PLAN, [{ from: "shop/cart-0", port: 9092, count: 1, closes: true }]));
     assert.match(
       text,
@@ -38,12 +38,12 @@ describe("deploy: the comment of a pull request", () => {
     assert.match(comment(deploy.planParts(PLAN, "unknown")), /its clients could not be listed/);
   });
 
-  it("keeps what settings say inside its code block", () => {
+  it("keeps text from the settings inside its code block, even if the text contains a code fence", () => {
     const text = comment([{ kind: "change", title: "Topics", lines: ["```", "### prod: no changes"] }]);
     assert.ok(text.endsWith("````text\n```\n### prod: no changes\n````\n"));
   });
 
-  it("fits into a comment, and says how much it leaves out", () => {
+  it("stays below the size limit of a comment, and reports how many lines it leaves out", () => {
     const lines = Array.from({ length: 10_000 }, (_, index) => `topic-${index}: new, 6 partitions`);
     const text = comment([
       { kind: "change", title: "Topics", lines },
@@ -69,7 +69,7 @@ describe("deploy: a plan that deletes records", () => {
     })),
   });
 
-  it("counts as data loss, which a revoked user alone does not", () => {
+  it("counts as data loss, unlike a plan that only revokes a user", () => {
     const expected = { losesData: true, lostData: deleted(1), revokedAccess: [REVOKED], disabledSafeguards: [] };
     assert.deepEqual(deploy.losses(planOf(deleted(1))), expected);
     assert.equal(deploy.losses(planOf([])).losesData, false);
@@ -120,7 +120,7 @@ describe("deploy: in a project's folder", () => {
       return deploy.checkProposed("prod", dir, join(dir, "reviewed.yaml"));
     }
 
-    it("may change settings, and tells which files they read", () => {
+    it("may change settings, and the check returns the files that those settings refer to", () => {
       const files = check(`  kafka-platform:schemaRegistry: { schemas: { a: schemas/a.avsc, b: '"string"' } }\n`);
       assert.deepEqual(files, { teamsFolder: "teams", schemas: ["schemas/a.avsc"] });
     });
@@ -140,7 +140,7 @@ describe("deploy: in a project's folder", () => {
       ["  kafka-platform:schemaRegistry: { schemas: { a: index.mjs } }", "schemaRegistry.schemas.a"],
       ["  kafka-platform:preset: none", "preset"],
     ] as const) {
-      it(`is refused with ${more.trim()}`, () => {
+      it(`is rejected with ${more.trim()}`, () => {
         assert.throws(
           () => check(`${more}\n`),
           (error) => error instanceof deploy.RefusedByRuleError && error.problems[0]?.path === path,
@@ -167,7 +167,7 @@ esac\n`;
       return { workDir: dir, env: { PATH, PULUMI_BACKEND_URL: `file://${dir}`, KUBECONFIG: join(dir, "none") } };
     }
 
-    it("give their variables and files, the later over the earlier", async () => {
+    it("provide their variables and files, and a later environment overrides an earlier one", async () => {
       write("environment:\n  imports: [kafka/base, prod]\n  values: { environmentVariables: { C: own, D: '${a}' } }\n");
       const { KUBECONFIG = "", ...others } = await deploy.escVariables("shop/kafka-platform/prod", cli());
       assert.deepEqual(others, { A: "prod", B: "2", C: "own" });
@@ -175,12 +175,12 @@ esac\n`;
       assert.equal(statSync(KUBECONFIG).mode & 0o077, 0);
     });
 
-    it("are named where one cannot be opened", async () => {
+    it("cause an error with the environment's name if one cannot be opened", async () => {
       write("environment: [kafka/gone]\n");
       await assert.rejects(deploy.escVariables("prod", cli()), /kafka\/gone could not be opened.*no such environment/s);
     });
 
-    it("have the engine start the program, which so inherits them", async () => {
+    it("make the engine start the program itself, so that the program inherits their variables", async () => {
       const options = { ...cli(), program: { address: Promise.resolve("127.0.0.1:1"), stop: () => undefined } };
       const connects = async (text: string): Promise<boolean | undefined> => {
         write(text);
@@ -192,7 +192,7 @@ esac\n`;
       assert.equal(await connects("environment: [kafka/base]\n"), false);
     });
 
-    it("an approved up starts a program of its own: a shared one would not compare the up with its preview", async () => {
+    it("are not the only reason to skip the shared program process: an approved deployment skips it too", async () => {
       write("config: {}\n");
       const program = { address: Promise.resolve("127.0.0.1:1"), stop: () => undefined };
       await assert.rejects(deploy.up("prod", { ...cli(), program, approved: "1.a" }), deploy.EngineError);

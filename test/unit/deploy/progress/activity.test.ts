@@ -70,7 +70,7 @@ describe("the activity of a StatefulSet", () => {
 });
 
 describe("the watcher of activities", () => {
-  it("reports changes only, survives a refused request, and ends with the step", async () => {
+  it("reports only changes, continues after a forbidden request, and stops when the step finishes", async () => {
     const step: Step = {
       op: "create",
       urn: "urn",

@@ -70,7 +70,7 @@ describe("the progress display", () => {
   }
 
   for (const isTTY of [true, false]) {
-    it(`leaves one line for each step of the platform ${isTTY ? "on a terminal" : "in a log"}`, () => {
+    it(`leaves one line for each finished step of the platform ${isTTY ? "on a terminal" : "in a log"}`, () => {
       const shown = open(isTTY);
       shown.start(ISSUER);
       shown.say(ISSUER, { severity: "warning", text: KEY_PAIR, transient: true });
@@ -106,7 +106,7 @@ describe("the progress display", () => {
     ]);
   });
 
-  it("tells the pod that restarts connectors from the workers", () => {
+  it("distinguishes the Deployment that restarts connectors from the workers' Deployment", () => {
     const shown = open(false);
     for (const name of ["kafka-mirror-maker", "kafka-mirror-maker-restarts"])
       shown.finish(stepOf("KafkaMirrorMaker", "Deployment", name, name, "delete"), 0);
@@ -132,7 +132,7 @@ describe("the progress display", () => {
     ]);
   });
 
-  it("keeps what others write to the terminal, and never lets a running step wrap", () => {
+  it("keeps other output on the terminal, and truncates a running step instead of wrapping it", () => {
     const shown = open(true, {}, 20);
     shown.start(BROKERS);
     shown.write("^CStopping\n");
@@ -140,7 +140,7 @@ describe("the progress display", () => {
     assert.deepEqual(shown.lines(), ["^CStopping", "", "* Updating the bro…"]);
   });
 
-  it("gives a log each stage once, and a sign of life at growing intervals", () => {
+  it("prints each stage once in a log, and then a progress line at growing intervals", () => {
     const shown = open(true, { env: { CI: "true" } });
     shown.start(TOPICS);
     for (const moved of [0, 33]) {
@@ -196,7 +196,7 @@ describe("the progress display", () => {
     assert.match(shown.output(), /kubectl -n shop logs job\/kafka-topics-init-1/);
   });
 
-  it("waits for the next step before it breaks the silence of a log", () => {
+  it("waits for the next visible step before it prints a progress line in a log", () => {
     const shown = open(false);
     shown.start(ISSUER);
     wait(14);
@@ -227,7 +227,7 @@ describe("the progress display", () => {
     ]);
   });
 
-  it("does not call a stopped step failed", () => {
+  it("reports an interrupted step as stopped, not as failed", () => {
     const shown = open(false);
     for (const step of [BROKERS, TOPICS]) shown.start(step);
     shown.say(BROKERS, { severity: "error", text: "Resource operation was cancelled" });
@@ -249,7 +249,7 @@ describe("the progress display", () => {
     ]);
   });
 
-  it("tells the warnings about a node that is still starting from those about the stack", () => {
+  it("distinguishes warnings about a Kubernetes node that is still starting from warnings about the stack", () => {
     const isHidden = (text: string): boolean =>
       isAboutMissingNode({ kind: "message", message: { severity: "warning", text } });
     assert.equal(isHidden("No node for pod shop/kafka-0: no nodes available to schedule pods."), true);

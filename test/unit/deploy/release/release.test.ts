@@ -94,7 +94,7 @@ describe("releases", function () {
   });
 
   describe("`npm run release`", () => {
-    it("gives package.json, the lock file, the changelog and the tag one version and one text", async () => {
+    it("writes the same version to the lock file, the changelog and the tag, and the notes to the tag", async () => {
       await createRelease(cwd, "0.10.0");
       assert.equal(await own("status", "--porcelain"), "");
       assert.equal(read(cwd, "package-lock.json").match(/"0\.10\.0"/g)?.length, 2);
@@ -108,7 +108,7 @@ describe("releases", function () {
       assert.throws(() => readReleaseNotes(cwd, "0.9.0"), /found version 0\.10\.0, expected 0\.9\.0/);
     });
 
-    it("changes nothing a second time, and makes the tag that a first run has not come to", async () => {
+    it("changes nothing on a second run, but creates the tag if it is missing", async () => {
       await createRelease(cwd, "0.10.0");
       const refs = await own("show-ref", "--head");
       assert.match(await createRelease(cwd, "0.10.0"), /exists already/);
@@ -130,7 +130,7 @@ describe("releases", function () {
       assert.equal(await createRelease(cwd, "0.9.0"), "v0.9.0 exists already.");
     });
 
-    it("refuses a dirty tree, an empty entry and a version that is no higher one, and leaves all as it was", async () => {
+    it("rejects a dirty tree, an empty changelog entry and an invalid or old version, and changes nothing", async () => {
       await assert.rejects(createRelease(cwd, "0.9.0"), /expected a higher one than 0\.9\.0/);
       await assert.rejects(createRelease(cwd, "1.0"), /expected one such as 1\.2\.3/);
       writeFileSync(join(cwd, ".git", "hooks", "pre-commit"), "#!/bin/sh\necho no; exit 1", { mode: 0o755 });
@@ -184,7 +184,7 @@ describe("releases", function () {
         assert.deepEqual(releasePreviewToJson("prod", await preview(folder, name)), expected);
     });
 
-    it("takes a branch from the remote, and refuses what a checkout has already", async () => {
+    it("fetches a branch from the remote, and rejects a release that the checkout already contains", async () => {
       await own("tag", "v0.9.0");
       const folder = await checkout();
       await createRelease(cwd, "1.0.0");
@@ -195,7 +195,7 @@ describe("releases", function () {
       await assert.rejects(preview(folder, "v0.9.0"), /this checkout already contains v0\.9\.0/);
     });
 
-    it("leaves no copy behind where the process exits in the middle, as after a second Ctrl-C", async () => {
+    it("removes its temporary copy if the process exits halfway, as after a second Ctrl-C", async () => {
       const [folder, scratch] = [await checkout(), join(home, "scratch")];
       mkdirSync(scratch);
       await createRelease(cwd, "1.0.0");
@@ -214,7 +214,7 @@ describe("releases", function () {
       );
     });
 
-    it("names the files of a checkout that conflict, and a release that can't be had", async () => {
+    it("lists the conflicting files of a checkout, and reports a release that cannot be fetched", async () => {
       const folder = await checkout();
       await commit({ "Pulumi.prod.yaml": "another sample" });
       await createRelease(cwd, "1.0.0");
@@ -227,7 +227,7 @@ describe("releases", function () {
       await assert.rejects(preview(home, "v1.0.0"), /found neither a checkout/);
     });
 
-    it("installs an archive in a copy of a project, and tells a refusal with the notes", async () => {
+    it("installs an archive in a copy of a project, and reports a rule violation with the upgrade notes", async () => {
       const folder = join(home, "project");
       write(folder, { "package.json": {}, "Pulumi.prod.yaml": "mine" });
       await runNpm({ cwd }, "pack", "--pack-destination", home);
@@ -264,7 +264,7 @@ describe("releases", function () {
       assert.ok(existsSync(join(home, "beside.txt")), "the copy is removed without following its links");
     });
 
-    it("looks for a tag where the installed package came from", () => {
+    it("looks for a tag at the source of the installed package", () => {
       const address = (source: string) => {
         write(home, { "package.json": { dependencies: { "kafka-platform": source } } });
         return resolveNpmInstallSpec(home, "v1.0.0", "0.9.0");
@@ -283,7 +283,7 @@ describe("releases", function () {
 });
 
 describe("upgrade notes", () => {
-  it("are those of every release after the installed one, the oldest first, without what is only added", () => {
+  it("cover every release after the installed one, oldest first, without the Added and Fixed sections", () => {
     const text = `## Unreleased\n\n## 4.0.0\n\nFour.\n\n## 3.0.0\n\n### Fixed\n\n- x\n\n## 2.0.0\n\n${ENTRY}\n\n## 1.0.0\n\nOne.`;
     assert.deepEqual(extractUpgradeNotes(text.replaceAll("\n", "\r\n"), "1.0.0"), [
       { version: "2.0.0", text: RESTARTS },
@@ -294,7 +294,7 @@ describe("upgrade notes", () => {
 });
 
 describe("this checkout's version", () => {
-  it("is the newest of the changelog, and what `--version` prints", () => {
+  it("matches the newest release in the changelog and the output of `--version`", () => {
     const [unreleased, newest] = parseChangelog(readFileSync(projectPath("CHANGELOG.md"), "utf8"));
     assert.deepEqual([unreleased?.version, newest?.version], [UNRELEASED_HEADING, manifest.version]);
     const { stdout } = spawnSync(process.execPath, ["deploy/command.mjs", "--version"], {

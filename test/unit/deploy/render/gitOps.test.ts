@@ -21,7 +21,7 @@ describe("rendered objects under GitOps", () => {
     rendered = await render(true);
   });
 
-  it("are applied on the server if they are too large for a client-side apply", () => {
+  it("use server-side apply if they are too large for a client-side apply", () => {
     const large = rendered.filter(({ object }) => JSON.stringify(object).length > MAX_ANNOTATION_BYTES / 2);
     assert.ok(large.length > 0);
     assert.deepEqual(
@@ -30,7 +30,7 @@ describe("rendered objects under GitOps", () => {
     );
   });
 
-  it("keep their variables", () => {
+  it("disable Flux's variable substitution if they contain variables", () => {
     const withVariables = rendered.filter(({ object }) => JSON.stringify(object).includes("${"));
     assert.ok(withVariables.length > 0);
     assert.deepEqual(filesOf(withVariables.filter((one) => annotation(one, `${FLUX}/substitute`) !== "disabled")), []);

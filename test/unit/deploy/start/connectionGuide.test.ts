@@ -3,7 +3,7 @@ import type { SettingsInput } from "../../../../components/schema.ts";
 import { formatConnectionGuide } from "../../../../deploy/start/connectionGuide.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
 
-describe("what npm start says at its end", () => {
+describe("the connection guide that npm start prints", () => {
   const guide = (ui: boolean, input: SettingsInput = {}, uiPath?: string) =>
     formatConnectionGuide(
       {
@@ -21,7 +21,7 @@ describe("what npm start says at its end", () => {
       false,
     );
 
-  it("R-LOC-03 leads to the web UI where there is one", () => {
+  it("R-LOC-03 shows how to reach the web UI if the stack has one", () => {
     const command = "kubectl --context staging -n events port-forward service/kafka-ui 8080";
     assert.ok(guide(true).includes(command));
     assert.ok(!guide(false).includes("port-forward"));
@@ -29,7 +29,7 @@ describe("what npm start says at its end", () => {
     assert.match(guide(true, {}, "/kafka-ui"), /http:\/\/localhost:8080\/kafka-ui:$/m);
   });
 
-  it("writes to a topic that the stack has", () => {
+  it("uses one of the stack's topics in the producer example", () => {
     const said = guide(false, { preset: "none", topics: { items: { orders: {}, payments: {} } } });
     assert.match(said, /console-producer\.sh --topic orders$/m);
     assert.match(guide(false, { preset: "selfmonitor" }), /console-producer\.sh --topic user\.events$/m);
@@ -40,7 +40,7 @@ describe("what npm start says at its end", () => {
     assert.ok(guide(false).includes(`npx kafka-platform exec staging ${target} -- kafka-console-producer.sh`));
   });
 
-  it("leads programs on this machine to each broker, where these advertise localhost", () => {
+  it("shows a port-forward for each broker if the brokers advertise localhost", () => {
     const access = {
       enabled: true,
       type: "nodePort",
@@ -61,7 +61,7 @@ describe("what npm start says at its end", () => {
     assert.match(said, / kafka-2 30002:9094 &\n.* kafka-a-0 30010:9094 &\n.* kafka-a-1 30011:9094$/m);
   });
 
-  it("gives clients outside their address and settings", () => {
+  it("shows the address and settings for external clients", () => {
     const access = { enabled: true, hostTemplate: "b{id}.main.corp.test", sharedHost: "kafka.corp.test" };
     const said = guide(false, { security: { mode: "scram-tls" }, externalAccess: access });
     assert.match(
@@ -72,7 +72,7 @@ describe("what npm start says at its end", () => {
     assert.doesNotMatch(guide(false, { externalAccess: { enabled: false } }), /external clients/);
   });
 
-  it("gives the clients of each additional listener their address and file", () => {
+  it("shows the address and properties file of each additional listener", () => {
     const office = {
       type: "loadBalancer",
       port: 9096,
@@ -92,7 +92,7 @@ describe("what npm start says at its end", () => {
     );
   });
 
-  it("says of combined nodes that their number stays, unless their quorum is dynamic", () => {
+  it("suggests dedicated controllers for a combined node, unless the quorum is dynamic", () => {
     const one = (quorum: "static" | "dynamic") =>
       guide(false, { preset: "selfmonitor", environment: "dev", coordination: { mode: "kraft", quorum } });
     assert.match(

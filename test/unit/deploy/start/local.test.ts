@@ -6,11 +6,11 @@ import { disableComponentsInYaml, selectOmittedComponents } from "../../../../de
 import { buildStackWorkingCopy } from "../../../../deploy/start/workingCopy.ts";
 import { defaultKafkaVersion } from "../../../../kafka/versions.ts";
 
-describe("deploy: parts that the cluster of a machine leaves out", () => {
+describe("deploy: components that the local cluster leaves out", () => {
   const SELFMONITOR = { preset: "selfmonitor", environment: "dev" };
   const GI = 2 ** 30;
 
-  it("are those whose images it lacks, and on a small one those that take gigabytes, unless the stack file asks for them", () => {
+  it("are those without a local image, and memory-heavy ones on a small machine, unless the stack file enables them", () => {
     assert.deepEqual(selectOmittedComponents(SELFMONITOR, true, 32 * GI), ["ksqldb", "ui"]);
     assert.deepEqual(selectOmittedComponents(SELFMONITOR, true, 8 * GI), ["ksqldb", "ui", "schemaRegistry", "connect"]);
     assert.deepEqual(selectOmittedComponents({ ...SELFMONITOR, connect: { enabled: true } }, true, 8 * GI), [
@@ -21,7 +21,7 @@ describe("deploy: parts that the cluster of a machine leaves out", () => {
     assert.deepEqual(selectOmittedComponents({ preset: "none" }, true, 8 * GI), []);
   });
 
-  it("are off in the working copy, whatever else it says of them", () => {
+  it("are disabled in the working copy of the stack file, and keep their other settings", () => {
     const source = "config:\n  kafka-platform:ui:\n    image: akhq\n";
     const { config } = parse(disableComponentsInYaml(source, ["ui", "ksqldb"])) as { config: unknown };
     assert.deepEqual(config, {
@@ -31,11 +31,11 @@ describe("deploy: parts that the cluster of a machine leaves out", () => {
   });
 });
 
-describe("deploy: what a stack needs of the embedded cluster", () => {
+describe("deploy: a stack's requirements for the embedded cluster", () => {
   const KAFKA = `docker.io/apache/kafka:${defaultKafkaVersion("kraft")}`;
   const has = (name: string, part: string) => name.includes(part);
 
-  it("is the brokers' image and the agent's before what stands around them", () => {
+  it("include only the Kafka and agent images while the optional components are left out", () => {
     const first = localClusterRequirements(tryLoadLocalSettings("dev", ["schemaRegistry", "connect"]));
     assert.equal(first?.images.length, 2);
     assert.ok(first.images.includes(KAFKA) && first.images.some((name) => has(name, "node:")));
@@ -43,13 +43,13 @@ describe("deploy: what a stack needs of the embedded cluster", () => {
     assert.ok(localClusterRequirements(tryLoadLocalSettings("dev"))?.images.some((name) => has(name, "apicurio")));
   });
 
-  it("is cert-manager too where connections are encrypted", () => {
+  it("include cert-manager if the stack uses TLS", () => {
     assert.equal(localClusterRequirements(tryLoadLocalSettings("prod"))?.certManager, true);
   });
 });
 
-describe("deploy: an engine that is built", () => {
-  it("can reach a cloud where a stack has its state or the key of its secrets there", () => {
+describe("deploy: an engine that is built from source", () => {
+  it("needs cloud access if the stack's state backend or secrets provider is in a cloud", () => {
     const plain = "config:\n  kafka-platform:preset: selfmonitor\n";
     assert.equal(needsCloudAccess(plain, false, "s3://states"), true);
     assert.equal(needsCloudAccess(`secretsprovider: awskms://alias/kafka\n${plain}`, true, ""), true);
@@ -69,20 +69,20 @@ describe("deploy: the working copy of a stack file", () => {
     assert.match(copy, /^encryptionsalt: v1:abc=$/m);
   });
 
-  it("leaves a salt of the stack file itself in place", () => {
+  it("prefers the stack file's own salt to the engine's salt", () => {
     assert.match(
       buildStackWorkingCopy(`${SOURCE}encryptionsalt: v1:own=\n`, "encryptionsalt: v1:abc=\n"),
       /salt: v1:own=$/m,
     );
   });
 
-  it("leaves that salt out where the passphrase is another one", () => {
+  it("drops the stack file's salt if the passphrase is different", () => {
     const source = `${SOURCE}encryptionsalt: v1:own=\n`;
     assert.match(buildStackWorkingCopy(source, "encryptionsalt: v1:abc=\n", undefined, true), /salt: v1:abc=$/m);
     assert.doesNotMatch(buildStackWorkingCopy(source, source, undefined, true), /encryptionsalt/);
   });
 
-  it("goes to the cluster that the command names, whichever the stack file says", () => {
+  it("targets the cluster that the command selects, regardless of the cluster in the stack file", () => {
     for (const key of ["kafka-platform:kubernetes", "kubernetes"]) {
       const source = `${SOURCE}  ${key}:\n    kubeconfig: /prod\n    context: prod\n`;
       assert.equal(buildStackWorkingCopy(source, ""), SOURCE);

@@ -4,13 +4,13 @@ import type { SettingsInput } from "../../../../components/schema.ts";
 import { addLocalhostListener } from "../../../../deploy/start/localhost.ts";
 import { violatedRules } from "../../../support/settings/load.ts";
 
-describe("deploy: a way for programs on this machine", () => {
+describe("deploy: the localhost listener of a local stack", () => {
   const SOURCE = "config:\n  kafka-platform:preset: selfmonitor\n";
   const read = (text: string) => (parse(text) as { config: Record<string, unknown> }).config;
   const access = (text: string) => read(text)["kafka-platform:externalAccess"];
   const first = addLocalhostListener(SOURCE, { preset: "selfmonitor", externalAccess: {} }, "", []);
 
-  it("comes with a new stack, stays, and is another one for each", () => {
+  it("is added to a new stack, is kept on later runs, and gets different ports for each stack", () => {
     const added = { enabled: true, type: "nodePort", hostTemplate: "localhost", nodePorts: { first: 30_000 } };
     assert.deepEqual(access(first), added);
     assert.equal(addLocalhostListener(SOURCE, { preset: "selfmonitor" }, first, []), first);
@@ -32,7 +32,7 @@ describe("deploy: a way for programs on this machine", () => {
     assert.match(add(source, add(SOURCE, first)), /first: 30020/);
   });
 
-  it("comes to a stack file that says nothing, or nothing of it", () => {
+  it("is added to a stack file that is empty or has an empty externalAccess", () => {
     for (const source of ["", "config: {}\n", "config:\n  externalAccess: {}\n"]) {
       assert.deepEqual(Object.keys(read(addLocalhostListener(source, {}, "", []))).sort(), [
         "kafka-platform:allowUnsafe",
@@ -41,7 +41,7 @@ describe("deploy: a way for programs on this machine", () => {
     }
   });
 
-  it("does not come to a stack that runs without, nor to one with access of its own", () => {
+  it("is not added to a stack that was deployed without it, or that sets externalAccess.enabled", () => {
     assert.equal(addLocalhostListener(SOURCE, { preset: "selfmonitor" }, SOURCE, []), SOURCE);
     for (const enabled of [true, false]) {
       assert.equal(
@@ -51,7 +51,7 @@ describe("deploy: a way for programs on this machine", () => {
     }
   });
 
-  it("leaves the stack's other overrides as they are", () => {
+  it("keeps the stack's other allowUnsafe entries", () => {
     const source = `${SOURCE}  kafka-platform:allowUnsafe:\n    - { rule: even-quorum, reason: a trial, until: \"2027-01-31\" }\n`;
     const text = addLocalhostListener(source, { preset: "selfmonitor" }, "", []);
     const [own, added] = read(text)["kafka-platform:allowUnsafe"] as { rule: string }[];

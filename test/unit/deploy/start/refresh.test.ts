@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { EngineError, ResourceFailedError } from "../../../../deploy/engine/errors.ts";
 import { retryWithRefresh } from "../../../../deploy/start/refresh.ts";
 
-describe("the up of npm start", () => {
+describe("the deployment that npm start runs", () => {
   /** Fails every attempt with this message, and returns whether each attempt used a refresh. */
   async function tries(message: string, isPreview = false): Promise<boolean[]> {
     const refreshed: boolean[] = [];
@@ -21,12 +21,12 @@ describe("the up of npm start", () => {
     return refreshed;
   }
 
-  it("runs once more with a refresh where an object of the state is gone", async () => {
+  it("is retried once with a refresh if an object in the state is missing from the cluster", async () => {
     assert.deepEqual(await tries('jobs.batch "kafka-volumes-849757f8" not found'), [false, true]);
     assert.deepEqual(await tries('Preview failed: configmaps "kafka-config" not found', true), [false, true]);
   });
 
-  it("runs once where no refresh helps", async () => {
+  it("is not retried if a refresh cannot help", async () => {
     for (const message of [
       'namespaces "shop" not found',
       'MountVolume.SetUp failed: secret "s3" not found',

@@ -156,7 +156,7 @@ describe("the copies of users' certificates", function () {
     assert.match(await verify(), /^FAIL Found no Secret web\//);
   });
 
-  it("are not looked for in a stack without such users", async () => {
+  it("are not checked in a stack without certificate users", async () => {
     const input: SettingsInput = { preset: "none", namespace: { name: "kafka" }, security: { mode: "scram-tls" } };
     assert.equal(await verify(input), "");
     assert.equal("certificateCopies" in (await status(input)), false);

@@ -203,7 +203,7 @@ describe("status", () => {
     );
   });
 
-  it("tells a single kill from a crash loop, and still warns of it once the broker is ready again", async () => {
+  it("distinguishes a single kill from a crash loop, and still warns about it once the broker is ready again", async () => {
     const terminated = { exitCode: 137, startedAt: inMs(-DAY_MS), finishedAt: inMs(-5_000) };
     pods[2] = kafkaPod("kafka-2", { ready: false });
     for (const id of [1, 2]) {
@@ -236,7 +236,7 @@ describe("status", () => {
     );
   });
 
-  it("tells a missing namespace from an empty namespace, and suggests a deployment only for a new stack", async () => {
+  it("distinguishes a missing namespace from an empty namespace, and suggests a deployment only for a new stack", async () => {
     pods.length = 0;
     const { nodes, problems } = await read();
     assert.deepEqual([nodes, messages(problems)], [[], ["Namespace kafka does not exist in context fake."]]);
@@ -254,7 +254,7 @@ describe("status", () => {
     ]);
   });
 
-  it("does not claim that there are no backups or changes if it may not look", async () => {
+  it("does not claim that there are no backups or changes if the account may not list them", async () => {
     api.forbidden.add("cronjobs").add("jobs").add("nodes");
     for (const { spec } of pods) Object.assign(spec ?? {}, { nodeName: "worker" });
     const text = formatStatus(await read());
@@ -296,7 +296,7 @@ describe("status", () => {
     assert.ok(text.endsWith("  The controllers do not respond, so the quorum\n    may have no leader."), text);
   });
 
-  it("misses a broker that somebody scaled away, but not a broker that is not deployed yet", async () => {
+  it("reports a broker that somebody scaled away, but not a broker that is not deployed yet", async () => {
     pods.splice(2, 1);
     api.objects["statefulsets"] = [named("kafka", { spec: { replicas: 2 } })];
     const [problem] = (await read()).problems;

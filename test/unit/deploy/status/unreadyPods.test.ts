@@ -17,7 +17,7 @@ async function diagnoseExit(exitCode: number) {
 }
 
 describe("the status of a container that ended by SIGTERM", () => {
-  it("names the signal instead of the exit code", async () => {
+  it("shows the signal instead of the exit code", async () => {
     assert.equal((await diagnoseExit(143))?.message, "container kafka was stopped by SIGTERM and is restarting");
     assert.equal((await diagnoseExit(1))?.message, "container kafka exited with code 1 and is restarting");
   });

@@ -115,7 +115,7 @@ describe("withBrokerClient", () => {
     ["secrets", "get the Secret kafka-admin"],
     ["portforward", "get and create pods/portforward"],
   ] as const) {
-    it(`names the missing permission to ${permission}`, async () => {
+    it(`reports the missing permission to ${permission}`, async () => {
       api.objects["pods"] = [kafkaPod("kafka-0", { sasl: true })];
       storeAdminSecret(9092);
       api.forbidden.add(resource);
@@ -124,14 +124,14 @@ describe("withBrokerClient", () => {
     });
   }
 
-  it("uses the plaintext listener while the new listener with logins does not work yet", async () => {
+  it("uses the plaintext listener while the new SASL listener does not work yet", async () => {
     api.objects["pods"] = [kafkaPod("kafka-0", { sasl: true, otherPort: 9192 })];
     storeAdminSecret(9192);
     await serve("kafka-0:9092", createServer(brokerWithId(0)));
     assert.equal(await run(idOf), 0);
   });
 
-  it("talks only to a broker whose certificate has the platform's CA and the pod's name", async () => {
+  it("sends requests only if the broker's certificate is from the platform's CA and matches the pod's name", async () => {
     const [ca, otherCa] = [createTestCa("platform"), createTestCa("other")];
     api.objects["pods"] = [kafkaPod("kafka-0", { sasl: true })];
     storeAdminSecret(9092, ca.cert);
