@@ -20,7 +20,7 @@ describe("a component that throws", () => {
     mock.restoreAll();
   });
 
-  it("fails the check of settings that no rule refuses", () => {
+  it("fails the settings check even if no rule reports an error", () => {
     assert.throws(() => loadTestSettings(WITH_UI), /objects could not be generated from its settings: a bug in the UI/);
   });
 

@@ -14,7 +14,7 @@ describe("the client of the API server", () => {
       "current-context": "x",
     });
 
-  it("ends a request that gets no answer, and repeats it for as long as it may", async () => {
+  it("times out a request that gets no response, and retries it within the retry period", async () => {
     let isSilent = true;
     const server = createServer((_, response) => {
       if (!isSilent) response.writeHead(200, { "content-type": "application/json" }).end('{"metadata":{"name":"a"}}');

@@ -29,14 +29,14 @@ describe("the kubeconfig", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("is that of all files: the first that has a context or is current counts, one that is not there does not", () => {
+  it("is merged from all files in KUBECONFIG, where the first file wins and missing files are skipped", () => {
     const kubeconfig = defaultKubeconfigPath({ KUBECONFIG: [at("none"), at("first"), at("second")].join(delimiter) });
     const server = (context?: string) =>
       loadKubeconfig({ kubeconfig, ...(context === undefined ? {} : { context }) }).getCurrentCluster()?.server;
     assert.deepEqual([server(), server("a"), server("b")], ["https://a.test", "https://a.test", "https://b.test"]);
   });
 
-  it("is named where it is not there, and so are its contexts where the one asked for is none", () => {
+  it("causes an error with its path if it is missing, or with its contexts if the context is unknown", () => {
     assert.throws(() => loadKubeconfig({ kubeconfig: at("none") }), /No kubeconfig at .*none\. Specify one/);
     assert.throws(() => loadKubeconfig({ kubeconfig: at("second"), context: "c" }), /No context c in .*: found a, b/);
   });

@@ -37,7 +37,7 @@ describe("the check of admission", () => {
     );
   });
 
-  it("answers OpenShift's refusal with podUser, unless the pod's own account may have a constraint", async () => {
+  it("suggests podUser if OpenShift rejects a pod, and only warns if the pod's ServiceAccount may have an SCC", async () => {
     const text = await check(PRODUCTION, refusing(SCC, { usedDefaultAccount: true }));
     assert.match(text, /^error .*constraint: \[provider restricted-v2: .* — set namespace\.podUser=assigned$/);
     assert.match(
@@ -46,7 +46,7 @@ describe("the check of admission", () => {
     );
   });
 
-  it("answers Autopilot's refusal with the setting that works for the workload", async () => {
+  it("suggests the right setting for each workload that Autopilot rejects", async () => {
     const facts = answering(["kafka-controller", "kafka-disk-guard"], { refusals: [AUTOPILOT] });
     const text = await check({ ...PRODUCTION, podDefaults: 1 }, facts);
     assert.match(
@@ -55,13 +55,13 @@ describe("the check of admission", () => {
     );
   });
 
-  it("ignores a refusal of the default account that stood in for the pod's own", async () => {
+  it("ignores a rejection of the default ServiceAccount if the dry run used it only as a substitute", async () => {
     const message = "policy restrict-sa: the default ServiceAccount must not be used";
     assert.equal(await check(PRODUCTION, refusing(message, { usedDefaultAccount: true })), "");
     assert.match(await check(PRODUCTION, refusing(message)), /^error /);
   });
 
-  it("refuses a quota only if no pod could be using it", async () => {
+  it("reports an exceeded quota as an error only if no pod is using the quota", async () => {
     assert.match(await check(IN_EXISTING, refusing(quota("0"))), /^error /);
     assert.match(await check(IN_EXISTING, refusing(quota("300m"))), /^warning /);
     assert.equal(
@@ -80,7 +80,7 @@ describe("the check of admission", () => {
     assert.match(await check(PRODUCTION, limits), /^error /);
   });
 
-  it("does not refuse a running stack for what its deployed template violates too", async () => {
+  it("only warns if the deployed pod template of a running stack violates the same policy", async () => {
     const changed = { ...PRODUCTION, kafka: { heap: "512m" } };
     assert.match(
       await check(changed, refusing(POLICY, { earlierRefusals: [POLICY] }), { before: PRODUCTION }),
@@ -89,7 +89,7 @@ describe("the check of admission", () => {
     assert.match(await check(changed, refusing(POLICY, { earlierRefusals: [] }), { before: PRODUCTION }), /^error /);
   });
 
-  it("trusts a dry run in another namespace only for what applies to the whole cluster", async () => {
+  it("trusts a dry run in another namespace only for cluster-wide restrictions", async () => {
     const elsewhere = (message: string) => check(PRODUCTION, refusing(message, {}, { isElsewhere: true }));
     assert.match(await elsewhere(AUTOPILOT), /^error /);
     assert.match(await elsewhere(POLICY), /^warning /);
@@ -108,14 +108,14 @@ describe("the check of admission", () => {
     assert.match(await podOnly('Pod "kafka-x" is invalid: volumeMounts[0].name: Not found'), /^error /);
   });
 
-  it("lets another program create a PriorityClass, or satisfy a policy with a transform", async () => {
+  it("only warns inside another Pulumi program, which may create the PriorityClass or satisfy the policy", async () => {
     const missing = refusing("no PriorityClass with name high was found");
     assert.match(await check(PRODUCTION, missing), /^error \[priority-class-missing\]/);
     assert.match(await check(PRODUCTION, missing, { isWholeProgram: false }), /^warning /);
     assert.match(await check(PRODUCTION, refusing(POLICY), { isWholeProgram: false }), /^warning /);
   });
 
-  it("warns if admission changes the amount of a resource, and not only its spelling", async () => {
+  it("warns if admission changes a resource quantity, but not if it only changes the notation", async () => {
     const admitted = (cpu: string) =>
       answering(["kafka"], { admitted: [{ name: "kafka", resources: { requests: { cpu } } }] });
     assert.match(

@@ -23,8 +23,8 @@ const serves =
     servedKinds: Object.fromEntries(customKinds.map(({ apiVersion }) => [apiVersion, kinds[apiVersion] ?? []])),
   });
 
-describe("a cluster that lacks a kind of custom resource", () => {
-  it("refuses a new stack, and lists everything that is missing", async () => {
+describe("the check of CRDs", () => {
+  it("refuses a new stack, and lists all missing CRDs", async () => {
     const text = await check({ ...ROUTED, ...MONITORED }, serves());
     assert.match(
       text,
@@ -34,7 +34,7 @@ describe("a cluster that lacks a kind of custom resource", () => {
     assert.match(text, /error \[gateway-api-missing\].*no Gateway API.*1\.5 or later/);
   });
 
-  it("refuses the first routes of a running stack until it serves TLSRoute v1", async () => {
+  it("refuses the first routes of a running stack until the cluster serves TLSRoute v1", async () => {
     const gatewayApi = (...kinds: string[]) => serves({ "gateway.networking.k8s.io/v1": kinds });
     assert.match(
       await check(ROUTED, gatewayApi("Gateway", "HTTPRoute"), { before: TLS }),
@@ -43,7 +43,7 @@ describe("a cluster that lacks a kind of custom resource", () => {
     assert.equal(await check(ROUTED, gatewayApi("Gateway", "TLSRoute"), { before: TLS }), "");
   });
 
-  it("lists only the kinds that it lacks", async () => {
+  it("lists only the kinds that the cluster lacks", async () => {
     const partial = serves({ ...CERT_MANAGER, "monitoring.coreos.com/v1": ["PodMonitor"] });
     assert.match(
       await check({ ...TLS, ...MONITORED }, partial),
@@ -51,18 +51,18 @@ describe("a cluster that lacks a kind of custom resource", () => {
     );
   });
 
-  it("accepts a stack that adds no kind, or installs cert-manager itself", async () => {
+  it("accepts a stack that needs no new kind, or installs cert-manager itself", async () => {
     assert.equal(await check({ monitoring: { enabled: true, operator: false } }, serves()), "");
     assert.equal(await check(ROUTED, serves(), { before: ROUTED }), "");
     assert.equal(await check({ ...TLS, certificates: { certManager: "install" } }, serves()), "");
   });
 
-  it("is not assumed if the API server cannot be asked", async () => {
+  it("reports nothing if the API server cannot be queried", async () => {
     assert.equal(await check(TLS, { servedKinds: { "cert-manager.io/v1": undefined } }), "");
     assert.equal(await check(TLS, {}, { readFacts: () => Promise.reject(new Error("connection refused")) }), "");
   });
 
-  it("only warns in another program, which may install the CRDs itself", async () => {
+  it("only warns inside another Pulumi program, which may install the CRDs itself", async () => {
     assert.match(
       await check(TLS, serves(), { isWholeProgram: false }),
       /^warning \[cert-manager-missing.*unless this program provides it/,

@@ -14,7 +14,7 @@ const SMALL_CONTROLLERS: SettingsInput = {
 };
 
 describe("the check of the preference for separate hosts", () => {
-  it("warns if the scheduler would ignore the preference, and the remedy ends the warning", async () => {
+  it("warns if the scheduler would ignore the preference, and suggests a setting that clears the warning", async () => {
     assert.match(
       await check(SMALL_CONTROLLERS, cluster(3)),
       /^warning \[host-spread-ignored\] scheduling\.zoneSpread.* kafka-controller .*set scheduling\.zoneSpread=none$/,
@@ -27,7 +27,7 @@ describe("the check of the preference for separate hosts", () => {
     assert.equal(await check(SMALL_CONTROLLERS, cluster(1)), "");
   });
 
-  it("accepts pods that keep their anti-affinity, want none, or are alone", async () => {
+  it("accepts pods that keep their anti-affinity, have it disabled, or have a single replica", async () => {
     const inputs: readonly SettingsInput[] = [
       { podDefaults: 1 },
       { controllers: { mode: "combined" } },

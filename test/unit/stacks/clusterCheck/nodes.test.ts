@@ -24,7 +24,7 @@ describe("the check of nodes and zones", () => {
     assert.equal(await check({}, inZones("a")), "");
   });
 
-  it("refuses two zones if strict was chosen automatically, and offers three ways on", async () => {
+  it("refuses two zones if strict was chosen automatically, and suggests three fixes", async () => {
     const text = await check(ZONED, inZones("a", "a", "b"), CHOSEN);
     assert.match(
       text,
@@ -33,14 +33,14 @@ describe("the check of nodes and zones", () => {
     assert.equal(await check(ZONED, inZones("a", "b", "c"), CHOSEN), "");
   });
 
-  it("only warns once the user has decided", async () => {
+  it("only warns about too few zones if the user has set strict", async () => {
     for (const strict of [true, false]) {
       const text = await check({ ...ZONED, rackAwareness: { enabled: true, strict } }, inZones("a", "a", "b"));
       assert.match(text, new RegExp(`^warning \\[zones-too-few\\] \\S+ found ${strict}.*$`));
     }
   });
 
-  it("does not ask for a decision that was made when the volumes were created", async () => {
+  it("only warns about too few zones if the stack's volumes already exist", async () => {
     for (const strict of [true, false]) {
       const options = { chosen: { "rackAwareness.strict": strict }, hasVolumes: true };
       assert.match(await check(ZONED, inZones("a", "a", "b"), options), /^warning \[zones-too-few\].*$/);
@@ -57,7 +57,7 @@ describe("the check of nodes and zones", () => {
     assert.match(text, /^warning \[zones-not-strict\].*will not survive the loss of a zone.*$/);
   });
 
-  it("accepts a cluster that has no nodes yet, or hides them", async () => {
+  it("accepts a cluster that has no nodes yet, or whose nodes cannot be listed", async () => {
     assert.equal(await check(ZONED, { nodes: [] }, CHOSEN), "");
     assert.equal(await check(ZONED, {}, CHOSEN), "");
   });

@@ -20,7 +20,7 @@ const denying =
 const isWrite = ({ verb }: Right): boolean => !["get", "list", "watch"].includes(verb);
 
 describe("the check of permissions", () => {
-  it("tells a namespace administrator every setting that needs more rights", async () => {
+  it("shows a namespace administrator every setting that needs more permissions", async () => {
     const input = { ...PRODUCTION, rackAwareness: { enabled: true }, clients: { namespaces: { billing: {} } } };
     const isBeyondAdmin = (right: Right) =>
       right.namespace !== "kafka" || (right.resource === "namespaces" && isWrite(right));
@@ -51,7 +51,7 @@ describe("the check of permissions", () => {
     assert.match(text, /^error .*may not create pods\/eviction.*unless it may escalate\/bind roles\.rbac/);
   });
 
-  it("only warns if this deployment can do without the right", async () => {
+  it("only warns about a missing permission that this deployment does not need", async () => {
     const text = await check(
       PRODUCTION,
       denying(({ verb, resource }) => verb === "delete" && resource === "services"),
@@ -69,7 +69,7 @@ describe("the check of permissions", () => {
     assert.match(await check(PRODUCTION, readOnly, { isPreview: false }), /^error \[permission-missing\]/);
   });
 
-  it("allows for rights that come with a new namespace, but not for a namespace that nobody may create", async () => {
+  it("assumes that a new namespace may bring permissions, but fails if the account may not create it", async () => {
     const unseen = { namespaceExists: {} };
     const isInside = ({ resource, verb }: Right) => resource !== "namespaces" || verb === "get";
     assert.match(
@@ -83,7 +83,7 @@ describe("the check of permissions", () => {
     );
   });
 
-  it("asks a running stack only for the rights that the change adds", async () => {
+  it("checks only the permissions that a change to a running stack adds", async () => {
     const text = await check(
       { ...PRODUCTION, rackAwareness: { enabled: true } },
       denying(() => true),
@@ -92,7 +92,7 @@ describe("the check of permissions", () => {
     assert.match(text, /^error \S+ rackAwareness\.zones: .*$/);
   });
 
-  it("does not ask for rights on kinds that are not installed yet", async () => {
+  it("does not require permissions for kinds that are not installed yet", async () => {
     const input = { ...PRODUCTION, certificates: { certManager: "install" } } as const;
     const facts = { servedKinds: { "cert-manager.io/v1": [] } };
     assert.equal(
@@ -119,7 +119,7 @@ describe("docs/platforms/permissions.md", () => {
       resources.flatMap((resource) => verbs.map((verb) => `${verb} ${apiGroups.join()} ${resource}`)),
     );
 
-  it("gives a deployer exactly the rights that the check asks for", () => {
+  it("lists exactly the permissions that the cluster check requires", () => {
     const { settings } = loadTestSettings(
       deepMergeSettings(ALL_COMPONENTS_ENABLED, {
         namespace: {

@@ -45,7 +45,7 @@ describe("the check of nodes for pools", () => {
     assert.equal(await check(moving, { nodes: nodesIn("aabbcc") }, { before }), "");
   });
 
-  it("leaves the selected nodes to the pool that needs them", async () => {
+  it("assigns the nodes that match a pool's node selector to that pool first", async () => {
     const stack = inProduction(
       withPools({ fast: { firstId: 10, replicas: 2, nodeSelector: FAST.labels } }, { replicas: 3 }),
     );
@@ -56,14 +56,14 @@ describe("the check of nodes for pools", () => {
     );
   });
 
-  it("counts pools of one broker together", async () => {
+  it("counts the hosts for single-broker pools together", async () => {
     const single = (firstId: number) => ({ firstId, replicas: 1, nodeSelector: FAST.labels });
     const stack = inProduction(withPools({ a: single(10), b: single(11), c: single(30) }));
     const nodes = [...nodesIn("aa", FAST), ...nodesIn("aa")];
     assert.match(await check(stack, { nodes }), /3 nodes, one for each pod of kafka-a and kafka-b and kafka-c/);
   });
 
-  it("reports the setting that keeps a pool from every node", async () => {
+  it("reports the setting that prevents a pool from being scheduled on any node", async () => {
     const others = nodesIn("aabbd");
     const taints = [{ key: "kafka", effect: "NoSchedule" }];
     const cases: [PoolInput, NodeFacts[], RegExp][] = [
@@ -82,14 +82,14 @@ describe("the check of nodes for pools", () => {
     assert.equal(await check(zoned(), { nodes: [] }), "");
   });
 
-  it("offers a zone to a pool whose nodes are not in three zones", async () => {
+  it("suggests setting a zone for a pool whose nodes are not in three zones", async () => {
     const stack = withPools({ fast: { firstId: 10, replicas: 3, nodeSelector: FAST.labels } });
     const nodes = [...nodesIn("aaa", FAST), ...nodesIn("bc")];
     const text = await check({ ...inProduction(stack), rackAwareness: { enabled: true } }, { nodes }, CHOSEN);
     assert.match(text, /^error \[zones-too-few\].*3 zones for kafka-fast.*kafka\.pools\.fast\.zone.*$/);
   });
 
-  it("does not check a pool that stays as it is, or that has no brokers", async () => {
+  it("does not check a pool that is unchanged or has no brokers", async () => {
     const nodes = nodesIn("aabb");
     assert.equal(await check(zoned(), { nodes }, { before: zoned() }), "");
     assert.equal(await check(zoned({ replicas: 0 }), { nodes }, { before: zoned() }), "");
@@ -120,7 +120,7 @@ describe("the check of StorageClasses for pools", () => {
   });
   const pool = { firstId: 10, replicas: 1 };
 
-  it("reports a pool's own class at the pool", async () => {
+  it("reports a missing class at the key of the pool that sets it", async () => {
     assert.match(
       await check(withClass("ssd", { a: { ...pool, storage: { class: "io2" } } }), facts),
       /^error \[storage-class-missing\].*data-kafka-a-0.*set kafka\.pools\.a\.storage\.class=ssd.*$/,

@@ -36,7 +36,7 @@ function usualAnswer(request: ApiRequest): Answer {
   return [200, { items: url.includes("storageclasses") ? [DEFAULT_CLASS] : [] }];
 }
 
-describe("the requests of the cluster check", function () {
+describe("the cluster check's API client", function () {
   this.timeout(60_000);
   let server: Server;
   let requests: ApiRequest[];
@@ -78,7 +78,7 @@ describe("the requests of the cluster check", function () {
     return check(input, {}, { readFacts, ...options });
   }
 
-  it("ask whether a listener's Secret exists without asking for its content, and skip that without permission", async () => {
+  it("checks that a listener's Secret exists without reading its content, and only warns without permission", async () => {
     const apps = { type: "internal", port: 9095, certificate: { secret: "corp-tls" } } as const;
     const isSecret = ({ url }: ApiRequest): boolean => url.includes("/secrets");
     const checkWith = (answer: Answer) => {
@@ -106,7 +106,7 @@ describe("the requests of the cluster check", function () {
     );
   });
 
-  it("write nothing but dry runs and access reviews", async () => {
+  it("sends no writes except dry runs and access reviews", async () => {
     const isNamespace = ({ url }: ApiRequest): boolean => url === "/api/v1/namespaces/kafka";
     assert.equal(await checkAgainst((request) => (isNamespace(request) ? [404, { kind: "Status" }] : undefined)), "");
     const writes = requests.filter((request) => request.method !== "GET" && !isReview(request)).map(({ url }) => url);
@@ -117,7 +117,7 @@ describe("the requests of the cluster check", function () {
     );
   });
 
-  it("stop at the time limit if the API server is slow", async () => {
+  it("stops at the time limit if the API server is slow", async () => {
     const slow: Responder = async ({ body }) => {
       await sleep(200);
       return body.includes('"verb":"*"') ? [201, { status: { allowed: false } }] : undefined;
@@ -125,7 +125,7 @@ describe("the requests of the cluster check", function () {
     assert.match(await checkAgainst(slow, PRODUCTION, { timeLimitMs: 300 }), /^warning .*permissions \(.*too slow/);
   });
 
-  it("do not take an authorizer's failure for a denial", async () => {
+  it("does not treat an authorizer's failure as a denial", async () => {
     const failure: Answer = [201, { status: { allowed: false, evaluationError: "webhook is down" } }];
     const problems = await checkAgainst((request) => (isReview(request) ? failure : undefined), PRODUCTION, {
       isPreview: false,
@@ -133,25 +133,25 @@ describe("the requests of the cluster check", function () {
     assert.match(problems, /^warning \[cluster-check-skipped\].*permissions \(webhook is down\).*$/);
   });
 
-  it("continue if the API server does not answer access reviews", async () => {
+  it("continues if the API server does not support access reviews", async () => {
     const problems = await checkAgainst((request) => (isReview(request) ? [405, { message: "no" }] : undefined), {
       kafka: { storage: { class: "missing" } },
     });
     assert.match(problems, /^error \[storage-class-missing\].*\nwarning \[cluster-check-skipped\].*permissions/);
   });
 
-  it("do not take a proxy's error page for a refusal", async () => {
+  it("does not treat a proxy's error page as an admission rejection", async () => {
     const problems = await checkAgainst(({ url }) => (url.includes("dryRun") ? [400, "Bad Request"] : undefined));
     assert.match(problems, /^warning \[cluster-check-skipped\].*admission of pods.*$/);
   });
 
-  it("tell a refused workload from a refused pod", async () => {
+  it("distinguishes a rejected workload from a rejected pod", async () => {
     const problems = await checkAgainst(({ url }) => (/\/(?:pods|jobs)\?dryRun/.test(url) ? DENIAL : undefined));
     assert.match(problems, /^warning .*a rejection of StatefulSet /m);
     assert.match(problems, /^error .*a rejection of Job /m);
   });
 
-  it("do not blame a change if the deployed workload gets no verdict", async () => {
+  it("only warns about a rejected change if the dry run of the deployed workload is inconclusive", async () => {
     const respond: Responder = ({ url, body }) => {
       if (!url.includes("statefulsets?dryRun")) return undefined;
       return body.includes("-Xmx512m") ? DENIAL : [400, { message: "failed calling webhook" }];
@@ -160,7 +160,7 @@ describe("the requests of the cluster check", function () {
     assert.match(problems, /^warning \[cluster-check-skipped\].*$/);
   });
 
-  it("leave out the pod of a CronJob that only a command starts", async () => {
+  it("skips the dry run for the pod of a suspended CronJob", async () => {
     const backup = { enabled: true, endpoint: "https://s3.example.com", bucket: "kafka", secret: "backup" };
     await checkAgainst(() => undefined, { ...PRODUCTION, backup });
     const sent = (plural: string): string[] =>
@@ -170,7 +170,7 @@ describe("the requests of the cluster check", function () {
     assert.ok(!sent("pods").some((body) => body.includes(`"generateName":"${name}-"`)));
   });
 
-  it("find a volume of another class that is reserved for a claim, and one with the old annotation", async () => {
+  it("finds a volume of another class that is reserved for a claim, and a volume with the beta class annotation", async () => {
     const items = [
       { spec: { storageClassName: "other", claimRef: { namespace: "kafka", name: "data-kafka-0" } } },
       { spec: { storageClassName: "static" } },

@@ -18,7 +18,7 @@ const CLAIMS = ["kafka", "kafka-controller"].flatMap((set) => [0, 1, 2].map((ord
 const withClass = (name: string) => ({ ...PRODUCTION, kafka: { storage: { class: name } } });
 
 describe("the check of StorageClasses", () => {
-  it("refuses a cluster without a default class once, and suggests block storage for all sets", async () => {
+  it("reports a missing default class once, and suggests a block storage class for all StatefulSets", async () => {
     assert.match(
       await check(PRODUCTION, cluster()),
       /^error \[storage-class-missing\] .* — set kafka\.storage\.class=gp2 \(the cluster has gp2, efs\).*$/,
@@ -26,7 +26,7 @@ describe("the check of StorageClasses", () => {
     assert.equal(await check(withClass("gp2"), cluster(), { chosen: { "controllers.storage.class": "gp2" } }), "");
   });
 
-  it("reports an inherited class at the brokers' key, and a set's own class at its own key", async () => {
+  it("reports an inherited class at the brokers' key, and the controllers' explicit class at their key", async () => {
     const inherited = await check(withClass("gp3"), cluster(), { chosen: { "controllers.storage.class": "gp3" } });
     assert.match(inherited, /^error \S+ kafka\.storage\.class: found gp3.*$/);
     const own = await check({ ...withClass("gp2"), controllers: { storage: { class: "gp3" } } }, cluster());
@@ -54,7 +54,7 @@ describe("the check of StorageClasses", () => {
     assert.match(await check(PRODUCTION, cluster({ reservedClaims: CLAIMS.slice(1) })), /^error .*for data-kafka-0 —/);
   });
 
-  it("refuses a second attempt whose claims still wait for the same class", async () => {
+  it("refuses a second attempt while its claims are still pending for lack of a default class", async () => {
     const claims = CLAIMS.map((name) => ({ name, className: null, isPending: true }));
     assert.match(await check(PRODUCTION, cluster({ claims })), /^error .* — run `kubectl annotate .* gp2 /);
     const classes = [storageClass("gp2", { isDefault: true })];

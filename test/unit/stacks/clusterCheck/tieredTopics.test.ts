@@ -27,7 +27,7 @@ describe("tiered topics that teams have requested", () => {
     }
   });
 
-  it("prevent switching another plugin off", async () => {
+  it("prevent disabling a custom remote storage plugin", async () => {
     const plugin = {
       "remote.log.storage.system.enable": true,
       "remote.log.storage.manager.class.name": "org.example.Storage",

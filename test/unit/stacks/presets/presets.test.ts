@@ -20,7 +20,7 @@ const ENVIRONMENTS = ["dev", "staging", "prod"] as const;
 const said = (path: string) => SYSTEMS.map((system) => presetValueAt(system, "prod", path));
 
 describe("settings presets", () => {
-  it("R-ENV-01 SelfMonitor in production: 5 brokers, 2Gi, 100Gi, monitoring and security on", () => {
+  it("R-ENV-01 give SelfMonitor in production 5 brokers, 2Gi of memory, 100Gi of storage, monitoring and SCRAM", () => {
     const says = (path: string) => presetValueAt("selfmonitor", "prod", path);
     assert.equal(says("kafka.replicas"), 5);
     assert.equal(says("kafka.resources.requests.memory"), "2Gi");
@@ -30,7 +30,7 @@ describe("settings presets", () => {
     assert.equal(says("profile"), "production");
   });
 
-  it("R-ENV-02 SelfMonitor in staging: 3 brokers, 1Gi, 50Gi, monitoring on", () => {
+  it("R-ENV-02 give SelfMonitor in staging 3 brokers, 1Gi of memory, 50Gi of storage and monitoring", () => {
     const says = (path: string) => presetValueAt("selfmonitor", "staging", path);
     assert.equal(says("kafka.replicas"), 3);
     assert.equal(says("kafka.resources.requests.memory"), "1Gi");
@@ -39,7 +39,7 @@ describe("settings presets", () => {
     assert.equal(says("security.mode"), "plaintext");
   });
 
-  it("R-ENV-03 SelfMonitor in development: 1 broker, 1 ZooKeeper, 512Mi, 10Gi, one copy, heap below the memory", () => {
+  it("R-ENV-03 give SelfMonitor in dev 1 broker with 512Mi and 10Gi, 1 ZooKeeper server and replication factor 1", () => {
     const says = (path: string) => presetValueAt("selfmonitor", "dev", path);
     assert.equal(says("kafka.replicas"), 1);
     assert.equal(says("zookeeper.replicas"), 1);
@@ -56,7 +56,7 @@ describe("settings presets", () => {
     assert.equal(presetSettings("selfmonitor", "dev", KRAFT_OVERRIDES).settings.controllers.mode, "combined");
   });
 
-  it("R-ENV-04 R-ENV-06 derives dev with one node and staging with three smaller ones from each stated size", () => {
+  it("R-ENV-04 R-ENV-06 have one broker in dev, and three in staging with smaller volumes than in production", () => {
     for (const preset of ["llm-analytics-hub", "voicecore", "amazon-api"] as const) {
       const sizes = ENVIRONMENTS.map((environment) => presetSettings(preset, environment).settings.kafka);
       assert.deepEqual(
@@ -71,14 +71,14 @@ describe("settings presets", () => {
     }
   });
 
-  it("R-CRD-02 coordinates by ZooKeeper where the system says so, which is everywhere", () => {
+  it("R-CRD-02 all use ZooKeeper by default, and VoiceCore's brokers get another name on KRaft", () => {
     assert.deepEqual(said("coordination.mode"), ["zookeeper", "zookeeper", "zookeeper", "zookeeper"]);
     const kraft = { "coordination.mode": "kraft" };
     assert.equal(presetValueAt("voicecore", "prod", "names.brokers"), "kafka");
     assert.equal(presetValueAt("voicecore", "prod", "names.brokers", kraft), "kafka-kraft");
   });
 
-  it("R-CRD-25 R-FUT-04 runs VoiceCore on KRaft: 3 combined nodes of 4 CPU, 8Gi and 100Gi, on the newest Kafka", () => {
+  it("R-CRD-25 R-FUT-04 run VoiceCore on KRaft with 3 combined nodes of 4 CPU, 8Gi and 100Gi, on the newest Kafka", () => {
     const { kafka, controllers, names } = presetSettings("voicecore", "prod", KRAFT_OVERRIDES).settings;
     assert.equal(controllers.mode, "combined");
     assert.equal(controllers.replicas, 3);
@@ -89,13 +89,13 @@ describe("settings presets", () => {
     assert.deepEqual([names.brokers, names.bootstrap, kafka.version], ["kafka-kraft", "kafka", "4.3.2"]);
   });
 
-  it("R-CRD-29 keeps the client Service's name in both modes", () => {
+  it("R-CRD-29 keep the client Service's name in both modes", () => {
     for (const preset of SYSTEMS)
       for (const mode of ["kraft", "zookeeper"])
         assert.equal(presetValueAt(preset, "prod", "names.bootstrap", { "coordination.mode": mode }), "kafka");
   });
 
-  it("runs 3.9.2 where a system wants ZooKeeper, 4.3.2 on KRaft, and older ones where told to", () => {
+  it("use Kafka 3.9.2 with ZooKeeper and 4.3.2 with KRaft, unless kafka.version is set", () => {
     const version = (set: SetValues) =>
       resolveSettings(parseSettingsLayers(buildSettingsLayers({ preset: "amazon-api" }, set)).parsed).kafka.version;
     assert.equal(version({}), "3.9.2");
@@ -103,7 +103,7 @@ describe("settings presets", () => {
     assert.equal(version({ "coordination.mode": "kraft", "kafka.version": "3.9.0" }), "3.9.0");
   });
 
-  it("R-PRG-11 has every setting of SelfMonitor's chart", () => {
+  it("R-PRG-11 support every setting of SelfMonitor's chart", () => {
     const chart = {
       environment: "staging",
       "kafka.replicas": 4,
@@ -135,12 +135,12 @@ describe("settings presets", () => {
     assert.equal(monitored.settings.monitoring.enabled, true);
   });
 
-  it("R-SR-11 R-CON-12 leaves out what a system lists as later work", () => {
+  it("R-SR-11 R-CON-12 disable Schema Registry and Kafka Connect for the systems that do not use them yet", () => {
     assert.deepEqual(said("schemaRegistry.enabled"), [false, true, true, false]);
     assert.deepEqual(said("connect.enabled"), [false, true, true, false]);
   });
 
-  it("R-PRG-16 says what each system switches on, built or not", () => {
+  it("R-PRG-16 enable the components and features that each system specifies", () => {
     assert.deepEqual(said("security.mode"), ["scram-tls", "plaintext", "scram", "plaintext"]);
     assert.deepEqual(said("security.networkPolicies"), [true, false, true, false]);
     assert.deepEqual(said("externalAccess.enabled"), [true, false, false, false]);
@@ -154,7 +154,7 @@ describe("settings presets", () => {
     assert.deepEqual(said("namespace.create"), [true, true, true, false]);
   });
 
-  it("R-CRD-06 R-CRD-07 R-CRD-08 R-CRD-18 has the ZooKeeper ensembles that the systems state", () => {
+  it("R-CRD-06 R-CRD-07 R-CRD-08 R-CRD-18 have the ZooKeeper ensembles that the systems specify", () => {
     assert.deepEqual(said("zookeeper.replicas"), [3, 3, 3, 3]);
     assert.deepEqual(presetValueAt("llm-analytics-hub", "prod", "zookeeper"), {
       version: "3.8.3",
@@ -179,14 +179,14 @@ describe("settings presets", () => {
     });
   });
 
-  it("R-NS-08 R-USR-08 labels SelfMonitor's client namespace as its network policy selects it, with the account of its guide", () => {
+  it("R-NS-08 R-USR-08 give SelfMonitor's client namespace its network policy label and its ServiceAccount", () => {
     const { namespaces } = presetSettings("selfmonitor", "prod").settings.clients;
     assert.deepEqual(namespaces, {
       selfmonitor: { create: true, labels: { name: "selfmonitor" }, serviceAccount: "kafka-user" },
     });
   });
 
-  it("R-USR-07 R-USR-09 has SelfMonitor's user, with the groups of its services and what each of them reads", () => {
+  it("R-USR-07 R-USR-09 give SelfMonitor's user the ACLs for its services' consumer groups and topics", () => {
     const { security, users } = presetSettings("selfmonitor", "prod").settings;
     assert.equal(security.mode, "scram");
     const { acls } = users["items"]["kafka-user"] ?? { acls: [] };
@@ -201,7 +201,7 @@ describe("settings presets", () => {
     assert.ok(acls.every(({ permission, pattern }) => permission === "allow" && pattern === "literal"));
   });
 
-  it("R-TLS-09 has neither TLS nor logins for amazon-api, and either by one setting", () => {
+  it("R-TLS-09 use plaintext for amazon-api, and let security.mode alone enable SCRAM or SCRAM with TLS", () => {
     const preset = { preset: "amazon-api", environment: "prod" } as const;
     assert.equal(presetSettings("amazon-api", "prod").settings.security.mode, "plaintext");
     const user = { acls: [{ operations: ["Read"], resource: "topic", name: "order.created" } as const] };
@@ -212,7 +212,7 @@ describe("settings presets", () => {
     assert.deepEqual(violatedRules({ ...preset, users, security: { mode: "scram-tls" } }), encrypted);
   });
 
-  it("R-VAL-24 R-USR-10 has the environment keys of amazon-api's service, and the client properties that each system states", () => {
+  it("R-VAL-24 R-USR-10 have amazon-api's environment variables, and the client properties of the other systems", () => {
     const clients = (preset: PresetName) => presetSettings(preset, "prod").settings.clients;
     assert.deepEqual(clients("amazon-api").namespaces["amazon-api"]?.env, {
       KAFKA_CLIENT_ID: "notifications-service",
@@ -231,7 +231,7 @@ describe("settings presets", () => {
     assert.deepEqual(clients("selfmonitor").producer, { ...always, "compression.type": "snappy" });
   });
 
-  it("R-NS-03 has a LimitRange that admits LLM Analytics Hub's brokers, in its quota of 50 CPU, 200Gi and 5Ti", () => {
+  it("R-NS-03 give LLM Analytics Hub a quota of 50 CPU, 200Gi and 5Ti, and a LimitRange that admits its brokers", () => {
     const { namespace } = presetSettings("llm-analytics-hub", "prod").settings;
     assert.deepEqual(namespace.quota, { cpu: "50", memory: "200Gi", storage: "5Ti" });
     assert.ok(Number(namespace.limitRange?.max?.cpu) >= 4);
@@ -240,7 +240,7 @@ describe("settings presets", () => {
 
   for (const preset of ["none", ...SYSTEMS] as const) {
     for (const environment of ENVIRONMENTS) {
-      it(`${preset}/${environment} loads, and is refused for nothing`, () => {
+      it(`load ${preset}/${environment} without errors, and with only the expected warnings`, () => {
         const { settings, warnings } = presetSettings(preset, environment);
         assert.equal(settings.preset, preset);
         const open = settings.security.mode === "plaintext" ? ["external-access-open"] : [];

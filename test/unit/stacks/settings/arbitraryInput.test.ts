@@ -93,8 +93,8 @@ function attempt(
 const isRefused = (result: LoadedSettings | readonly SettingsProblem[]): result is readonly SettingsProblem[] =>
   Array.isArray(result);
 
-describe("settings, whatever the input", () => {
-  it("load or are refused by named rules, each problem with path, finding, expectation and remedy", () => {
+describe("settings from arbitrary input", () => {
+  it("either load or are refused by known rules, with a path, found value, expected value and remedy", () => {
     fc.assert(
       fc.property(stackFile, (input) => {
         const result = attempt(input);
@@ -110,7 +110,7 @@ describe("settings, whatever the input", () => {
     );
   }).timeout(240_000);
 
-  it("that load hold together", () => {
+  it("have consistent partition and replication values if they load", () => {
     let loaded = 0;
     fc.assert(
       fc.property(
@@ -146,7 +146,7 @@ describe("settings, whatever the input", () => {
     assert.ok(loaded > propertyRunCount(30), `only ${loaded} of ${propertyRunCount(300)} inputs loaded`);
   }).timeout(240_000);
 
-  it("give --set the same meaning as the stack file, for every path that a preset has", () => {
+  it("cause the same problems through --set as through the stack file", () => {
     const below = mergeSettingsLayers(buildSettingsLayers({ preset: "selfmonitor", environment: "prod" }));
     for (const [path] of listLeafValues(below))
       assert.deepEqual(parseSetFlagPath(formatSettingPath(path), below), path);

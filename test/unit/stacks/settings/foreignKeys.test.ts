@@ -17,7 +17,7 @@ const remedyAt = (input: JsonObject, path: string): string =>
 const remedyFor = (path: string, value: unknown): string =>
   remedyAt(withValueAtPath({}, parseSettingPath(path), value), path);
 
-describe("keys of other tools", () => {
+describe("the remedy for a key of another tool", () => {
   const SETTINGS: readonly (readonly [path: string, value: unknown, setting: string, resolved: unknown])[] = [
     ["listeners.client.protocol", "SASL_SSL", "security.mode", "scram-tls"],
     ["listeners.client.protocol", "SASL_PLAINTEXT", "security.mode", "scram"],
@@ -37,7 +37,7 @@ describe("keys of other tools", () => {
     ["monitoring.disabled", true, "monitoring.enabled", false],
   ];
   for (const [path, value, setting, resolved] of SETTINGS)
-    it(`${path}: ${JSON.stringify(value)} becomes ${setting}`, () => {
+    it(`translates ${path}: ${JSON.stringify(value)} to ${setting}`, () => {
       const [, pair = ""] = /\bset (\S+=[^\s,;]+)/.exec(remedyFor(path, value)) ?? [];
       assert.ok(pair.startsWith(`${setting}=`), remedyFor(path, value));
       const { settings } = loadTestSettings({}, Object.fromEntries(parseSetOverrides([pair])));
@@ -78,16 +78,16 @@ describe("keys of other tools", () => {
     ["users.items.shop.enabled", false, /state=locked$/],
   ];
   for (const [path, value, remedy] of ADVICE)
-    it(`${path}: ${JSON.stringify(value)} leads to the setting`, () => {
+    it(`explains what to use instead of ${path}: ${JSON.stringify(value)}`, () => {
       assert.match(remedyFor(path, value), remedy);
     });
 
-  it("does not let a plaintext listener weaken the others", () => {
+  it("keeps TLS if only one of several listeners is plaintext", () => {
     const listeners = { client: { protocol: "SASL_SSL" }, controller: { protocol: "PLAINTEXT" } };
     assert.match(remedyAt({ listeners }, "listeners.controller.protocol"), /security\.mode=scram-tls/);
   });
 
-  it("sends the pod keys of combined controllers to the brokers' pods", () => {
+  it("points to the brokers' pods for a pod key of combined controllers", () => {
     const controllers = { mode: "combined", sidecars: [] };
     assert.match(
       remedyAt({ controllers }, "controllers.sidecars"),

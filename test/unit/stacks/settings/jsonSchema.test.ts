@@ -8,11 +8,11 @@ import { schemaProblems } from "../../../support/settings/jsonSchemaCheck.ts";
 
 const STACKS = ["dev", "staging", "prod"] as const;
 
-describe("settings for editors", () => {
+describe("the JSON Schema for editors", () => {
   const schema = stackFileJsonSchema();
   const problems = (config: JsonObject) => schemaProblems(schema, { config });
 
-  it("stacks/stack.schema.json is made of today's schema", () => {
+  it("is up to date in stacks/stack.schema.json", () => {
     assert.deepEqual(JSON.parse(readFileSync(STACK_JSON_SCHEMA_PATH, "utf8")), schema);
   });
 
@@ -26,7 +26,7 @@ describe("settings for editors", () => {
       assert.deepEqual(schemaProblems(schema, parse(readFileSync(`Pulumi.${stack}.yaml`, "utf8"))), []);
     });
 
-  it("marks what the program refuses: unknown keys, wrong kinds, sizes that do not parse", () => {
+  it("rejects unknown keys, wrong types and invalid sizes", () => {
     assert.deepEqual(problems({ "kafka-platform:kafak": {} }), ["config: kafka-platform:kafak"]);
     assert.deepEqual(problems({ "kafka-platform:kafka": { heep: "2g" } }), ["config.kafka-platform:kafka: heep"]);
     assert.deepEqual(problems({ "kafka-platform:kafka": { replicas: "3" } }), ["config.kafka-platform:kafka.replicas"]);
@@ -38,7 +38,7 @@ describe("settings for editors", () => {
     ]);
   });
 
-  it("describes every key that has a value of its own", () => {
+  it("has a description for every key that is not a section", () => {
     const undescribed: string[] = [];
     const walk = (node: unknown, path: string) => {
       if (!isJsonObject(node)) return;
@@ -57,7 +57,7 @@ describe("settings for editors", () => {
     assert.deepEqual(undescribed, []);
   });
 
-  it("leaves everything else optional, null included where it takes a value back", () => {
+  it("accepts partial settings, and null where it removes a value", () => {
     const topics = { items: { "a.b": null, c: { retention: "7d" } } };
     const kafka = { heap: null, resources: { limits: { memory: null } }, config: { "a.b": 1, "c.d": null } };
     assert.deepEqual(

@@ -11,7 +11,7 @@ import { loadSettings } from "../../../../stacks/settings/load.ts";
 import { SETTINGS_RULES } from "../../../../stacks/settings/rules/index.ts";
 
 describe("a stack with thousands of topics", () => {
-  it("is read in a time that grows with its file", () => {
+  it("is parsed in roughly linear time", () => {
     const text = (keys: number) => Array.from({ length: keys }, (_, index) => `topic-${index}: {}\n`).join("");
     const cost = (keys: number) => {
       const runs = [1, 2, 3].map(() => {
@@ -26,7 +26,7 @@ describe("a stack with thousands of topics", () => {
     assert.ok(many < 90 * few, `32 times the keys took ${(many / few).toFixed(0)} times as long`);
   });
 
-  it("has its topics looked at a few times by each rule, however many users there are", () => {
+  it("is checked with only a few passes over its topics per rule, even with many users", () => {
     const count = 200;
     const { settings } = loadSettings(largeStackSettings(count, count), { today: "2026-01-01" });
     let reads = 0;

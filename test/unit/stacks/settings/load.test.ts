@@ -12,14 +12,14 @@ import { loadTestSettings, presetSettings, settingsProblems, violatedRules } fro
 const DEV = { preset: "selfmonitor", environment: "dev", coordination: { mode: "kraft" } } as const;
 
 describe("settings layers", () => {
-  it("merges mappings key by key and replaces lists, changing neither side", () => {
+  it("merge mappings key by key and replace lists, without modifying the lower layer", () => {
     const below = { a: { b: 1, c: [1, 2] }, d: 1 };
     const above = { a: { c: [3], e: null }, d: { f: 2 } };
     assert.deepEqual(deepMergeSettings(below, above), { a: { b: 1, c: [3], e: null }, d: { f: 2 } });
     assert.deepEqual(below, { a: { b: 1, c: [1, 2] }, d: 1 });
   });
 
-  it("remembers the last layer that said a value", () => {
+  it("record the last layer that set each value", () => {
     const layers = [
       { name: "first", tree: { a: 1, b: { c: 1, d: [1] } } },
       { name: "second", tree: { b: { d: [2] }, e: {} } },
@@ -36,7 +36,7 @@ describe("settings layers", () => {
     );
   });
 
-  it("names the layer of every resolved value", () => {
+  it("are recorded as the origin of every resolved value", () => {
     const input = { ...DEV, kafka: { heap: "300m" }, topics: { items: { "user.events": { retention: "1d" } } } };
     const { provenance } = loadTestSettings(input, { "kafka.networkThreads": 4 });
     const layer = (path: string) => provenance.get(path);
@@ -53,7 +53,7 @@ describe("settings layers", () => {
     assert.ok([...provenance.values()].every((name) => name !== ""));
   });
 
-  it("takes a preset and its environment from --set as well", () => {
+  it("accept the preset and the environment from --set", () => {
     const { settings } = loadTestSettings(
       {},
       {
@@ -67,7 +67,7 @@ describe("settings layers", () => {
     assert.equal(settings.kafka.image, "docker.io/apache/kafka:3.9.1");
   });
 
-  it("lets null take back a preset's topic, client namespace or property, and a value that may be left out", () => {
+  it("let null remove a preset's topic, client namespace, property or optional value", () => {
     const topics = { items: { "system.events": null, "new.events": {} } };
     const names = loadTestSettings({ ...DEV, topics }).settings.topics.items.map(({ name }) => name);
     assert.ok(!names.includes("system.events") && names.includes("new.events"));
@@ -79,7 +79,7 @@ describe("settings layers", () => {
     assert.deepEqual(violatedRules({ kafka: { replicas: null } }), ["invalid-value"]);
   });
 
-  it("recommends clients a shorter wait for a silent host, unless what is stated asks for a longer one", () => {
+  it("give clients a shorter request.timeout.ms, unless other client properties need a longer timeout", () => {
     const timeouts = (clients: object) => {
       const { producer, consumer } = loadTestSettings({ ...DEV, clients }).settings.clients;
       return [producer, consumer].map((properties) => properties["request.timeout.ms"]);
@@ -90,7 +90,7 @@ describe("settings layers", () => {
     assert.deepEqual(timeouts({ consumer: { "fetch.max.wait.ms": 10_000 } }), ["10000", undefined]);
   });
 
-  it("warns of a value that is left empty where there is none to take back", () => {
+  it("warn about a null value if no lower layer has a value to remove", () => {
     const warned = (input: object) =>
       settingsProblems(input).flatMap(({ path, found }) => (found === "nothing" ? [path] : []));
     assert.deepEqual(warned({ topics: { items: { orders: { partitions: null, retention: "7d" } } } }), [
@@ -99,7 +99,7 @@ describe("settings layers", () => {
     assert.deepEqual(warned({ ...DEV, topics: { items: { "user.events": { partitions: null } } } }), []);
   });
 
-  it("takes empty values of the project's file for nothing said", () => {
+  it("treat the empty defaults of Pulumi.yaml as unset", () => {
     const { settings } = loadTestSettings({ ...DEV, profile: "", deletionProtection: "", allowUnsafe: [], kafka: {} });
     assert.equal(settings.profile, "development");
     assert.equal(settings.deletionProtection, false);
@@ -107,7 +107,7 @@ describe("settings layers", () => {
     assert.equal(amazon.settings.allowUnsafe.length, 1);
   });
 
-  it("names the key whose default was forgotten, and where it belongs", () => {
+  it("report a key that has no default, and where to add the default", () => {
     for (const forgotten of ["ui", "ui.product"]) {
       const defaults = { name: "defaults", tree: omitAtPath(DEFAULT_SETTINGS, forgotten.split(".")) };
       const message = `${forgotten} has no default: add one to the defaults in its settings.ts`;
@@ -117,14 +117,14 @@ describe("settings layers", () => {
     }
   });
 
-  it("freezes the settings through and through", () => {
+  it("produce deeply frozen settings", () => {
     const { settings } = loadTestSettings(DEV);
     assert.throws(() => Object.assign(settings.kafka.storage, { data: "1Gi" }), TypeError);
     assert.throws(() => Object.assign(settings.topics.items[0]?.config ?? {}, { "retention.ms": "1" }), TypeError);
   });
 });
 
-describe("settings --set paths", () => {
+describe("the parser for --set paths", () => {
   const below = { topics: { items: { "user.events": {}, user: {} } }, clients: { namespaces: { "a.b": {} } } };
   const cases: readonly (readonly [string, readonly string[]])[] = [
     ["kafka.storage.data", ["kafka", "storage", "data"]],
@@ -149,8 +149,8 @@ describe("settings --set paths", () => {
     });
 });
 
-describe("settings derived values", () => {
-  it("R-BRK-29 derives replication from the brokers: 3 and 2 from three on, 2 and 1, 1 and 1", () => {
+describe("the settings loader", () => {
+  it("R-BRK-29 derives the default replication factor and min.insync.replicas from the number of brokers", () => {
     const derived = (replicas: number) => {
       const { kafka } = loadTestSettings({ kafka: { replicas } }).settings;
       return [kafka.replicationFactor, kafka.minInSyncReplicas];
@@ -171,13 +171,13 @@ describe("settings derived values", () => {
     assert.deepEqual(["1Gi", "4Gi", "5Gi", "64Gi"].map(heap), ["512m", "2g", "2560m", "6g"]);
   });
 
-  it("derives the voters: as many as combined brokers, else three, one beside a single broker", () => {
+  it("derives one controller per combined broker, or else three controllers, or one for a single broker", () => {
     const voters = (mode: "combined" | "dedicated", replicas: number) =>
       loadTestSettings({ controllers: { mode }, kafka: { replicas } }).settings.controllers.replicas;
     assert.deepEqual([voters("combined", 5), voters("dedicated", 5), voters("dedicated", 1)], [5, 3, 1]);
   });
 
-  it("has one schema registry beside one broker, as one node may have to do for both", () => {
+  it("derives one Schema Registry replica for a single broker, and two for three brokers", () => {
     const registries = (replicas: number) => loadTestSettings({ kafka: { replicas } }).settings.schemaRegistry.replicas;
     assert.deepEqual([registries(1), registries(3)], [1, 2]);
   });
@@ -189,7 +189,7 @@ describe("settings derived values", () => {
     assert.match(image({ distribution: "confluent" }), /^docker\.io\/confluentinc\/cp-kafka:8\.3\./);
   });
 
-  it("gives a topic what it leaves out, and Kafka's words for what it says", () => {
+  it("fills in a topic's defaults, and translates its settings into Kafka configs", () => {
     const items = {
       inherits: {},
       audit: { cleanupPolicy: "compact" as const, critical: true },
@@ -235,7 +235,7 @@ describe("settings derived values", () => {
     assert.equal(two?.minInSyncReplicas, 1);
   });
 
-  it("takes values for Kafka without outer blanks, and its largest number as it is", () => {
+  it("trims whitespace around Kafka config values, and keeps Long.MAX_VALUE exact", () => {
     const config = { "segment.bytes": "1073741824\n", "max.message.bytes": "1048576 ", "flush.messages": 2 ** 63 };
     const { kafka, topics } = loadTestSettings({
       kafka: { config: { "log.segment.bytes": " 1048576\n" } },
@@ -249,7 +249,7 @@ describe("settings derived values", () => {
     );
   });
 
-  it("adds a dead-letter topic that nobody declared, and keeps a declared one as it is", () => {
+  it("adds an undeclared dead-letter topic, and leaves a declared dead-letter topic unchanged", () => {
     const added = loadTestSettings({ topics: { deadLetter: "dead" } }).settings.topics.items;
     assert.deepEqual(
       added.map(({ name, partitions }) => [name, partitions]),
@@ -264,8 +264,8 @@ describe("settings derived values", () => {
   });
 });
 
-describe("settings explained", () => {
-  it("lists every resolved value with its layer, filtered by the beginning of its path", () => {
+describe("the explanation of settings", () => {
+  it("lists every resolved value with its layer, and can filter by path prefix", () => {
     const loaded = presetSettings("selfmonitor", "dev");
     const all = explainSettings(loaded);
     assert.equal(all.length, loaded.provenance.size);

@@ -11,7 +11,7 @@ function remedyFor(path: string, value: unknown): string | undefined {
   return problems.find((problem) => problem.severity === "error" && problem.path === path)?.remedy;
 }
 
-describe("settings in other forms", () => {
+describe("values in an unsupported format", () => {
   const VALUES: readonly (readonly [path: string, written: unknown, meant: string])[] = [
     ["kafka.storage.data", "10GB", "data: 10G"],
     ["kafka.storage.data", "10 GiB", "data: 10Gi"],
@@ -45,7 +45,7 @@ describe("settings in other forms", () => {
     ["security", "scram", "security: { mode: scram }"],
   ];
   for (const [path, written, meant] of VALUES) {
-    it(`${path}: ${JSON.stringify(written)} is ${meant}`, () => {
+    it(`get the suggestion ${meant} for ${path}: ${JSON.stringify(written)}`, () => {
       assert.equal(remedyFor(path, written), `write ${meant}`);
       const [key = "", ...others] = Object.keys(parsePulumiYaml(`{ ${meant} }`).toJS() as JsonObject);
       assert.deepEqual([key, others], [parseSettingPath(path).at(-1), []]);
@@ -54,21 +54,21 @@ describe("settings in other forms", () => {
     });
   }
 
-  it("are not guessed where two things may be meant: a month or a minute, hours or days", () => {
+  it("get no suggested value if the unit is ambiguous, such as months or minutes", () => {
     for (const value of ["6M", "168", 168, 90]) assert.match(remedyFor("kafka.retention", value) ?? "", /^give /);
   });
 
-  it("are left alone where they are no YAML either", () => {
+  it("get no suggested value if they are strings with invalid YAML", () => {
     for (const value of ["{ *a }", "heap=*a", "{ a", "a: [", "heap: !!set x"])
       assert.match(remedyFor("kafka", value) ?? "", /^give kafka /, value);
   });
 
-  it("are no names of topics where they are truth values", () => {
+  it("get a suggestion to quote a boolean for a label, but not for a topic name", () => {
     assert.match(remedyFor("topics.deadLetter", true) ?? "", /^give /);
     assert.equal(remedyFor("labels.managed", true), 'write "true", in quotes');
   });
 
-  it("take a longer or shorter word for one of a list", () => {
+  it("get the allowed value as a suggestion if they abbreviate it or spell it out", () => {
     assert.equal(remedyFor("environment", "production"), "did you mean prod?");
     assert.equal(remedyFor("profile", "prod"), "did you mean production?");
   });
@@ -97,14 +97,14 @@ describe("settings under other names", () => {
     ['kafka.config["inter.broker.protocol.version"]', "3.9", /^remove it/],
   ];
   for (const [path, value, remedy] of KEYS) {
-    it(`${path} leads to the setting`, () => {
+    it(`get a specific remedy for ${path}`, () => {
       assert.match(remedyFor(path, value) ?? "", remedy);
     });
   }
 });
 
 describe("settings with a secret in plain text", () => {
-  it("are refused without showing it", () => {
+  it("are refused without showing the secret", () => {
     const input = {
       security: { password: "hunter2", jaas: 'Login required password="hunter2";' },
       users: { items: { shop: { password: "hunter2", authentication: { password: "hunter2" } } } },
@@ -116,11 +116,11 @@ describe("settings with a secret in plain text", () => {
     assert.match(remedyFor("users.items.shop.password", "hunter2") ?? "", /generates its own passwords/);
   });
 
-  it("say where an encrypted value belongs", () => {
+  it("get a remedy to remove the value if it is encrypted", () => {
     assert.match(remedyFor("users", "[secret]") ?? "", /^remove the encrypted value from users/);
   });
 
-  it("show the name of a Secret", () => {
+  it("do not include the name of a Secret, which is shown in errors", () => {
     const [problem] = settingsProblems({ namespace: { imagePullSecrets: ["Registry_Login"] } });
     assert.match(problem?.found ?? "", /Registry_Login/);
   });

@@ -5,7 +5,7 @@ import { settingsProblems } from "../../../support/settings/load.ts";
 /** Mocha's timeout cannot interrupt a synchronous loop, but that of a script can. */
 const withTimeout = <T>(run: () => T): T => runInNewContext("run()", { run }, { timeout: 10_000 }) as T;
 
-describe("text for a setting that is one of several numbers", () => {
+describe("a string for a setting that accepts only certain numbers", () => {
   for (const [podDefaults, remedy] of [
     ["2", "write 2 without quotes"],
     ["1g", "did you mean 1?"],

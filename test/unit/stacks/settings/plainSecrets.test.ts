@@ -114,9 +114,9 @@ const assertHidden = (texts: readonly string[]): void => {
     );
 };
 
-describe("a typed secret", () => {
+describe("a plain-text secret", () => {
   for (const [place, make] of Object.entries({ ...PASSED_ON, ...WRONG }))
-    it(`is in no message, explanation or plan: ${place}`, () => {
+    it(`does not appear in any message, explanation or plan: ${place}`, () => {
       for (const key of KEYS)
         for (const value of VALUES) {
           const found = attempt(make({ [key]: value }));
@@ -124,7 +124,7 @@ describe("a typed secret", () => {
         }
     });
 
-  it("is in none either where somebody insists on it", () => {
+  it("does not appear in any message, explanation or plan if allowUnsafe permits it", () => {
     for (const place of ["the brokers", "a topic", "a client namespace", "Kafka Connect"])
       for (const key of ["database.password", "password", "webhook"]) {
         const found = attempt({ ...PASSED_ON[place]?.({ [key]: MARKER }), allowUnsafe: INSISTS });
@@ -134,11 +134,11 @@ describe("a typed secret", () => {
   });
 
   for (const [place, make] of Object.entries(PASSED_ON))
-    it(`reaches no ConfigMap, rendered or not: ${place}`, () => {
+    it(`is refused, so that it cannot reach a ConfigMap: ${place}`, () => {
       for (const key of CERTAIN) assert.ok(!("settings" in attempt(make({ [key]: MARKER }))), key);
     });
 
-  it("is in no plan where it is another one", () => {
+  it("is hidden in the plan when its value changes", () => {
     const path = "connect.connectors.c.config.password";
     const lines = settingsPlan({ [path]: `"${MARKER}1"` }, { [path]: `"${MARKER}2"` });
     assert.deepEqual(lines, [`${path}: "(not shown)" → "(not shown)"`]);
@@ -148,7 +148,7 @@ describe("a typed secret", () => {
     );
   });
 
-  it("leaves names of Secrets, topics and users as they are", () => {
+  it("is not confused with the name of a Secret or a topic, which the plan shows", () => {
     const said = { "backup.secret": '"bucket-login"', 'topics.items["user.token"]': '{"partitions":3}' };
     assert.deepEqual(
       settingsPlan({}, said),
@@ -156,7 +156,7 @@ describe("a typed secret", () => {
     );
   });
 
-  it("is in no stack file that is made of another Kafka, nor in what that leaves out", () => {
+  it("does not appear in a stack file imported from Strimzi, or in the import's errors", () => {
     for (const key of [...KEYS, "password.encoder.secret", "delegation.token.secret.key"])
       for (const value of VALUES) {
         const all = specs();
@@ -177,7 +177,7 @@ describe("a typed secret", () => {
       }
   });
 
-  it("is in no answer to a team's request", () => {
+  it("does not appear in the problems reported for a team's request", () => {
     for (const key of KEYS)
       for (const value of VALUES)
         for (const request of [
@@ -195,7 +195,7 @@ describe("a typed secret", () => {
           );
   });
 
-  it("is in no log of a Job that applies it", () => {
+  it("does not appear in the reconcile Job's log line for a config change", () => {
     const changes = KEYS.map((key) => ({ key, from: `${MARKER}1`, to: `${MARKER}2` }));
     assertHidden([formatReconcileAction({ kind: "configure", changes })]);
   });
@@ -294,7 +294,7 @@ describe("a likely secret", () => {
       assertHidden([...shownOf(found), engineOutput]);
     });
 
-  it("gets no warning in addition to the error for a certain secret", () => {
+  it("gets no additional warning if it is already refused as a definite secret", () => {
     const connector = PASSED_ON["a connector"]?.({ "database.password": MARKER }) ?? {};
     for (const input of [variable("DB_PASSWORD", MARKER), connector]) {
       const found = attempt(input);

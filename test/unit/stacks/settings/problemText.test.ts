@@ -73,7 +73,7 @@ If you accept the risk, set allowUnsafe under \`config:\` in the stack file as f
     );
   });
 
-  it("lift the refusal of several change rules when the YAML is pasted", () => {
+  it("include allowUnsafe YAML that overrides several change rules at once when it is pasted", () => {
     const next = THREE_BROKERS.replace("partitions: 6", "partitions: 3");
     const { message, problems } = refusal(() => change(ONE_BROKER, next));
     assert.equal(problems.length, 2);
@@ -103,11 +103,11 @@ If you accept the risk, set allowUnsafe under \`config:\` in the stack file as f
     assert.deepEqual(yaml.match(/(?<=rule: )[\w-]+/g), ["replication-factor-changed"]);
   });
 
-  it("offer no override for a rule that has none", () => {
+  it("offer no override for a rule that cannot be overridden", () => {
     assert.doesNotMatch(refusal(() => load("config:\n  streams:kafka: { heep: 1g }\n")).message, /allowUnsafe/);
   });
 
-  it("omit the values of a warning that states them", () => {
+  it("omit Found and Expected if the warning's message already contains the values", () => {
     assert.deepEqual(change(ONE_BROKER, ONE_BROKER.replace(TOPICS, "")).map(formatProblemBlock), [
       `Topic orders is no longer in the stack file; it stays in Kafka.
   [topic-left-out] topics.items.orders in Pulumi.shop.yaml
@@ -129,7 +129,7 @@ If you accept the risk, set allowUnsafe under \`config:\` in the stack file as f
     assert.match(new RefusedByRuleError("shop", parsed).message, /`npx kafka-platform migrate shop volumes`/);
   });
 
-  it("wrap on a terminal, but neither a command nor the YAML", () => {
+  it("wrap on a terminal, without breaking commands or YAML", () => {
     const { problems } = refusal(() =>
       change(ONE_BROKER, ONE_BROKER.replace("replicas: 1", "replicas: 1, storage: { data: 1Gi }")),
     );

@@ -28,7 +28,7 @@ describe("settings of this project's stacks", () => {
       assert.deepEqual(kafka, { replicas, storage: { data: storage.data }, heap });
     });
 
-    it(`Pulumi.${stack}.yaml is short, keeps the default provider off and names its schema`, () => {
+    it(`Pulumi.${stack}.yaml is short, disables the default provider and refers to its JSON Schema`, () => {
       const text = readFileSync(`Pulumi.${stack}.yaml`, "utf8");
       assert.match(text, /^# yaml-language-server: \$schema=stacks\/stack\.schema\.json\n/);
       const { config } = parse(text) as { config: JsonObject };
@@ -40,7 +40,7 @@ describe("settings of this project's stacks", () => {
     });
   }
 
-  it("Pulumi.yaml declares every key, with type, description and a default that says nothing", () => {
+  it("Pulumi.yaml declares every key with a type, a description and a default that has no effect", () => {
     const { config } = parse(readFileSync("Pulumi.yaml", "utf8")) as { config: Record<string, JsonObject> };
     assert.equal(readFileSync("Pulumi.yaml", "utf8"), generatePulumiYaml(), "run `npm run schema`");
     assert.deepEqual(Object.keys(config).sort(), Object.keys(SettingsSchema.shape).sort());

@@ -9,14 +9,14 @@ import {
   violatedRules,
 } from "../../../support/settings/load.ts";
 
-describe("settings refusals", () => {
+describe("the settings check", () => {
   const BAD = {
     kafka: { replicas: 2, heep: "3g", storage: { data: "10GB" }, config: { "log.dirs": "/mnt" } },
     topics: { items: { "user.events": { partitions: 0 } } },
     agent: { image: "node" },
   };
 
-  it("names every problem at once, readably", () => {
+  it("reports all problems at once, each in a separate block", () => {
     assert.throws(
       () => loadTestSettings(BAD),
       (error) => {
@@ -41,7 +41,7 @@ describe("settings refusals", () => {
     );
   });
 
-  it("writes each problem on one line that a program can take apart", () => {
+  it("formats each problem as one machine-readable line", () => {
     const LINE = /^\[([a-z0-9-]+)\] (.+?): found (.*), expected (.*) — (.*)$/;
     for (const problem of settingsProblems(BAD)) {
       const { rule, path } = problem;
@@ -50,7 +50,7 @@ describe("settings refusals", () => {
     }
   });
 
-  it("reads on where one value is wrong, so that the others are judged too", () => {
+  it("continues after an invalid value, so that the other values are checked too", () => {
     const input = {
       kafka: { replicas: "many", minInSyncReplicas: 3 },
       namespace: "kafka",
@@ -63,7 +63,7 @@ describe("settings refusals", () => {
     );
   });
 
-  it("tells once of a value that its mapping can't do without", () => {
+  it("reports an invalid required field only once", () => {
     const external = { issuer: "http://id.test/shop", keys: "https://id.test/keys", audience: "kafka" };
     const problems = settingsProblems({ security: { mode: "scram-tls", tokens: { external } } });
     assert.deepEqual(
@@ -72,7 +72,7 @@ describe("settings refusals", () => {
     );
   });
 
-  it("loses no entry of a map, whatever its name", () => {
+  it("accepts a map entry named constructor, and reports an entry named __proto__", () => {
     const named = (name: string) => JSON.parse(`{"topics":{"items":{"${name}":{"partitions":3}}}}`) as object;
     assert.deepEqual(violatedRules(named("constructor")), []);
     assert.deepEqual(
@@ -81,13 +81,13 @@ describe("settings refusals", () => {
     );
   });
 
-  it("refuses an unknown preset with the names of all", () => {
+  it("refuses an unknown preset, and lists the valid presets", () => {
     const [problem] = settingsProblems({ preset: "self-monitor" });
     assert.equal(problem?.path, "preset");
     assert.match(problem.expected, /selfmonitor, voicecore, llm-analytics-hub, amazon-api/);
   });
 
-  it("survives a list, a number or nothing where a mapping belongs", () => {
+  it("does not crash on a list, a scalar or null in place of a mapping", () => {
     for (const value of [[], [1], 3, null, "text", true])
       assert.deepEqual(
         violatedRules({ topics: { items: value } }).filter((rule) => rule !== "invalid-value"),
@@ -95,7 +95,7 @@ describe("settings refusals", () => {
       );
   });
 
-  it("refuses text where a mapping belongs, whatever another layer says below it", () => {
+  it("refuses a scalar in place of a mapping, even if another layer sets keys in that mapping", () => {
     const found = (input: object, set?: SetValues) =>
       settingsProblems(input, set).flatMap(({ rule, path, found }) =>
         rule === "invalid-value" ? [`${path} ${found}`] : [],
@@ -115,7 +115,7 @@ describe("settings refusals", () => {
     assert.equal(kept.remedy, "allowed until 2027-01-31: an old client");
   });
 
-  it("silences a warning that is overridden, and nothing once the date has passed", () => {
+  it("silences an overridden warning until the override expires", () => {
     const override = (until: string) => ({
       environment: "prod" as const,
       rackAwareness: { enabled: true },

@@ -23,11 +23,11 @@ const told = ({ remedy }: SettingsProblem): string[] =>
 const withoutRemoved = (stack: SettingsInput, { path, remedy }: SettingsProblem): SettingsInput =>
   remedy.startsWith(`remove ${path}, and `) ? omitAtPath(stack, parseSettingPath(path)) : stack;
 
-describe("remedies, taken at their word", () => {
+describe("suggested remedies", () => {
   const follow = (stack: SettingsInput, ...pairs: string[]) =>
     settingsProblems(stack, parseSetOverrides(pairs) as never).filter(({ severity }) => severity === "error");
 
-  it("can be typed where a size is a bare number, or the setting is part of a list", () => {
+  it("work with --set if a size is a bare number, or the setting is in a list", () => {
     const limits = { default: { memory: "3Gi" }, max: { memory: "2147483648" } };
     const [size] = follow({ namespace: { limitRange: limits } });
     assert.match(size?.remedy ?? "", /=2147483648$/);
@@ -41,12 +41,12 @@ describe("remedies, taken at their word", () => {
     assert.deepEqual(follow({ allowUnsafe }, ...told(open)), []);
   });
 
-  it("name the heap that the preset had, not less", () => {
+  it("suggest the preset's heap size, and not a smaller size", () => {
     const [problem] = follow({ preset: "selfmonitor", coordination: { mode: "kraft" }, kafka: { heap: "8g" } });
     assert.match(problem?.remedy ?? "", /kafka\.heap=320m,/);
   });
 
-  it("end what they are about", () => {
+  it("fix the problem that they are suggested for", () => {
     let tried = 0;
     fc.assert(
       fc.property(plausibleSettings, (input) => {
@@ -66,7 +66,7 @@ describe("remedies, taken at their word", () => {
     assert.ok(tried > 40, `${tried} remedies say what to set`);
   }).timeout(240_000);
 
-  it("go in no circle: followed one after the other, none leads back to where another began", () => {
+  it("never lead back to earlier settings when they are applied one after another", () => {
     fc.assert(
       // If there are several remedies, follow either the first or the last.
       fc.property(plausibleSettings, fc.constantFrom(0, -1), (input, which) => {

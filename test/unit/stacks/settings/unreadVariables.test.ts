@@ -21,7 +21,7 @@ const toVariable = (text: string): Variable => ({
 const CONFLUENT_REGISTRY = { schemaRegistry: { enabled: true, distribution: "confluent" } };
 const AKHQ = { ui: { enabled: true, product: "akhq" } };
 
-describe("variables that nothing reads", () => {
+describe("the check for unused environment variables", () => {
   const SETTINGS: readonly (readonly [app: string, variable: string, setting: string])[] = [
     ["kafka", "KAFKA_LOG_RETENTION_HOURS=720", "kafka.retention=30d"],
     ["kafka", "KAFKA_CFG_LOG_RETENTION_MS=-1", "kafka.retention=unlimited"],
@@ -42,7 +42,7 @@ describe("variables that nothing reads", () => {
     ["schema-registry", "SCHEMA_REGISTRY_SCHEMA_COMPATIBILITY_LEVEL=full", "schemaRegistry.compatibility=FULL"],
   ];
   for (const [app, variable, setting] of SETTINGS)
-    it(`${variable} on ${app} leads to ${setting}`, () => {
+    it(`suggests ${setting} for ${variable} on ${app}`, () => {
       assert.deepEqual(remedies(app, [toVariable(variable)]), [`remove it, and set ${setting}`]);
       if (/^(?:kafka|controllers)\.(?!config\["rsm)/.test(setting))
         loadTestSettings({}, Object.fromEntries(parseSetOverrides([setting])));
@@ -101,7 +101,7 @@ describe("variables that nothing reads", () => {
     ["kafka-ui", "KAFKA_CLUSTERS_0_READONLY=true", /ui\.product=kafbat/, AKHQ],
   ];
   for (const [app, variable, remedy, stack] of ADVICE)
-    it(`${variable} on ${app} is reported`, () => {
+    it(`reports ${variable} on ${app}`, () => {
       assert.match(remedies(app, [toVariable(variable)], stack).join(), remedy);
     });
 
@@ -117,7 +117,7 @@ describe("variables that nothing reads", () => {
     ["kafka-exporter", ["KAFKA_LOG_RETENTION_HOURS"]],
   ];
   for (const [app, names, stack] of READ)
-    it(`${app} may read ${names.join(", ")}`, () => {
+    it(`accepts ${names.join(", ")} on ${app}`, () => {
       assert.deepEqual(
         remedies(
           app,

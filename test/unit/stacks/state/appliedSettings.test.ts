@@ -13,8 +13,8 @@ const settings = (set: Record<string, unknown> = {}): Settings =>
   loadSettings({ preset: "none", environment: "dev" }, { today: "2026-11-21", set }).settings;
 const plain = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
-describe("the applied shape", () => {
-  it("reads back as the settings that it was made of, for every stack", () => {
+describe("the stored form of the applied settings", () => {
+  it("parses back to the original settings, for every stack", () => {
     for (const stack of ALL_STACKS) {
       const { kubernetes, ...others } = stack.settings();
       assert.ok(kubernetes);
@@ -29,7 +29,7 @@ describe("the applied shape", () => {
     }
   });
 
-  it("keeps keys with dots, blanks, quotes and the names of JavaScript's own properties", () => {
+  it("preserves keys with dots, spaces, quotes and the names of built-in JavaScript properties", () => {
     const word = fc.oneof(
       fc.constantFrom("a.b", "__proto__", "constructor", 'say"so', "x[0]", "back\\slash", "a = b"),
       fc.string(),
@@ -43,7 +43,7 @@ describe("the applied shape", () => {
     );
   });
 
-  it("changes by one line where one setting changes", () => {
+  it("changes by one line if one setting changes", () => {
     const lines = (set?: Record<string, unknown>) => formatAppliedSettings(settings(set)).split("\n");
     const before = lines();
     const after = lines({ "kafka.ioThreads": 12 });
@@ -54,12 +54,12 @@ describe("the applied shape", () => {
     assert.equal(after.length, before.length);
   });
 
-  it("does not tell where the cluster is", () => {
+  it("does not contain the Kubernetes context", () => {
     const text = formatAppliedSettings(settings({ "kubernetes.context": "secret-lab" }));
     assert.ok(!text.includes("secret-lab"));
   });
 
-  it("refuses text that it did not write, and names the line", () => {
+  it("is rejected if a line is malformed, with an error that quotes the line", () => {
     assert.throws(
       () => toAppliedSettings(parseAppliedValues("kafka.replicas = 3\nkafka: 3\n")),
       /"kafka: 3", which does not have the form "path = JSON value"/,

@@ -22,7 +22,7 @@ const restarts = (before: SetValues, after: SetValues): Record<string, readonly 
   );
 
 describe("the restarts for client certificates", () => {
-  it("are those of the brokers when a listener gets clientCa", () => {
+  it("affect only the brokers when a listener gets clientCa", () => {
     const scram = { ...WITHOUT_COMPANY_CA, "listeners.additional.apps.clientCa": null };
     assert.deepEqual(restarts(scram, WITHOUT_COMPANY_CA), {
       brokers: ['listeners.additional.apps.clientCa: none → "platform"'],
@@ -57,7 +57,7 @@ describe("the restarts for client certificates", () => {
     assert.deepEqual(restarts(both, { [COMPANY_CA]: `# The newest comes first.\n${cert}${CA_CERTIFICATE}` }), {});
   });
 
-  it("do not follow users, lifetimes or a CA that no listener uses", () => {
+  it("are not triggered by users, certificate lifetimes or a CA that no listener uses", () => {
     const change = {
       "users.items.orders": { certificate: true, certificateSubjects: { company: ["CN=orders"] } },
       "certificates.clients.duration": "400d",

@@ -34,13 +34,13 @@ async function told(requirePulumiVersion?: Answer): Promise<unknown> {
   }
 }
 
-describe("the engine", () => {
+describe("the Pulumi version check", () => {
   // Otherwise, later test files in the same process would still call this file's engine.
   after(() => {
     pulumi.runtime.resetOptions("", "", -1, "", "", false, "");
   });
 
-  it("is one that the program can ask and that is new enough, or the user is told to upgrade it", async () => {
+  it("accepts a recent engine, and asks for an upgrade if the engine is too old or lacks the version call", async () => {
     assert.equal(
       await told((_, done) => {
         done(null, new RequirePulumiVersionResponse());

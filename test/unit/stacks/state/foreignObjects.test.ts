@@ -48,8 +48,8 @@ async function problems(there: Readonly<Record<string, ObjectOwnership>>, next: 
   return { text, asked };
 }
 
-describe("what is there before a stack makes it", () => {
-  it("is refused if another Kafka in an existing namespace uses the same name", async () => {
+describe("the check for existing objects", () => {
+  it("refuses a Service name that another Kafka already uses in an existing namespace", async () => {
     const stack: SettingsInput = { namespace: { name: "shared", create: false }, security: { mode: "scram-tls" } };
     const foreign: ObjectOwnership = { labels: { app: "kafka" }, platforms: [] };
     const { text, asked } = await problems({ "Service shared/kafka": foreign }, stack);
@@ -61,7 +61,7 @@ describe("what is there before a stack makes it", () => {
     assert.equal((await problems({ "Service shared/kafka": OURS }, stack)).text, "");
   });
 
-  it("is refused by name where another platform has it, whatever it is", async () => {
+  it("refuses a Namespace, ConfigMap or ClusterRoleBinding that belongs to another platform", async () => {
     const zones = { rackAwareness: { enabled: true } } satisfies SettingsInput;
     for (const [name, says] of [
       [
@@ -82,7 +82,7 @@ describe("what is there before a stack makes it", () => {
     }
   });
 
-  it("is taken over with a warning where it is the stack's own namespace and empty, as a recovery leaves it", async () => {
+  it("adopts the stack's namespace with a warning if it is empty, as during a recovery", async () => {
     const find: OwnerLookup = (_, objects) =>
       Promise.resolve(
         objects.map(({ name }) => (name === "kafka" ? { labels: {}, platforms: [], isEmpty: true } : undefined)),
@@ -92,7 +92,7 @@ describe("what is there before a stack makes it", () => {
     assert.match(warning?.message ?? "", /takes over the empty namespace kafka, and deletes it/);
   });
 
-  it("is refused where somebody made it by hand", async () => {
+  it("refuses objects that were created manually", async () => {
     const byHand: ObjectOwnership = { labels: { team: "shop" }, platforms: [] };
     for (const name of ["Namespace shop", "Namespace kafka", "Secret shop/kafka-client-orders"])
       assert.match(
@@ -102,7 +102,7 @@ describe("what is there before a stack makes it", () => {
       );
   });
 
-  it("is the stack's own after an `up` that was cut short, and used as it is where the stack says so", async () => {
+  it("accepts objects from an interrupted deployment, and a namespace with create=false", async () => {
     const own = {
       "Namespace shop": of("kafka"),
       "Namespace kafka": of("kafka"),
@@ -114,7 +114,7 @@ describe("what is there before a stack makes it", () => {
     assert.ok(!asked.includes("Namespace shop"));
   });
 
-  it("is asked for only where the stack makes something new", async () => {
+  it("looks up only the objects that the deployment adds", async () => {
     assert.deepEqual((await problems({}, shop(true), shop(true))).asked, []);
     assert.deepEqual((await problems({}, { ...shop(true), kafka: { heap: "1g" } }, shop(true))).asked, []);
     const more = {
@@ -124,7 +124,7 @@ describe("what is there before a stack makes it", () => {
     assert.deepEqual((await problems({}, more, shop(true))).asked, ["Secret shop/kafka-client-bills"]);
   });
 
-  it("stays where another platform has clients in a namespace that the stack would delete", async () => {
+  it("refuses to delete a namespace in which another platform has clients", async () => {
     const without = { clients: { namespaces: { bills: {} } } };
     const there = (found: ObjectOwnership) => problems({ "Namespace shop": found }, without, shop(true));
     assert.match(
@@ -136,7 +136,7 @@ describe("what is there before a stack makes it", () => {
     assert.equal((await problems({ "Namespace shop": of("other") }, without, shop())).text, "");
   });
 
-  it("is nobody's business where the provider is told to take it over, or nobody can look", async () => {
+  it("passes if PULUMI_K8S_UPSERT_EXISTING_OBJECTS is set, and only warns if the API server is unreachable", async () => {
     process.env["PULUMI_K8S_UPSERT_EXISTING_OBJECTS"] = "true";
     try {
       assert.equal((await problems({ "Namespace shop": of("other") }, shop(true))).text, "");
@@ -149,14 +149,14 @@ describe("what is there before a stack makes it", () => {
     assert.match(warning?.message ?? "", /ECONNREFUSED/);
   });
 
-  it("is reported as unchecked before a first deployment, unless the look for volumes has already warned", async () => {
+  it("warns about a failed lookup on a first deployment, unless the volume lookup has already warned", async () => {
     const failing: OwnerLookup = () => Promise.reject(new Error("the API server answers 500"));
     const [warning] = await assertNoForeignObjects({}, settings(shop(true)), failing, true);
     assert.match(warning?.message ?? "", /answers 500/);
     assert.deepEqual(await assertNoForeignObjects({}, settings(shop(true)), failing, false), []);
   });
 
-  it("is left to the provider in a Node that Kubernetes' client can't load in, which would end the program", async () => {
+  it("gets a clear lookup error instead of a crash if Node.js cannot load the Kubernetes client", async () => {
     const own = Object.getOwnPropertyDescriptor(zlib, "createZstdDecompress") ?? {};
     Reflect.deleteProperty(zlib, "createZstdDecompress");
     try {
@@ -170,7 +170,7 @@ describe("what is there before a stack makes it", () => {
   });
 });
 
-describe("the look at what is there", () => {
+describe("the lookup of existing objects", () => {
   const secrets = Array.from({ length: 30 }, (_, index) => ({ kind: "Secret", namespace: "shop", name: `s-${index}` }));
   let folder: string;
   let server: Server;
@@ -205,13 +205,13 @@ describe("the look at what is there", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("takes one token, however many objects there are: the program that gives it can take a second", async () => {
+  it("runs the kubeconfig's credential plugin only once for many objects", async () => {
     assert.equal((await find(secrets)).length, 30);
     assert.equal(asked.length, 30);
     assert.equal(readFileSync(join(folder, "runs"), "utf8"), "run\n");
   });
 
-  it("asks for nothing in a namespace that is not there", async () => {
+  it("skips the objects in a namespace that does not exist", async () => {
     assert.equal((await find([{ kind: "Namespace", namespace: "", name: "shop" }, ...secrets])).length, 31);
     assert.deepEqual(asked, ["/api/v1/namespaces/shop"]);
   });

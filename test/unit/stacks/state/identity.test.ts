@@ -11,7 +11,7 @@ describe("the volumes of a destroyed stack", () => {
     assert.deepEqual([identity.claims, identity.isGone], [["data-kafka-a-0", "logs-kafka-a-0"], undefined]);
   });
 
-  it("get a warning if a renamed pool would start empty beside them", async () => {
+  it("cause a warning if a renamed pool would leave them unused and start with empty volumes", async () => {
     const warnings = async (...pods: string[]): Promise<string[]> => {
       const claims = ["controller-0", "controller-1", "controller-2", ...pods].map((pod) => `data-kafka-${pod}`);
       const settings = uncheckedSettings({ ...poolA(2, {}, { replicas: 0 }), controllers: { mode: "dedicated" } });

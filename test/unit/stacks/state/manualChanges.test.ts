@@ -49,7 +49,7 @@ describe("changes made by hand", () => {
     assert.deepEqual((await find([brokers(3, "pulumi-kubernetes-1a2b3c4d")], settingsWith(4))).lines, []);
   });
 
-  it("announce the restart if a pod template was changed, and never show an environment variable", async () => {
+  it("come with a restart notice for a pod template, and never show an environment variable's value", async () => {
     const container = { "f:image": {}, "f:env": { 'k:{"name":"LOG_DIR"}': { "f:value": {} } } };
     const fields = {
       "f:spec": { "f:template": { "f:spec": { "f:containers": { 'k:{"name":"kafka"}': container } } } },
@@ -62,7 +62,7 @@ describe("changes made by hand", () => {
     assert.doesNotMatch(lines.join(), /hunter2/);
   });
 
-  it("ignore a field that the stack file does not specify", async () => {
+  it("are ignored in a field that the stack file does not specify", async () => {
     const fields = { "f:spec": { "f:template": { "f:metadata": { "f:annotations": { "f:restartedAt": {} } } } } };
     const spec = { replicas: 3, template: { metadata: { annotations: { restartedAt: "today" } } } };
     assert.deepEqual((await find([live("StatefulSet", "kafka", "kubectl-rollout", fields, { spec })])).lines, []);
@@ -86,7 +86,7 @@ describe("changes made by hand", () => {
     assert.equal(await hasExtraNodes(4, 1, 4), false);
   });
 
-  it("are not passed over silently if the API server does not answer", async () => {
+  it("cause a warning that they were not checked if the API server is unreachable", async () => {
     const unreachable = () => Promise.reject(new Error("connection refused"));
     const { warnings } = await findManualChanges({ applied: flattenAppliedSettings(THREE) }, THREE, unreachable);
     assert.match(warnings.map(formatProblem).join(), /^\[manual-changes-not-checked\].*connection refused/);

@@ -49,7 +49,7 @@ const deployed = (...inputs: readonly SettingsInput[]): PreviousUpdate => inputs
 const lost = (last: PreviousUpdate, next: SettingsInput): readonly string[] =>
   findDataAndAccessLosses(last, settings(next)).lostData;
 
-describe("the records that a plan reports as lost", () => {
+describe("the plan's notice of lost records", () => {
   const COMPACTED = { cleanupPolicy: "compact" } as const;
   const PLUGIN = { image: "example.com/tiered-plugin:1.0" };
   const store = (claim: string): SettingsInput => ({ tieredStorage: { claim, plugin: PLUGIN } });
@@ -153,7 +153,7 @@ describe("the records that a plan reports as lost", () => {
     "nothing for a topic that is only left out": [orders({}), {}],
   };
   for (const [title, [before, after, ...expected]] of Object.entries(cases)) {
-    it(`${title}, and nothing in the deployment after it`, () => {
+    it(`reports ${title}, and nothing in the next deployment`, () => {
       const lines = lost(deployed(before), after);
       assert.equal(lines.length, expected.length, lines.join("\n"));
       for (const [index, pattern] of expected.entries()) assert.match(lines[index] ?? "", pattern);
@@ -161,7 +161,7 @@ describe("the records that a plan reports as lost", () => {
     });
   }
 
-  it("a topic in a team's file", () => {
+  it("reports a shorter retention for a topic in a team's file", () => {
     const [before, after] = ["retention: 5d", "retention: 1d"].map((entry) => {
       const text = `topics: { shop.orders: { ${entry} } }`;
       const teamFiles = () => [{ path: "teams/shop.yaml", team: "shop", ofStack: false, text }];
@@ -174,7 +174,7 @@ describe("the records that a plan reports as lost", () => {
     );
   });
 
-  it("a topic that was left out for some deployments, and returns as absent or with a shorter retention", () => {
+  it("reports a topic that was omitted for some deployments, and returns as absent or with a shorter retention", () => {
     const last = deployed(orders({ retention: "30d" }), {}, { kafka: { heap: "900m" } });
     assert.deepEqual(lost(last, orders({ state: "absent" })), ["orders: deleted, with all its records"]);
     assert.deepEqual(lost(last, orders({ retention: "1d" })), [
@@ -182,7 +182,7 @@ describe("the records that a plan reports as lost", () => {
     ]);
   });
 
-  it("what only an interrupted deployment had created or extended", () => {
+  it("reports the loss of a topic or a longer retention that only an interrupted deployment had applied", () => {
     const absent = orders({ state: "absent" });
     const revived = begun(begun(deployed(absent), orders({})), { ...absent, kafka: { ioThreads: 9 } });
     assert.deepEqual(lost(revived, absent), ["orders: deleted, with all its records"]);
@@ -191,7 +191,7 @@ describe("the records that a plan reports as lost", () => {
     assert.match(lost(begun(deployed(short), orders({ retention: "30d" })), short).join(), /30d → 1d/);
   });
 
-  it("an absent topic of a new stack only if the stack takes over volumes", () => {
+  it("reports an absent topic of a new stack only if the stack adopts existing volumes", () => {
     const next = settings(orders({ state: "absent" }));
     assert.deepEqual(findDataAndAccessLosses({}, next).lostData, []);
     assert.deepEqual(findDataAndAccessLosses({}, next, true).lostData, [
@@ -199,11 +199,11 @@ describe("the records that a plan reports as lost", () => {
     ]);
   });
 
-  it("an absent topic after a first deployment that failed", () => {
+  it("reports an absent topic after a failed first deployment", () => {
     assert.match(lost(begun({}, orders({})), orders({ state: "absent" })).join(), /^orders: deleted if it exists/);
   });
 
-  it("are remembered in a record that the same settings leave unchanged", () => {
+  it("relies on a rollout record that does not change if the same settings are deployed again", () => {
     const steps = [orders({}), {}, orders({ retention: "1d" }), { kafka: { heap: "900m" } }];
     steps.reduce((last: PreviousUpdate, input) => {
       const state = finished(begun(last, { kafka: { ioThreads: 9 } }), input);
@@ -213,7 +213,7 @@ describe("the records that a plan reports as lost", () => {
   });
 });
 
-describe("the access that a plan reports as revoked", () => {
+describe("the plan's notice of revoked access", () => {
   const app = (user?: User): SettingsInput =>
     orders({}, { security: { mode: "scram" }, users: { items: user ? { app: user } : {} } });
   const revoked = (last: PreviousUpdate, next: SettingsInput): string => {
@@ -222,27 +222,27 @@ describe("the access that a plan reports as revoked", () => {
     return revokedAccess.join("\n");
   };
 
-  it("a user that was left out and is then set to absent, once", () => {
+  it("reports a user that was omitted and is then set to absent, but only once", () => {
     const absent = app({ state: "absent" });
     assert.match(revoked(deployed(app({}), app()), absent), /^app: removed if it exists, with its password/);
     assert.equal(revoked(deployed(app({}), app(), absent), absent), "");
   });
 
-  it("a new deny ACL, and a password that is replaced by one from a Secret", () => {
+  it("reports a new deny ACL, and a password that is replaced by a password from a Secret", () => {
     const denied = app({ acls: [{ permission: "deny", operations: ["All"], resource: "topic", name: "*" }] });
     assert.match(revoked(deployed(app({})), denied), /^app: is denied All on topic "\*"/);
     assert.equal(revoked(deployed(denied), denied), "");
     assert.equal(revoked(deployed(app({})), app({ passwordFrom: "app" })), "app: loses the password of generation 1");
   });
 
-  it("no ACL that a new prefix covers", () => {
+  it("does not report a removed ACL that a new prefixed ACL covers", () => {
     const byName = app({ roles: [{ role: "producer", topics: ["orders"] }] });
     const byPrefix = app({ roles: [{ role: "producer", prefixes: ["ord"] }] });
     assert.equal(revoked(deployed(byName), byPrefix), "");
     assert.match(revoked(deployed(byPrefix), byName), /^app: loses .*Write on prefixed topic "ord"/);
   });
 
-  it("a previous password, and a permission", () => {
+  it("reports a dropped previous password and a removed permission", () => {
     const rotating = app({ credential: { generation: 2, keepPrevious: true } });
     assert.equal(revoked(deployed(app({})), rotating), "");
     assert.equal(
@@ -254,8 +254,8 @@ describe("the access that a plan reports as revoked", () => {
   });
 });
 
-describe("the safeguards that a plan reports as switched off", () => {
-  it("the disk guard, in the deployment that switches it off", () => {
+describe("the plan's notice of disabled safeguards", () => {
+  it("reports the disk guard only in the deployment that disables it", () => {
     const off: SettingsInput = { kafka: { diskGuard: null } };
     const lines = (last: PreviousUpdate): string =>
       findDataAndAccessLosses(last, settings(off)).disabledSafeguards.join();
@@ -284,20 +284,20 @@ describe("the restart plan after an interrupted deployment", () => {
     return readRolledOutTemplates({ outputs: {}, resources }, { name: undefined, urnStart: "urn:" });
   }
 
-  it("announces the restarts that take the change back", () => {
+  it("announces the restarts that roll the change back", () => {
     assert.deepEqual(plan(interrupted(), image("kafka")).slice(0, 2), [
       "controllers: kafka-controller-0 to kafka-controller-2 restart, one at a time, if changed by the interrupted deployment, because of",
       '  kafka.image: "example.com/kafak:4.3.1" → "example.com/kafka:4.3.1"',
     ]);
   });
 
-  it("still announces them if the way back was interrupted too, and no longer once it is finished", () => {
+  it("still announces the restarts after an interrupted rollback, but not after a finished rollback", () => {
     const twice = begun(interrupted(), image("kafka"));
     assert.deepEqual(plan(twice, image("kafka")), plan(interrupted(), image("kafka")));
     assert.deepEqual(plan(finished(twice, image("kafka")), image("kafka")), []);
   });
 
-  it("announces them from the record of an earlier release, which has only digests", () => {
+  it("announces the restarts from an older release's rollout record, which contains only digests", () => {
     const last = interrupted();
     const former = { ...last, record: { ...(last.record ?? assert.fail()), edits: [] } };
     assert.match(plan(former, image("kafka"))[1] ?? "", /the interrupted deployment had another pod template/);

@@ -23,13 +23,13 @@ const plan = (before: SetValues, after: SetValues): string[] =>
   formatRestartPlan(planPodChanges(flattenAppliedSettings(settings(before)), settings(after)));
 
 describe("the restart plan", () => {
-  it("is empty where no pod is touched", () => {
+  it("is empty if no pod is affected", () => {
     assert.deepEqual(plan({}, {}), []);
     assert.deepEqual(plan({}, { "names.aliases": ["kafka-one"], 'topics.items["a.b"].partitions': 3 }), []);
     assert.deepEqual(plan({}, { "kafka.storage.data": "30Gi" }), []);
   });
 
-  it("shows the first, a changed and the last log level as dynamic updates of the Kafka nodes", () => {
+  it("shows adding, changing and removing a log level as dynamic updates of the Kafka nodes", () => {
     const path = 'kafka.logLevels["kafka.log"]';
     const onBothSets = (change: string) =>
       ["controllers", "brokers"].flatMap((role) => [`${role}: no restart (dynamic update)`, `  ${path}: ${change}`]);
@@ -44,7 +44,7 @@ describe("the restart plan", () => {
     ]);
   });
 
-  it("names the pods that restart, and the settings because of which they do", () => {
+  it("lists the pods that restart, and the settings that cause the restart", () => {
     assert.deepEqual(plan({}, { "kafka.heap": "900m", "controllers.heap": "500m" }), [
       "controllers: kafka-controller-0 to kafka-controller-2 restart, one at a time, because of",
       '  controllers.heap: "512m" → "500m"',
@@ -53,7 +53,7 @@ describe("the restart plan", () => {
     ]);
   });
 
-  it("names no rule that was allowed among the reasons", () => {
+  it("does not list allowUnsafe among the reasons", () => {
     const allowUnsafe = [{ rule: "voters-changed", reason: "tried by hand", until: "2026-12-01" }];
     // In this case, no single setting changes the pods on its own.
     const replicas = (brokers: number): SetValues => ({ "kafka.replicas": brokers, "controllers.replicas": 1 });
@@ -62,7 +62,7 @@ describe("the restart plan", () => {
     assert.doesNotMatch(lines, /allowUnsafe/);
   });
 
-  it("names no setting of a component that is switched off, and none that leaves the template as it is", () => {
+  it("omits settings of disabled components, and settings that do not change the pod template", () => {
     const before = { "kafka.replicas": 1, "controllers.replicas": 1 };
     const after = { ...before, "kafka.replicas": 3, "kafka.heap": "512m", "clients.namespaces.billing.create": true };
     assert.notEqual(settings(before).schemaRegistry.replicas, settings(after).schemaRegistry.replicas);
@@ -71,12 +71,12 @@ describe("the restart plan", () => {
     assert.match(brokers?.reasons.join("\n") ?? "", /^kafka\.heap: .*(?:\nkafka\..*)+$/);
   });
 
-  it("names the image if more than its version changes", () => {
+  it("shows the image if more than its version changes", () => {
     const lines = plan({ "kafka.version": "4.3.1" }, { "kafka.image": "example.com/kafka:4.3.2" });
     assert.equal(lines[1], '  kafka.image: "docker.io/apache/kafka:4.3.1" → "example.com/kafka:4.3.2"');
   });
 
-  it("announces a new default release to a stack that names none, which no rule keeps from it", () => {
+  it("shows the restarts for a new default patch release if the stack does not pin its Kafka version", () => {
     const applied = flattenAppliedSettings(settings({ "kafka.version": "4.3.1" }));
     assert.deepEqual(enforceChangeRules(applied, settings()), []);
     assert.deepEqual(formatRestartPlan(planPodChanges(applied, settings())), [
@@ -88,7 +88,7 @@ describe("the restart plan", () => {
     assert.deepEqual(plan({ "kafka.version": "4.3.1" }, { "kafka.image": "docker.io/apache/kafka:4.3.1" }), []);
   });
 
-  it("tells what running pods take over", () => {
+  it("lists the configs that running pods apply dynamically", () => {
     const key = 'kafka.config["num.replica.fetchers"]';
     assert.deepEqual(plan({}, { "kafka.ioThreads": 12, [key]: 2, "controllers.mode": "dedicated" }), [
       "controllers: no restart (dynamic update)",
@@ -100,13 +100,13 @@ describe("the restart plan", () => {
     ]);
   });
 
-  it("names one property as the cause where another one beside it is live", () => {
+  it("gives the static property as the reason for a restart if a dynamic property changes too", () => {
     const [first, cause] = plan({}, { "kafka.ioThreads": 12, 'kafka.config["queued.max.requests"]': 600 });
     assert.match(first ?? "", /^controllers: .* restart/);
     assert.equal(cause, '  kafka.config["queued.max.requests"]: none → "600"');
   });
 
-  it("counts brokers that come and go apart from restarts", () => {
+  it("lists added and removed brokers separately from restarts", () => {
     const brokers = (replicas: number): SetValues => ({ "kafka.replicas": replicas, "kafka.replicationFactor": 3 });
     assert.deepEqual(plan(brokers(4), brokers(6)), [
       "controllers: no restart",
@@ -118,7 +118,7 @@ describe("the restart plan", () => {
     ]);
   });
 
-  it("notices that a new program makes other pods of the same settings", () => {
+  it("shows a restart if a new release changes the pod template for the same settings", () => {
     const applied = flattenAppliedSettings(settings());
     const own = podTemplateDigests(settings());
     assert.deepEqual(formatRestartPlan(planPodChanges(applied, settings(), own)), []);
@@ -129,16 +129,16 @@ describe("the restart plan", () => {
     ]);
   });
 
-  it("is made of a shape to which settings have been added since", () => {
+  it("shows no restart for a setting that was introduced after the last deployment", () => {
     const former = older(flattenAppliedSettings(settings()), "agent.sidecarResources");
     assert.deepEqual(formatRestartPlan(planPodChanges(former, settings())), []);
   });
 });
 
-describe("what tells that nodes change", () => {
+describe("the summary of pod sets", () => {
   const lines = (set: SetValues = {}) => formatPodSetLines(settings(set)).join();
 
-  it("is another line for what replaces, adds or takes away pods", () => {
+  it("changes if pods are replaced or added", () => {
     const before = lines();
     assert.equal(lines(), before);
     for (const change of [
@@ -150,15 +150,15 @@ describe("what tells that nodes change", () => {
     }
   });
 
-  it("stays for volumes and for what running nodes take over", () => {
+  it("stays the same if a volume grows or a dynamic config changes", () => {
     for (const change of [{ "kafka.storage.data": "200Gi" }, { "kafka.retention": "1d" }]) {
       assert.equal(lines(change), lines(), JSON.stringify(change));
     }
   });
 });
 
-describe("a shape that an older program wrote", () => {
-  it("gets the settings that it cannot know, and nothing that was left out on purpose", () => {
+describe("applied settings from an older release", () => {
+  it("are completed with newly introduced settings, but not with entries that were omitted on purpose", () => {
     const before = settings({ "labels.team": "payments", "namespace.quota": null, "users.items.carts": {} });
     const former = older(flattenAppliedSettings(before), "verify.enabled");
     const after = settings({
@@ -176,13 +176,13 @@ describe("a shape that an older program wrote", () => {
     );
   });
 
-  it("had none of what is none by default, so that rules see it come", () => {
+  it("get null for a new setting whose default is null, so that setting it counts as a change", () => {
     const former = older(flattenAppliedSettings(settings()), "kafka.storage.logs");
     const after = settings({ "kafka.storage.logs": "5Gi" });
     assert.equal(toAppliedSettings(addSettingsMissingFromState(former, after)).kafka.storage.logs, null);
   });
 
-  it("had no object that may be missing, so that the preview tells of a roll", () => {
+  it("are not completed with an optional section, so that adding it shows a restart in the plan", () => {
     const encrypted = { "security.mode": "scram-tls" };
     const after = settings({ ...encrypted, "security.tokens": { client: { issuer: "kubernetes" } } });
     const former = flattenAppliedSettings(settings(encrypted));
@@ -192,7 +192,7 @@ describe("a shape that an older program wrote", () => {
     assert.match(change.reasons.join(), /security\.tokens\.client/);
   });
 
-  it("had the list of now where it knows none, so that nothing seems to change", () => {
+  it("get the current value of a newly introduced list, so that it does not count as a change", () => {
     const after = settings({ "namespace.imagePullSecrets": ["registry-login"] });
     const former = older(flattenAppliedSettings(after), "namespace.imagePullSecrets");
     assert.notDeepEqual(former, flattenAppliedSettings(after));

@@ -10,7 +10,7 @@ const stack = (items: Items) => loadTestSettings({ topics: { items } }).settings
 const lines = (before: Items, after: Items) => formatTopicPlan(stack(before), stack(after));
 
 describe("the plan of topics", () => {
-  it("says what changes, and what cannot be taken back", () => {
+  it("describes each change, with its irreversible effects", () => {
     const before = { grows: { partitions: 12 }, keeps: { retention: "30d" }, goes: {}, stays: {} } as const;
     const after = {
       grows: { partitions: 24 },
@@ -27,7 +27,7 @@ describe("the plan of topics", () => {
     assert.deepEqual(lines(before, before), []);
   });
 
-  it("counts what nobody would read", () => {
+  it("lists 40 topics, and summarizes the rest as a count", () => {
     const many = Object.fromEntries(Array.from({ length: 60 }, (_, index) => [`topic-${index}`, {}]));
     assert.equal(lines({}, many).length, 41);
     assert.equal(lines({}, many).at(-1), "and 20 more: 20 new");
@@ -54,7 +54,7 @@ describe("the plan of users", () => {
     return loadTestSettings({ security: { mode: "scram" }, users: { items } }).settings;
   };
 
-  it("says who is locked, and nothing of those who stay as they are", () => {
+  it("lists locked, removed, unlocked and new users, and omits unchanged users", () => {
     const before = users({ partner: "present", back: "locked", goes: "locked", stays: "locked", gone: "absent" });
     const after = users({
       partner: "locked",

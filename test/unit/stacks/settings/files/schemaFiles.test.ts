@@ -6,7 +6,7 @@ import { PROJECT_ROOT } from "../../../../../stacks/projectFolder.ts";
 import { loadSchemaText } from "../../../../../stacks/settings/files/schemaFiles.ts";
 
 describe("schemas of a stack file", () => {
-  it("R-SR-09 are read from their files, by paths from the folder of Pulumi.yaml", () => {
+  it("R-SR-09 are read from files, with paths relative to the folder of Pulumi.yaml", () => {
     const folder = mkdtempSync(join(tmpdir(), "schemas-"));
     try {
       const file = join(folder, "order.avsc");
@@ -20,7 +20,7 @@ describe("schemas of a stack file", () => {
     }
   });
 
-  it("stay what they are where there is no such file", () => {
+  it("are kept as literal text if no such file exists", () => {
     assert.equal(loadSchemaText("schemas/gone.avsc"), "schemas/gone.avsc");
   });
 });

@@ -36,7 +36,7 @@ describe("settings from stack files", () => {
     writeFileSync(join(dir, `Pulumi.${stack}.yaml`), text);
   };
 
-  it("takes the project's keys, with or without its name, and leaves those of others", () => {
+  it("include the project's keys, with or without its prefix, and ignore the keys of other packages", () => {
     write(
       "a",
       "config:\n  kafka-platform:preset: none\n  environment: dev\n  kubernetes:context: x\n  pulumi:tags: {}\n",
@@ -49,7 +49,7 @@ describe("settings from stack files", () => {
     });
   });
 
-  it("takes a setting that is called as the project", () => {
+  it("may include a setting with the same name as the project", () => {
     const own = mkdtempSync(join(dir, "own-"));
     writeFileSync(join(own, "Pulumi.yaml"), "name: kafka\n");
     for (const key of ["kafka", "kafka:kafka"]) {
@@ -58,17 +58,17 @@ describe("settings from stack files", () => {
     }
   });
 
-  it("replaces a project default as a whole, as the engine does", () => {
+  it("replace a project default as a whole, as the Pulumi engine does", () => {
     write("b", "config:\n  kafka-platform:kafka: { heap: 2g }\n");
     assert.deepEqual(readStackFileSettings(dir, "b")["kafka"], { heap: "2g" });
   });
 
-  it("takes a date as the engine rewrites it", () => {
+  it("may contain a date that the Pulumi engine has rewritten as a timestamp", () => {
     write("e", "config:\n  allowUnsafe: [{ rule: a, until: '2027-03-31 00:00:00 +0000 UTC' }]\n");
     assert.deepEqual(readStackFileSettings(dir, "e")["allowUnsafe"], [{ rule: "a", until: "2027-03-31" }]);
   });
 
-  it("topic-duplicate refuses a topic that stands twice, with its line", () => {
+  it("are refused by topic-duplicate, with the line number, if a topic appears twice", () => {
     write(
       "c",
       "config:\n  kafka-platform:topics:\n    items:\n      a.b: { partitions: 1 }\n      a.b: { partitions: 2 }\n",
@@ -80,7 +80,7 @@ describe("settings from stack files", () => {
     assert.match(problem.found, /in Pulumi\.c\.yaml line 5/);
   });
 
-  it("duplicate-key refuses any other key that stands twice", () => {
+  it("are refused by duplicate-key if any other key appears twice", () => {
     write("d", "config:\n  kafka-platform:kafka: { heap: 2g, heap: 3g }\n  kafka-platform:kafka: {}\n");
     assert.deepEqual(
       refusal(() => readStackFileSettings(dir, "d")).map(({ rule, path }) => [rule, path]),
@@ -91,7 +91,7 @@ describe("settings from stack files", () => {
     );
   });
 
-  it("stack-file-unreadable refuses a missing file and YAML that does not parse", () => {
+  it("are refused by stack-file-unreadable if the file is missing or is invalid YAML", () => {
     assert.deepEqual(
       refusal(() => readStackFileSettings(dir, "missing")).map(({ rule, path, found }) => [rule, path, found]),
       [["stack-file-unreadable", "Pulumi.missing.yaml", "no such file"]],
@@ -100,7 +100,7 @@ describe("settings from stack files", () => {
     assert.ok(refusal(() => readStackFileSettings(dir, "e")).every(({ rule }) => rule === "stack-file-unreadable"));
   });
 
-  it("stack-file-unreadable names a tab, and none of what it makes wrong below", () => {
+  it("get a single error for a tab in the indentation, without follow-up errors", () => {
     write("tab", "config:\n  kafka-platform:kafka:\n\theap: 2g\n  kafka-platform:preset: none\n");
     assert.deepEqual(
       refusal(() => readStackFileSettings(dir, "tab")).map(({ path, remedy }) => [path, remedy]),
@@ -108,13 +108,13 @@ describe("settings from stack files", () => {
     );
   });
 
-  it("reads text as the engine does: pulumi config set writes false as text", () => {
+  it("read a quoted false as a boolean, because pulumi config set writes it as a string", () => {
     write("g", 'config:\n  kafka-platform:deletionProtection: "false"\n  kafka-platform:preset: none\n');
     const { deletionProtection, preset } = readStackFileSettings(dir, "g");
     assert.deepEqual([deletionProtection, preset], [false, "none"]);
   });
 
-  it("merges what an anchor holds, as the engine does", () => {
+  it("support YAML anchors and merge keys, as the Pulumi engine does", () => {
     write(
       "h",
       "config:\n  topics:\n    items:\n      a: &a { partitions: 6, retention: 1d }\n      b: { <<: *a, retention: 7d }\n",
@@ -125,13 +125,13 @@ describe("settings from stack files", () => {
     });
   });
 
-  it("hides an encrypted value, for which the settings have no place", () => {
+  it("replace an encrypted value with a placeholder", () => {
     write("f", "config:\n  kafka-platform:labels: { secure: v1:abc:def }\n");
     assert.equal(readStackFileSettings(dir, "f")["labels"], "[secret]");
   });
 });
 
-describe("settings from the engine", () => {
+describe("settings from the Pulumi engine", () => {
   const config = (values: Record<string, string>, secrets: string[] = []) => {
     pulumi.runtime.setAllConfig(values, secrets);
     return readPulumiConfig();
@@ -144,7 +144,7 @@ describe("settings from the engine", () => {
     pulumi.runtime.setAllConfig({});
   });
 
-  it("reads text as text and everything else as the JSON that the engine makes of it", () => {
+  it("are read as strings for string settings, and parsed as JSON otherwise", () => {
     const found = config({
       [`${project}:preset`]: "selfmonitor",
       [`${project}:profile`]: "",
@@ -162,7 +162,7 @@ describe("settings from the engine", () => {
     });
   });
 
-  it("reads an unquoted date as the day that it says, though the engine makes a timestamp of it", () => {
+  it("read an unquoted date as a date, although the engine converts it to a timestamp", () => {
     const stated = [
       { rule: "a", until: "2027-03-31 00:00:00 +0000 UTC" },
       { until: "2027-03-31T00:00:00Z" },
@@ -175,7 +175,7 @@ describe("settings from the engine", () => {
     );
   });
 
-  it("passes unknown keys and wrong kinds on for the schema to refuse", () => {
+  it("keep unknown keys and values of the wrong type, so that the schema can reject them", () => {
     const found = config({ [`${project}:kafak`]: "3", [`${project}:kafka`]: "many", [`${project}:__proto__`]: "1" });
     assert.deepEqual(Object.entries(found), [
       ["kafak", 3],
@@ -184,13 +184,13 @@ describe("settings from the engine", () => {
     ]);
   });
 
-  it("never shows a secret", () => {
+  it("replace a secret with a placeholder", () => {
     const key = `${project}:labels`;
     assert.deepEqual(config({ [key]: '{"password":"hunter2"}' }, [key]), { labels: "[secret]" });
   });
 });
 
-describe("settings from command lines", function () {
+describe("the command line for settings", function () {
   this.timeout(240_000);
 
   it("reads --set values as YAML", () => {
@@ -211,7 +211,7 @@ describe("settings from command lines", function () {
     assert.deepEqual([replicas?.[1], allow?.[1]], [5, [{ until: "2027-03-31" }]]);
   });
 
-  it("has a mapping after --set add to the lines before it", () => {
+  it("merges a --set mapping with the earlier --set values", () => {
     const kafka = (...set: string[]) => {
       const { heap, replicas } = loadSettingsFromFlags({ preset: "none", env: "dev", set }).settings.kafka;
       return [heap, replicas];
@@ -222,7 +222,7 @@ describe("settings from command lines", function () {
     assert.deepEqual(kafka("kafka.replicas=3", "kafka={replicas: 5}", "kafka.replicas=3"), ["1g", 3]);
   });
 
-  it("set-malformed refuses what is no pair, all at once", () => {
+  it("reports all malformed --set values at once with set-malformed", () => {
     const problems = refusal(() => parseSetOverrides(["kafka.heap", "kafka={", "kafka.replicas=3"]));
     assert.deepEqual(
       problems.map(({ rule, found }) => [rule, found]),
@@ -233,12 +233,12 @@ describe("settings from command lines", function () {
     );
   });
 
-  it("takes a stack by its whole name, and by the path of its file", () => {
+  it("accepts a stack's fully qualified name, or the path of its file", () => {
     for (const stack of ["organization/kafka-platform/staging", "Pulumi.staging.yaml", resolve("Pulumi.staging.yaml")])
       assert.equal(loadSettingsFromFlags({ stack }).settings.environment, "staging", stack);
   });
 
-  it("names the stacks that there are in place of one without a file", () => {
+  it("suggests existing stacks if the stack has no file", () => {
     const remedy = (stack: string) => refusal(() => loadSettingsFromFlags({ stack }))[0]?.remedy;
     assert.equal(remedy("stagin"), "use staging, or create the stack with `npx kafka-platform init stagin`");
     assert.match(remedy("warehouse") ?? "", /^use one of the stacks .*dev/);
@@ -253,7 +253,7 @@ describe("settings from command lines", function () {
 
   const cli = (...args: string[]) => runCommandInProcess("config", args);
 
-  it("check exits 0 with warnings, 1 with errors, and prints them for people or as JSON", async () => {
+  it("exits config check with 0 for warnings and 1 for errors, and prints them as text or JSON", async () => {
     const fine = await cli("check", "prod");
     assert.equal(fine.status, 0, fine.stderr);
     assert.match(
@@ -278,7 +278,7 @@ describe("settings from command lines", function () {
     );
   });
 
-  it("explain prints path, value and layer below a prefix", async () => {
+  it("prints the path, value and layer of each setting under a prefix with config explain", async () => {
     const { stdout } = await cli("explain", "dev", "kafka.storage");
     assert.equal(
       stdout,
@@ -295,7 +295,7 @@ describe("settings from command lines", function () {
     assert.match(bad.stdout, /[1-9] errors? and /);
   });
 
-  it("says how to call it", async () => {
+  it("prints usage help for --help, and if no stack is given", async () => {
     assert.match((await cli("--help")).stdout, /check.*explain/s);
     const nothing = await cli("check");
     assert.notEqual(nothing.status, 0);

@@ -38,7 +38,7 @@ describe("stack files", () => {
     assert.deepEqual([preset, environment], ["voicecore", "staging"]);
   };
 
-  describe("from which nothing would be taken", () => {
+  describe("whose settings would all be ignored", () => {
     const cases: Readonly<Record<string, readonly [text: string, found: RegExp, remedy: RegExp]>> = {
       "no config: line": [
         "kafka-platform:preset: voicecore\n",
@@ -78,7 +78,7 @@ describe("stack files", () => {
       });
     }
 
-    it("are refused where nothing says what is to run: an up would make a platform of defaults", () => {
+    it("are refused if they contain no settings, because a deployment would use only defaults", () => {
       for (const text of [
         "",
         "# nothing yet\n",
@@ -95,7 +95,7 @@ describe("stack files", () => {
       assert.equal(read("config:\n  kafka-platform:preset: none\n")["preset"], "none");
     });
 
-    it("go on where a platform runs by them already", () => {
+    it("are still accepted for a stack that is already deployed", () => {
       const [empty, template] = ["# nothing yet\n", `${GOOD}  kafka-platform:profile: ""\n`.replace("staging", '""')];
       for (const text of [empty, template, `${GOOD}  my-kafka:kafka: { replicas: 5 }\n`]) {
         assert.ok(refusal(text).length > 0);
@@ -103,14 +103,14 @@ describe("stack files", () => {
       }
     });
 
-    it("are taken where the engine adds settings that several stacks share", () => {
+    it("are accepted if they import shared settings from a Pulumi environment", () => {
       const { preset, kafka } = read(SHARED);
       assert.deepEqual([preset, kafka], ["none", {}]);
       assert.deepEqual(read(`${SHARED}config:\n  aws:region: eu-central-1\n  webshop:size: large\n`)["preset"], "none");
     });
   });
 
-  describe("with one key that would not be taken", () => {
+  describe("with one key that would be ignored", () => {
     for (const [wrong, right] of [
       ["kafka_platform:kafka", "kafka-platform:kafka"],
       ["Kafka-Platform:kafka", "kafka-platform:kafka"],
@@ -125,7 +125,7 @@ describe("stack files", () => {
       });
     }
 
-    it("are refused: a mapping of settings under another project's name, unless the own name has it too", () => {
+    it("are refused if a section has another project's prefix, unless this project sets the same section", () => {
       const foreign = "  my-kafka:kafka: { replicas: 5 }\n";
       const [problem, ...others] = refusal(GOOD + foreign);
       assert.deepEqual([problem?.path, others], ["my-kafka:kafka", []]);
@@ -134,17 +134,17 @@ describe("stack files", () => {
       isGood(`${GOOD}  webshop:kafka: { brokers: a }\n  vault:namespace: b\n  aws:profile: c\n`);
     });
 
-    it("are refused: one that is not indented", () => {
+    it("are refused if the key is not indented under config:", () => {
       const [problem] = refusal(`${GOOD}kafka: { replicas: 5 }\n`);
       assert.equal(problem?.found, "kafka outside of config:");
     });
 
-    it("are taken where others take it over, or it is a provider's", () => {
+    it("are accepted if the key defines an anchor that is used, or belongs to a provider", () => {
       isGood(`topics: &shared { items: { a: {} } }\n${GOOD}  kubernetes:context: lab\n  topics: *shared\n`);
     });
   });
 
-  it("duplicate-key refuses a key with and without the project's name, of which the engine takes one at random", () => {
+  it("are refused by duplicate-key if a key appears both with and without the project's prefix", () => {
     for (const second of ["environment", "kafka-platform:config:environment"]) {
       const problems = refusal(`${GOOD}  ${second}: prod\n`);
       assert.deepEqual(
@@ -154,7 +154,7 @@ describe("stack files", () => {
     }
   });
 
-  it("duplicate-key names config: where it stands twice", () => {
+  it("are refused by duplicate-key if config: appears twice", () => {
     assert.deepEqual(
       refusal(`${GOOD}config: {}\n`).map(({ rule, path }) => [rule, path]),
       [["duplicate-key", "config"]],
@@ -163,7 +163,7 @@ describe("stack files", () => {
 
   describe("with anchors", () => {
     const topics = (lines: string) => `config:\n  topics:\n    items:\n      a: &a { partitions: 6 }\n${lines}`;
-    it("are taken, however many topics share one", () => {
+    it("are accepted even if hundreds of topics share an anchor", () => {
       const names = Array.from({ length: 300 }, (_, i) => `t${i}`);
       const found = read(topics(names.map((name) => `      ${name}: { <<: *a, retention: 1d }\n`).join("")));
       const { items } = found["topics"] as { items: Record<string, unknown> };
@@ -190,7 +190,7 @@ describe("stack files", () => {
     }
   });
 
-  describe("that are no YAML, or not of one document", () => {
+  describe("that are not a single valid YAML document", () => {
     const cases: Readonly<Record<string, readonly [text: string, line: number, remedy: RegExp]>> = {
       "a key without a blank after its colon": [
         "config:\n  preset:none\n  environment: dev\n",
@@ -206,7 +206,7 @@ describe("stack files", () => {
       "a tag that nothing replaces": ["config:\n  kafka: !include kafka.yaml\n", 2, /write the value itself/],
     };
     for (const [name, [text, line, remedy]] of Object.entries(cases)) {
-      it(`are refused by one problem: ${name}`, () => {
+      it(`are refused with a single error: ${name}`, () => {
         const [problem, ...others] = refusal(text);
         assert.deepEqual([problem?.path, others], [`Pulumi.x.yaml:${line}`, []]);
         assert.match(problem?.remedy ?? "", remedy);
@@ -217,17 +217,17 @@ describe("stack files", () => {
   describe("in other encodings", () => {
     const text = `# Größe\r\n${GOOD}`;
     const utf16 = Buffer.from(`\uFEFF${text}`, "utf16le");
-    it("are taken with a byte-order mark: UTF-8, and UTF-16 in either order", () => {
+    it("are accepted with a byte-order mark in UTF-8, UTF-16LE and UTF-16BE", () => {
       isGood(Buffer.from(`\uFEFF${text}`));
       isGood(utf16);
       isGood(Buffer.from(utf16).swap16());
     });
 
-    it("are taken with any line ends", () => {
+    it("are accepted with CRLF or CR line endings", () => {
       for (const end of ["\r\n", "\r"]) isGood(`# Größe\n${GOOD}`.replaceAll("\n", end));
     });
 
-    it("are refused where the engine cannot read them: Windows-1252, UTF-16 without a mark", () => {
+    it("are refused in Windows-1252, and in UTF-16 without a byte-order mark", () => {
       const [ansi] = refusal(Buffer.from(`${GOOD}# Größe\n`, "latin1"));
       assert.equal(ansi?.path, "Pulumi.x.yaml:4");
       assert.equal(ansi.found, "bytes that are not UTF-8");
@@ -258,7 +258,7 @@ describe("stack files", () => {
       ["2027-03-31T10:00:00.50Z", "2027-03-31 10:00:00.5 +0000 UTC"],
       ["2027-03-31T10:00:00+02:00", "2027-03-31 10:00:00 +0200 +0200"],
     ];
-    it("have the values that the engine gives them", () => {
+    it("yield the same values as in the Pulumi engine", () => {
       const found = read(`config:\n  labels:\n${VALUES.map(([text], i) => `    l${i}: ${text}\n`).join("")}`);
       assert.deepEqual(
         Object.values(found["labels"] as object),
@@ -266,7 +266,7 @@ describe("stack files", () => {
       );
     });
 
-    it("are refused as keys, and where there is no such number", () => {
+    it("are refused if a key is a number, boolean or date, or a value is infinite", () => {
       const problems = refusal("config:\n  labels: { 1: a, true: b, 2027-03-31: c, 'x': d, y: .inf }\n");
       assert.deepEqual(
         problems.map(({ path, found }) => [path, found]),
@@ -280,16 +280,16 @@ describe("stack files", () => {
     });
   });
 
-  it("have an empty value for nothing said where text belongs, and no mapping in text", () => {
+  it("yield an empty string for a string setting without a value, and keep quoted JSON as a string", () => {
     const found = read('config:\n  profile:\n  kafka:\n  labels: \'{ "a": "b" }\'\n');
     assert.deepEqual([found["profile"], found["kafka"], found["labels"]], ["", null, '{ "a": "b" }']);
   });
 
-  it("hide a key with an encrypted value anywhere in it", () => {
+  it("hide a whole section if it contains an encrypted value", () => {
     assert.equal(read("config:\n  kafka: { config: { a: { secure: v1:abc } } }\n")["kafka"], "[secret]");
   });
 
-  describe("under the running program", () => {
+  describe("in a running Pulumi program", () => {
     after(() => {
       pulumi.runtime.setAllConfig({});
     });
@@ -309,7 +309,7 @@ describe("stack files", () => {
       return readPulumiConfig(true, dir);
     };
 
-    it("are refused where the engine passed over a key, or took one of two", () => {
+    it("are refused if the engine ignored a key outside config:, or picked one of two duplicate keys", () => {
       assert.throws(() => run("kafka-platform:preset: voicecore\n", {}), /outside of config:/);
       const twice = "config:\n  preset: voicecore\n  kafka-platform:environment: staging\n  environment: prod\n";
       for (const environment of ["staging", "prod"]) {
@@ -317,7 +317,7 @@ describe("stack files", () => {
       }
     });
 
-    it("are refused where neither they nor anything else says what is to run, and where there is none", () => {
+    it("are refused if they are empty or missing and the engine provides no settings either", () => {
       assert.throws(() => run("encryptionsalt: v1:abc=:v1:def\n", {}), /Found: +no settings/);
       assert.throws(() => {
         run(GOOD, { preset: "voicecore", environment: "staging" });
@@ -328,7 +328,7 @@ describe("stack files", () => {
       assert.equal(run("", { preset: "voicecore" })["preset"], "voicecore");
     });
 
-    it("are left alone where they are fine, or the engine was given another file", () => {
+    it("are accepted if they are valid, and ignored if the engine was given another file", () => {
       assert.equal(run(GOOD, { preset: "voicecore", environment: "staging" })["preset"], "voicecore");
       assert.equal(run("kafka-platform:preset: voicecore\n", { preset: "amazon-api" })["preset"], "amazon-api");
     });

@@ -7,8 +7,8 @@ import { loadSettingsFromFlags } from "../../../../../deploy/commands/settingsFl
 import { PROJECT_ROOT } from "../../../../../stacks/projectFolder.ts";
 import { resolveProjectRoot } from "../../../../../stacks/settings/files/rootFolder.ts";
 
-describe("the folder of a running program's project", () => {
-  it("is the program's own where the engine names none that there is", () => {
+describe("the project folder of a running program", () => {
+  it("falls back to the program's folder if the engine reports no existing folder", () => {
     assert.deepEqual(
       [resolveProjectRoot("rootDirectory"), resolveProjectRoot(""), resolveProjectRoot(tmpdir())],
       [PROJECT_ROOT, PROJECT_ROOT, tmpdir()],
@@ -16,7 +16,7 @@ describe("the folder of a running program's project", () => {
   });
 });
 
-describe("settings of teams", () => {
+describe("team files", () => {
   let dir: string;
   before(() => {
     dir = mkdtempSync(join(tmpdir(), "team-files-"));
@@ -40,20 +40,20 @@ describe("settings of teams", () => {
     return warnings.filter(({ rule }) => rule === "team-file-unused").map(({ path, found }) => `${path}: ${found}`);
   };
 
-  it("are warned of where their file names no stack, not where it is another one's", () => {
+  it("cause a warning if their name refers to an unknown stack, but not to another existing stack", () => {
     assert.deepEqual(unused({ "shop.yaml": 3, "shop.prod.yaml": 12, "shop.production.yaml": 12 }), [
       "teams/shop.production.yaml: a file for the stack production, which has no Pulumi.production.yaml",
     ]);
   });
 
-  it("repeat no warning about the stack file", () => {
+  it("do not cause a warning about the stack file to be repeated", () => {
     writeFileSync(join(dir, "teams", "shop.yaml"), "topics: { shop.orders: {} }\n");
     const { warnings } = loadSettingsFromFlags({ stack: "dev", set: ["kafka.heap=null"] }, dir);
     rmSync(join(dir, "teams", "shop.yaml"));
     assert.equal(warnings.filter(({ path }) => path === "kafka.heap").length, 1);
   });
 
-  it("are warned of where a team has two files for the same", () => {
+  it("cause a warning if a team has both a .yaml and a .yml file", () => {
     assert.deepEqual(unused({ "shop.yaml": 3, "shop.yml": 6, "shop.dev.yaml": 12 }), [
       "teams/shop.yml: a second file of team shop, whose values override the values in teams/shop.yaml",
     ]);

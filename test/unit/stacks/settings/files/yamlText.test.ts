@@ -66,7 +66,7 @@ describe("parseYamlText", () => {
 });
 
 describe("findTokenLimitProblem", () => {
-  it("stops at the line of the first key too many", () => {
+  it("reports the line of the first key that exceeds the limit", () => {
     const text = `a: |\n  b\n  c\nitems:\n${"  t:\n    p: 1\n".repeat(100_100)}`;
     const { line, found } = findTokenLimitProblem(text) ?? {};
     assert.deepEqual([line, found], [200_005, "more than 100,000 keys in one mapping"]);
@@ -112,7 +112,7 @@ describe("a YAML file", () => {
     for (const value of ["*a", "{ <<: *a }"]) assert.ok(cost(value) < 3 * writtenOut, value);
   });
 
-  it("is refused by its size, without being read", () => {
+  it("is rejected without being read if it is too large", () => {
     truncateSync(write(""), 3 * 1024 ** 3);
     assert.throws(() => readYamlFile(dir, "a.yaml"), /a file of 3072 MiB[^]*at most 16 MiB/);
     assert.throws(() => loadSchemaText(join(dir, "a.yaml")), /as a schema[^]*at most 16 MiB/);
@@ -132,7 +132,7 @@ describe("a YAML file", () => {
     assert.equal(readTextFile(dir).unreadable?.found, "a folder");
   });
 
-  it("has a Markdown fence named as such, unless the fence is part of a value", () => {
+  it("gets a specific error for a Markdown code fence, unless the fence is part of a value", () => {
     const lines = { "```yaml\na: 1\n```\n": 1, "\n  ~~~\na: 1\n": 2, "Like this:\n\n```\na: 1\n": 3, "a: 1\n```": 2 };
     for (const [text, line] of Object.entries(lines)) {
       const { unreadable } = readTextFile(write(text));

@@ -31,7 +31,7 @@ describe("rules for client certificates", () => {
     assert.deepEqual(violatedRules(stack({ billing: { ...withSubjects(), password: false } })), ["user-without-login"]);
   });
 
-  it("refuse a CA's key without printing it, whatever allowUnsafe says", () => {
+  it("refuse a CA's private key without printing it, even with allowUnsafe", () => {
     const { cert, key } = createTestCa("company");
     const allowUnsafe = [{ rule: "secret-in-plain-text", reason: "it is a test" }];
     const problems = settingsProblems({ ...withCompanyCa(cert + key), allowUnsafe });
@@ -67,7 +67,7 @@ describe("rules for client certificates", () => {
     assert.deepEqual(violatedRules(stack({ orders, "orders-tls": {} })), ["name-clash"]);
   });
 
-  it("give no password, token or team the principal of a certificate", () => {
+  it("prevent a SCRAM user, a token or a team from getting the principal of a certificate", () => {
     for (const name of ["cert:orders:1", "dn:company:billing"]) {
       const allowUnsafe = [{ rule: "user-name-invalid", reason: "it is a test" }];
       const problems = settingsProblems(stack({ [name]: {} }, { allowUnsafe }));

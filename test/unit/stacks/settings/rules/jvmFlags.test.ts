@@ -75,7 +75,7 @@ describe("JVM flags", () => {
     assert.deepEqual(verdicts({ kafka, additions: { kafka: { env } } }), ["warning jvm-flag-invalid"]);
   });
 
-  it("may select another collector wherever G1 is then off", () => {
+  it("may select another garbage collector if G1 ends up disabled", () => {
     const connect = { connect: { enabled: true } };
     assert.deepEqual(verdicts({ connect: { enabled: true, jvmOptions: ["-XX:+UseZGC"] } }), []);
     assert.deepEqual(
@@ -89,7 +89,7 @@ describe("JVM flags", () => {
     assert.deepEqual(verdicts(withVariables("zookeeper", { [name]: value }, zookeeper)), []);
   });
 
-  it("may refer to an agent only in a volume that something fills", () => {
+  it("may refer to an agent in a volume only if a ConfigMap or an init container provides its content", () => {
     const volumeMounts = [{ name: "agent", mountPath: "/opt/agent" }];
     const stack = (source: JsonObject, more: JsonObject = {}, flag = "-javaagent:/opt/agent/a.jar") => ({
       kafka: { jvmOptions: [flag] },
@@ -128,7 +128,7 @@ describe("JVM flags", () => {
     assert.deepEqual(verdicts({ kafka: { jvmOptions: ["-XX:-UseG1GC", "-XX:+UseZGC"] } }), []);
   });
 
-  it("do not show a stray word, which may be part of a password", () => {
+  it("are reported without showing a stray word, which may be part of a password", () => {
     const problems = jvmProblems(withVariables("kafka", { JAVA_TOOL_OPTIONS: "-Da=correct horse" }));
     assert.deepEqual(
       problems.map(({ found }) => found),
@@ -136,7 +136,7 @@ describe("JVM flags", () => {
     );
   });
 
-  describe("cause no error if Java may start, as with", () => {
+  describe("cause at most a warning if Java might start, for example with", () => {
     const inBrokers = (flags: string[], more: JsonObject = {}) => ({ kafka: { jvmOptions: flags, ...more } });
     const inZooKeeper = (JVMFLAGS: string) =>
       withVariables("zookeeper", { JVMFLAGS }, { coordination: { mode: "zookeeper" } });
@@ -207,7 +207,7 @@ describe("JVM flags", () => {
       assert.match(problem?.remedy ?? "", /authenticate=false from additions\.kafka\.env/);
     });
 
-    it("must not take a port of the platform, unless its component is off", () => {
+    it("must not use a port of the platform, unless the port's component is disabled", () => {
       assert.deepEqual(verdicts(connect(jmx("port=8083"))), ["error jvm-port-taken"]);
       assert.deepEqual(verdicts(connect(jmx("port=5555", "rmi.port=8083"))), ["warning jvm-port-taken"]);
       const onMetricsPort = (enabled: boolean) => verdicts({ ...connect(jmx("port=7071")), monitoring: { enabled } });
@@ -223,7 +223,7 @@ describe("JVM flags", () => {
     );
   });
 
-  it("are not offered in place of a node's KAFKA_LOG4J_OPTS, which would override them", () => {
+  it("are not suggested in place of a broker's KAFKA_LOG4J_OPTS, whose remedy is kafka.logLevels", () => {
     const problems = settingsProblems(withVariables("kafka", { KAFKA_LOG4J_OPTS: "-Da=1" }));
     assert.match(problems.find(({ rule }) => rule === "addition-taken")?.remedy ?? "", /kafka\.logLevels/);
   });

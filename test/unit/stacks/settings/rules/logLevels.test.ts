@@ -15,7 +15,7 @@ const errors = (input: object, set?: SetValues) =>
 const remedies = (input: object) => errors(input).map(({ remedy }) => remedy);
 
 describe("logLevels", () => {
-  it("takes dotted logger names in --set, and null removes one", () => {
+  it("accepts dotted logger names in --set, and null to remove a logger", () => {
     const { settings } = loadTestSettings(
       { kafka: { logLevels: { "kafka.log": "warn" } } },
       { "kafka.logLevels.org.apache.kafka.raft": "debug", "kafka.logLevels.kafka.log": null },
@@ -56,7 +56,7 @@ describe("logLevels", () => {
     assert.deepEqual(remedies({ kafka: { logLevels: "DEBUG" } }), ["write logLevels: { <class or package>: debug }"]);
   });
 
-  it("allows debug outside Kafka only until a date", () => {
+  it("allows debug for loggers outside Kafka only with an override that expires", () => {
     const rules = (expiry: object) =>
       errors({
         kafka: { logLevels: { root: "debug" } },

@@ -36,7 +36,7 @@ describe("settings rules with pools", () => {
     }
   });
 
-  it("accept a pool per zone and an empty default pool, as they accept one set of brokers", () => {
+  it("treat a pool per zone with an empty default pool like a single set of brokers", () => {
     const single = {
       controllers: { mode: "dedicated" },
       rackAwareness: { enabled: true },
@@ -58,7 +58,7 @@ describe("settings rules with pools", () => {
       );
     });
 
-    it("for the rules of production", () => {
+    it("for the production rules", () => {
       assert.match(textOf("prod-under-three-brokers", production(twoBrokers())), /2 brokers in total/);
       assert.equal(pathsOf("production-single-copy", production(twoBrokers({ replicationFactor: 1 }))).length, 1);
       const shared = { ...production(twoBrokers()), scheduling: { antiAffinity: "none" } } as const;
@@ -145,7 +145,7 @@ describe("settings rules with pools", () => {
     assertRemedied("quota-under-growth", stack, "namespace.quota.storage");
   });
 
-  it("find that listed zones give every pool of one broker the same rack", () => {
+  it("detect that the zone list puts all single-broker pools in the same rack", () => {
     const listed = (zone?: string): SettingsInput => ({
       ...withPools({ a: { firstId: 10, replicas: 1 }, b: { firstId: 21, replicas: 1, ...(zone && { zone }) } }),
       rackAwareness: { enabled: true, zones: ["x", "y"] },
@@ -177,7 +177,7 @@ describe("settings rules with pools", () => {
     assert.deepEqual(problemsOf("pool-ids", stack, ...assignments), []);
   });
 
-  it("blame the pool for a name that clashes or is too long", () => {
+  it("report a name that clashes or is too long at the pool's key", () => {
     assert.deepEqual(pathsOf("name-clash", withPools({ controller: THREE })), ["kafka.pools.controller"]);
     assert.deepEqual(pathsOf("name-clash", withPools({ a: THREE, "a-1": { firstId: 20, replicas: 1 } })), []);
     const named = (length: number) => withPools({ ["a".repeat(length)]: THREE });
@@ -199,14 +199,14 @@ describe("reading the settings of pools", () => {
     assert.deepEqual(kafka.pools?.["a"]?.nodeSelector, { "node.kubernetes.io/instance-type": "large" });
   });
 
-  it("reports a pool without a firstId, and not that its brokers are missing", () => {
+  it("reports a missing firstId without follow-up errors about the pool's brokers", () => {
     const paths = (stack: SettingsInput) => settingsProblems(stack).map(({ path }) => path);
     assert.deepEqual(paths(withPools({ a: { replicas: 3 } })), ["kafka.pools.a.firstId"]);
     const pools = { a: { firstId: 10, replicas: 1, zone: "a" }, b: { replicas: 2, zone: "b" } };
     assert.deepEqual(paths(withPools(pools, { replicationFactor: 3, restartFirst: "b" })), ["kafka.pools.b.firstId"]);
   });
 
-  it("explains the keys that a pool does not have", () => {
+  it("suggests the right setting for keys that a pool does not support", () => {
     assert.match(remedyFor({ rack: "a" }) ?? "", /use kafka\.pools\.a\.zone/);
     assert.match(remedyFor({ nodeIds: [1] }) ?? "", /use kafka\.pools\.a\.firstId/);
     assert.match(remedyFor({ config: {} }) ?? "", /use kafka\.config instead, which applies to all pools/);

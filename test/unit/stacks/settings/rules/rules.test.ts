@@ -102,7 +102,7 @@ describe("settings rules", () => {
     }
   }
 
-  it("has a case for every rule, and every rule a summary of its own", () => {
+  it("each have a test case and a unique summary", () => {
     const ids = [...SETTINGS_RULES.map(({ id }) => id), ...Object.keys(PARSE_PROBLEM_SUMMARIES)];
     assert.deepEqual([...Object.keys(CASES), ...ELSEWHERE].sort(), ids.sort());
     assert.equal(new Set(SETTINGS_RULES.map(({ summary }) => summary)).size, SETTINGS_RULES.length);
@@ -112,7 +112,7 @@ describe("settings rules", () => {
     }
   });
 
-  it("stops a stack for an error and lets it pass with a warning", () => {
+  it("report an unpinned image as an error in production, and as a warning otherwise", () => {
     const unpinned = { agent: { image: "node" } };
     const severity = (input: SettingsInput) =>
       settingsProblems(input).find(({ rule }) => rule === "prod-latest-tag")?.severity;

@@ -60,7 +60,7 @@ describe("the rollout record of a stack with pools", () => {
     assert.deepEqual(deploy(moved, withoutDefaultPool).record, moved.record);
   });
 
-  it("lists the brokers of an interrupted deployment as leaving", () => {
+  it("lists the brokers that an interrupted deployment added as leaving if their pool is emptied", () => {
     const begun = interrupt(deploy({}, {}), poolA(1));
     assert.deepEqual(changes(deploy(begun, poolA(0))), { leavingBrokers: [{ id: 10, pod: "kafka-a-0" }] });
   });
@@ -71,13 +71,13 @@ describe("the rollout record of a stack with pools", () => {
     assert.deepEqual(changes(deploy(resumed, poolA(3))), { joiningBrokers: [2, 11, 12] });
   });
 
-  it("does not take the size of a removed pool for that of the default pool", () => {
+  it("does not confuse the size of a removed pool with the size of the default pool", () => {
     assert.deepEqual(changes(deploy(interrupt(deploy({}, {}), poolA(0)), {})), {});
   });
 });
 
 describe("the rules for pools after an interrupted deployment", () => {
-  it("refuse to remove a pool that it began to add, with a remedy that works", () => {
+  it("refuse to remove a pool that was being added, with a remedy that works", () => {
     const begun = interrupt(interrupt(deploy({}, {}), poolA(2)), poolA(3));
     const [problem, ...others] = refusals(begun, {});
     assert.deepEqual([problem?.rule, problem?.override, others], ["pool-removed-with-brokers", undefined, []]);
@@ -94,7 +94,7 @@ describe("the rules for pools after an interrupted deployment", () => {
     assert.deepEqual(refusals(deploy(draining, poolA(0)), {}), []);
   });
 
-  it("refuse other ids for a pool that it began to add", () => {
+  it("refuse to change the ids of a pool that was being added", () => {
     const [problem] = refusals(interrupt(deploy({}, {}), poolA(2)), poolA(2, { firstId: 30 }));
     assert.match(problem?.remedy ?? "", /^keep kafka\.pools\.a\.firstId=10/);
   });
@@ -121,7 +121,7 @@ describe("the rules for pools after an interrupted deployment", () => {
     assert.deepEqual(refusals(emptied, { ...repair, allowUnsafe }), []);
   });
 
-  it("refuse to drain a pool onto brokers that it may have removed", () => {
+  it("refuse to drain a pool onto brokers that may already have been removed", () => {
     const draining = interrupt(deploy({}, poolA(3)), withoutDefaultPool);
     assert.deepEqual(
       refusals(draining, poolA(0)).map(({ rule, path }) => `${rule} ${path}`),

@@ -25,7 +25,7 @@ describe("the restart plan of a stack with pools", () => {
     ]);
   });
 
-  it("gives each pool its own reasons, and no downtime to a pool of one broker", () => {
+  it("lists the reasons for each pool, and announces no downtime for a single-broker pool", () => {
     const changed = withPools({ a: { ...a, heap: "800m" }, b: { ...b, heap: "900m" } });
     assert.deepEqual(plan(withPools({ a, b }), changed), [
       "controllers: no restart",

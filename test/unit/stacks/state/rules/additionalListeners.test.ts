@@ -27,7 +27,7 @@ const external = (keys: SettingsInput["externalAccess"] = {}): SettingsInput =>
 
 type Change = readonly [what: string, from: SettingsInput, to: SettingsInput];
 
-describe("changes of additional listeners", () => {
+describe("the change rules for additional listeners", () => {
   const refused: Readonly<Record<string, readonly (readonly [...Change, path: string])[]>> = {
     "external-access-removed": [
       ["removing load balancers", withOffice(), NONE, OFFICE],
@@ -65,7 +65,7 @@ describe("changes of additional listeners", () => {
   };
   for (const [rule, changes] of Object.entries(refused))
     for (const [what, from, to, path] of changes)
-      it(`${rule} reports ${what}`, () => {
+      it(`report ${what} with ${rule}`, () => {
         assert.deepEqual(
           changeProblems(from, to).map((problem) => [problem.rule, problem.path]),
           [[rule, path]],
@@ -107,7 +107,7 @@ describe("changes of additional listeners", () => {
     }
   });
 
-  it("need not be finished after an interruption, unlike a change of the nodes' ports", () => {
+  it("let an interrupted change of their port be abandoned, unlike a change of a built-in listener's port", () => {
     const paths = [`${APPS}.port`, "listeners.client.port", "listeners.replication.port", "listeners.controller.port"];
     assert.deepEqual(
       paths.map((path) => isSharedByNodes(path, "9096")),

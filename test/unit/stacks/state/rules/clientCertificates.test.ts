@@ -20,7 +20,7 @@ const message = (from: SettingsInput, to: SettingsInput): string =>
     .join("\n");
 const orders = (rest: UserEntry = {}) => stack({ orders: { certificate: true, password: false, ...rest } });
 
-describe("changes to client certificates", () => {
+describe("the change rules for client certificates", () => {
   it("refuse to add, change or remove a listener's clientCa", () => {
     for (const [name, listener] of Object.entries({ apps: withApps, office: withOffice })) {
       const [none, platform, company] = [{}, { clientCa: "platform" }, { clientCa: "company" }];
@@ -35,7 +35,7 @@ describe("changes to client certificates", () => {
     }
   });
 
-  it("rotate the clients' CA in three steps, also from a stack that has never set it", () => {
+  it("require three steps to rotate the clients' CA, even if the stack has never configured it", () => {
     const at = (rotation: "trust" | "sign" | "done") =>
       stack({}, { certificates: { clients: { authority: { generation: 2, rotation } } } });
     const refused = ["authority-rotated-at-once certificates.clients.authority"];
@@ -51,7 +51,7 @@ describe("changes to client certificates", () => {
     assert.deepEqual(found(withApps({}), withApps({}, second)), []);
   });
 
-  it("keep a password for one deployment after the first certificate", () => {
+  it("require a user to keep its password for one deployment after it gets its first certificate", () => {
     for (const login of [{ certificate: true }, withSubjects("CN=app")]) {
       const [both, only] = [stack({ app: login }), stack({ app: { ...login, password: false } })];
       assert.match(message(stack(), only), /^The password of user app .* switch to certificates\.$/);
@@ -65,12 +65,12 @@ describe("changes to client certificates", () => {
     assert.deepEqual(found(orders(), orders({ credential, state: "locked" })), []);
   });
 
-  it("say what remains of a user that loses a namespace or its entry", () => {
+  it("explain what happens to the certificate of a user that loses a namespace or is removed", () => {
     assert.match(message(orders(), orders({ namespaces: [] })), /applications there still know the certificate/);
     assert.match(message(orders(), stack()), /its certificates lose their ACLs at once\./);
   });
 
-  it("name the certificate's Secret when it leaves a team's namespace", () => {
+  it("report the certificate's Secret when it is deleted from a team's namespace", () => {
     const rest = { clients: { namespaces: { shop: {}, pay: {} } }, teams: { items: { pay: {} } } };
     const user = { certificate: true, password: false };
     const [from, to] = [stack({ orders: user }, rest), stack({ orders: { ...user, namespaces: ["shop"] } }, rest)];
@@ -86,7 +86,7 @@ describe("changes to client certificates", () => {
       assert.deepEqual(enforceChangeRules(applied, next, unfinished), enforceChangeRules(applied, next));
   });
 
-  it("let an interrupted return from absent be finished", () => {
+  it("let an interrupted deployment that restores an absent user be finished", () => {
     const applied = flattenAppliedSettings(uncheckedSettings(orders({ state: "absent" })));
     const begun = { ...applied, "users.items.orders.credential.generation": "2" };
     assert.deepEqual(

@@ -78,7 +78,7 @@ describe("the zones of pools", () => {
     assert.deepEqual(findings(inZone("x", [], 0), inZone("y")), []);
   });
 
-  it("may be pinned only to the zone that the list gave to each broker", () => {
+  it("may be pinned only to the zone that rackAwareness.zones assigned to each broker", () => {
     const list = ["x", "y", "z"];
     assert.equal(
       onlyProblem("zone-changed", inZone(undefined, list), inZone("x", list)).found,
@@ -89,11 +89,11 @@ describe("the zones of pools", () => {
     ]);
   });
 
-  it("cannot be compared with the labels of Kubernetes nodes", () => {
+  it("must be verified by the user if they replace zones from Kubernetes node labels", () => {
     assert.match(onlyProblem("zone-changed", inZone(undefined), inZone("x")).remedy, /check that both give/);
   });
 
-  it("do not depend on the list if all brokers are pinned", () => {
+  it("do not depend on rackAwareness.zones if all brokers are pinned", () => {
     const pinned = (zones: string[]) => ({ ...inZone("x", zones), ...poolA(3, { zone: "x" }, { replicas: 0 }) });
     assert.deepEqual(findings(pinned(["x", "y"]), pinned([])), []);
   });
@@ -125,7 +125,7 @@ describe("the heap of pools", () => {
     assert.deepEqual(findings(poolA(2, {}, large), poolA(2, {}, { heap: "1g" })), ["heap-lowered-too-soon kafka.heap"]);
   });
 
-  it("must fit it in a new pool too, whose brokers start with the cluster's dynamic configs", () => {
+  it("must fit the old buffer in a new pool too, whose brokers start with the cluster's dynamic configs", () => {
     const { remedy } = onlyProblem("heap-lowered-too-soon", { kafka: large }, poolA(2, { heap: "1g" }, { heap: "6g" }));
     assert.match(remedy, /^set kafka\.pools\.a\.replicas=0 now/);
   });

@@ -9,8 +9,8 @@ import { loadTestSettings } from "../../../../support/settings/load.ts";
 const settings = (change: SettingsInput = {}) => loadTestSettings({ preset: "none", ...change }).settings;
 const kindOf = ({ coordination }: ReturnType<typeof settings>) => coordination.quorum;
 
-describe("the kind of quorum of a stack that states none", () => {
-  it("is dynamic for a new one, where its release knows that", () => {
+describe("the default kind of KRaft quorum", () => {
+  it("is dynamic for a new stack if its Kafka release supports dynamic quorums", () => {
     assert.equal(kindOf(chooseInitialQuorumKind(settings(), undefined, undefined)), "dynamic");
     assert.equal(
       kindOf(chooseInitialQuorumKind(settings({ kafka: { version: "4.0.2" } }), undefined, undefined)),
@@ -24,14 +24,14 @@ describe("the kind of quorum of a stack that states none", () => {
     assert.equal(kindOf(chooseInitialQuorumKind(stated, undefined, undefined)), "static");
   });
 
-  it("is that of the volumes that are there, and of a first up that did not finish", () => {
+  it("follows the existing volumes, or an interrupted first deployment", () => {
     assert.equal(kindOf(chooseInitialQuorumKind(settings(), "static", undefined)), null);
     const begun = (voters?: number[]) => nextRolloutRecord({}, flattenAppliedSettings(settings()), [], voters);
     assert.equal(kindOf(chooseInitialQuorumKind(settings(), undefined, begun())), null);
     assert.equal(kindOf(chooseInitialQuorumKind(settings(), undefined, begun([0]))), "dynamic");
   });
 
-  it("stays what it is in a stack that runs", () => {
+  it("stays unchanged for a running stack", () => {
     const dynamic = settings({ coordination: { quorum: "dynamic" } });
     assert.equal(kindOf(keepAppliedQuorumKind(settings(), flattenAppliedSettings(dynamic))), "dynamic");
     assert.equal(kindOf(keepAppliedQuorumKind(settings(), flattenAppliedSettings(settings()))), null);

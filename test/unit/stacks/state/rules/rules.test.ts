@@ -69,7 +69,7 @@ describe("change rules", () => {
     }
   }
 
-  it("has a case for every rule, and an id that no rule of the settings has", () => {
+  it("each have a test case, and an id that no settings rule uses", () => {
     const ids = CHANGE_RULES.map(({ id }) => id);
     // user-changes-hands is tested in test/unit/components/teams/files.test.ts.
     const known = [...Object.keys(CHANGE_CASES), UNREADABLE_SETTINGS_RULE.id, "user-changes-hands"];
@@ -77,13 +77,13 @@ describe("change rules", () => {
     assert.equal(new Set([...ids, ...SETTINGS_RULES.map(({ id }) => id)]).size, ids.length + SETTINGS_RULES.length);
   });
 
-  it("has nothing against the same settings again, for every stack", () => {
+  it("report nothing if the same settings are deployed again, for every stack", () => {
     for (const stack of ALL_STACKS) {
       assert.deepEqual(enforceChangeRules(flattenAppliedSettings(stack.settings()), stack.settings()), [], stack.title);
     }
   });
 
-  it("R-OPS-02 lets one broker become three with one override, while the voters stay", () => {
+  it("R-OPS-02 let one broker grow to three with a single override if the number of controllers stays the same", () => {
     const one = { kafka: { replicas: 1 } };
     const three = { kafka: { replicas: 3 }, controllers: { replicas: 1 } };
     assert.deepEqual(rulesBetween(one, three), ["replication-factor-changed"]);
@@ -93,11 +93,11 @@ describe("change rules", () => {
     assert.deepEqual([...new Set(left.map(({ severity }) => severity))], ["warning"]);
   });
 
-  it("has nothing to say of a stack that was never brought up", () => {
+  it("report nothing for a stack that was never deployed", () => {
     assert.deepEqual(enforceChangeRules(undefined, uncheckedSettings({ names: { brokers: "other" } })), []);
   });
 
-  it("refuses to judge by settings that it cannot read", () => {
+  it("refuse a deployment if the applied settings cannot be parsed", () => {
     assert.throws(
       () => enforceChangeRules(parseAppliedValues("kafka: 3\n"), uncheckedSettings({})),
       /\[applied-shape-unreadable\] appliedShape\n +Found: +"kafka: 3", which does not have the form "path = JSON value"/,
@@ -108,14 +108,14 @@ describe("change rules", () => {
 describe("the metadata version", () => {
   const at = (version: string, metadataVersion: string): SettingsInput => ({ kafka: { version, metadataVersion } });
 
-  it("rises in an up of its own, after the binaries", () => {
+  it("must be raised in a separate deployment, after the binaries are upgraded", () => {
     const binaries = at("4.3.1", "4.2-IV1");
     assert.deepEqual(rulesBetween(at("4.2.1", "4.2-IV1"), { kafka: { version: "4.3.1" } }), ["upgrade-in-one-step"]);
     assert.deepEqual(rulesBetween(at("4.2.1", "4.2-IV1"), binaries), []);
     assert.deepEqual(rulesBetween(binaries, { kafka: { version: "4.3.1" } }), []);
   });
 
-  it("decides how far back the binaries may go", () => {
+  it("limits how far the binaries can be downgraded", () => {
     assert.deepEqual(rulesBetween(at("4.3.1", "4.2-IV1"), at("4.2.1", "4.2-IV1")), []);
     assert.deepEqual(rulesBetween(at("4.3.1", "4.3-IV0"), at("4.2.1", "4.2-IV1")), ["kafka-downgraded"]);
   });
@@ -138,7 +138,7 @@ describe("overrides of change rules", () => {
     );
   });
 
-  it("need an end, and have none of their own when it has passed", () => {
+  it("must have an expiry date, and are reported once it has passed", () => {
     assert.deepEqual(violatedRules(smaller([override])), ["allow-unsafe-open-ended"]);
     assert.deepEqual(violatedRules(smaller([{ ...override, until: "2026-11-20" }])), ["allow-unsafe-expired"]);
     assert.deepEqual(violatedRules(smaller([{ ...override, until: "2026-11-21" }])), []);
@@ -146,7 +146,7 @@ describe("overrides of change rules", () => {
 });
 
 describe("a refused change", () => {
-  it("R-PRG-17 is read back by the deploy library as every problem that it has", () => {
+  it("R-PRG-17 has a message from which the deploy library parses every blocking violation", () => {
     let message = "";
     try {
       enforceChangeRules(
@@ -167,8 +167,8 @@ describe("a refused change", () => {
   });
 });
 
-describe("the first up", () => {
-  it("is told, and no later one, that nodes with both roles stay as many", () => {
+describe("the first deployment", () => {
+  it("is the only deployment to warn that the number of combined nodes cannot change later", () => {
     const of = (input: SettingsInput, isUp = false) =>
       firstDeploymentWarnings(isUp, loadTestSettings(input).settings).map(formatProblem);
     const dev: SettingsInput = { preset: "selfmonitor", coordination: { mode: "kraft" } };

@@ -7,8 +7,8 @@ import { loadTestSettings } from "../../../../support/settings/load.ts";
 const applied = (version: string): AppliedSettingsByPath =>
   flattenAppliedSettings(loadTestSettings({ kafka: { version } }).settings);
 
-describe("the release of a running stack that names none", () => {
-  it("stays on its line where the default is another one, and no rule refuses the stack", () => {
+describe("the Kafka version of a running stack that does not specify it", () => {
+  it("stays on its release line if the default is on another line, and no rule refuses the stack", () => {
     const before = applied("4.2.1");
     const { settings } = loadTestSettings({}, pinKafkaReleaseLine({}, before));
     assert.equal(settings.kafka.version, "4.2.1");
@@ -16,16 +16,16 @@ describe("the release of a running stack that names none", () => {
     assert.deepEqual(enforceChangeRules(before, settings), []);
   });
 
-  it("is the default's patch on the default's line, and the default where nothing runs", () => {
+  it("follows the default if the stack is on the default's release line, or was never deployed", () => {
     for (const before of [applied("4.3.1"), undefined, {}]) assert.deepEqual(pinKafkaReleaseLine({}, before), {});
   });
 
-  it("gives way to what the stack file names, be it by an image", () => {
+  it("is not pinned once the stack file sets kafka.version or kafka.image", () => {
     for (const kafka of [{ version: "4.3.2" }, { image: "docker.io/apache/kafka:4.3.2" }])
       assert.deepEqual(pinKafkaReleaseLine({ kafka }, applied("4.2.1")), {});
   });
 
-  it("is Kafka 3.9 after the way from ZooKeeper, until another one is named", () => {
+  it("stays on Kafka 3.9 after the migration from ZooKeeper", () => {
     assert.deepEqual(pinKafkaReleaseLine({ coordination: { mode: "kraft" } }, applied("3.9.2")), {
       "kafka.version": "3.9.2",
     });

@@ -60,7 +60,7 @@ class Ups {
   }
 }
 
-describe("a step after an up that did not finish", () => {
+describe("a change after an interrupted deployment", () => {
   const MODE = /^ +\[security-in-one-step\] security\./m;
   const AUTHORITY = /^ +\[authority-rotated-at-once\] certificates\.authority/m;
   const PASSWORDS = /^ +\[platform-passwords-at-once\] security\.platformPasswords/m;
@@ -75,7 +75,7 @@ describe("a step after an up that did not finish", () => {
     ["R-USR-11 passwords known: used", PASSWORDS, words(2, "trust"), words(1, "done"), words(2, "use")],
   ];
   for (const [what, rule, from, half, other] of FORKS) {
-    it(`${what}, only after what was begun instead has ended or was taken back`, () => {
+    it(`${what} (refused until the interrupted step in the opposite direction is rolled back)`, () => {
       new Ups().done(from).done(other);
       const ups = new Ups().done(from).cutShort(half);
       assert.match(ups.refused(other), rule);
@@ -84,7 +84,7 @@ describe("a step after an up that did not finish", () => {
     });
   }
 
-  it("R-LSN-02 is judged by what nodes may still have, not by what was applied last", () => {
+  it("R-LSN-02 is checked against the settings that nodes may still run with, not only the last applied settings", () => {
     const ups = new Ups().done(BESIDE).cutShort(IN_USE);
     const text = ups.refused(ALONE);
     assert.match(text, /^1 problem with the change\n/);
@@ -96,7 +96,7 @@ describe("a step after an up that did not finish", () => {
     ups.done(BESIDE).done(ALONE);
   });
 
-  it("R-TLS-03 R-USR-11 leads forward alone from the third one: what was before it may be gone", () => {
+  it("R-TLS-03 R-USR-11 cannot roll back the last step of a CA or password rotation", () => {
     for (const [used, done, rule] of [
       [certs(2, "sign"), certs(2, "done"), AUTHORITY],
       [words(2, "use"), words(2, "done"), PASSWORDS],
@@ -107,7 +107,7 @@ describe("a step after an up that did not finish", () => {
     }
   });
 
-  it("R-USR-11 keeps a password open that a client may have taken already", () => {
+  it("R-USR-11 cannot revoke a new password that a client may already use", () => {
     const app = (credential: object, others: SettingsInput["users"] = {}): SettingsInput => ({
       security: { mode: "scram" },
       users: { items: { "an app": { credential }, ...others.items } },
@@ -122,7 +122,7 @@ describe("a step after an up that did not finish", () => {
     ups.done(app(next)).done(app({ generation: 2 }));
   });
 
-  it("R-PRG-15 goes on by the same up, whoever is new in it", () => {
+  it("R-PRG-15 may repeat the same settings, even if they add users", () => {
     const withUsers = (...names: string[]): SettingsInput => ({
       security: { mode: "scram" },
       clients: { namespaces: { shop: {} } },
@@ -132,7 +132,7 @@ describe("a step after an up that did not finish", () => {
     new Ups().done(withUsers("first")).cutShort(withUsers("first", "second")).done(withUsers("first", "second"));
   });
 
-  it("R-CRD-33 leads forward alone once an up has begun to leave ZooKeeper for good; of other phases the brokers know", () => {
+  it("R-CRD-33 cannot roll back the final phase of the ZooKeeper migration, but can roll back dual-write", () => {
     const at = (phase: MigrationPhase, mode: "zookeeper" | "kraft" = "zookeeper"): SettingsInput => ({
       kafka: { version: "3.9.2" },
       coordination: { mode, phase },
@@ -146,24 +146,24 @@ describe("a step after an up that did not finish", () => {
     new Ups().done(at("controllers")).cutShort(at("dual-write")).done(at("controllers"));
   });
 
-  it("says what is wrong with any other setting once", () => {
+  it("gets only one error for a setting that is unrelated to the interrupted step", () => {
     const ups = new Ups().done({ ...BESIDE, kafka: { storage: { data: "20Gi" } } });
     ups.cutShort({ ...IN_USE, kafka: { storage: { data: "20Gi" } } });
     const text = ups.refused({ ...IN_USE, kafka: { storage: { data: "10Gi" } } });
     assert.equal(text.split("[volume-shrunk]").length, 2);
   });
 
-  it("is free after a first up that did not finish: nothing was applied", () => {
+  it("is not restricted if the interrupted deployment was the stack's first", () => {
     new Ups().cutShort(ALONE).cutShort(OVER).done(ALONE);
   });
 });
 
-describe("the record of steps", () => {
+describe("the rollout record", () => {
   const pods = ["kafka × 3: 1a2b"];
   const shape = (place: number): AppliedSettingsByPath => ({ "security.mode": String(place), "kafka.replicas": "3" });
   const up = fc.record({ place: fc.nat(3), ends: fc.boolean() });
 
-  it("knows every place that a node may be at, whatever ups came before", () => {
+  it("includes every security mode that a node may be running with, after any sequence of deployments", () => {
     fc.assert(
       fc.property(fc.array(up, { maxLength: 12 }), (ups) => {
         let last: PreviousUpdate = {};
@@ -182,7 +182,7 @@ describe("the record of steps", () => {
     );
   });
 
-  it("changes in no up that changes nothing", () => {
+  it("stays the same if a deployment changes nothing", () => {
     fc.assert(
       fc.property(fc.array(up, { maxLength: 12 }), fc.nat(3), (ups, place) => {
         let last: PreviousUpdate = {};
@@ -195,7 +195,7 @@ describe("the record of steps", () => {
     );
   });
 
-  it("counts each up that goes on after one that did not finish, so that Jobs see to the nodes again", () => {
+  it("counts each deployment that follows an interrupted deployment, so that the rollout Jobs run again", () => {
     const up = (last: PreviousUpdate, made: string, ends: boolean): PreviousUpdate => {
       const record = nextRolloutRecord(last, shape(1), [made]);
       return ends ? { applied: shape(1), record, stepsFinished: record.number } : { ...last, record };
@@ -212,7 +212,7 @@ describe("the record of steps", () => {
     assert.equal(up(whole, "kafka × 3", true).record?.resumed, 1);
   });
 
-  it("knows how many brokers there were, until the next change", () => {
+  it("keeps the previous number of brokers after a scale-down, until the next change", () => {
     const up = (last: PreviousUpdate, brokers: number, ends = true): PreviousUpdate => {
       const applied = { "kafka.replicas": String(brokers) };
       const record = nextRolloutRecord(last, applied, [`kafka × ${brokers}`]);
@@ -228,7 +228,7 @@ describe("the record of steps", () => {
     );
   });
 
-  it("knows that one voter is joined by others, until the next change", () => {
+  it("notes that the quorum grows from a single voter, until the next change", () => {
     const up = (last: PreviousUpdate, voters: number, heap: string): PreviousUpdate => {
       const applied = {
         "kafka.replicas": "3",
@@ -247,7 +247,7 @@ describe("the record of steps", () => {
     );
   });
 
-  it("knows that a controller joins the one broker that votes", () => {
+  it("notes that the quorum grows from a single voter if a dedicated controller joins a combined node", () => {
     const one = { "kafka.replicas": "1", "controllers.mode": '"combined"' };
     const joining = {
       ...one,
@@ -263,7 +263,7 @@ describe("the record of steps", () => {
     assert.equal(alone.growsFromOne, undefined);
   });
 
-  it("holds steps alone, and of a stack from before it what was applied", () => {
+  it("stores only the settings that all nodes share, starting from the applied settings if the stack has no record", () => {
     const before = { applied: shape(1) };
     const first = { format: 2, number: 1, pods, resumed: 0 };
     const mode = (value: string) => ({ "security.mode": value });
@@ -273,7 +273,7 @@ describe("the record of steps", () => {
     assert.deepEqual(unfinishedNodeSettings(before), []);
   });
 
-  it("keeps what security needs of a real stack, and nothing else", () => {
+  it("stores the security and listener settings of a real stack, but not its brokers, topics or users", () => {
     const [shared = {}] = nextRolloutRecord({}, flattenAppliedSettings(uncheckedSettings(IN_USE)), pods).begun;
     const paths = Object.keys(shared);
     for (const path of ["security.mode", "security.alongside.mode", "listeners.client.port"]) {
@@ -282,7 +282,7 @@ describe("the record of steps", () => {
     assert.ok(!paths.some((path) => /^(kafka|topics|users|names)/.test(path)), paths.join(" "));
   });
 
-  it("reads what the first two releases kept, as lines of text", () => {
+  it("is read from the line-based format of the first two releases", () => {
     const former = { number: 4, begun: [["security.mode = 1"], ["security.mode = 2"]], pods, resumed: 1 };
     const record = parseRolloutRecord(former);
     assert.deepEqual(unfinishedNodeSettings({ applied: shape(1), stepsFinished: 3, record }), [shape(1), shape(2)]);
