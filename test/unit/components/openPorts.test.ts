@@ -45,7 +45,7 @@ const podsOf = (objects: readonly PlatformObject[]) =>
 
 describe("with network policies every pod of a stack", () => {
   for (const { title, settings } of [...ALL_STACKS, ALL_COMPONENTS_STACK])
-    it(`is selected by one, and open to those alone that its flows name: ${title}`, () => {
+    it(`is selected by a policy, and is reachable only through its declared flows: ${title}`, () => {
       for (const stack of combinations(settings())) {
         const own = stack.namespace.name;
         const where = `create=${stack.namespace.create}, Prometheus in ${stack.monitoring.prometheus.namespace}`;

@@ -38,7 +38,7 @@ describe("the table of components", () => {
     assert.deepEqual(duplicates(COMPONENT_TABLE.flatMap(({ title }) => title ?? [])), []);
   });
 
-  it("has all its rules checked", () => {
+  it("has all its rules in the list of settings rules", () => {
     const rules = COMPONENT_TABLE.flatMap(({ rules = [] }) => rules);
     assert.ok(rules.length > 100);
     assert.deepEqual(

@@ -34,7 +34,7 @@ const pathsOf = (input: SettingsInput, rule: string) =>
   settingsProblems(input).flatMap((problem) => (problem.rule === rule ? [problem.path] : []));
 
 describe("additions to pods", () => {
-  it("reach every pod of every component, after what the platform has put there", () => {
+  it("are applied to every pod of every component, after the platform's own entries", () => {
     const before = workloads(ALL_COMPONENTS_ENABLED);
     const additions = Object.fromEntries(before.map(({ app }) => [app, OWN]));
     assert.ok(Object.keys(additions).length > 9);
@@ -66,7 +66,7 @@ describe("additions to pods", () => {
     assert.deepEqual(comparable(found), comparable(expected));
   });
 
-  it("leave the pods of other apps alone, and all pods where they are empty", () => {
+  it("do not change the pods of other apps, and change no pod if they are empty", () => {
     const lasting = (input: SettingsInput) => workloads(input).filter(({ claims }) => claims.length > 0);
     const [controllers, brokers] = lasting({});
     const [sameControllers, otherBrokers] = lasting({ additions: { kafka: OWN } });
@@ -79,7 +79,7 @@ describe("additions to pods", () => {
     );
   });
 
-  it("give a Job another name, as its template can't change", () => {
+  it("rename the Jobs that they change, because a Job's template is immutable", () => {
     const names = (input: SettingsInput) => objects(input).flatMap(({ kind, name }) => (kind === "Job" ? [name] : []));
     const [before, after] = [names({}), names({ additions: { "kafka-agent": OWN } })];
     assert.deepEqual(
@@ -92,7 +92,7 @@ describe("additions to pods", () => {
     );
   });
 
-  it("harden a container as the platform's own are, but for what it says itself", () => {
+  it("give an added container the platform's security context, except for the fields that it sets", () => {
     const brokers = workloads(shipping({ securityContext: { readOnlyRootFilesystem: false } })).find(
       ({ app }) => app === "kafka",
     );
@@ -108,7 +108,7 @@ describe("additions to pods", () => {
     });
   });
 
-  it("are named by the restart plan, for their own set alone", () => {
+  it("appear in the restart plan, and restart only the pods that they apply to", () => {
     const next = loadTestSettings({ additions: { kafka: { env: OWN.env } } }).settings;
     const applied = flattenAppliedSettings(loadTestSettings({}).settings);
     const ofEarlierRelease = Object.fromEntries(Object.entries(applied).filter(([path]) => path !== "additions"));
@@ -120,7 +120,7 @@ describe("additions to pods", () => {
       ]);
   });
 
-  it("count in the sums, against the quota and against the LimitRange", () => {
+  it("count towards the stack's resource demand, the quota and the LimitRange", () => {
     const [before, after] = [
       stackResourceDemand(loadTestSettings({}).settings).total,
       stackResourceDemand(loadTestSettings(shipping()).settings).total,
@@ -137,7 +137,7 @@ describe("additions to pods", () => {
     );
   });
 
-  it("are held to the rules of images, labels and secrets", () => {
+  it("are checked by the rules for images, labels, annotations and plain-text secrets", () => {
     assert.deepEqual(pathsOf(shipping({ image: "shipper" }), "prod-latest-tag"), [
       "additions.kafka.containers[0].image",
     ]);
@@ -149,18 +149,18 @@ describe("additions to pods", () => {
     assert.doesNotMatch(JSON.stringify(settingsProblems(secret)), /hunter2/);
   });
 
-  it("raise no finding in the example of docs/additions.md", () => {
+  it("cause no error or warning in the example of docs/additions.md", () => {
     const example = readAdditionsExample();
     assert.ok(example.additions);
     assert.deepEqual(settingsProblems(example), settingsProblems({}));
   });
 
-  it("are refused where Kubernetes would guess what was meant", () => {
+  it("are rejected if a volume has no source or a variable has no value", () => {
     for (const kafka of [{ volumes: [{ name: "own" }] }, { env: [{ name: "TZ" }] }])
       assert.equal(pathsOf({ additions: { kafka } }, "invalid-value").length, 1, JSON.stringify(kafka));
   });
 
-  it("can set no variable that a start script of the brokers exports", () => {
+  it("cannot set a variable that the brokers' start scripts export", () => {
     const scripts = globSync(projectPath("components/brokers/start/shell/**/*.sh"));
     const exported = scripts.flatMap((file) => [...readFileSync(file, "utf8").matchAll(/\bexport (\w+)/g)]);
     assert.ok(exported.length > 0);

@@ -86,7 +86,7 @@ describe("added init containers", () => {
     );
   });
 
-  it("are accepted with a port for two protocols, or with a script that may exit early", () => {
+  it("are accepted with the same port for TCP and UDP, or with a script that may exit early", () => {
     const ports = [{ containerPort: 24_224 }, { containerPort: 24_224, protocol: "UDP" }];
     const command = ["sh", "-c", "test -f /ready && exit 0; sleep infinity"];
     for (const fields of [{ ...SIDECAR, ports }, { command }])

@@ -132,7 +132,7 @@ describe("pod defaults", () => {
     assert.deepEqual(placement("kafka-disk-guard", ALL_COMPONENTS_ENABLED), [false]);
   });
 
-  it("raise the controllers' CPU only where nothing else has decided it or could reject it", () => {
+  it("raise the controllers' CPU request only for required anti-affinity, and if no setting, limit or quota conflicts", () => {
     const cpu = (set: SetValues): string =>
       loadTestSettings(DEDICATED, { ...NEW, ...REQUIRED, ...set }).settings.controllers.resources.requests.cpu;
     assert.equal(cpu({}), "500m");
@@ -206,7 +206,7 @@ describe("pod defaults", () => {
   });
 });
 
-describe("a Job that gets another name with its final pod template", () => {
+describe("a Job that is renamed because its pod template changes", () => {
   const changes: Readonly<Record<string, SetValues>> = {
     "pod defaults": NEW,
     additions: { additions: { "kafka-backup": { labels: { team: "storage" } } } },

@@ -59,7 +59,7 @@ describe("pod-level additions", () => {
     assert.equal(new Set(inputs.map(fingerprint)).size, inputs.length);
   });
 
-  it("keep the namespace's pull Secrets, which the image check and the Jobs' names follow", () => {
+  it("keep the namespace's pull Secrets, which also apply to the image check and affect the Jobs' names", () => {
     const own = { imagePullSecrets: [{ name: "own" }] };
     const input = (shared: string) => ({
       namespace: { imagePullSecrets: [shared] },
@@ -102,13 +102,13 @@ describe("pod-level additions", () => {
     });
   });
 
-  it("call a field that they do not accept unknown, and not invalid", () => {
+  it("report an unsupported pod field as unknown, not as invalid", () => {
     const [problem] = problemsOf({ tolerations: [] });
     const [other] = problemsOf({ nonsense: [] });
     assert.equal(problem?.message, other?.message?.replace("nonsense", "tolerations"));
   });
 
-  it("report a variable of the platform only as taken", () => {
+  it("report only addition-taken for a variable that the platform sets", () => {
     const problems = problemsOf({ env: [{ name: "CLUSTER_ID", value: "a" }] });
     assert.deepEqual(
       problems.map(({ rule }) => rule),

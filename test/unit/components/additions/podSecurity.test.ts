@@ -33,7 +33,7 @@ describe("the Pod Security Standards for additions", () => {
     assert.partialDeepStrictEqual(completed({ privileged: true }), { allowPrivilegeEscalation: true });
   });
 
-  it("leave a container the runtime's capabilities wherever it may be running with them", () => {
+  it("do not drop a container's default capabilities unless the stack creates a restricted namespace", () => {
     const namespaces = [
       { create: true, podSecurity: "baseline" },
       { create: true, podSecurity: "privileged" },

@@ -37,7 +37,7 @@ describe("imageRegistry", () => {
     assert.deepEqual(images({}, set), images({}, {}));
   });
 
-  it("keeps what is known about the default images", () => {
+  it("keeps the architecture selector and the class check of the default images", () => {
     const { settings } = loadTestSettings({ ksqldb: { enabled: true }, imageRegistry });
     assert.equal(ksqldbScheduling(settings).nodeSelector["kubernetes.io/arch"], "amd64");
     const kafka = { config: { "metric.reporters": "com.example.Reporter" } };

@@ -5,13 +5,13 @@ import { readArchivedPartitions } from "../../../../components/backup/job/archiv
 import { BATCH_FIELD_OFFSETS } from "../../../../kafka/client/recordBatch.ts";
 import { emptyArchive, type MemoryArchive } from "../../../support/fakes/archives.ts";
 
-describe("the archive of records", () => {
+describe("the record archive", () => {
   let archive: MemoryArchive;
   beforeEach(() => {
     archive = emptyArchive();
   });
 
-  it("has each record once, wherever runs ended and however many ran at a time", async () => {
+  it("restores each record once, even if archive runs overlap", async () => {
     archive.append("a", "b");
     archive.append("c");
     await archive.run(1_000_000);
@@ -28,7 +28,7 @@ describe("the archive of records", () => {
     assert.deepEqual(archive.valuesIn("copy"), [["a", "b", "c", "d"]]);
   });
 
-  it("says which offsets deleted before archiving, and goes on after them", async () => {
+  it("reports offsets that were deleted before archiving, and continues after them", async () => {
     archive.append("a");
     await archive.run();
     archive.append("b", "c");
@@ -48,7 +48,7 @@ describe("the archive of records", () => {
     assert.deepEqual(archive.valuesIn("copy"), [["a", "c", "d"]]);
   });
 
-  it("finds an object that was never stored, and fills its place while Kafka has the records", async () => {
+  it("detects missing objects, and archives their records again if Kafka still has them", async () => {
     for (const value of ["a", "b", "c", "d", "e"]) archive.append(value);
     await archive.run();
     const stored = [...archive.objects.keys()];
@@ -67,7 +67,7 @@ describe("the archive of records", () => {
     assert.deepEqual(archive.valuesIn("after"), [["a", "c", "d", "e"]]);
   });
 
-  it("reads no more of an archive of years than it needs to know where it ends", async () => {
+  it("lists only part of a large archive to find its end offset", async () => {
     const { bucket } = archive.store;
     for (let index = 0; index < 5_000; index += 1)
       archive.objects.set(
@@ -89,7 +89,7 @@ describe("the archive of records", () => {
     assert.deepEqual([(report["topics"] as { records: number }[])[0]?.records, listed < 1_100], [1, true]);
   });
 
-  it("passes over offsets that compaction has emptied, also at the end of a batch", async () => {
+  it("does not count compacted offsets as missing, even at the end of a batch", async () => {
     archive.append("a", "b");
     archive.append("c");
     const [first, second] = archive.log.topics.get("orders")?.partitions[0] ?? [];

@@ -3,13 +3,13 @@ import assert from "node:assert/strict";
 import { readArchivedPartitions } from "../../../../components/backup/job/archive/inspect.ts";
 import { ARCHIVE_START_MS, emptyArchive, type MemoryArchive } from "../../../support/fakes/archives.ts";
 
-describe("the archive of records", () => {
+describe("the record archive", () => {
   let archive: MemoryArchive;
   beforeEach(() => {
     archive = emptyArchive();
   });
 
-  it("begins anew with a topic that was made anew", async () => {
+  it("stores a recreated topic separately, and restores the deleted topic only by its id", async () => {
     archive.append("a", "b", "c");
     await archive.run();
     archive.log.make("orders", "second", 2);
@@ -29,7 +29,7 @@ describe("the archive of records", () => {
     assert.deepEqual(archive.valuesIn("older"), [["a", "b", "c"], []]);
   });
 
-  it("takes the topic that the newest backup knows, where one was restored and has the same records", async () => {
+  it("restores the topic in the newest backup if two topics with the same name have the same records", async () => {
     for (const [index, topicId] of ["first", "second"].entries()) {
       archive.log.make("orders", topicId, 1);
       archive.append("a", "b");
@@ -40,7 +40,7 @@ describe("the archive of records", () => {
     assert.match(lines.join("\n"), /not included: 2 records of another topic with the same name\. .* use --id first/);
   });
 
-  it("takes the last topic that a backup or an older one knows, whatever a cluster made after it has written", async () => {
+  it("chooses the topic by the selected backup, and ignores a topic that a later cluster created", async () => {
     const [former, lost, later] = [1, 2, 3].map((day) => `2027-01-0${day}T00-00-00Z-0001`);
     // The second cluster restored its topic from the first cluster's, and was lost before that topic was fully
     // archived.
@@ -67,7 +67,7 @@ describe("the archive of records", () => {
     }
   });
 
-  it("names a topic with newer records that no backup knows, as it may have replaced the one that comes back", async () => {
+  it("warns about a newer topic with the same name that no backup lists", async () => {
     const [before, after] = [1, 3].map((day) => `2027-01-0${day}T00-00-00Z-0001`);
     for (const [index, id] of ["backed up", "made anew"].entries()) {
       archive.log.make("orders", id, 1);

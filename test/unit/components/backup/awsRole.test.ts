@@ -12,7 +12,7 @@ const cronJob = (...names: readonly string[]): TlsApiResponse => {
   return { status: 200, body: { spec: { jobTemplate: { spec: { template: { spec: { containers } } } } } } };
 };
 
-describe("a backup before a change that AWS lends no keys for", () => {
+describe("a backup before a change that gets no AWS credentials", () => {
   let api: TlsApi;
   let told: string[];
   let schedule: TlsApiResponse;
@@ -47,7 +47,7 @@ describe("a backup before a change that AWS lends no keys for", () => {
     }
   };
 
-  it("is no problem in the `up` that makes the role", async () => {
+  it("reports no problem during the deployment that creates the IAM role", async () => {
     schedule = { status: 404, body: {} };
     await run();
     schedule = cronJob("KAFKA_BROKERS", "BACKUP_KEYS");
@@ -55,7 +55,7 @@ describe("a backup before a change that AWS lends no keys for", () => {
     assert.deepEqual(told, []);
   });
 
-  it("is told of later, though the API server is busy", async () => {
+  it("reports the problem in later deployments, even if the API server is busy at first", async () => {
     schedule = cronJob("KAFKA_BROKERS");
     busy = 2;
     await run();

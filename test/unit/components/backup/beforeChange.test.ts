@@ -25,19 +25,19 @@ describe("a backup before a change", () => {
     return changes.map((change) => (change as { metadata: { annotations: object } }).metadata.annotations);
   };
 
-  it("tells the up what is missing for it, also before there is a cluster", async () => {
+  it("reports a missing credential in the Job's annotation, even before the cluster exists", async () => {
     for (const isUp of [true, false]) {
       assert.deepEqual(await told(isUp, reason), [{ [JOB_PROBLEM_ANNOTATION]: reason }]);
       assert.deepEqual(await told(isUp, undefined), []);
     }
   });
 
-  it("waits in silence for a bucket that the stack makes last, and for no other", async () => {
+  it("reports a missing bucket, unless the stack is about to create it", async () => {
     assert.deepEqual(await told(false, "404 NoSuchBucket", true), []);
     assert.equal((await told(false, "404 NoSuchBucket")).length, 1);
   });
 
-  it("is a warning of the up that ran it, and of none after it", () => {
+  it("causes a warning only in the deployment that ran it", () => {
     const job = { annotations: { [JOB_PROBLEM_ANNOTATION]: reason }, completionTime: "2026-12-01T10:00:00Z" };
     const at = (time: string) => findRecentJobProblem(job, Date.parse(`2026-12-01T${time}Z`));
     assert.deepEqual([at("09:58:00"), at("10:01:00"), at("10:30:00")], [reason, reason, undefined]);

@@ -99,7 +99,7 @@ describe("schemas of Confluent's registry", () => {
     server.close().closeAllConnections();
   });
 
-  it("come in with their ids and metadata, those first that others refer to, and are read in pages", async () => {
+  it("are imported with their ids and metadata, referenced schemas first, and are read page by page", async () => {
     const retry = { deadline: Date.now() + 5_000, say: () => undefined };
     for (const round of ["new", "again"]) {
       await importSchemasWithIds(registry, entries.map(withoutReferences), retry);
@@ -116,7 +116,7 @@ describe("schemas of Confluent's registry", () => {
     );
   });
 
-  it("are not taken from another registry, whose listing has no ids", async () => {
+  it("are not read from a registry whose listing has no ids", async () => {
     const other = createConfluentTransfer(() => Promise.resolve(Buffer.from('[{"schema":"\\"int\\""}]')));
     await assert.rejects(other.read(), /without ids, so this is not Confluent's/);
   });

@@ -52,7 +52,7 @@ describe("R-DR-05 a restore drill", () => {
     await run();
   });
 
-  it("proves that a sample comes back as it is archived, and as the topic still has it", async () => {
+  it("restores a sample, and compares it with the records that the topic still has", async () => {
     const topic = log.topics.get("orders");
     if (topic) topic.start = 1;
     const { code, objects: restored, records, compared, text } = await night();
@@ -60,14 +60,14 @@ describe("R-DR-05 a restore drill", () => {
     assert.deepEqual(proven, { orders: 1 });
   });
 
-  it("reports a damaged note of the previous drill once, and replaces it", async () => {
+  it("reports a damaged state file of the previous drill once, and replaces it", async () => {
     await night();
     damage("dev/drills/v1/orders.json", (bytes) => bytes.subarray(0, 5));
     assert.match((await night()).text, /drills\/v1\/orders\.json is damaged/);
     assert.doesNotMatch((await night()).text, /damaged/);
   });
 
-  it("finds a record that the topic would not take back", async () => {
+  it("fails if the topic's size limit would reject a restored record", async () => {
     const topic = log.topics.get("orders");
     assert.ok(topic);
     topic.configs = { "max.message.bytes": "60" };
@@ -96,7 +96,7 @@ describe("R-DR-05 a restore drill", () => {
     assert.deepEqual(proven, {});
   });
 
-  it("finds an object that was cut off anywhere, and names it", async () => {
+  it("detects a truncated object, and reports its key", async () => {
     const [first = ""] = keys();
     const whole = objects.get(first) ?? Buffer.alloc(0);
     for (const length of [0, 1, BATCH_FIELD_OFFSETS.records, whole.length - 1]) {
@@ -109,7 +109,7 @@ describe("R-DR-05 a restore drill", () => {
     }
   });
 
-  it("looks at a damaged object again each time, until it is whole", async () => {
+  it("checks a damaged object in every drill until it is repaired", async () => {
     const [first = ""] = keys();
     const whole = objects.get(first) ?? Buffer.alloc(0);
     objects.set(first, whole.subarray(1));
@@ -119,7 +119,7 @@ describe("R-DR-05 a restore drill", () => {
     assert.equal((await night(1)).code, 0);
   });
 
-  it("finds an object that is missing in between, which Kafka still has the records of", async () => {
+  it("reports a missing object whose records Kafka still has", async () => {
     objects.delete(keys()[1] ?? "");
     const { problems } = await night();
     assert.deepEqual(problems, [
@@ -130,7 +130,7 @@ describe("R-DR-05 a restore drill", () => {
     assert.equal((await night()).code, 0);
   });
 
-  it("finds one that was there at the last drill, also where Kafka has nothing of it any more", async () => {
+  it("reports once that objects were lost since the last drill, even if Kafka has deleted their records", async () => {
     await night();
     const topic = log.topics.get("orders");
     if (topic) topic.start = 4;
@@ -141,7 +141,7 @@ describe("R-DR-05 a restore drill", () => {
     assert.equal((await night()).code, 0, "it says so once");
   });
 
-  it("takes the oldest objects for expired where Kafka has nothing of them either", async () => {
+  it("treats the oldest objects as expired if Kafka has deleted their records too", async () => {
     await night();
     const topic = log.topics.get("orders");
     if (topic) topic.start = 2;
@@ -151,7 +151,7 @@ describe("R-DR-05 a restore drill", () => {
     assert.match(text, /offsets 0 to 1 of partition 0 have expired in the bucket/);
   });
 
-  it("says where an archived record is another one than that of the topic", async () => {
+  it("reports the offset at which an archived record differs from the topic", async () => {
     log.make("orders", "first", 1);
     append("a", "b", "other", "d");
     const [, , third = ""] = keys();
@@ -161,7 +161,7 @@ describe("R-DR-05 a restore drill", () => {
     ]);
   });
 
-  it("gives each object its turn, a few at a time, and the newest one each time", async () => {
+  it("samples the objects in rotation, in addition to the newest object", async () => {
     const read = new Set<string>();
     const { bucket, prefix } = store();
     const spied = {
@@ -176,7 +176,7 @@ describe("R-DR-05 a restore drill", () => {
     }
   });
 
-  it("deletes what an interrupted drill has left, and nothing of one that runs", async () => {
+  it("deletes the temporary topic of an interrupted drill, but not the topic of a running drill", async () => {
     const named = (ago: number) => `_kafka-platform-drill-${(Date.now() - ago).toString(36)}`;
     const [old, running] = [named(3 * 3_600_000), named(60_000)];
     for (const name of [old, running]) log.make(name, name, 1);
@@ -186,16 +186,16 @@ describe("R-DR-05 a restore drill", () => {
     assert.deepEqual([...log.topics.keys()], ["orders", running]);
   });
 
-  it("proves nothing where nothing is archived, or where no time was left", async () => {
+  it("records no successful restore if the archive is empty or the time limit is used up", async () => {
     assert.match((await night(1, -1)).problems.join(), /used up the time limit/);
     objects.clear();
     assert.deepEqual([(await night()).code, proven], [0, {}]);
   });
 });
 
-describe("offsets that an archive has no more", () => {
+describe("offset ranges of an archive", () => {
   const gap = (first: number, next: number) => ({ first, next });
-  it("are what others do not cover", () => {
+  it("can be merged and subtracted", () => {
     assert.deepEqual(mergeOffsetRanges([gap(5, 7), gap(0, 2), gap(2, 3), gap(6, 9), gap(4, 4)]), [
       gap(0, 3),
       gap(5, 9),
@@ -203,7 +203,7 @@ describe("offsets that an archive has no more", () => {
     assert.deepEqual(subtractOffsetRanges([gap(0, 10)], [gap(2, 3), gap(5, 6)]), [gap(0, 2), gap(3, 5), gap(6, 10)]);
     assert.deepEqual(subtractOffsetRanges([gap(0, 10)], [gap(0, 10)]), []);
   });
-  it("count as lost, but for those from the beginning that Kafka has not either", () => {
+  it("count as lost if they are missing, except for the oldest offsets that Kafka has deleted too", () => {
     assert.deepEqual(findMissingOffsetRanges([gap(0, 9)], [gap(3, 5)], gap(4, 20)), {
       lost: [gap(5, 9)],
       expired: [gap(0, 3)],

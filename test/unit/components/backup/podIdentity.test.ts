@@ -61,7 +61,7 @@ describe("EKS Pod Identity", () => {
     assert.deepEqual(requests, ["GET /v1/credentials jwt"]);
   });
 
-  it("comes after IRSA", async () => {
+  it("has a lower precedence than IRSA", async () => {
     answers = [[403, ""]];
     const irsa = { AWS_ROLE_ARN: "role", AWS_WEB_IDENTITY_TOKEN_FILE: join(folder, "token") };
     await assert.rejects(

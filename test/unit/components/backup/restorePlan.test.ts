@@ -61,7 +61,7 @@ function planned(
 }
 
 describe("a restore", () => {
-  it("makes topics that are gone and puts configs back, and leaves later topics alone", () => {
+  it("creates missing topics, restores configs, and leaves newer topics alone", () => {
     const backup = { topics: [topic("a", { config: { "retention.ms": "5" } }), topic("b")] };
     const now = { topics: [topic("a", { config: { "retention.ms": "1" } }), topic("later")] };
     assert.deepEqual(planned(backup, now), {
@@ -70,7 +70,7 @@ describe("a restore", () => {
     });
   });
 
-  it("takes away neither partitions nor records", () => {
+  it("neither removes partitions nor shortens the retention", () => {
     const backup = { topics: [topic("a", { config: { "retention.ms": "1" } })] };
     const now = { topics: [topic("a", { partitions: 9, config: { "retention.ms": "5" } })] };
     assert.deepEqual(planned(backup, now), {
@@ -79,7 +79,7 @@ describe("a restore", () => {
     });
   });
 
-  it("gives rights and limits back, and takes none that was added", () => {
+  it("restores ACLs and quotas, and keeps ACLs that were added after the backup", () => {
     const limit = (value: number) => ({ entity: { user: null }, quotas: { producer_byte_rate: value } });
     const backup = { rights: [{ principal: "User:x", acls: [READ] }], limits: [limit(1)] };
     const now = { rights: [{ principal: "User:x", acls: [WRITE] }], limits: [limit(2)] };
@@ -89,13 +89,13 @@ describe("a restore", () => {
     ]);
   });
 
-  it("says which logins nobody can bring back", () => {
+  it("reports missing SCRAM users, because backups contain no passwords", () => {
     const users = [{ name: "x", mechanisms: ["SCRAM-SHA-512"] }];
     assert.match(planned({ users }).left[0] ?? "", /^SCRAM user x: backups contain no passwords/);
     assert.deepEqual(planned({ users }, { users }).left, []);
   });
 
-  it("sets positions up to the end of a partition, and reports those past it", () => {
+  it("restores offsets up to the end of a partition, and reports offsets beyond the end", () => {
     const backup = { topics: [topic("a")], groups: [group("g", 5, 6, 7)] };
     const now = { topics: [topic("a")], groups: [group("g", 5, 1, 1)], ends: [9, 6, 6] };
     assert.deepEqual(planned(backup, now), {
@@ -104,20 +104,20 @@ describe("a restore", () => {
     });
   });
 
-  it("sets the first position of a topic that it makes, and no other", () => {
+  it("restores only offset 0 in a topic that it creates", () => {
     const { does, left } = planned({ topics: [topic("a")], groups: [group("g", 0, 3)] });
     assert.deepEqual(does, ["+ create a  2 partitions × 3", "~ group g in a  0 at 0"]);
     assert.match(left[0] ?? "", /3 in partition 1, which ends at 0/);
   });
 
-  it("warns of positions in a topic that was made anew", () => {
+  it("warns about offsets in a topic that was recreated after the backup", () => {
     const backup = { topics: [topic("a")], groups: [group("g", 5)] };
     const { does, left } = planned(backup, { topics: [topic("a", { id: "2" })], ends: [9] });
     assert.deepEqual(does, ["~ group g in a  0 at 5"]);
     assert.match(left[0] ?? "", /recreated after the backup/);
   });
 
-  it("refuses by name a group in which somebody consumes", () => {
+  it("skips and reports a group with active members", () => {
     const backup = { groups: [group("busy", 5), group("idle", 5)] };
     assert.deepEqual(planned(backup, { busy: ["busy"], ends: [9] }), {
       does: ["~ group idle in a  0 at 5"],
@@ -125,7 +125,7 @@ describe("a restore", () => {
     });
   });
 
-  it("restores what the stack file declares as declared", () => {
+  it("prefers the stack file to the backup for declared topics and users", () => {
     const declared = {
       topics: [parseTopicFile("a", "partitions=2\nreplication.factor=3\nretention.ms=7\n")],
       users: [parseUserFile("x", `${WRITE}\nquota producer_byte_rate 9\nlogin x\n`), parseUserFile("gone", "absent\n")],
@@ -146,7 +146,7 @@ describe("a restore", () => {
     });
   });
 
-  it("gives ServiceAccounts of declared users what the stack file says, too", () => {
+  it("gives the ServiceAccounts of declared users the ACLs from the stack file", () => {
     const pod = "system:serviceaccount:shop:orders";
     const deny = (host: string) => `deny All on topic "*" from "${host}"`;
     const rights = [{ principal: `User:${pod}`, acls: [READ, deny("kafka-platform:*"), deny("*")] }];
@@ -156,7 +156,7 @@ describe("a restore", () => {
     ]);
   });
 
-  it("keeps to the kinds that it is asked for", () => {
+  it("restores only the selected kinds of metadata", () => {
     const backup = { topics: [topic("b")], rights: [{ principal: "User:x", acls: [READ] }] };
     assert.deepEqual(planned(backup, {}, { only: ["rights"] }).does, [`+ ACLs of User:x  ${READ}`]);
   });
@@ -169,7 +169,7 @@ describe("a restore of schemas", () => {
   });
   const backup = { schemas: [orders(3, '"string"')] };
 
-  it("brings them into a registry without any, by their ids", () => {
+  it("imports the schemas with their ids into an empty registry", () => {
     assert.deepEqual(planned(backup, { schemas: [] }), {
       does: ["+ schemas of orders-value  version 1 as id 3"],
       left: [],
@@ -178,7 +178,7 @@ describe("a restore of schemas", () => {
     assert.deepEqual(planned(backup, backup), { does: [], left: [], refused: [] });
   });
 
-  it("refuses where their ids mean others, and names them", () => {
+  it("reports a conflict if an id now refers to a different schema", () => {
     assert.deepEqual(planned(backup, { schemas: [orders(3, '"bytes"')] }).refused, [
       "id 3 was orders-value version 1, and is orders-value version 1 now",
     ]);
@@ -186,7 +186,7 @@ describe("a restore of schemas", () => {
 });
 
 describe("differences from a backup", () => {
-  it("are a line a thing: gone, new or changed", () => {
+  it("are listed with one line for each removed, added or changed entry", () => {
     const backup = {
       ...EMPTY,
       topics: [topic("a", { config: { "retention.ms": "5" } }), topic("b")],
@@ -209,7 +209,7 @@ describe("differences from a backup", () => {
     ]);
   });
 
-  it("are summed up in Kafka's words", () => {
+  it("are summarized as counts of topics, ACLs, quotas, SCRAM users and groups", () => {
     const counts = { topics: 2, rights: 1, limits: 0, users: 3, groups: 1 };
     assert.equal(formatEntryCounts(counts), "2 topics, 1 principal with ACLs, 0 quotas, 3 SCRAM users, 1 group");
   });

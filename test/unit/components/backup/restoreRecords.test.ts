@@ -7,13 +7,13 @@ import {
   type MemoryArchive,
 } from "../../../support/fakes/archives.ts";
 
-describe("the archive of records", () => {
+describe("a restore of archived records", () => {
   let archive: MemoryArchive;
   beforeEach(() => {
     archive = emptyArchive();
   });
 
-  it("restores the records whose own time is in the day, late ones too", async () => {
+  it("selects the records of a day by their timestamps, including records that arrived late", async () => {
     const at = (hours: number, value: string) => ({ time: ARCHIVE_START_MS + hours * ARCHIVE_HOUR_MS, value });
     archive.log.append("orders", 0, [at(-1, "before"), at(0, "first"), at(24, "after")]);
     archive.log.append("orders", 0, [{ time: ARCHIVE_START_MS + 24 * ARCHIVE_HOUR_MS - 1, value: "late" }]);
@@ -24,7 +24,7 @@ describe("the archive of records", () => {
     assert.deepEqual([report["outcome"], archive.log.topics.has("none")], ["nothing", false]);
   });
 
-  it("goes on where a restore was cut short, and writes into no topic that has other records", async () => {
+  it("resumes after an interruption, and rejects a topic that contains other records", async () => {
     const values = Array.from({ length: 20_000 }, (_, index) => String(index).padEnd(60, "."));
     archive.append(...values);
     await archive.run();
@@ -56,7 +56,7 @@ describe("the archive of records", () => {
       return topic;
     };
 
-    it("fills it in batches that it takes, whatever times it takes of producers", async () => {
+    it("respects the topic's max.message.bytes, and succeeds despite its timestamp limit", async () => {
       const topic = await cutShort();
       const own = { "max.message.bytes": "20000", "message.timestamp.before.max.ms": "86400000" };
       topic.configs = { ...own };
@@ -66,7 +66,7 @@ describe("the archive of records", () => {
       assert.deepEqual(topic.configs, own);
     });
 
-    it("goes on where the topic has deleted by its retention what was written", async () => {
+    it("resumes even if retention has deleted the records that were already restored", async () => {
       const topic = await cutShort();
       await assert.rejects(archive.restore("declared"), /MESSAGE_TOO_LARGE/);
       const part = archive.valuesIn("declared")?.[0]?.length ?? 0;
@@ -76,7 +76,7 @@ describe("the archive of records", () => {
       assert.deepEqual(archive.valuesIn("declared"), [values]);
     });
 
-    it("takes records that are gone for its own only where the topic was empty as it began", async () => {
+    it("rejects a topic whose deleted records were written by another producer", async () => {
       const topic = await cutShort();
       archive.log.append("declared", 0, [{ time: ARCHIVE_START_MS, value: "of somebody else" }]);
       topic.start = 1;
@@ -84,7 +84,7 @@ describe("the archive of records", () => {
       assert.equal((await archive.restore("declared")).report["outcome"], "refused");
     });
 
-    it("goes on where brokers put their own time on records, and says so before", async () => {
+    it("resumes in a topic with LogAppendTime, and warns about that setting", async () => {
       const topic = await cutShort();
       topic.appendTime = true;
       await assert.rejects(archive.restore("declared"), /MESSAGE_TOO_LARGE/);
@@ -95,7 +95,7 @@ describe("the archive of records", () => {
       assert.deepEqual(archive.valuesIn("declared"), [values]);
     });
 
-    it("goes on though the archive has taken what came back so far, by then the latest records of that name", async () => {
+    it("resumes even if the partly restored topic has been archived in the meantime", async () => {
       archive.append(...values);
       await archive.run();
       archive.log.make("orders", "second", 1);
@@ -110,14 +110,14 @@ describe("the archive of records", () => {
       assert.deepEqual(archive.valuesIn("orders"), [values]);
     });
 
-    it("writes each record once where two restores run at a time", async () => {
+    it("writes each record once if two restores run concurrently", async () => {
       await cutShort();
       archive.log.room = Infinity;
       await Promise.all([archive.restore("declared"), archive.restore("declared")]);
       assert.deepEqual(archive.valuesIn("declared"), [values]);
     });
 
-    it("stops where another restore has written on meanwhile", async () => {
+    it("stops if another restore has written to the partition in the meantime", async () => {
       const topic = await cutShort();
       await assert.rejects(archive.restore("declared"), /MESSAGE_TOO_LARGE/);
       archive.log.room = Infinity;
@@ -128,7 +128,7 @@ describe("the archive of records", () => {
     });
   });
 
-  it("names an object that is damaged before it makes anything", async () => {
+  it("reports a damaged object before it creates the topic", async () => {
     archive.append("a", "b");
     archive.log.append("orders", 0, [{ time: ARCHIVE_START_MS - 1, value: "c" }]);
     await archive.run(1_000_000);

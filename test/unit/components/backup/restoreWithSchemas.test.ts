@@ -15,7 +15,7 @@ const schemas = (...texts: string[]): SubjectBackupEntry[] => [
   },
 ];
 
-describe("a restore of records that name schemas", () => {
+describe("a restore of records with schema ids", () => {
   const store: BackupStore = { prefix: "dev/", bucket: memoryBucket(new Map()) };
   const log = fakeLog();
   const retry = () => ({ deadline: 0, say: () => undefined });
@@ -39,7 +39,7 @@ describe("a restore of records that name schemas", () => {
     await writeBackup(store, held, about);
   });
 
-  it("is refused where their ids mean other schemas now, by name", async () => {
+  it("is rejected if a record's id now refers to a different schema", async () => {
     const { code, lines } = await restore(schemas('"string"', '"long"'));
     assert.equal(code, 3);
     assert.match(
@@ -48,7 +48,7 @@ describe("a restore of records that name schemas", () => {
     );
   });
 
-  it("goes on where ids changed that no record has", async () => {
+  it("is accepted if only ids that no record uses have changed", async () => {
     const { code, lines } = await restore(schemas('"float"', '"string"'));
     assert.equal(code, 0, lines.join("\n"));
   });

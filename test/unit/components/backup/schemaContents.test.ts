@@ -26,7 +26,7 @@ const ORDERS: SubjectBackupEntry = {
 const EVENTS: SubjectBackupEntry = { subject: "events-value", versions: [version(1, 1, '"long"')] };
 
 describe("schemas of a registry", () => {
-  it("come into Apicurio as it would export them itself", async () => {
+  it("are imported into Apicurio in its export format", async () => {
     let sent = Buffer.alloc(0);
     const registry = createApicurioTransfer((_, { body } = {}) => {
       sent = body as typeof sent;
@@ -59,7 +59,7 @@ describe("schemas of a registry", () => {
     assert.equal(orders.compatibility, "FULL");
   });
 
-  it("are told apart by what their ids mean", () => {
+  it("are reported as changed if their id now refers to a different schema or is unknown", () => {
     const anew = { ...ORDERS, versions: [version(1, 2, ' "bytes"')] };
     assert.deepEqual(findChangedSchemaIds([ORDERS, EVENTS], [anew, EVENTS]).map(formatChangedSchemaId), [
       "id 2 was orders-value version 1, and is orders-value version 1 now",
@@ -68,7 +68,7 @@ describe("schemas of a registry", () => {
     assert.deepEqual(findChangedSchemaIds([ORDERS], [EVENTS, ORDERS]), []);
   });
 
-  it("mean the same where a registry writes a schema anew, and another one where records are read otherwise", () => {
+  it("are unchanged if the registry only normalizes them, but changed if an enum loses a symbol", () => {
     const of = (schema: object) => ({ ...ORDERS, versions: [version(1, 2, JSON.stringify(schema))] });
     const fields = [{ name: "by", type: { name: "Buyer", type: "enum", symbols: ["A", "B"] } }];
     const ours = { namespace: "shop", type: "record", name: "Order", doc: "placed", fields };
@@ -83,7 +83,7 @@ describe("schemas of a registry", () => {
   });
 });
 
-describe("a new registry", () => {
+describe("a new schema registry", () => {
   let s3: FakeS3;
   let store: BackupStore;
   let held: SubjectBackupEntry[];
@@ -138,7 +138,7 @@ describe("a new registry", () => {
     s3.refuse = () => undefined;
   });
 
-  it("begins with the schemas of the newest backup that has some", async () => {
+  it("is seeded from the newest backup that contains schemas", async () => {
     assert.match(await begin(), /restored 2 subjects from backup 2027-01-02T00-00-00Z-0002/);
     assert.deepEqual(held, [ORDERS, EVENTS]);
     assert.equal(mode, false);
@@ -146,7 +146,7 @@ describe("a new registry", () => {
     assert.equal(opened, 1, "one that has schemas asks for no backup");
   });
 
-  it("goes on where it was cut short, and keeps saying so until all is there", async () => {
+  it("stays in import mode after an interrupted import, and completes the import in the next run", async () => {
     breaks = () => {
       held = [EVENTS];
       throw new Error("gone");
@@ -158,7 +158,7 @@ describe("a new registry", () => {
     assert.deepEqual([held, mode], [[ORDERS, EVENTS], false]);
   });
 
-  it("that has counted anew gets into no backup, so that it can still begin with the right one", async () => {
+  it("is left out of backups if it has reassigned the ids of backed-up schemas", async () => {
     const toBackUp = () => schemasToBackUp(registry, store, { deadline: Date.now() + 300, say: () => undefined });
     held = [{ ...ORDERS, versions: [version(1, 2, '"bytes"')] }];
     const { schemas, problem } = await toBackUp();
@@ -168,7 +168,7 @@ describe("a new registry", () => {
     assert.deepEqual((await toBackUp()).schemas, held);
   });
 
-  it("counts anew and says so where nobody gives keys, and not where the bucket fails", async () => {
+  it("starts with new ids and a warning if credentials are missing, but fails if the bucket returns an error", async () => {
     assert.match(await begin(() => Promise.reject(new Error("no Secret"))), /new ids.*no Secret/);
     mode = true;
     await assert.rejects(
@@ -190,14 +190,14 @@ describe("archived records", () => {
       record: { offset: 0, time: 0, content: Buffer.concat([field(key), field(value), Buffer.of(0)]) },
     });
 
-  it("tell the ids of their schemas", () => {
+  it("yield the schema ids in their keys and values", () => {
     assert.deepEqual(ids(Buffer.from("key"), Buffer.of(0, 0, 0, 1, 2, 9)), [258]);
     assert.deepEqual(ids(Buffer.of(0, 0, 0, 0, 1, 9), undefined), [1]);
     assert.deepEqual(ids(undefined, Buffer.from('{"a":1}')), []);
   });
 });
 
-describe("Confluent's API of a registry", () => {
+describe("the client for Confluent's registry API", () => {
   const asked: string[] = [];
   let level = "BACKWARD";
   const server = createServer((request, response) => {
@@ -218,7 +218,7 @@ describe("Confluent's API of a registry", () => {
     server.close().closeAllConnections();
   });
 
-  it("R-SR-03 is asked about all versions where the level counts them all", async () => {
+  it("R-SR-03 checks compatibility against all versions if the level is transitive", async () => {
     await api.fits("a", '"string"');
     level = "FULL_TRANSITIVE";
     await api.fits("a", '"string"');
@@ -228,7 +228,7 @@ describe("Confluent's API of a registry", () => {
     );
   });
 
-  it("has nothing only where the registry itself says so", async () => {
+  it("treats a 404 without the registry's own error code as an error, not as an empty result", async () => {
     await assert.rejects(api.subjects(), /GET \/subjects: 404/);
     await assert.rejects(api.newest("a"), /404/);
   });

@@ -35,7 +35,7 @@ const SNAPSHOT: MetadataSnapshot = {
   groups: [{ name: "g — ü", offsets: { "user.events": { "0": { offset: 12, note: "n" } } } }],
 };
 
-describe("backups in a bucket", () => {
+describe("the backup store", () => {
   let s3: FakeS3;
   let store: BackupStore;
   const retry = { deadline: 0, say: () => undefined };
@@ -65,7 +65,7 @@ describe("backups in a bucket", () => {
     assert.equal(s3.calls.at(-7)?.split("/").at(-1), "manifest.json");
   });
 
-  it("counts no backup whose writing was cut short, at whichever request", async () => {
+  it("does not list a backup whose upload failed at any request", async () => {
     const whole = await make(1);
     const all = s3.calls.length;
     for (let request = 1; request <= all; request += 1) {
@@ -77,7 +77,7 @@ describe("backups in a bucket", () => {
     }
   });
 
-  it("tells where backups of another cluster begin, also under the same cluster.id", async () => {
+  it("marks the last backup of a previous cluster in the list, even if the cluster.id is the same", async () => {
     const id = (day: number) => `2026-01-0${day}T00-00-00Z-0000`;
     const topic = (name: string, uuid: string) => ({ name, id: uuid, partitions: 1, replicationFactor: 1, config: {} });
     const lives = [[], ["a1"], ["a1", "b1"], ["b1"], [], ["a2"], ["a2", "b2"]];
@@ -99,7 +99,7 @@ describe("backups in a bucket", () => {
     assert.deepEqual(former, [id(4)]);
   });
 
-  it("names a file that was damaged or is gone", async () => {
+  it("reports which file is damaged or missing", async () => {
     const id = await make(0);
     s3.objects.set(`one & only/${id}/groups.jsonl`, "{}\n");
     await assert.rejects(readBackup(store, id), /groups\.jsonl is damaged/);
@@ -107,14 +107,14 @@ describe("backups in a bucket", () => {
     await assert.rejects(readBackup(store, id), /groups\.jsonl is missing/);
   });
 
-  it("refuses a format that is newer than itself", async () => {
+  it("rejects a backup with a newer format version", async () => {
     const id = await make(0);
     const key = `one & only/${id}/manifest.json`;
     s3.objects.set(key, (s3.objects.get(key) ?? "").replace('"version": 1', '"version": 2'));
     await assert.rejects(readBackup(store, id), /found version 2 of the format, expected at most 1/);
   });
 
-  it("deletes old backups but for the newest seven, and leftovers of runs that were cut short", async () => {
+  it("deletes expired backups except for the newest seven, and the files of interrupted runs", async () => {
     const ids: string[] = [];
     for (const days of [90, 80, 70, 60, 5, 4, 3, 2, 1]) ids.unshift(await make(days));
     const leftover = `one & only/${createBackupId(new Date(Date.now() - 2 * DAY))}/topics.jsonl`;
@@ -128,7 +128,7 @@ describe("backups in a bucket", () => {
     );
   });
 
-  it("leaves no half of a backup that counts where deleting is cut short", async () => {
+  it("does not list a partly deleted backup", async () => {
     for (const days of [90, 7, 6, 5, 4, 3, 2, 1]) await make(days);
     let deleted = 0;
     s3.refuse = (call) => (call.startsWith("DELETE") && (deleted += 1) > 1 ? 403 : undefined);
@@ -136,7 +136,7 @@ describe("backups in a bucket", () => {
     assert.equal((await listBackupIds(store)).length, 7);
   });
 
-  it("tries again where the service is busy", async () => {
+  it("retries if S3 responds with 503", async () => {
     let busy = 2;
     s3.refuse = () => ((busy -= 1) >= 0 ? 503 : undefined);
     const patient = { deadline: Date.now() + 10_000, say: () => undefined };
@@ -147,7 +147,7 @@ describe("backups in a bucket", () => {
     assert.equal(await bucket.get("b"), undefined);
   });
 
-  describe("behind a proxy that answers in its place", () => {
+  describe("behind a proxy that responds instead of S3", () => {
     const place = () => ({ bucket: "kafka-backups", region: "x", endpoint: s3.endpoint });
     const open = (ms: number) =>
       openS3Bucket(place(), { accessKeyId: "key", secretAccessKey: "s" }, () => ({
@@ -161,7 +161,7 @@ describe("backups in a bucket", () => {
     ];
     for (const answer of ANSWERS) {
       const what = `${answer.status} ${JSON.stringify(answer.body)}`;
-      it(`takes ${what} for no listing, no object and nothing done`, async () => {
+      it(`does not treat the response ${what} as a success`, async () => {
         s3.objects.set("a", "old");
         s3.inFront = () => answer;
         const bucket = open(0);
@@ -172,7 +172,7 @@ describe("backups in a bucket", () => {
         assert.deepEqual([...s3.objects], [["a", "old"]]);
       });
 
-      it(`does all of it once the service is back after ${what}`, async () => {
+      it(`retries after the response ${what} until S3 is back`, async () => {
         s3.objects.set("a", "old");
         let left = 0;
         s3.inFront = () => ((left -= 1) >= 0 ? answer : undefined);
@@ -186,19 +186,19 @@ describe("backups in a bucket", () => {
     }
   });
 
-  it("reads an object back where its tag does not tell that it is there", async () => {
+  it("writes a backup to an encrypting bucket, whose ETags are not checksums", async () => {
     s3.encrypts = true;
     const id = await make(0);
     assert.deepEqual((await readBackup(store, id)).snapshot, SNAPSHOT);
   });
 
-  it("does not take the beginning of a listing for all of it", async () => {
+  it("rejects a truncated listing without a continuation token", async () => {
     const body = "<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>";
     s3.inFront = () => ({ status: 200, body });
     await assert.rejects(store.bucket.list(""), /lacks the continuation token/);
   });
 
-  it("tries again where S3 did not get all of a request in time", async () => {
+  it("retries after a RequestTimeout error", async () => {
     let late = 1;
     const body = "<Error><Code>RequestTimeout</Code><Message>too slow</Message></Error>";
     s3.inFront = () => ((late -= 1) >= 0 ? { status: 400, body } : undefined);
@@ -207,7 +207,7 @@ describe("backups in a bucket", () => {
     await openS3Bucket(place, { accessKeyId: "key", secretAccessKey: "s" }, () => patient).put("a", "text");
   });
 
-  it("asks for keys anew before those that AWS has lent end", async () => {
+  it("renews temporary AWS credentials before they expire", async () => {
     const place = { bucket: "kafka-backups", region: "x", endpoint: s3.endpoint };
     const old = { accessKeyId: "old", secretAccessKey: "s" };
     const renew = () => Promise.resolve({ accessKeyId: "key", secretAccessKey: "s" });
@@ -221,14 +221,14 @@ describe("backups in a bucket", () => {
     }
   });
 
-  it("says that there is no such bucket", async () => {
+  it("reports that the bucket does not exist", async () => {
     const place = { bucket: "other", region: "x", endpoint: s3.endpoint };
     const bucket = openS3Bucket(place, { accessKeyId: "key", secretAccessKey: "s" }, () => retry);
     await assert.rejects(bucket.get("a"), /reading s3:\/\/other\/a: 404 NoSuchBucket/);
   });
 });
 
-describe("keys to a bucket", () => {
+describe("S3 credentials", () => {
   let folder: string;
   beforeEach(() => {
     folder = mkdtempSync(join(tmpdir(), "keys-"));
@@ -237,7 +237,7 @@ describe("keys to a bucket", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("sign for the region that the server has, as the pod is told", async () => {
+  it("sign requests for the region in BACKUP_REGION", async () => {
     writeFileSync(join(folder, "AWS_ACCESS_KEY_ID"), "key");
     writeFileSync(join(folder, "AWS_SECRET_ACCESS_KEY"), "secret");
     const s3 = await startFakeS3("kafka-backups");
@@ -254,21 +254,21 @@ describe("keys to a bucket", () => {
     }
   });
 
-  it("come from a mounted Secret, whose missing keys are named", async () => {
+  it("are read from a mounted Secret, and a missing key is reported", async () => {
     writeFileSync(join(folder, "AWS_ACCESS_KEY_ID"), "id\n");
     await assert.rejects(loadS3Credentials(folder, "x", {}), /has no AWS_SECRET_ACCESS_KEY/);
     writeFileSync(join(folder, "AWS_SECRET_ACCESS_KEY"), "secret");
     assert.deepEqual(await loadS3Credentials(folder, "x", {}), { accessKeyId: "id", secretAccessKey: "secret" });
   });
 
-  it("are not used without a session token that exists but cannot be read", async () => {
+  it("are rejected if the session token exists but cannot be read", async () => {
     const secret = mkdtempSync(join(folder, "unreadable-"));
     for (const key of ["AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"]) writeFileSync(join(secret, key), "value");
     mkdirSync(join(secret, "AWS_SESSION_TOKEN"));
     await assert.rejects(loadS3Credentials(secret, "x", {}), /EISDIR/);
   });
 
-  describe("that AWS lends to the ServiceAccount's role", () => {
+  describe("for the IAM role of the ServiceAccount", () => {
     const LENT =
       "<A><AccessKeyId>key</AccessKeyId><SecretAccessKey>secret</SecretAccessKey><SessionToken>token</SessionToken></A>";
     let answers: { readonly status: number; readonly body: string }[];
@@ -297,7 +297,7 @@ describe("keys to a bucket", () => {
       server.close();
     });
 
-    it("are asked for by the pod's token", async () => {
+    it("are requested from STS with the pod's token", async () => {
       const keys = await loadS3Credentials(undefined, "eu-central-1", env);
       assert.deepEqual(keys, { accessKeyId: "key", secretAccessKey: "secret", sessionToken: "token" });
       assert.match(asked.join(""), /Action=AssumeRoleWithWebIdentity&.*WebIdentityToken=jwt/);
@@ -307,7 +307,7 @@ describe("keys to a bucket", () => {
       );
     });
 
-    it("are asked for again while AWS is busy or does not know the token yet", async () => {
+    it("are requested again while STS is busy or does not accept the token yet", async () => {
       answers = [
         { status: 503, body: "" },
         { status: 400, body: "<Error><Code>InvalidIdentityToken</Code><Message>no key yet</Message></Error>" },

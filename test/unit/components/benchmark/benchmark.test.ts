@@ -24,20 +24,20 @@ const volumes = { brokers: 3, replicationFactor: 3, recordBytes: 1024, throughpu
 const answer = (change: Partial<BenchmarkMeasurements>, target = { rate: 1000, p99: 10 }) =>
   evaluateBenchmark(target, { ...fine, ...change }, volumes);
 
-describe("benchmark figures", () => {
-  it("counts by tenths of a millisecond, and what is over the limit as late", () => {
+describe("the benchmark", () => {
+  it("measures latencies in tenths of a millisecond, and counts those above the limit as late", () => {
     const summary = latencies(...Array.from({ length: 99 }, (_, index) => (index + 1) / 10), 2_000.04).summary(5);
     assert.deepEqual(summary, { records: 100, p50: 5, p99: 9.9, p999: 2000.1, max: 2000, late: 50 });
   });
 
-  it("merges the counts of threads", () => {
+  it("merges the latency histograms of several threads", () => {
     const all = latencies(1);
     all.merge(latencies(7, 9).raw);
     const { records, max } = all.summary(8);
     assert.deepEqual([records, max], [3, 9]);
   });
 
-  it("plans every record before the first is sent, so that a pause makes none of them fall due later", () => {
+  it("schedules all records in advance, so that a pause does not postpone their due times", () => {
     const lane = new BenchmarkSendSchedule(100, 500);
     assert.equal(lane.due(0), 1);
     lane.sent = 1;
@@ -46,12 +46,12 @@ describe("benchmark figures", () => {
     assert.equal(lane.dueAt(200), 2e9);
   });
 
-  it("shares records out so that none is lost", () => {
+  it("splits a record count by weight without losing records to rounding", () => {
     assert.deepEqual(splitByWeight(10, [1, 1, 1]), [3, 4, 3]);
     assert.deepEqual(splitByWeight(1, [1, 1]), [1, 0]);
   });
 
-  it("writes values of the stated size that compress as events do", () => {
+  it("generates distinct values of the requested size", () => {
     const [first, second] = generateRecordValues(1000);
     assert.equal(first?.length, 1000);
     assert.notDeepEqual(first, second);
@@ -59,25 +59,25 @@ describe("benchmark figures", () => {
 });
 
 describe("benchmark verdict", () => {
-  it("R-PRF-06 is met where the rate is held within the time", () => {
+  it("R-PRF-06 is met if the target rate is reached within the latency limit", () => {
     assert.equal(answer({}).answer, "met");
   });
 
-  it("is missed where records are late, lost, or not read back", () => {
+  it("is missed if records are late, not written or not read back, or if the rate is too low", () => {
     const slow = latencies(30).summary(10);
     for (const change of [{ writing: slow }, { failed: 1 }, { unread: 1 }, { rate: 500 }]) {
       assert.equal(answer(change).answer, "missed", JSON.stringify(change));
     }
   });
 
-  it("says why records were not written", () => {
+  it("includes the reason why records were not written", () => {
     assert.match(
       answer({ failed: 3, problem: "NOT_ENOUGH_REPLICAS" }).why,
       /3 not written, first error: NOT_ENOUGH_REPLICAS/,
     );
   });
 
-  it("R-PRF-02 cannot be told where the volumes are the limit, and shows the sum", () => {
+  it("R-PRF-02 is inconclusive if the volumes' throughput is the limit, and shows the calculation", () => {
     const target = { rate: 1_000_000, p99: 10 };
     const { answer: found, why } = answer({ asked: 1_000_000, rate: 90_000 }, target);
     assert.equal(found, "inconclusive");
@@ -87,7 +87,7 @@ describe("benchmark verdict", () => {
     );
   });
 
-  it("cannot be told where the client was the limit, or ran at a lower rate", () => {
+  it("explains that the client was the bottleneck, or ran below the target rate", () => {
     const slow = latencies(30).summary(10);
     assert.match(answer({ writing: slow, busy: 0.97 }).why, /the client was the limit/);
     assert.match(answer({ writing: slow, ownDelay: 25 }).why, /the client was the limit/);
@@ -96,7 +96,7 @@ describe("benchmark verdict", () => {
 });
 
 describe("benchmark of a stack", () => {
-  it("R-PRF-01 R-PRF-07 asks for the preset's target, with its codec, on a topic like its busiest", () => {
+  it("R-PRF-01 R-PRF-07 uses the preset's target and codec, on a topic modelled on its busiest topic", () => {
     const { settings } = presetSettings("llm-analytics-hub", "prod");
     const { args } = planBenchmarkJob(settings, {});
     const said = (name: string) => args[args.indexOf(`--${name}`) + 1];
@@ -110,14 +110,14 @@ describe("benchmark of a stack", () => {
     ]);
   });
 
-  it("R-PRF-03 asks SelfMonitor's brokers for its million events a day within 10 ms", () => {
+  it("R-PRF-03 targets a million events a day with a p99 of 10 ms for SelfMonitor", () => {
     const { args } = planBenchmarkJob(presetSettings("selfmonitor", "prod").settings, {});
     assert.deepEqual(args.slice(args.indexOf("--target-rate"), args.indexOf("--target-rate") + 4), [
       ...["--target-rate", "11.6", "--target-p99", "10ms"],
     ]);
   });
 
-  it("fills no more than a tenth of the volumes, and says so to whoever asks for more", () => {
+  it("fills at most a tenth of the volumes, and rejects a larger --records", () => {
     const { settings } = presetSettings("voicecore", "prod");
     const { args } = planBenchmarkJob(settings, {});
     const records = Number(args[args.indexOf("--records") + 1]);
@@ -125,7 +125,7 @@ describe("benchmark of a stack", () => {
     assert.throws(() => planBenchmarkJob(settings, { records: 60_000_000 }), /--records 60000000: expected at most/);
   });
 
-  it("runs in a pod with the login of the agent's other Jobs", () => {
+  it("runs in a pod with the same credentials as the agent's other Jobs", () => {
     const { settings } = presetSettings("selfmonitor", "prod");
     const login = ["--client-config", "/etc/kafka-platform/login/client.properties"];
     const command = ["node", "/opt/agent/agent.mjs", "reconcile", "--topics", "/topics", ...login];

@@ -12,8 +12,8 @@ const at = (generation: number, rotation: CaRotationPhase): CaRotation => ({ gen
 const STATES = [1, 2, 3].flatMap((generation) => CA_ROTATION_PHASES.map((rotation) => at(generation, rotation)));
 const REAL = STATES.filter(({ generation, rotation }) => generation > 1 || rotation === "done");
 
-describe("authorities that take over from each other", () => {
-  it("R-TLS-03 no step meets a certificate that somebody does not trust, before, during and after it", () => {
+describe("a CA rotation", () => {
+  it("R-TLS-03 keeps the signing CA trusted before, during and after each step", () => {
     for (const before of REAL) {
       for (const after of nextCaRotationStates(before)) {
         const text = `${JSON.stringify(before)} to ${JSON.stringify(after)}`;
@@ -25,7 +25,7 @@ describe("authorities that take over from each other", () => {
     }
   });
 
-  it("leads from each authority to the next one, and back for as long as the one before is trusted", () => {
+  it("advances one phase at a time, and can be reversed while the previous CA is still trusted", () => {
     assert.deepEqual(nextCaRotationStates(at(1, "done")), [at(2, "trust")]);
     assert.deepEqual(nextCaRotationStates(at(2, "trust")), [at(2, "sign"), at(1, "done")]);
     assert.deepEqual(nextCaRotationStates(at(2, "sign")), [at(2, "done"), at(2, "trust")]);

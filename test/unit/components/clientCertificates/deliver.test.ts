@@ -185,7 +185,7 @@ describe("deliver-certificates", () => {
     assert.equal(api.patched.length, 2);
   });
 
-  it("keeps the delivered certificate and says why, if the source is unusable", async () => {
+  it("keeps the delivered certificate and reports the reason if the source is unusable", async () => {
     await deliver();
     const name = "kafka-user-orders-1";
     const sources: readonly (readonly [SignedCertificate | undefined, string, RegExp])[] = [

@@ -143,7 +143,7 @@ const connector = (name: string, change: Partial<ConnectorSpec> = {}): Connector
   ...change,
 });
 
-describe("agent connectors", () => {
+describe("the agent's connectors command", () => {
   let connect: SmallConnect;
   let api: ConnectRestClient;
   let said: string;
@@ -161,12 +161,12 @@ describe("agent connectors", () => {
     connect.stop();
   });
 
-  it("waits for a worker that is starting, and knows none of its paths yet", async () => {
+  it("waits for a starting worker that still responds with 404", async () => {
     connect.starting = 2;
     assert.equal(await run(connector("a")), AGENT_EXIT_CODES.ok);
   });
 
-  it("makes what is missing, and writes nothing the second time", async () => {
+  it("creates missing connectors, and changes nothing in a second run", async () => {
     assert.equal(await run(connector("a"), connector("b", { state: "paused" })), AGENT_EXIT_CODES.ok);
     assert.deepEqual(connect.writes, ["POST a RUNNING", "POST b PAUSED"]);
     connect.writes.length = 0;
@@ -174,14 +174,14 @@ describe("agent connectors", () => {
     assert.deepEqual(connect.writes, []);
   });
 
-  it("has the connector that tells positions run before the copy begins", async () => {
+  it("waits for the checkpoint connector to run before it creates the other connectors", async () => {
     const positions = { "connector.class": CHECKPOINTS };
     connect.failures = 2;
     assert.equal(await run(connector("a", { config: positions }), connector("b")), AGENT_EXIT_CODES.ok);
     assert.deepEqual(connect.writes, ["POST a RUNNING", "POST b RUNNING"]);
   });
 
-  it("does so too where both were paused", async () => {
+  it("waits for the checkpoint connector to run before it resumes the other connectors", async () => {
     const both = (state: ConnectorSpec["state"]) => [
       connector("a", { config: { "connector.class": CHECKPOINTS }, state }),
       connector("b", { state }),
@@ -193,7 +193,7 @@ describe("agent connectors", () => {
     assert.deepEqual(connect.writes, ["PUT a resume", "PUT b resume"]);
   });
 
-  it("takes the empty list of a worker that has read nothing yet for no answer", async () => {
+  it("does not trust the empty connector list of a worker that is still starting", async () => {
     await run(connector("a"), connector("b"));
     connect.writes.length = 0;
     connect.reading = 3;
@@ -201,13 +201,13 @@ describe("agent connectors", () => {
     assert.deepEqual(connect.writes, ["DELETE b", "PUT a stop"]);
   });
 
-  it("knows a connector too whose status no worker has told yet", async () => {
+  it("deletes an absent connector that has no status yet", async () => {
     connect.connectors.set("a", { config: { [MANAGED_CONNECTOR_MARKER_KEY]: "true" }, state: "" });
     assert.equal(await run(connector("a", { state: "absent" })), AGENT_EXIT_CODES.ok);
     assert.deepEqual(connect.writes, ["DELETE a"]);
   });
 
-  it("pauses a connector before its settings change, and has it run only after they did", async () => {
+  it("pauses a connector before a config change, and resumes it only after a config change", async () => {
     const changed = { config: { "connector.class": "Mirror", topics: "payments" } };
     await run(connector("a"));
     connect.writes.length = 0;
@@ -216,7 +216,7 @@ describe("agent connectors", () => {
     assert.deepEqual(connect.writes, ["PUT a pause", "PUT a config", "PUT a config", "PUT a resume"]);
   });
 
-  it("tells no secret that Connect has filled in, neither of a refused setting nor of a failed task", async () => {
+  it("redacts resolved secrets from validation errors and from the errors of failed tasks", async () => {
     const password = "${secret:/logins/a.login:password}";
     const url = (database: string) => `jdbc:shop:${password}@db/${database}`;
     const config = { "connector.class": "Mirror", url: url("sho"), port: password };
@@ -275,21 +275,21 @@ describe("agent connectors", () => {
     assert.ok(!said.includes(SECRET), said);
   });
 
-  it("asks a few times only where a plugin fails as it checks the settings", async () => {
+  it("limits its retries if a plugin throws during validation", async () => {
     connect.broken = true;
     assert.equal(await run(connector("a")), AGENT_EXIT_CODES.refused);
     assert.match(said, /refused: a: the plugin failed while it validated the config: .*Cannot invoke String\.trim/);
     assert.ok(connect.checks < 10, `asked ${connect.checks} times`);
   });
 
-  it("changes none where one is refused", async () => {
+  it("changes no connector if the config of any connector is rejected", async () => {
     const wrong = connector("b", { config: { "connector.class": "Mirror", topics: "" } });
     assert.equal(await run(connector("a"), wrong), AGENT_EXIT_CODES.refused);
     assert.deepEqual(connect.writes, []);
     assert.match(said, /refused: b: topics: found .*must not be empty/);
   });
 
-  it("R-CON-09 changes none where no worker has the plugin, and says which", async () => {
+  it("R-CON-09 changes no connector if a class is not installed, and suggests a similar class", async () => {
     const unknown = connector("b", { config: { "connector.class": "org.example.MirorConnector", topics: "orders" } });
     assert.equal(await run(connector("a"), unknown), AGENT_EXIT_CODES.refused);
     assert.deepEqual(connect.writes, []);
@@ -299,7 +299,7 @@ describe("agent connectors", () => {
     );
   });
 
-  it("stops what is no longer declared, deletes what is absent, and leaves alone what others made", async () => {
+  it("stops connectors that are no longer declared, deletes absent connectors, and ignores unmanaged connectors", async () => {
     await run(connector("a"), connector("b"));
     connect.connectors.set("by-hand", { config: { "connector.class": "Other" }, state: "RUNNING" });
     connect.writes.length = 0;
@@ -310,7 +310,7 @@ describe("agent connectors", () => {
     assert.equal(connect.connectors.get("a")?.config[MANAGED_CONNECTOR_MARKER_KEY], "true");
   });
 
-  it("leaves stopped what clients have changed over from, with settings as they are declared", async () => {
+  it("updates the config of a connector after a switchover, but leaves the connector stopped", async () => {
     await run(connector("a"));
     const config = { ...connect.connectors.get("a")?.config, [SWITCHED_OVER_CONNECTOR_KEY]: "true" };
     connect.connectors.set("a", { state: "STOPPED", config });
@@ -326,7 +326,7 @@ describe("agent connectors", () => {
     );
   });
 
-  it("starts again what fails, and names the cause where that does not help", async () => {
+  it("restarts a failed task, and reports the cause if the task keeps failing", async () => {
     connect.failures = 1;
     assert.equal(await run(connector("a")), AGENT_EXIT_CODES.ok);
     assert.ok(connect.writes.includes("POST a restart"));
@@ -335,14 +335,14 @@ describe("agent connectors", () => {
     assert.match(said, /failed: a: Caused by: java.net.UnknownHostException: dr/);
   });
 
-  it("says so if a task fails without a stack trace", async () => {
+  it("reports that no reason is given if a task fails without a stack trace", async () => {
     connect.failures = 100;
     connect.trace = "";
     assert.equal(await run(connector("a")), AGENT_EXIT_CODES.failed);
     assert.match(said, /failed: a: no reason is given/);
   });
 
-  it("are read back as they were written, and refused where they are not whole", () => {
+  it("reads back a connector file unchanged, and rejects an invalid file", () => {
     const one = connector("a");
     assert.deepEqual(parseConnector("a.json", renderConnector(one)), one);
     assert.throws(

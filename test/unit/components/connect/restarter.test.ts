@@ -66,15 +66,15 @@ class Scenario {
   }
 }
 
-describe("the restarts of failed connectors", () => {
-  it("restarts a failed connector and a failed task, each with its own waits", async () => {
+describe("the connector restarter", () => {
+  it("restarts a failed connector and a failed task, each with its own back-off", async () => {
     const scenario = await new Scenario({ a: FAILING, b: connector("RUNNING", ["RUNNING"]) }).pass(4);
     scenario.found["b"] = connector("FAILED", []);
     await scenario.pass(2);
     assert.deepEqual(scenario.restarts, ["a at 1", "a at 3", "b at 5"]);
   });
 
-  it("leaves alone what is paused, stopped, unassigned or switched over", async () => {
+  it("skips connectors that are paused, stopped, unassigned or switched over", async () => {
     const { restarts } = await new Scenario({
       paused: connector("PAUSED", ["FAILED"]),
       pausedAfterFailure: connector("FAILED", ["PAUSED"]),
@@ -86,7 +86,7 @@ describe("the restarts of failed connectors", () => {
     assert.deepEqual(restarts, ["failing at 1"]);
   });
 
-  it("leaves alone what is undeclared, opted out or not declared as running", async () => {
+  it("skips connectors that are undeclared, opted out or not declared as running", async () => {
     const { restarts } = await new Scenario(
       { undeclared: FAILING, optedOut: FAILING, paused: FAILING, absent: FAILING, failing: FAILING },
       { undeclared: null, optedOut: { autoRestart: false }, paused: { state: "paused" }, absent: { state: "absent" } },
@@ -99,7 +99,7 @@ describe("the restarts of failed connectors", () => {
     assert.throws(() => parseConnector("a.json", text), /a\.json: autoRestart: found "no", expected true or false/);
   });
 
-  it("starts with the first wait after a pause or a change of the config, but not after a rebalance", async () => {
+  it("resets the back-off after a pause or a config change, but not after a rebalance", async () => {
     const scenario = await new Scenario({ paused: FAILING, changed: FAILING, moved: FAILING }).pass(8);
     scenario.restarts.length = 0;
     scenario.found = { paused: connector("PAUSED", []), changed: FAILING, moved: connector("RUNNING", ["UNASSIGNED"]) };
@@ -173,7 +173,7 @@ describe("the restarts of failed connectors", () => {
     });
   }
 
-  it("does not take an outage of the workers for time without a failure", async () => {
+  it("does not count an outage of the workers as time without a failure", async () => {
     const scenario = await new Scenario({ a: FAILING }).pass(1.5);
     scenario.found["a"] = connector("RUNNING", ["RUNNING"]);
     await scenario.pass(1);

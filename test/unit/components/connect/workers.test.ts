@@ -27,7 +27,7 @@ describe("workers of Kafka Connect", () => {
       ),
     );
 
-  it("R-CON-04 convert by Avro with the stack's Schema Registry, once a plugin has the converter", () => {
+  it("R-CON-04 use the Avro converter only if a plugin provides it and the stack has a Schema Registry", () => {
     const properties = told(true, "registry.example.com/avro:1");
     assert.equal(properties["value.converter"], CONVERTER);
     assert.equal(
@@ -40,7 +40,7 @@ describe("workers of Kafka Connect", () => {
   });
 });
 
-describe("plugins that are fetched", () => {
+describe("downloaded plugins", () => {
   let folder: string;
   let server: Server;
   let url: string;
@@ -80,7 +80,7 @@ describe("plugins that are fetched", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("are unpacked into a folder each", async () => {
+  it("are each unpacked into a separate folder", async () => {
     const list = { tar: [archive("shop.tar.gz")], zip: [archive("shop.zip"), archive("one.jar")] };
     await fetchPlugins(list, target(), () => undefined);
     for (const plugin of ["tar", "zip"]) {
@@ -90,7 +90,7 @@ describe("plugins that are fetched", () => {
     assert.deepEqual(readdirSync(join(target(), "zip")).sort(), ["one.jar", "shop"]);
   });
 
-  it("are refused by name where they are others than the stack file says", async () => {
+  it("are rejected if the checksum differs from the stack file or the URL returns 404", async () => {
     const wrong = { shop: [{ ...archive("shop.zip"), sha256: "0".repeat(64) }] };
     await assert.rejects(
       fetchPlugins(wrong, target(), () => undefined),

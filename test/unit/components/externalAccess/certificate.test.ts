@@ -69,8 +69,8 @@ describe("the address of the bootstrap load balancer", () => {
   });
 });
 
-describe("a certificate for clients outside", () => {
-  it("R-TLS-06 names each host, or a wildcard and the hosts that it does not cover", async () => {
+describe("the certificate for external clients", () => {
+  it("R-TLS-06 lists each host, or a wildcard and the hosts that the wildcard does not cover", async () => {
     const brokers = [0, 1, 2].map((id) => `b${id}.main.corp.test`);
     assert.deepEqual((await render()).names, [...brokers, "kafka.main.corp.test", "kafka.corp.test"]);
     const issuer = { name: "public", kind: "ClusterIssuer" };
@@ -78,13 +78,13 @@ describe("a certificate for clients outside", () => {
     assert.deepEqual(names, ["*.main.corp.test", "kafka.corp.test"]);
   });
 
-  it("R-TLS-04 is mounted and served by brokers alone, and by nobody where the setting or the access is off", async () => {
+  it("R-TLS-04 is mounted only by brokers, and is absent if the setting or external access is off", async () => {
     assert.deepEqual((await render()).having(/outside\.pem/), ["ConfigMap kafka-config", "StatefulSet kafka"]);
     for (const off of [{ certificate: null }, { enabled: false, sharedHost: null }])
       assert.deepEqual((await render(off)).having(/outside\.pem|outside-certificate/), []);
   });
 
-  it("R-TLS-10 is read by the exporter, which the network policies let in", async () => {
+  it("R-TLS-10 is read by the exporter, which the network policies allow to reach the listener", async () => {
     const reads = /servedPorts\\":{\\"client\\":9092,\\"external\\":9094}/;
     const letIn = /"kafka-exporter"}}}],"ports":\[{"protocol":"TCP","port":9094}/;
     const [on, off] = [await render(), await render({ certificate: null })];
@@ -93,7 +93,7 @@ describe("a certificate for clients outside", () => {
     assert.deepEqual([off.having(reads), off.having(letIn)], [[], []]);
   });
 
-  it("R-TLS-10 is reported as it is served, also when it has expired; a closed port is said once", async () => {
+  it("R-TLS-10 has its validity reported even after it has expired, and a closed port is logged once", async () => {
     const server = createServer({ ...serverCertificate(createTestCa("test"), "kafka", ["b0.corp.test"], [-47, -1]) });
     await once(server.listen(0, "127.0.0.1"), "listening");
     const lines: string[] = [];

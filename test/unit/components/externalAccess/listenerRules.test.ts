@@ -182,7 +182,7 @@ describe("additional listeners in a stack file", () => {
       assert.deepEqual(settingsProblems(input, typed(...pairs)), []);
     });
 
-  it("keep either of two sources of a certificate", () => {
+  it("get a working remedy for each choice if a certificate has both an issuer and a Secret", () => {
     const input = withOffice({ certificate: { issuer: ISSUER, secret: "corp-tls" } });
     const pairs = onlyProblem(input).remedy.match(/\S+=null/g) ?? [];
     assert.equal(pairs.length, 2);

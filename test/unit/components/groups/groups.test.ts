@@ -113,7 +113,7 @@ const UNTOUCHED = { 0: 60, 1: 20 };
 describe("the lag of consumer groups", () => {
   const { settings } = loadTestSettings({ teams: { items: { shop: {} } } });
 
-  it("is shown by team, and groups of no team come last", async () => {
+  it("is listed by team, with groups without a team last", async () => {
     assert.deepEqual(formatGroupLags(await listGroupLags(broker().agent, settings)).split("\n"), [
       "TEAM  GROUP         STATE   MEMBERS  TOPIC   LAG",
       "shop  shop.billing  Empty   0        orders  70",
@@ -121,7 +121,7 @@ describe("the lag of consumer groups", () => {
     ]);
   });
 
-  it("is no number where a partition has no leader", async () => {
+  it("is unknown if a partition has no leader", async () => {
     const { agent, logs } = broker();
     Object.assign(logs[1] ?? {}, { leaderId: -1 });
     assert.deepEqual((await listGroupLags(agent, settings))[0]?.topics, [{ topic: "orders", lag: null }]);
@@ -129,7 +129,7 @@ describe("the lag of consumer groups", () => {
 });
 
 describe("a reset of a consumer group", () => {
-  it("says what will be read twice or skipped, and changes nothing by that", async () => {
+  it("shows in its plan how many records will be read twice or skipped, without committing offsets", async () => {
     const { plan, committed } = broker();
     assert.deepEqual(formatOffsetReset(GROUP, await plan({ time: 30_000 })).split("\n"), [
       "TOPIC   PARTITION  OFFSET  NEW OFFSET  READ TWICE  SKIPPED  NEW LAG",
@@ -142,7 +142,7 @@ describe("a reset of a consumer group", () => {
     assert.deepEqual(committed(), UNTOUCHED);
   });
 
-  it("goes to the earliest or the latest record, or to an offset, in the partitions that are named", async () => {
+  it("moves the selected partitions to the earliest offset, the latest offset or a given offset", async () => {
     const { plan } = broker();
     const targets = async (...asked: Parameters<typeof plan>) => (await plan(...asked)).map(({ to }) => to);
     assert.deepEqual(await targets("earliest"), [10, 0, 0]);
@@ -150,13 +150,13 @@ describe("a reset of a consumer group", () => {
     assert.deepEqual(await targets({ offset: 61 }, "orders:0"), [61]);
   });
 
-  it("doesn't count as skipped what retention has deleted", async () => {
+  it("does not count records that retention has deleted as skipped", async () => {
     const { plan, own } = broker();
     own.offsets.set("0", 3);
     assert.equal((await plan("latest", "orders:0"))[0]?.skipped, 90);
   });
 
-  it("commits the offsets that were shown, though records have arrived since, and may run twice", async () => {
+  it("commits the planned offsets even if new records have arrived, and can be applied twice", async () => {
     const { plan, agent, logs, committed } = broker();
     const shown = await plan("latest");
     Object.assign(logs[0] ?? {}, { end: 500 });
@@ -165,7 +165,7 @@ describe("a reset of a consumer group", () => {
     assert.deepEqual(committed(), { 0: 100, 1: 50, 2: 7 });
   });
 
-  it("is refused for a group with members, whenever they join", async () => {
+  it("is rejected if the group has members, even if they join just before the commit", async () => {
     const { plan, agent, own, hooks, committed } = broker();
     const shown = await plan("latest");
     own.members = 1;
@@ -179,7 +179,7 @@ describe("a reset of a consumer group", () => {
     assert.deepEqual(committed(), UNTOUCHED);
   });
 
-  it("is refused where the group has read on since the plan", async () => {
+  it("is rejected if the group has committed offsets since the plan was made", async () => {
     const { plan, agent, own, committed } = broker();
     const shown = await plan("earliest");
     own.offsets.set("1", 21);
@@ -187,7 +187,7 @@ describe("a reset of a consumer group", () => {
     assert.deepEqual(committed(), { ...UNTOUCHED, 1: 21 });
   });
 
-  it("is refused for what Kafka doesn't have", async () => {
+  it("is rejected for an unknown group, topic or partition, or for an offset that is out of range", async () => {
     const { plan, agent } = broker();
     const slip = planOffsetReset(agent, { group: "shop.biling", topics: [], to: "latest" });
     await assert.rejects(slip, refusal(/Did you mean shop\.billing\?/));
@@ -200,7 +200,7 @@ describe("a reset of a consumer group", () => {
     for (const offset of [9, 101]) await assert.rejects(plan({ offset }, "orders:0"), refusal(/from 10 to 100/));
   });
 
-  it("waits for a partition without a leader, in place of leaving it out", async () => {
+  it("fails with a transient error for a partition without a leader, instead of skipping it", async () => {
     const { plan, logs } = broker();
     Object.assign(logs[1] ?? {}, { leaderId: -1 });
     await assert.rejects(plan("latest"), TransientError);
@@ -255,14 +255,14 @@ describe("offsets for a group before its first start", () => {
 describe("the position of a reset", () => {
   const now = Date.parse("2027-03-31T12:00Z");
 
-  it("is a word, an offset, a time with its zone, or how long ago", () => {
+  it("can be a keyword, an offset, a time with a time zone, or a duration before now", () => {
     assert.deepEqual(
       ["latest", "0", "2027-03-31T12:00+02:00", "2h"].map((text) => parseResetPosition(text, now)),
       ["latest", { offset: 0 }, { time: now - 7_200_000 }, { time: now - 7_200_000 }],
     );
   });
 
-  it("is no time without a zone, no day that doesn't exist, and none to come", () => {
+  it("cannot be a time without a time zone, an invalid date or a future time", () => {
     for (const text of ["2027-03-31T08:00", "2027-02-30T08:00Z", "2027-13-01T08:00Z", "-5", "yesterday", "9999w"])
       assert.throws(() => parseResetPosition(text, now), /Expected earliest/, text);
     assert.throws(() => parseResetPosition("2027-03-31T12:01Z", now), /has passed/);
@@ -270,7 +270,7 @@ describe("the position of a reset", () => {
 });
 
 describe("the report of a Job", () => {
-  it("is found among its lines, or the Job's own words are", () => {
+  it("is extracted from the Job's log, and the Job's error is thrown if it failed", () => {
     const ended = (log: string, exitCode = 0) => parseJobReport({ succeeded: exitCode === 0, log, exitCode });
     assert.deepEqual(ended('waiting\n{\n  "outcome": "reset"\n}'), { outcome: "reset" });
     assert.throws(() => ended('{\n  "outcome": "failed",\n  "message": "no broker"\n}', 1), /failed: no broker/);

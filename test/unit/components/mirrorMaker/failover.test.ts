@@ -45,8 +45,8 @@ import { propertyRunCount } from "../../../support/generators/runCount.ts";
 const numbered = (count: number, from = 0): MemoryLogRecord[] =>
   Array.from({ length: count }, (_, index) => ({ time: 1_000 + from + index, value: `r${from + index}` }));
 
-describe("records and their copies", () => {
-  it("R-DR-02 a copy is whole before the workers have noted it where no equal record may be what it ends in", async () => {
+describe("the comparison of a partition with its mirror", () => {
+  it("R-DR-02 treats the mirror as caught up if it ends with the same record, unless an earlier duplicate could match", async () => {
     const source = memoryLog([...numbered(5), null, null], 40);
     const last = await readLastRecord(source);
     assert.equal(last?.offset, 44);
@@ -62,12 +62,12 @@ describe("records and their copies", () => {
     assert.ok(await alike([tick, { time: 1_000, value: "end" }, tick], 12, ticks));
   });
 
-  it("R-DR-02 a copy is behind by offsets, as some may be of markers of transactions", () => {
+  it("R-DR-02 reports the lag in offsets rather than records, because offsets include transaction markers", () => {
     const status = { topic: "orders", partitions: 2, behind: 3, behindMs: 1_500, foreign: 0, isMissing: false };
     assert.equal(formatMirrorStatus(status), "x orders  2 partitions  3 offsets and 2 s behind");
   });
 
-  it("tells equal records apart by how many come before", async () => {
+  it("distinguishes identical records by the number of duplicates before them", async () => {
     const tick = { time: 1_000, value: "tick" };
     const source = memoryLog([tick, tick, tick, { time: 1_001, value: "end" }], 10);
     const third = await readFirstRecord(source, 12);
@@ -76,7 +76,7 @@ describe("records and their copies", () => {
     assert.equal(await findRecordOffset(third, source, memoryLog([tick, tick])), undefined);
   });
 
-  it("finds where both parted, whatever was written beside the copy since", async () => {
+  it("finds the cutover point even if new records were written to the mirror afterwards", async () => {
     const own = numbered(30, 900).map(({ time }) => ({ time: time + 5_000, value: `new${time}` }));
     const lost = memoryLog(numbered(100), 7);
     assert.deepEqual(await inferCutoverPoint(lost, memoryLog([...numbered(83), ...own]), 90), { copied: 90, next: 83 });
@@ -84,7 +84,7 @@ describe("records and their copies", () => {
     assert.deepEqual(await inferCutoverPoint(lost, compacted, 90), { copied: 90, next: 80 });
   });
 
-  it("any place that is found holds the same record, and never a later one", async () => {
+  it("maps a record to an offset with the same content, and never to a later offset", async () => {
     const values = fc.array(fc.record({ time: fc.integer({ min: 0, max: 5 }), value: fc.constantFrom("a", "b") }), {
       minLength: 1,
       maxLength: 12,
@@ -106,7 +106,7 @@ describe("records and their copies", () => {
     );
   });
 
-  it("R-DR-02 a rehearsal counts what a worker has repeated, and names the first difference", async () => {
+  it("R-DR-02 counts duplicated records in a rehearsal, and reports the first offset that differs", async () => {
     const source = memoryLog(numbered(20));
     const repeated = memoryLog([...numbered(15), ...numbered(10, 10)]);
     const { records, keys, twice, problem } = await compareMirroredPartition(source, repeated, 20, 8);
@@ -130,10 +130,10 @@ const acl = (change: Partial<Acl>): Acl => ({
   ...change,
 });
 
-describe("clients that are kept out", () => {
+describe("the DENY ACLs of a cutover", () => {
   const shop: AclBinding = { principal: "User:shop", acl: acl({ operation: "Write" }) };
 
-  it("are let in again by what has kept them out, and by nothing else", () => {
+  it("are created once, and are removed without affecting other ACLs", () => {
     const closed = [shop, ...cutoverAclsToCreate([shop], TOPIC, "User:mirror")];
     assert.equal(closed.length, 3);
     assert.ok(hasCutoverDenyAcl(closed, TOPIC));
@@ -141,13 +141,13 @@ describe("clients that are kept out", () => {
     assert.deepEqual(new Set(cutoverAclsToRemove(closed, TOPIC, "User:mirror")), new Set(closed.slice(1)));
   });
 
-  it("stay out where somebody else has denied them before", () => {
+  it("are neither created nor removed if someone else has already denied writes", () => {
     const denied: AclBinding = { principal: "User:*", acl: acl({ permission: "deny", operation: "Write" }) };
     assert.deepEqual(cutoverAclsToCreate([denied], TOPIC, "User:mirror"), []);
     assert.deepEqual(cutoverAclsToRemove([denied], TOPIC, "User:mirror"), []);
   });
 
-  it("leave the copy reading where brokers let everybody in who meets no entry", () => {
+  it("keep MirrorMaker's read access to a topic that had no ACLs", () => {
     const closed = cutoverAclsToCreate([], TOPIC, "User:mirror");
     const kept = closed.filter(({ principal }) => principal === "User:mirror").map((entry) => entry.acl.operation);
     assert.deepEqual(kept, ["Read", "DescribeConfigs"]);
@@ -157,7 +157,7 @@ describe("clients that are kept out", () => {
   });
 });
 
-describe("copies that clients change along", () => {
+describe("replication flows", () => {
   const flows = (clusters: NonNullable<SettingsInput["mirrorMaker"]>["clusters"], version?: string) => {
     const { settings } = loadSettings(
       { kafka: version === undefined ? {} : { version }, mirrorMaker: { enabled: true, alias: "eu", clusters } },
@@ -167,7 +167,7 @@ describe("copies that clients change along", () => {
   };
   const old = { brokers: "old:9092", protocol: "SASL_PLAINTEXT", secret: "old", direction: "from" } as const;
 
-  it("lead to the stack and keep names", () => {
+  it("can be used for a failover only if they replicate to this stack and keep topic names", () => {
     const flow = selectFailoverFlow(
       flows({ old: { ...old, names: "same" }, dr: { brokers: "dr:9092", secret: "dr" } }),
       "eu",
@@ -184,7 +184,7 @@ describe("copies that clients change along", () => {
     );
   });
 
-  it("take the topics and groups that the connectors take", () => {
+  it("select the same topics and groups as the connectors, and validate --topics", () => {
     const topics = ["orders.*", "_schemas", ".*heartbeats"];
     const [flow] = flows({ old: { ...old, names: "same", topics, groups: [".*"] } });
     assert.ok(flow);
@@ -205,7 +205,7 @@ describe("copies that clients change along", () => {
     assert.throws(() => selectTopicsByPatterns(["orders"], "(?i)orders("), /which only Java supports/);
   });
 
-  it("R-DR-01 leave where they are the topics that MirrorMaker leaves, whatever matches them", () => {
+  it("R-DR-01 exclude the topics that MirrorMaker never replicates, even if a pattern matches them", () => {
     const names = ["orders", "us.payments", "eu.orders", "us.heartbeats", ".hidden", "billing.internal"];
     const [there, back] = flows({ us: { ...old, direction: "both" } });
     assert.ok(there && back);
@@ -221,7 +221,7 @@ describe("copies that clients change along", () => {
     assert.deepEqual(names.filter(mirroredTopicFilter(former)), ["orders", "us.payments", "eu.orders"]);
   });
 
-  it("log in by the mounted files that the workers have", () => {
+  it("read their credentials from the files that the workers mount", () => {
     const [flow] = flows({ old: { ...old, names: "same" } });
     assert.ok(flow);
     const jaas = 'org.apache.kafka.common.security.scram.ScramLoginModule required username="mover" password="a=b c";';
@@ -239,8 +239,8 @@ describe("copies that clients change along", () => {
   });
 });
 
-describe("groups and losses", () => {
-  it("a group that has gone on is never moved back", () => {
+describe("a failover", () => {
+  it("never rewinds a group that has already committed a later offset", () => {
     const wanted = {
       name: "shop",
       offsets: { orders: { 0: { offset: 5 }, 1: { offset: 7 } }, stock: { 0: { offset: 1 } } },
@@ -251,7 +251,7 @@ describe("groups and losses", () => {
     assert.deepEqual(Object.keys(restrictOffsetsToTopics(wanted, new Set(["stock"])).offsets), ["stock"]);
   });
 
-  it("a group goes on before whatever it has not read, also where its next record is compacted away", async () => {
+  it("resumes a group before its unread records, even if compaction has removed its next record", async () => {
     const at = (time: number, value: string) => ({ time, value });
     const source = memoryLog([at(1_000, "a"), at(1_010, "b"), at(1_005, "c"), at(1_020, "d")], 10);
     const copy = memoryLog([at(1_000, "a"), at(1_005, "c"), at(1_020, "d")]);
@@ -260,7 +260,7 @@ describe("groups and losses", () => {
     assert.ok(place <= 1, `goes on at ${place}, after c`);
   });
 
-  it("R-DR-05 counts offsets as missing, as some may be of markers of transactions", async () => {
+  it("R-DR-05 reports data loss in offsets rather than records, because offsets include transaction markers", async () => {
     const { here, scene, said } = await mirroredClusters();
     here.write("orders", "a", "b");
     here.write("native", "n");
@@ -272,7 +272,7 @@ describe("groups and losses", () => {
     assert.match(said.at(-1) ?? "", /^no record is known to be missing: /);
   });
 
-  it("R-DR-05 what was known of the source tells which offsets are missing", () => {
+  it("R-DR-05 computes the missing offsets from the last recorded end offsets of the source", () => {
     const source = memoryLog(numbered(12), 100);
     const logs = new Map([["orders", [source]]]);
     const note = encodeEndOffsetsAsGroup("old", logs, logs, 5_000);

@@ -33,8 +33,8 @@ function assertAhead({ producerIds }: MemoryKafka, of: number): void {
   for (const id of producerIds) assert.ok(id < 0 || id >= of, `next id ${id}, expected ${of} or more`);
 }
 
-describe("clients that move by name", () => {
-  it("are refused where both clusters advertise the same brokers", async () => {
+describe("moving clients through a shared DNS name", () => {
+  it("is rejected if both clusters advertise the same broker addresses", async () => {
     const { old, here, scene, text } = await byName();
     old.outside = { port: "443", hosts: here.outside.hosts.toUpperCase().replace("{ID}", "{id}"), closed: [0, 1] };
     assert.equal(await reportMirrorStatus(scene, STATUS), AGENT_EXIT_CODES.drift);
@@ -44,14 +44,14 @@ describe("clients that move by name", () => {
     assert.ok(old.isOpen("orders"));
   });
 
-  it("are refused, before their cluster is closed, where that would lock MirrorMaker out", async () => {
+  it("is rejected in the plan if closing the old cluster's listener would lock out MirrorMaker", async () => {
     const { old, scene, said } = await byName();
     old.outside = { hosts: "broker-{id}", port: "9092", closed: [] };
     assert.equal(await runSwitchover(scene, { ...YES, yes: false }), AGENT_EXIT_CODES.refused);
     assert.match(said.at(-1) ?? "", /^refused: MirrorMaker uses the listener of old's clients.*mirrorPort/);
   });
 
-  it("get no DENY ACL before the last broker is closed, and the command ends with the DNS record", async () => {
+  it("adds no DENY ACL until every old broker rejects external clients, and ends by printing the DNS record", async () => {
     const { old, here, scene, said, text } = await byName();
     assert.equal(await runSwitchover(scene, { ...YES, yes: false }), AGENT_EXIT_CODES.ok);
     assert.match(text(), /^before --yes: old still accepts external clients \(broker 0, 1\)/m);
@@ -70,7 +70,7 @@ describe("clients that move by name", () => {
     assert.match(said.slice(-2).join("\n"), /^old rejects external clients.*\n.*CNAME <.* of old>$/);
   });
 
-  it("are not sent to a standby that is closed, nor by a part of the topics", async () => {
+  it("is rejected if the standby is closed to external clients, or if --topics selects only some topics", async () => {
     const { old, here, scene, text } = await byName();
     old.write("payments", "b");
     [old.outside.closed, here.outside.closed] = [[0, 1], [1]];
@@ -79,7 +79,7 @@ describe("clients that move by name", () => {
     assert.match(text(), /^refused: eu rejects external clients \(broker 1\).*\nrefused: .* Remove --topics/m);
   });
 
-  it("find producer ids of their own after a loss, also those given out since the last status", async () => {
+  it("advances producer ids in a failover, with a margin for ids that were assigned since the last status", async () => {
     const { old, here, scene, said, text } = await byName();
     old.producerIds[0] = 25_000;
     assert.equal(await reportMirrorStatus(scene, { ...STATUS, note: true }), AGENT_EXIT_CODES.ok, text());
@@ -96,7 +96,7 @@ describe("clients that move by name", () => {
     assert.match(said.at(-1) ?? "", /^x old still accepts external clients/);
   });
 
-  it("keep writing during a failback until it has caught up and their cluster is closed", async () => {
+  it("lets clients write during a failback until replication has caught up and their cluster is closed", async () => {
     const { old, here, scene, said, text } = await byName();
     old.outside.closed = [0, 1];
     assert.equal(await runSwitchover(scene, YES), AGENT_EXIT_CODES.ok, text());

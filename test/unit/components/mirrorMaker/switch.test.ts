@@ -39,8 +39,8 @@ const throttled = {
 const asked = (cluster: KafkaClusterClient, args: readonly unknown[]): Promise<unknown> =>
   (cluster as unknown as { readonly call: (...args: readonly unknown[]) => Promise<unknown> }).call(...args);
 
-describe("clients that change over to the stack", () => {
-  it("get one JSON document for each command, also for a plan and a refusal", async () => {
+describe("moving clients between clusters", () => {
+  it("prints one JSON document for each command, including plans and rejections", async () => {
     const { old, scene, documents } = await mirroredClusters();
     old.write("orders", "a", "b");
     await runSwitchover(scene, { ...ALL, yes: false });
@@ -60,7 +60,7 @@ describe("clients that change over to the stack", () => {
     assert.match(JSON.stringify(documents[1]), /"problems":\["old answers/);
   });
 
-  it("R-DR-02 lose no record that a quota of the copy keeps from being read", async () => {
+  it("R-DR-02 fails the switchover if a quota keeps it from reading the source's last record", async () => {
     const { old, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a", "b");
     workers.room = 1;
@@ -74,7 +74,7 @@ describe("clients that change over to the stack", () => {
     assert.ok(old.isOpen("orders"));
   });
 
-  it("R-DR-02 lose no record that a broker takes before it hears that it may not", async () => {
+  it("R-DR-02 replicates a record that a broker accepts before the DENY ACL has reached it", async () => {
     const { old, here, scene, said } = await mirroredClusters();
     old.write("orders", "a", "b");
     old.lateMs = 1_500;
@@ -89,7 +89,7 @@ describe("clients that change over to the stack", () => {
     assert.ok(!old.isOpen("orders"));
   });
 
-  it("R-DR-02 wait for the last record where an equal one of before has come with a broker's time", async () => {
+  it("R-DR-02 waits for the last record even if the target has an identical earlier record with LogAppendTime", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     here.appendTime = true;
     old.write("orders", "tick");
@@ -104,7 +104,7 @@ describe("clients that change over to the stack", () => {
     assert.deepEqual(here.valuesOf("orders"), ["tick", "tick"]);
   });
 
-  it("R-DR-02 need no more than that all was copied, whatever has become of the last record since", async () => {
+  it("R-DR-02 succeeds after full replication, even if the last record has an old timestamp or was compacted away", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     const begun = Date.now() - 3_600_000;
     for (let index = 0; index < 2_500; index += 1)
@@ -121,7 +121,7 @@ describe("clients that change over to the stack", () => {
     assert.equal(here.groups.get("shop")?.get("events"), 2_500);
   });
 
-  it("R-DR-02 lose no record that a new leader doesn't know as committed yet", async () => {
+  it("R-DR-02 finds the last record even if a new leader does not report it as committed yet", async () => {
     const [{ old }, { old: late }] = [await mirroredClusters(), await mirroredClusters()];
     old.write("orders", "a", "b");
     late.write("orders", "a");
@@ -137,7 +137,7 @@ describe("clients that change over to the stack", () => {
   });
 
   for (const side of ["old", "here"] as const)
-    it(`R-DR-02 stay where the topic was deleted and made again (${side}), whatever was noted of it before`, async () => {
+    it(`R-DR-02 fails the switchover if a recreated topic (${side}) is behind, despite earlier replication offsets`, async () => {
       const { scene, said, workers, ...kafkas } = await mirroredClusters();
       kafkas.old.write("orders", "a", "b", "c");
       workers.copy();
@@ -149,7 +149,7 @@ describe("clients that change over to the stack", () => {
       assert.match(said.at(-1) ?? "", /not copied yet: orders\/0/);
     });
 
-  it("R-DR-05 have records copied after their return that the source alone had, where the copy had none", async () => {
+  it("R-DR-05 replicates the source's records after a failback if the target topic was empty at the failover", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a");
     workers.room = 0;
@@ -165,7 +165,7 @@ describe("clients that change over to the stack", () => {
     assert.deepEqual(here.valuesOf("orders"), ["a"]);
   });
 
-  it("are told that copies are whole while they write, though workers note it late", async () => {
+  it("reports no lag while producers are writing, even if the workers commit their offsets late", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a");
     const offsets = workers.api.offsets.bind(workers.api);
@@ -179,7 +179,7 @@ describe("clients that change over to the stack", () => {
     assert.equal(await reportMirrorStatus(scene, { here: "eu", note: false }), AGENT_EXIT_CODES.ok, said.join("\n"));
   });
 
-  it("R-DR-05 return with what is new alone, though compaction has taken copies from the middle", async () => {
+  it("R-DR-05 copies only new records in a failback, even if compaction has removed replicated records", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     const keys = Array.from({ length: 100 }, (_, index) => `k${index}`);
     old.write("settings", ...keys.map((key) => `${key}=1`));
@@ -204,7 +204,7 @@ describe("clients that change over to the stack", () => {
     assert.match(said.join("\n"), /settings\/0: old has offsets 90 to 99/);
   });
 
-  it("R-DR-02 leave no records behind in topics that MirrorMaker doesn't take", async () => {
+  it("R-DR-02 rejects a switchover if a topic that MirrorMaker skips has records and is not excluded", async () => {
     const { old, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a");
     old.write("_schemas", "{}");
@@ -222,7 +222,7 @@ describe("clients that change over to the stack", () => {
     assert.equal(await runSwitchover({ ...scene, flow }, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
   });
 
-  it("R-DR-02 are told where copies keep records for less than their originals", async () => {
+  it("R-DR-02 warns if a replicated topic has a shorter retention than its source", async () => {
     const { old, here, scene, said } = await mirroredClusters();
     old.write("orders", "a");
     old.configs = { "cleanup.policy": "delete", "retention.ms": "2592000000", "retention.bytes": "-1" };
@@ -231,7 +231,7 @@ describe("clients that change over to the stack", () => {
     assert.ok(said.includes("! orders: retention.ms is 30d at old, 7d at eu"), said.join("\n"));
   });
 
-  it("R-DR-02 return with the topics that they came from alone, unless others are named", async () => {
+  it("R-DR-02 fails back only the topics that the old cluster had, unless --topics lists others", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a");
     assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
@@ -255,7 +255,7 @@ describe("clients that change over to the stack", () => {
     assert.ok(here.isOpen("native"));
   });
 
-  it("R-DR-02 keep the places that they have reached there in topics that came before", async () => {
+  it("R-DR-02 keeps a group's new offsets in topics that were switched over earlier", async () => {
     const { old, here, scene, said } = await mirroredClusters();
     old.write("orders", "a", "b");
     old.write("stock", "x", "y");
@@ -269,7 +269,7 @@ describe("clients that change over to the stack", () => {
     assert.deepEqual(Object.fromEntries(here.groups.get("shop") ?? []), { orders: 4, stock: 1 });
   });
 
-  it("R-DR-02 keep their offsets there while other applications are still copied", async () => {
+  it("R-DR-02 stops replicating the offsets of a switched group while other groups are still replicated", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     const [shop, stays] = ["shop, eu", "shop. eu"];
     old.write("orders", "a", "b");
@@ -300,7 +300,7 @@ describe("clients that change over to the stack", () => {
     assert.deepEqual([left(), checkpoint()?.state], [["connect-s3"], "RUNNING"]);
   });
 
-  it("R-DR-02 have their offsets copied again once they have returned", async () => {
+  it("R-DR-02 replicates a group's offsets again after a failback", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     const declared = workers.found.get("old-to-eu.Checkpoint")?.config["groups.exclude"];
     old.write("orders", "a");
@@ -318,7 +318,7 @@ describe("clients that change over to the stack", () => {
     assert.deepEqual([found?.config["groups.exclude"], found?.state], [declared, "RUNNING"]);
   });
 
-  it("change over with the last topic though copies of the first are compacted away by then", async () => {
+  it("switches the remaining topics even if compaction has removed replicated records of an earlier topic", async () => {
     const { old, here, scene, said } = await mirroredClusters();
     old.write("orders", "a", "b");
     old.write("stock", "x");
@@ -330,7 +330,7 @@ describe("clients that change over to the stack", () => {
     assert.ok(!old.isOpen("orders") && !old.isOpen("stock"));
   });
 
-  it("end their copy by another run where the first was cut off as it had stopped it", async () => {
+  it("completes a switchover in a second run if the first run was interrupted while stopping replication", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a");
     workers.before = (change) => {
@@ -344,7 +344,7 @@ describe("clients that change over to the stack", () => {
     assert.equal(await undoSwitchover(scene, ALL), AGENT_EXIT_CODES.refused);
   });
 
-  it("have one copy alone again after a return that did not come to its end", async () => {
+  it("leaves only the original replication flow running if an unfinished failback is undone", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a");
     assert.equal(await runSwitchover(scene, ALL), AGENT_EXIT_CODES.ok, said.join("\n"));
@@ -362,7 +362,7 @@ describe("clients that change over to the stack", () => {
     for (const kafka of [old, here]) assert.deepEqual(kafka.valuesOf("orders"), ["a", "b", "c"]);
   });
 
-  it("R-DR-02 may return as long as nobody has written there, whatever is written to other topics meanwhile", async () => {
+  it("R-DR-02 can undo a switchover of topics without new records, even while other topics are written to", async () => {
     const { old, here, scene, said } = await mirroredClusters();
     old.write("orders", "a");
     old.write("stock", "x");
@@ -381,7 +381,7 @@ describe("clients that change over to the stack", () => {
     assert.ok(said.includes("no longer written to at old: orders"), said.join("\n"));
   });
 
-  it("R-DR-05 don't wait for connectors that ask a lost cluster once more", async () => {
+  it("R-DR-05 fails over without waiting for connectors that hang on the lost cluster", async () => {
     const { old, here, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a");
     workers.copy();
@@ -395,7 +395,7 @@ describe("clients that change over to the stack", () => {
     assert.deepEqual(here.valuesOf("orders"), ["a"]);
   });
 
-  it("are not told to fail over from a running cluster that rejects the login, but can still do so", async () => {
+  it("does not suggest a failover if the source is running but rejects the login, yet still allows it", async () => {
     const { old, scene, said, workers } = await mirroredClusters();
     old.write("orders", "a");
     workers.copy();
@@ -408,7 +408,7 @@ describe("clients that change over to the stack", () => {
     assert.match(said.join("\n"), /^! the source cluster is running/m);
   }).timeout(30_000);
 
-  it("are told by the status if it could not check which topics are closed to writers", async () => {
+  it("reports in the status if it could not check whether producers are blocked", async () => {
     const { old, scene, said } = await mirroredClusters();
     const before = old.before;
     old.before = (name) => {
@@ -419,7 +419,7 @@ describe("clients that change over to the stack", () => {
     assert.match(said.join("\n"), /could not check whether producers are blocked at old: not authorized/);
   });
 
-  it("may write where they were after any failure before they have changed over", async () => {
+  it("unblocks producers on the old cluster if the switchover fails before clients have moved", async () => {
     const { old, here, scene, said } = await mirroredClusters();
     old.write("orders", "a");
     const copying = here.before;

@@ -22,7 +22,7 @@ const brief = ({ alert, for: lasting, labels }: PrometheusAlertRule) =>
   `${alert} ${lasting} ${String(labels["severity"])}`;
 
 describe("alerts", () => {
-  it("R-ALR-01 R-MON-13 voicecore has its eight", () => {
+  it("R-ALR-01 R-MON-13 of the voicecore preset are the eight expected alerts", () => {
     assert.deepEqual(ofPreset({ preset: "voicecore", environment: "prod" }).map(brief).sort(), [
       "KafkaBrokerDown 5m critical",
       "KafkaConsumerLagHigh 10m critical",
@@ -35,7 +35,7 @@ describe("alerts", () => {
     ]);
   });
 
-  it("R-ALR-02 R-ALR-05 selfmonitor has its five, and counts its own brokers", () => {
+  it("R-ALR-02 R-ALR-05 of the selfmonitor preset are the five expected alerts, and use its broker count", () => {
     const alerts = ofPreset({ preset: "selfmonitor", environment: "prod" });
     assert.deepEqual(alerts.map(brief).sort(), [
       "KafkaBrokerDown 1m critical",
@@ -47,7 +47,7 @@ describe("alerts", () => {
     assert.match(alerts.find(({ alert }) => alert === "KafkaBrokerDown")?.expr ?? "", / < 5 - /);
   });
 
-  it("R-ALR-03 R-TLS-10 llm-analytics-hub has every alert on what it has", () => {
+  it("R-ALR-03 R-TLS-10 of the llm-analytics-hub preset cover only the components that it runs", () => {
     const names = ofPreset({ preset: "llm-analytics-hub", environment: "prod" }).map(({ alert }) => alert);
     assert.ok(names.length >= 25);
     assert.ok(names.includes("KafkaCertificateExpiring") && names.includes("ZookeeperNoLeader"));
@@ -56,7 +56,7 @@ describe("alerts", () => {
     assert.ok(!names.includes("KafkaConnectDown"));
   });
 
-  it("R-ALR-04 follow the stack's thresholds, times and severities, each name once", () => {
+  it("R-ALR-04 use the stack's thresholds, durations and severities, and have unique names", () => {
     const changed = alertStack({ alerts: { KafkaConsumerLagHigh: { threshold: 5e6, for: "1h", severity: "info" } } });
     const rules = alertsIn(prometheusRuleGroups(changed, ALERT_STACK_IDENTITY));
     const lag = rules.find(({ alert }) => alert === "KafkaConsumerLagHigh");
@@ -65,11 +65,11 @@ describe("alerts", () => {
     assert.deepEqual(rules.map(({ alert }) => alert).sort(), Object.keys(ALL_ALERTS).sort());
   });
 
-  it("have a case each, which test/engine/alerts.test.ts gives to Prometheus", () => {
+  it("each have a fault series that test/engine/alerts.test.ts evaluates with Prometheus", () => {
     assert.deepEqual(Object.keys(FAULT_SERIES_BY_ALERT).sort(), Object.keys(ALL_ALERTS).sort());
   });
 
-  it("of a component are there only with it", () => {
+  it("of a component exist only if the component is enabled", () => {
     const has = (enabled: boolean) =>
       ofPreset({ monitoring: { enabled: true }, backup: { enabled } }).some(
         ({ alert }) => alert === "KafkaBackupJobFailed",
@@ -87,7 +87,7 @@ describe("alerts", () => {
     assert.equal(exprFor(null), undefined);
   });
 
-  it("say which one was meant by a wrong name, or by that of another rule set", () => {
+  it("suggest the correct name for a misspelt alert, or for an alert name from another rule set", () => {
     const meant = {
       UnderReplicatedPartitions: "KafkaUnderReplicatedPartitions",
       ConsumerGroupLag: "KafkaConsumerLagHigh",
@@ -104,7 +104,7 @@ describe("alerts", () => {
     assert.match(settingsProblems({ monitoring: { alerts: { PaymentsSlow: {} } } })[0]?.remedy ?? "", /^remove it/);
   });
 
-  it("R-BKP-08 wait for a backup as long as its schedule has it", () => {
+  it("R-BKP-08 wait for a backup as long as its schedule requires", () => {
     const stack = alertStack();
     const exprOf = (schedule: string) => {
       const rules = alertsIn(
@@ -116,7 +116,7 @@ describe("alerts", () => {
     assert.match(exprOf("0 3 * * 0"), / > 170$/);
   });
 
-  it("judge sinks by time: SelfMonitor's closes its files once an hour, and commits only then", () => {
+  it("check SelfMonitor's sink by time rather than record lag, because it commits only once an hour", () => {
     const settings = loadTestSettings({
       preset: "selfmonitor",
       environment: "prod",
@@ -131,7 +131,7 @@ describe("alerts", () => {
     assert.match(rules.get("KafkaSinkLate") ?? "", /consumergroup=~"connect-backup-user-events".* > 7200$/);
   });
 
-  it("R-ALR-06 name system, environment and what to do, under a heading that is there", () => {
+  it("R-ALR-06 have system and environment labels, a summary, and a link to an existing runbook heading", () => {
     const anchorOf = (title = "") =>
       title
         .toLowerCase()
@@ -150,7 +150,7 @@ describe("alerts", () => {
     }
   });
 
-  it("R-MON-10 R-MON-11 read only what is told", () => {
+  it("R-MON-10 R-MON-11 query only metrics that are exposed", () => {
     const stack = alertStack();
     const isTold = exposedMetricMatcher(stack, prometheusRecordingRules(createAlertQueryContext(stack)));
     const read = prometheusRuleGroups(stack, ALERT_STACK_IDENTITY).flatMap(({ rules }) =>

@@ -28,7 +28,7 @@ function marks(key: DashboardKey, title: string, stack: AlertSettingsView) {
 }
 
 describe("dashboards", () => {
-  it("R-DSH-01 have the titles of selfmonitor", () => {
+  it("R-DSH-01 have the titles that SelfMonitor requires", () => {
     assert.deepEqual(titles(["overview", "consumers", "brokers", "topics"]), [
       "Kafka Overview",
       "Consumer Monitoring",
@@ -37,7 +37,7 @@ describe("dashboards", () => {
     ]);
   });
 
-  it("R-DSH-04 show only what is told", () => {
+  it("R-DSH-04 query only metrics that are exposed", () => {
     const stack = alertStack();
     const isTold = exposedMetricMatcher(stack, prometheusRecordingRules(createAlertQueryContext(stack)));
     const read = Object.values<DashboardPanelSpec>(DASHBOARD_PANELS).flatMap(({ queries }) =>
@@ -50,7 +50,7 @@ describe("dashboards", () => {
     );
   });
 
-  it("are whole: a data source that is chosen, an id for each panel, a letter for each query", () => {
+  it("use the data source variable, and have unique panel ids and query ids", () => {
     for (const [key, dashboard] of Object.entries(DASHBOARD_LAYOUTS)) {
       const {
         panels = [],
@@ -69,7 +69,7 @@ describe("dashboards", () => {
     }
   });
 
-  it("stand in lines of one height, each as wide as the page", () => {
+  it("arrange panels in rows of equal height that fill the page width", () => {
     for (const key of DASHBOARD_KEYS) {
       const places = shown(key).map(({ gridPos }) => gridPos ?? { x: 0, y: 0, w: 0, h: 0 });
       for (const y of new Set(places.map((place) => place.y))) {
@@ -92,7 +92,7 @@ describe("dashboards", () => {
     );
   });
 
-  it("name their lines, and take rates over more than one scrape", () => {
+  it("show legends, and derive the minimum query step from the scrape interval", () => {
     const panels = DASHBOARD_KEYS.flatMap((key) => shown(key, alertStack({ interval: "2m" })));
     const charts = panels.filter(({ type }) => type === "timeseries");
     assert.ok(charts.length > 20);
@@ -103,7 +103,7 @@ describe("dashboards", () => {
     assert.deepEqual([...new Set(steps)], ["120s"]);
   });
 
-  it("mark where the stack's alerts fire", () => {
+  it("mark the thresholds of the stack's alerts", () => {
     const stack = alertStack({ alerts: { KafkaConsumerLagHigh: { threshold: 5000, severity: "info" } } });
     assert.deepEqual(marks("lag", DASHBOARD_PANELS.lag.title, stack), [
       [null, "transparent"],
@@ -117,7 +117,7 @@ describe("dashboards", () => {
     ]);
   });
 
-  it("count in what their alerts count in", () => {
+  it("use the same units as their alerts", () => {
     const units: Readonly<Record<string, string>> = { ms: "ms", seconds: "s", percent: "percent" };
     const pairs = Object.values<DashboardPanelSpec>(DASHBOARD_PANELS).flatMap(({ title, unit, alerts = [] }) =>
       alerts.flatMap((name) => {
@@ -132,7 +132,7 @@ describe("dashboards", () => {
     );
   });
 
-  it("have nothing of ZooKeeper where there is none", () => {
+  it("have no ZooKeeper panels in KRaft mode", () => {
     const onKraft = { ...alertStack(), coordination: { mode: "kraft", phase: "zookeeper" } } as const;
     const about = (stack: AlertSettingsView) =>
       shown("runtime", stack).filter(({ title }) => title?.startsWith("ZooKeeper"));

@@ -144,14 +144,14 @@ describe("the exporter", () => {
   });
   const value = (series: string) => valueOf(exporter.text(), series);
 
-  it("R-MON-04 tells brokers, partitions of topics and their sizes on all brokers", async () => {
+  it("R-MON-04 reports the broker count, and each topic's partitions and size across all brokers", async () => {
     await exporter.look(kafka.cluster);
     assert.equal(value("kafka_brokers"), 2);
     assert.equal(value('kafka_topic_partitions{topic="orders"}'), 2);
     assert.equal(value('kafka_log_size{topic="orders"}'), 30);
   });
 
-  it("R-MON-03 tells how far a group is behind on a topic, in records and in seconds", async () => {
+  it("R-MON-03 reports a group's lag on a topic in records and in seconds", async () => {
     kafka.groups.set("billing", { type: "consumer", members: 2, committed: { "orders-0": 100, "orders-1": 50 } });
     await exporter.look(kafka.cluster);
     const labels = '{consumergroup="billing",topic="orders"}';
@@ -171,7 +171,7 @@ describe("the exporter", () => {
     assert.equal(value('kafka_consumergroup_state{consumergroup="billing",state="Stable"}'), 1);
   });
 
-  it("keeps the lag of a partition that has lost its leader, and none of a topic that is gone", async () => {
+  it("keeps the lag of a partition that has lost its leader, and omits topics that do not exist", async () => {
     kafka.groups.set("billing", { type: "classic", members: 0, committed: { "orders-0": 90, "gone-0": 3 } });
     await exporter.look(kafka.cluster);
     delete kafka.state.ends["orders-0"];
@@ -190,7 +190,7 @@ describe("the exporter", () => {
     assert.deepEqual([lag("orders"), lag("clicks")], [10, undefined]);
   });
 
-  it("a group that has read all but the mark at the end of a transaction does not grow old", async () => {
+  it("reports no time lag for a group that has read everything except a transaction marker", async () => {
     kafka.groups.set("ledger", { type: "classic", members: 1, committed: { "orders-0": 99, "orders-1": 49 } });
     await exporter.look(kafka.cluster);
     now += 60 * MINUTE;
@@ -199,7 +199,7 @@ describe("the exporter", () => {
     assert.equal(value('kafka_consumergroup_lag_seconds{consumergroup="ledger",topic="orders"}'), 0);
   });
 
-  it("leaves out groups that nobody goes on with, and those that the stack names", async () => {
+  it("omits abandoned temporary groups and the groups that the stack excludes", async () => {
     const [left, reading] = ["0b5bd2a8-9d0c-4a45-b1a9-0d2f4c4a8a11", "7d1f0c2e-3d55-4c6b-8a7a-5a1f0f9be0c2"];
     const groups = { [`schema-registry-${left}`]: 0, "console-consumer-51234": 0, "test-a": 2, "my-test-a": 2 };
     for (const [id, members] of Object.entries({
@@ -216,7 +216,7 @@ describe("the exporter", () => {
     assert.deepEqual(told.sort(), [`billing-${left}`, "my-test-a", `schema-registry-${reading}`, "stopped"]);
   });
 
-  it("tells of share groups, by their own count of what is left, and of groups of Kafka Streams", async () => {
+  it("reports Kafka Streams groups and share groups, using the broker's share group lag if available", async () => {
     const labels = '{consumergroup="queue",topic="orders"}';
     kafka.groups.set("queue", { type: "share", members: 3, committed: { "orders-0": 90 } });
     kafka.groups.set("totals", { type: "streams", members: 2, committed: { "orders-1": 40 } });
@@ -230,20 +230,20 @@ describe("the exporter", () => {
     assert.equal(value('kafka_consumergroup_members{consumergroup="totals"}'), 2);
   });
 
-  it("escapes names of groups, which may hold anything", async () => {
+  it("escapes special characters in group names", async () => {
     kafka.groups.set('a "b"\\c\nd', { type: "classic", members: 0, committed: { "clicks-0": 0 } });
     await exporter.look(kafka.cluster);
     assert.equal(value('kafka_consumergroup_lag{consumergroup="a \\"b\\"\\\\c\\nd",topic="clicks"}'), 7);
   });
 
-  it("asks each broker a few times, however many groups there are", async () => {
+  it("needs at most ten requests to poll 150 groups", async () => {
     for (let index = 0; index < 150; index++)
       kafka.groups.set(`group-${index}`, { type: "classic", members: 1, committed: { "orders-0": index } });
     await exporter.look(kafka.cluster);
     assert.ok(kafka.calls.length <= 10, kafka.calls.join(" "));
   });
 
-  it("tells the last look for a while when the cluster does not answer, and says so once", async () => {
+  it("serves the last metrics for a while if the cluster does not respond, and logs the failure once", async () => {
     assert.equal(exporter.ready, false);
     assert.equal(value("kafka_exporter_up"), 0);
     await exporter.look(kafka.cluster);
@@ -260,7 +260,7 @@ describe("the exporter", () => {
     ]);
   });
 
-  it("connects anew when its login is another one, and ends when it is stopped", async () => {
+  it("reconnects when its credentials change, and exits when it is stopped", async () => {
     const stop = new AbortController();
     const logins = ["first", "first", "second", "second"];
     const used: string[] = [];
@@ -281,7 +281,7 @@ describe("the exporter", () => {
     assert.equal(used.length, 2);
   });
 
-  it("answers Prometheus and the kubelet, who learns whether the cluster has ever answered", async () => {
+  it("serves /metrics and /livez, and is ready only after the cluster has responded", async () => {
     const server = createExporterServer(exporter).listen(0, "127.0.0.1");
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;
@@ -296,8 +296,8 @@ describe("the exporter", () => {
   });
 });
 
-describe("the times of proven restores", () => {
-  it("R-DR-05 are told for each topic, as drills write them down, whether or not the cluster answers", () => {
+describe("the times of successful restore drills", () => {
+  it("R-DR-05 are exported for each topic, even without a connection to the cluster", () => {
     const folder = mkdtempSync(join(tmpdir(), "proven-"));
     try {
       const told = () =>
@@ -320,14 +320,14 @@ describe("the times of proven restores", () => {
   });
 });
 
-describe("the history of a partition", () => {
+describe("the end offset history of a partition", () => {
   const after = (looks: number, every: number, perLook: number) => {
     const history = new EndOffsetHistory();
     for (let look = 0; look <= looks; look++) history.remember(look * every, new Map([["t-0", look * perLook]]));
     return { history, now: looks * every };
   };
 
-  it("tells ages of a week to within a quarter, from looks every fifteen seconds", () => {
+  it("estimates record ages within 25% over a week of polls every 15 seconds", () => {
     const every = 15_000;
     const { history, now } = after((7 * 24 * 60 * MINUTE) / every, every, 10);
     for (const minutes of [1, 10, 60, 24 * 60, 6 * 24 * 60]) {
@@ -337,13 +337,13 @@ describe("the history of a partition", () => {
     }
   });
 
-  it("begins anew with a topic that was made anew", () => {
+  it("starts again if the topic is recreated", () => {
     const { history, now } = after(10, MINUTE, 10);
     history.remember(now + MINUTE, new Map([["t-0", 5]]));
     assert.equal(history.secondsSince("t-0", 0, now + 3 * MINUTE), 120);
   });
 
-  it("counts from the time when a record came, not from the last one before it", () => {
+  it("measures a record's age from the last poll before it arrived, not from the previous record", () => {
     const history = new EndOffsetHistory();
     for (const [minute, end] of [
       [0, 5],

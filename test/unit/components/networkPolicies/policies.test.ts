@@ -54,7 +54,7 @@ const at = (stage: MigrationStage) =>
   });
 
 describe("network policies", () => {
-  it("let a component's pods connect to brokers, but for those that say that they don't", () => {
+  it("let a component's pods connect to the brokers, unless the component sets usesBrokers to false", () => {
     const parts = [
       { app: "ui", ports: [] },
       { app: "page", ports: [], usesBrokers: false },
@@ -63,7 +63,7 @@ describe("network policies", () => {
     const reaches = (app: string) => isConnectionAllowed(policies, pod(app), pod("kafka"), INPUT.listeners.client.port);
     assert.deepEqual([reaches("ui"), reaches("page")], [true, false]);
   });
-  it("name one target each, and say why each flow is there", () => {
+  it("each have a single target, and a reason for each flow", () => {
     for (const { policy, to, why, from, ports } of NETWORK_FLOWS) {
       assert.deepEqual(
         NETWORK_FLOWS.filter((flow) => flow.policy === policy && flow.to !== to),
@@ -74,7 +74,7 @@ describe("network policies", () => {
     }
   });
 
-  it("are all on their page, those that components bring included", async () => {
+  it("are all listed in the documentation, including the policies of components", async () => {
     const page = readFileSync(projectPath("docs/security/network-policies.md"), "utf8");
     const all = (await renderStackManifests(loadTestSettings(ALL_COMPONENTS_ENABLED).settings)).filter(
       ({ kind }) => kind === "NetworkPolicy",
@@ -86,7 +86,7 @@ describe("network policies", () => {
     }
   });
 
-  it("follow the ports of the settings", () => {
+  it("use the listener ports from the settings", () => {
     const listeners = { client: { port: 19_092 }, replication: { port: 19_091 }, controller: { port: 19_093 } };
     const policies = rendered(stack({ listeners }));
     const kafka = pod("kafka");
@@ -96,7 +96,7 @@ describe("network policies", () => {
     for (const port of [9091, 9092]) assert.ok(!isConnectionAllowed(policies, kafka, kafka, port));
   });
 
-  it("let no step of the way to KRaft cut off pods of the step before, which run on until they have rolled", () => {
+  it("keep the connections of the previous phase open in each step of the KRaft migration", () => {
     /** Returns the connections that the pods of a phase need, even when the next phase's policies already apply. */
     const needs = (stage: MigrationStage): [from: string, to: string, port: number][] => {
       const { brokers, controllers } = migrationPhaseLayout(at(stage).coordination);
@@ -131,7 +131,7 @@ describe("network policies", () => {
     assert.equal(steps, 9);
   });
 
-  it("R-TLS-02 let only members and the Job before a roll at the port for plain text, once nothing is kept for whoever shows no certificate", () => {
+  it("R-TLS-02 open ZooKeeper's plaintext port only to its members and the agent if TLS is enabled", () => {
     for (const mode of ["plaintext", "scram", "scram-tls"] as const) {
       const policies = rendered({ ...at("dual-write"), security: { mode, betweenNodes: "tls" } });
       const encrypted = mode === "scram-tls";
@@ -149,7 +149,7 @@ describe("network policies", () => {
     }
   });
 
-  it("select a namespace by a label that only the program sets where the program sets it, else by Kubernetes' own", () => {
+  it("select a client namespace by its name label if the stack sets that label, otherwise by kubernetes.io/metadata.name", () => {
     const peers = (client: NetworkPoliciesInput["clients"]["namespaces"][string]) =>
       buildNetworkPolicies(stack({ clients: { namespaces: { shop: client } } })).find(
         ({ name }) => name === "kafka-client-access",
@@ -204,7 +204,7 @@ describe("network policies", () => {
       };
     });
 
-  it("let nobody in by mistake: only clients outside may be anybody, and only to their own port", () => {
+  it("allow traffic from any source only on the external port, and contain no empty rules", () => {
     fc.assert(
       fc.property(arbitraryStack, (input) => {
         for (const { name, spec } of buildNetworkPolicies(input)) {
@@ -220,7 +220,7 @@ describe("network policies", () => {
     );
   });
 
-  it("keep a stranger out of every pod, and every pod of the platform selected by one of them", () => {
+  it("block other namespaces from brokers and ZooKeeper, and leave other apps in a shared namespace reachable", () => {
     fc.assert(
       fc.property(arbitraryStack, fc.integer({ min: 1, max: 65_535 }), (input, port) => {
         const policies = rendered(input);

@@ -13,7 +13,7 @@ async function listen(server: Server): Promise<URL> {
   return new URL(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
 }
 
-describe("the proxy before a schema registry", () => {
+describe("the schema registry proxy", () => {
   const asked: string[] = [];
   /** A registry that contains the schema `"string"` with id 7, under the subject `a`. */
   const registry = createServer((request, response) => {
@@ -57,7 +57,7 @@ describe("the proxy before a schema registry", () => {
     for (const server of opened) server.close().closeAllConnections();
   });
 
-  it("R-SR-08 has Confluent's API at the root path", async () => {
+  it("R-SR-08 serves Confluent's API at the root path", async () => {
     const at = await proxy(KEY);
     assert.deepEqual((await ask(at, "GET", "/subjects?deleted=true")).asked, [
       "GET /apis/ccompat/v7/subjects?deleted=true -",
@@ -67,7 +67,7 @@ describe("the proxy before a schema registry", () => {
     ]);
   });
 
-  it("lets nobody change a schema but who shows the key, and keeps that to itself", async () => {
+  it("requires the key for changes, and does not forward the key to the registry", async () => {
     const at = await proxy(KEY);
     for (const [method, path] of [
       ["POST", "/subjects/b/versions"],
@@ -87,7 +87,7 @@ describe("the proxy before a schema registry", () => {
     }
   });
 
-  it("lets everybody look schemas up, Apicurio's own clients too", async () => {
+  it("allows lookups without the key, including those of Apicurio's own clients", async () => {
     const at = await proxy(KEY);
     for (const path of [
       "/compatibility/subjects/a/versions/latest",
@@ -97,19 +97,19 @@ describe("the proxy before a schema registry", () => {
     assert.equal((await ask(at, "POST", "/apis/registry/v3/search/../groups", '"string"')).status, 403);
   });
 
-  it("answers a client that registers what is there already, as clients do by default", async () => {
+  it("returns the id without the key if a client registers a schema that already exists", async () => {
     const at = await proxy(KEY);
     const { status, body } = await ask(at, "POST", "/subjects/a/versions?normalize=true", '"string"');
     assert.deepEqual([status, body], [200, { id: 7 }]);
   });
 
-  it("lets everybody register where no key is asked for", async () => {
+  it("allows anyone to register schemas if no key is configured", async () => {
     const at = await proxy(undefined);
     const { asked: sent } = await ask(at, "POST", "/subjects/b/versions", '"long"');
     assert.deepEqual(sent, ["POST /apis/ccompat/v7/subjects/b/versions -"]);
   });
 
-  it("says so where the registry does not answer", async () => {
+  it("responds with 502 if the registry is unreachable", async () => {
     const gone = createRegistryProxy({ upstream: new URL("http://127.0.0.1:1"), prefix: "", key: undefined });
     opened.push(gone);
     assert.equal((await ask(await listen(gone), "GET", "/subjects")).status, 502);

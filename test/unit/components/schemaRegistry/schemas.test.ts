@@ -35,8 +35,8 @@ async function run(
   return { code, text };
 }
 
-describe("schemas", () => {
-  it("R-SR-09 registers what is missing, and nothing at a second run", async () => {
+describe("reconciling schemas", () => {
+  it("R-SR-09 registers missing schemas, and changes nothing in a second run", async () => {
     const { api, registered } = registry({ a: ["1"] });
     const declared = { a: "2", b: "1" };
     assert.equal((await run(api, declared)).code, 0);
@@ -45,7 +45,7 @@ describe("schemas", () => {
     assert.equal(registered.length, 2);
   });
 
-  it("R-SR-03 registers none where one does not fit", async () => {
+  it("R-SR-03 registers no schema if any schema is incompatible", async () => {
     const { api, registered } = registry({ a: ["1"] });
     const { code, text } = await run(api, { b: "1", a: "bad" });
     assert.equal(code, 3);
@@ -53,7 +53,7 @@ describe("schemas", () => {
     assert.deepEqual(registered, []);
   });
 
-  it("names what somebody else has registered, and leaves it alone", async () => {
+  it("reports undeclared versions and subjects as drift, and leaves them unchanged", async () => {
     const { api, registered } = registry({ a: ["1", "by hand"], other: ["1"] });
     const { code, text } = await run(api, { a: "1" });
     assert.equal(code, 0);

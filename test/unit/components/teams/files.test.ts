@@ -32,7 +32,7 @@ users:
 `;
 const FILES = { "shop.yaml": SHOP, "billing.yaml": "users:\n  books: { reads: [shop.orders] }\n" };
 
-describe("files of teams", () => {
+describe("team files", () => {
   let dir: string;
   beforeEach(() => {
     dir = mkdtempSync(join(tmpdir(), "kafka-platform-teams-"));
@@ -82,7 +82,7 @@ describe("files of teams", () => {
     });
   });
 
-  it("are layers: one of a stack lies over that of all, and explain names each", () => {
+  it("are overridden by the team's file for this stack, and explain shows which file set a value", () => {
     const loaded = load({
       ...FILES,
       "shop.prod.yaml": "topics: { shop.orders: { partitions: 12 } }",
@@ -94,7 +94,7 @@ describe("files of teams", () => {
     assert.deepEqual(layerOf('config["retention.ms"]'), [["259200000", "teams/shop.yaml"]]);
   });
 
-  it("are refused in the words of the file, with its line, whichever rule speaks", () => {
+  it("get errors that refer to the file's own keys and lines", () => {
     const problemsInFiles = (...args: Parameters<typeof load>) =>
       problemsOf(...args).filter(({ path }) => path.startsWith("teams/"));
     const [unknown] = problemsInFiles({ "shop.yaml": "topics:\n  shop.a: {}\n  shop.b: { partitons: 3 }" });
@@ -124,7 +124,7 @@ describe("files of teams", () => {
     assert.deepEqual([both?.rule, both?.path], ["team-topic-of-stack", 'teams/shop.yaml:2 topics["shop.orders"]']);
   });
 
-  it("are one a team: a second one is told where its text belongs", () => {
+  it("are limited to one per team, and the remedy for a second file is to merge it", () => {
     const [second] = problemsOf({ ...FILES, "shop-returns.yaml": "topics: { shop.returns: {} }" });
     assert.match(second?.remedy ?? "", /^move its contents into teams\/shop\.yaml; /);
     load(FILES);
@@ -138,7 +138,7 @@ describe("files of teams", () => {
     );
   });
 
-  it("have no mistake for a topic that its own team got wrong", () => {
+  it("get no error for using a topic that is invalid in its owner's file", () => {
     const problems = problemsOf({ ...FILES, "shop.yaml": "topics: { shop.orders: { readers: [billing] } }" });
     const errors = problems.filter(({ severity }) => severity === "error");
     assert.deepEqual(
@@ -147,7 +147,7 @@ describe("files of teams", () => {
     );
   });
 
-  it("may be no links, which could show any file of the machine", () => {
+  it("must not be symbolic links, which could expose other files", () => {
     mkdirSync(join(dir, "teams"));
     writeFileSync(join(dir, "secret"), "password: 1");
     symlinkSync("../secret", join(dir, "teams", "shop.yaml"));
@@ -155,7 +155,7 @@ describe("files of teams", () => {
     assert.deepEqual([file?.text, file?.unreadable?.found], ["", "a link or a folder"]);
   });
 
-  it("keep a team to its limits, but for what it has already", () => {
+  it("get an error for exceeding a limit, but only a warning if the topics are already deployed", () => {
     const limited: SettingsInput = { teams: { items: { shop: { limits: { partitions: 4 } } } } };
     const [over] = problemsOf(FILES, limited);
     assert.deepEqual(
@@ -170,7 +170,7 @@ describe("files of teams", () => {
     );
   });
 
-  it("that vanish delete no topic: the next change is refused in production, and says where", () => {
+  it("cannot silently drop topics or users in production, and the error refers to the team file", () => {
     const production: SettingsInput = {
       preset: "selfmonitor",
       environment: "prod",
@@ -197,7 +197,7 @@ describe("files of teams", () => {
     );
   });
 
-  it("have no part in a change of the stack file's own topic, whosever its name is", () => {
+  it("are not blamed for a change to a stack file topic whose name belongs to a team", () => {
     const withPartitions = (partitions: number): SettingsInput => ({
       teams: { items: { shop: { names: ["old_orders"] } } },
       topics: { items: { old_orders: { partitions }, "shop.older": { partitions } } },
@@ -216,7 +216,7 @@ describe("files of teams", () => {
     );
   });
 
-  it("take over no user of the stack file, whose password would be another at once", () => {
+  it("cannot take over a user of the stack file, because its password would change immediately", () => {
     const own: SettingsInput = { users: { items: { "shop.checkout": {} } } };
     const before = flattenAppliedSettings(load({}, own).settings);
     const problemsAfter = (text: string): string[] => {
@@ -230,7 +230,7 @@ describe("files of teams", () => {
     assert.ok(!problemsAfter("users: { till: {} }").includes("user-changes-hands"));
   });
 
-  it("leave a stack alone that has no teams", () => {
+  it("do not affect a stack without teams", () => {
     const plain = loadSettings({}, { today: TODAY }).settings;
     assert.ok(!Object.keys(flattenAppliedSettings(plain)).some((path) => path.startsWith("teams")));
     mkdirSync(join(dir, "teams"));

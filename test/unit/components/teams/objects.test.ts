@@ -4,7 +4,7 @@ import type { ApiObjectRef, ApiServerResponse } from "../../../../components/sha
 import { createTeamObjectsClient } from "../../../../components/teams/job/objects.ts";
 
 describe("requests in a namespace", () => {
-  it("are none where the API server answers with null, as it does for an empty list of metadata", async () => {
+  it("are listed as empty if the API server returns null for the items", async () => {
     const asked: ApiObjectRef[] = [];
     const send = <T>(_: string, place: ApiObjectRef): Promise<ApiServerResponse<T>> => {
       asked.push(place);

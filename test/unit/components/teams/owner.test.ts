@@ -31,8 +31,8 @@ const grantOf = (role: ReturnType<typeof toStackUserEntry>["roles"][number]): Ro
   ...role,
 });
 
-describe("owners of names", () => {
-  it("are one at most, by a single name before a beginning", () => {
+describe("a team", () => {
+  it("is the only owner of its names, and an exact name takes precedence over a prefix", () => {
     fc.assert(
       fc.property(teams, part, (all, name) => {
         const single = all.filter((one) => has(one, name).single);
@@ -44,7 +44,7 @@ describe("owners of names", () => {
     );
   });
 
-  it("alone get rights on their names, whatever others ask for", () => {
+  it("cannot declare or get ACLs on another team's unshared names, whatever it requests", () => {
     const user = fc.record({
       reads: fc.array(part, { maxLength: 2 }),
       writes: fc.array(part, { maxLength: 2 }),

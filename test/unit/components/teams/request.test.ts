@@ -24,8 +24,8 @@ const firstOf = (text: string) => {
   return first;
 };
 
-describe("requests of teams", () => {
-  it("are read as they are written", () => {
+describe("team requests", () => {
+  it("are parsed into topics and users", () => {
     assert.deepEqual(request(TEXT), {
       topics: {
         "shop.orders": {
@@ -47,7 +47,7 @@ describe("requests of teams", () => {
     assert.deepEqual(request(""), { topics: {}, users: {} });
   });
 
-  it("name every mistake at once, each with its line", () => {
+  it("report all errors at once, each with its line", () => {
     const text = `topics:
   shop.orders: { partitions: many, replicationFactor: 2 }
   shop.returns:
@@ -74,7 +74,7 @@ users:
     );
   });
 
-  it("name the value that was meant: without it a topic would lose records", () => {
+  it("get the corrected value as a remedy if a value is misspelt or has the wrong format", () => {
     const remedies = (text: string) => problemsOf(`topics: { shop.a: { ${text} } }`).map(({ remedy }) => remedy);
     assert.deepEqual(remedies('partitions: "6", cleanupPolicy: COMPACT, retention: 7 days, retentionBytes: 10GB'), [
       "write partitions: 6",
@@ -85,7 +85,7 @@ users:
     assert.deepEqual(remedies("cleanupPolicy: compatc"), ["write cleanupPolicy: compact"]);
   });
 
-  it("show what an object of Kubernetes is in a request", () => {
+  it("get the equivalent request as a remedy if they contain a Strimzi KafkaTopic", () => {
     const topic = `apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
 metadata: { name: orders, labels: { strimzi.io/cluster: kafka } }
@@ -104,7 +104,7 @@ spec:
     assert.match(firstOf("apiVersion: v1\nkind: ConfigMap\ndata: {}").remedy, /kafka\.yaml/);
   });
 
-  it("are told of values that Kafka refuses, or takes for something else", () => {
+  it("get an error for values that Kafka rejects, and a warning for likely unit mistakes", () => {
     const text = `topics:
   shop.orders: { retention: 1m, retentionBytes: 100, config: { max.message.bytes: 2MB, delete.retention.ms: 1d } }
   shop.small: { retention: 5m, retentionBytes: 1Gi, config: { max.message.bytes: 10, min.cleanable.dirty.ratio: 0.5 } }
@@ -126,7 +126,7 @@ users:
     );
   });
 
-  it("refuse what is no plain YAML of a sane size", () => {
+  it("are rejected if they are too large or are not a single plain YAML document", () => {
     const anchors = `a: &a [x, x]\nb: &b [*a, *a]\ntopics: *b\n`;
     assert.match(firstOf(anchors).found, /anchor/);
     assert.match(firstOf(`topics: ${"[".repeat(9_000)}`).found, /nested too deeply/);
@@ -141,13 +141,13 @@ users:
     assert.match(firstOf('topics:\n  shop.a: { purpose: "one\\nand two" }').expected, /one line/);
   });
 
-  it("take no time that grows with the square of their keys", function () {
+  it("are parsed within the time limit even with 15,000 topics", function () {
     this.timeout(10_000);
     const many = Array.from({ length: 15_000 }, (_, index) => `  s.${index}: {}`).join("\n");
     assert.equal(Object.keys(request(`topics:\n${many}`).topics).length, 15_000);
   });
 
-  it("never throw, and have names as data", () => {
+  it("never make the parser throw, and may use names such as __proto__", () => {
     fc.assert(
       fc.property(
         fc.string({ unit: anyCharacter, maxLength: 60 }),
@@ -158,7 +158,7 @@ users:
     assert.deepEqual(Object.keys(topics), ["__proto__", "constructor"]);
   });
 
-  it("of one stack lie over those of all, key by key", () => {
+  it("for one stack override the request for all stacks, key by key", () => {
     const above = request(
       "topics: { shop.orders: { partitions: 24 }, shop.new: {} }\nusers: { checkout: { quotas: { consumerRate: 1Mi } } }",
     );

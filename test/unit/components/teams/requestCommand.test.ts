@@ -30,7 +30,7 @@ describe("request check", () => {
     return { status, lines: stdout.trim().split("\n") };
   }
 
-  it("reads what editors on Windows write, and names a file that isn't there", async () => {
+  it("reads UTF-16 files with CRLF, and reports invalid UTF-8 or a missing file", async () => {
     const text = Buffer.from("\ufefftopics: { shop.a: {} }\r\n", "utf16le");
     assert.deepEqual(await check(text), { status: 0, lines: [VALID_TEXT] });
     assert.match(
@@ -45,7 +45,7 @@ describe("request check", () => {
     assert.match(stderr, /^error: none\.yaml can't be read: [^\n]*\n$/);
   });
 
-  it("says what the text has wrong, with its line, and ends with 1", async () => {
+  it("reports an error with its line, and exits with code 1", async () => {
     assert.deepEqual(await check("topics: { shop.a: {} }\n"), { status: 0, lines: [VALID_TEXT] });
     const { status, lines } = await check("topics:\n  shop.a: { partitons: 3 }\n");
     assert.equal(status, 1);
@@ -55,7 +55,7 @@ describe("request check", () => {
     );
   });
 
-  it("reads what a ConfigMap has below data, with the lines of the file", async () => {
+  it("checks requests inside ConfigMaps, and reports the line numbers of the file", async () => {
     const object = (name: string, data: string) =>
       `apiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\ndata:\n  kafka.yaml: ${data}\n`;
     const block = "|\n    topics:\n      shop.orders: { partitions: 12, retention: 1m }";
@@ -74,7 +74,7 @@ describe("request check", () => {
     );
   });
 
-  it("judges by the rules of the team, which tell nothing of what others keep to themselves", async () => {
+  it("checks names and limits against a rules file that does not reveal other teams' private topics", async () => {
     const teams = [team("shop", { limits: { partitions: 4 } }), team("billing", { limits: { partitions: 9 } })];
     const billing = request("topics: { billing.invoices: { purpose: I, readers: [shop] }, billing.secret: {} }");
     const defaults = { partitions: 3, retention: 1000, retentionBytes: "unlimited", contact: "#kafka" };
@@ -111,7 +111,7 @@ describe("request check", () => {
     );
   });
 
-  it("has its rules from the stack", async () => {
+  it("uses the rules that `request rules` generates from the stack", async () => {
     writeFileSync(join(dir, "Pulumi.yaml"), "name: kafka-platform\nruntime: nodejs\n");
     const teams = "{ defaults: { limits: { partitions: 4 } }, items: { shop: {}, billing: {} } }";
     writeFileSync(join(dir, "Pulumi.prod.yaml"), `config:\n  kafka-platform:teams: ${teams}\n`);

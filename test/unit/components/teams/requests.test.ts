@@ -101,7 +101,7 @@ const aclsOf = ({ users }: TeamPlan, name: string) =>
 const ORDERS = "topics: { shop.orders: { partitions: 2 } }\nusers: { app: { reads: [shop.orders] } }";
 
 describe("requests in a team's namespace", () => {
-  it("become topics with the platform's defaults, and users with the least rights", () => {
+  it("become topics with the platform's defaults, and users with minimal ACLs", () => {
     const decision = rounds()({ shop: heard(asked("shop/a", ORDERS)) });
     assert.deepEqual(names(decision), [["shop.orders"], ["shop.app present"]]);
     const [topic] = decision.topics;
@@ -124,7 +124,7 @@ describe("requests in a team's namespace", () => {
     assert.equal(buildTeamRequestReply(request, decision, outcome, 0).text, "text 0123abcd: 2 done\n");
   });
 
-  it("are refused item by item, with the reason, while the others go through", () => {
+  it("have invalid items rejected with a reason, while the valid items are applied", () => {
     const request = asked(
       "shop/a",
       `topics:
@@ -147,14 +147,14 @@ users:
     assert.match(text, /shop\.long.*retention.*\[invalid-value\]/);
   });
 
-  it("are answered in whole characters, which the API server gives back as they were", () => {
+  it("get replies that never truncate a value in the middle of a Unicode character", () => {
     const request = asked("shop/a", `topics: { shop.a: { retention: "${"x".repeat(75)}${"\u{1f600}".repeat(9)}" } }`);
     const { text } = buildTeamRequestReply(request, rounds()({ shop: heard(request) }), { problems: [] }, 0);
     assert.match(text, /xxx/);
     assert.equal(Buffer.from(text).toString(), text);
   });
 
-  it("share a topic where both sides say so, also with a team that has a file", () => {
+  it("grant access to another team's topic only if its owner shares it, even if the owner uses a team file", () => {
     const next = rounds();
     const reads = (...topics: string[]) => heard(asked("shop/a", `users: { app: { reads: [${topics.join(", ")}] } }`));
     const invoices = (readers: string) =>
@@ -175,7 +175,7 @@ users:
     assert.ok(!has(next({ shop }), "invoices"), "the owner's word wins");
   });
 
-  it("decide what users of a team with a file may do with their topics", () => {
+  it("control whether users from a team file may access the requested topics", () => {
     const next = rounds();
     const says = (more: string) => ({
       billing: heard(asked("billing/a", `topics: { billing.invoices: { purpose: Invoices${more} } }`)),
@@ -189,7 +189,7 @@ users:
     assert.deepEqual(rules(next(says(", state: absent"), 0, "billing"), "billing/a"), ["team-topic-in-use"]);
   });
 
-  it("share a topic as brokers have taken it last, not as an edit says that they refuse", () => {
+  it("keep a topic's last applied readers if the brokers reject a change to the topic", () => {
     const next = rounds();
     const shop = heard(asked("shop/a", "users: { app: { reads: [billing.invoices] } }"));
     const readers = (list: string, refused: readonly string[] = []) => {
@@ -210,7 +210,7 @@ users:
     assert.deepEqual(readers("office"), [false, true]);
   });
 
-  it("leave topics behind, and users for a while; the same text brings back the same login", () => {
+  it("keep their topics after removal and their users for the grace period, and get the same passwords if restored", () => {
     const next = rounds();
     const request = asked("shop/a", ORDERS);
     const first = next({ shop: heard(request) });
@@ -222,7 +222,7 @@ users:
     assert.deepEqual(deriveTeamPasswords("key", back.logins), deriveTeamPasswords("key", first.logins));
   });
 
-  it("count as there while nobody can read them", () => {
+  it("are not treated as removed while they cannot be read or parsed", () => {
     const next = rounds();
     next({ shop: heard(asked("shop/a", ORDERS)) });
     for (const unread of [{ requests: [], isWhole: false }, heard(asked("shop/a", "topics: {\n"))]) {
@@ -231,7 +231,7 @@ users:
     }
   });
 
-  it("take over from a file: what it had stays as it is, and who is forgotten is locked in the end", () => {
+  it("take over from a team file, keeping omitted topics and removing omitted users after the grace period", () => {
     const next = rounds({
       shop: teamStateFromCatalogue({
         team: team("shop"),
@@ -246,13 +246,13 @@ users:
     assert.deepEqual([names(later)[1], later.left], [["shop.app present", "shop.old absent"], ["shop.older"]]);
   });
 
-  it("leave a user of a file as it is while its text has a mistake", () => {
+  it("leave a user from a team file unchanged while the user's entry is invalid", () => {
     const file = teamStateFromCatalogue({ team: team("shop"), platform: null, users: ["app"], topics: {} });
     const shop = heard(asked("shop/a", "users: { app: { reads: none } }"));
     assert.deepEqual(names(rounds({ shop: file })({ shop }))[1], []);
   });
 
-  it("give rights to ServiceAccounts, and take them from those that no user has any more", () => {
+  it("grant ACLs to ServiceAccounts, and revoke them from ServiceAccounts that no user lists any more", () => {
     const account = (name: string) => `system:serviceaccount:shop:${name}`;
     const tokens = { ...PLATFORM, acceptsTokens: true } as const;
     const next = rounds({}, tokens);
@@ -291,7 +291,7 @@ users:
     assert.deepEqual(unknown(shop("one")).accounts, { owned: [], kept: [] });
   });
 
-  it("delete a topic after the time for second thoughts, and not while another team reads it", () => {
+  it("delete a topic only after the grace period, and not while another team reads it", () => {
     const next = rounds();
     const text = (more: string) =>
       heard(asked("shop/a", `topics: { shop.old: { purpose: Old, readers: [billing]${more} } }`));
@@ -314,7 +314,7 @@ users:
     );
   });
 
-  it("leave a topic as it was when its change is refused: rights on it, and its share of the limits", () => {
+  it("keep a topic's ACLs and its share of the limits if a change to the topic is rejected", () => {
     const next = rounds();
     const text = (more: string, others = "") =>
       heard(
@@ -339,7 +339,7 @@ ${others}users: { app: { reads: [shop.orders] } }`,
     );
   });
 
-  it("count partitions that Kafka can't take away, and topics until they are deleted", () => {
+  it("count partitions that Kafka cannot remove, and topics that await deletion, towards the limits", () => {
     for (const [less, hours, refused] of [
       ["partitions: 1", 99, ["shop.a"]],
       ["state: absent", 2, []],
@@ -354,7 +354,7 @@ ${others}users: { app: { reads: [shop.orders] } }`,
     }
   });
 
-  it("count what a topic has until brokers have taken less, wherever it stands in the text", () => {
+  it("count a topic's old size until the brokers have accepted the smaller size, regardless of the topics' order", () => {
     const teams = [team("shop", { limits: { storage: "10Gi" } })];
     const size = (name: string, bytes: string) => `shop.${name}: { partitions: 1, retentionBytes: ${bytes} }`;
     const text = (...topics: string[]) => ({ shop: heard(asked("shop/a", `topics: { ${topics.join(", ")} }`)) });
@@ -368,7 +368,7 @@ ${others}users: { app: { reads: [shop.orders] } }`,
       }
   });
 
-  it("lock a user that nobody asks for, also one that a rule would refuse by now", () => {
+  it("remove a user that is no longer requested, even if a rule would now reject its old entry", () => {
     const tokens = { ...PLATFORM, acceptsTokens: true } as const;
     const before = rounds({}, tokens)({ shop: heard(asked("shop/a", "users: { app: { account: web } }")) });
     const next = rounds({ shop: before.memory });
@@ -376,7 +376,7 @@ ${others}users: { app: { reads: [shop.orders] } }`,
     assert.deepEqual(names(next({}, 26))[1], ["shop.app absent"]);
   });
 
-  it("give a ServiceAccount to the user that has it now, not to one that is left out", () => {
+  it("move a ServiceAccount from a removed user to the user that now lists it", () => {
     const next = rounds({}, { ...PLATFORM, acceptsTokens: true });
     const text = (user: string) => ({ shop: heard(asked("shop/a", `users: { ${user}: { account: web } }`)) });
     next(text("old"));
@@ -391,7 +391,7 @@ ${others}users: { app: { reads: [shop.orders] } }`,
     );
   });
 
-  it("replace a password only while the one in use is still valid", () => {
+  it("can rotate a password only if keepPrevious keeps the current password valid", () => {
     const next = rounds();
     const text = (credential: string) => ({ shop: heard(asked("shop/a", `users: { app: { ${credential} } }`)) });
     const login = (credential: string) => {
@@ -404,7 +404,7 @@ ${others}users: { app: { reads: [shop.orders] } }`,
     assert.deepEqual(login("credential: { generation: 2 }"), [[], ["shop.app.2"]]);
   });
 
-  it("have an item in one place: that of the request which had it first", () => {
+  it("assign an item that is declared twice to the older request", () => {
     const next = rounds();
     const [old, young] = [asked("shop/b", ORDERS), asked("shop/a", ORDERS, "2026-02-01T00:00:00Z")];
     const decision = next({ shop: heard(young, old) });
@@ -414,7 +414,7 @@ ${others}users: { app: { reads: [shop.orders] } }`,
     );
   });
 
-  it("are decided alike as long as nothing changes", () => {
+  it("produce the same plan digest until a request changes", () => {
     const next = rounds();
     const shop = heard(asked("shop/a", ORDERS));
     assert.equal(next({ shop }, 0).digest, next({ shop }, 50).digest);
@@ -425,8 +425,8 @@ ${others}users: { app: { reads: [shop.orders] } }`,
   });
 });
 
-describe("a team that asks in its namespaces", () => {
-  it("has no file beside them", () => {
+describe("a team that uses requests", () => {
+  it("must not have a team file as well", () => {
     const text = "users: { app: { state: absent } }";
     const teamFiles = () => [{ path: "teams/shop.yaml", team: "shop", ofStack: false, text }];
     const load = (requests: boolean) =>
@@ -439,8 +439,8 @@ describe("a team that asks in its namespaces", () => {
   });
 });
 
-describe("a team with a file", () => {
-  it("may name a topic of a team that asks, which decides about it: an up neither makes that right nor takes it away", () => {
+describe("a team with a team file", () => {
+  it("may use a topic from another team's request, and a deployment neither creates nor removes that ACL", () => {
     const text = "users: { stock: { reads: [billing.invoices] } }";
     const { settings } = loadSettings(
       { security: { mode: "scram" }, teams: { items: { shop: {}, billing: { requests: true } } } },
@@ -471,14 +471,14 @@ describe("a team with a file", () => {
   });
 });
 
-describe("the Secret of a team's logins", () => {
+describe("the Secret with a team's credentials", () => {
   const endpoint = { brokers: ["kafka-0:9092"], security: { protocol: "SASL_SSL", tls: { ca: "PEM" } } } as const;
   const logins = [
     { user: "app", login: "shop.app.2", generation: 2 },
     { user: "app", login: "shop.app", generation: 1 },
   ];
 
-  it("has the newest password of each user, and what it takes to connect", () => {
+  it("contains the newest credentials of each user, and the connection settings", () => {
     const keys = teamSecretEntries(logins, deriveTeamPasswords("key", logins), endpoint);
     assert.deepEqual(Object.keys(keys).sort(), [
       ...["app.password", "app.properties", "app.username", "bootstrap.servers", "ca.crt"],
@@ -487,14 +487,14 @@ describe("the Secret of a team's logins", () => {
     assert.match(keys["app.properties"] ?? "", /^bootstrap\.servers=kafka-0:9092\nsecurity\.protocol=SASL_SSL\n/);
   });
 
-  it("has properties without a password for pods that log in by their tokens", () => {
+  it("contains OAUTHBEARER properties for pods that authenticate with tokens", () => {
     const byToken = logins.map((login) => ({ ...login, byToken: true as const }));
     const text = teamSecretEntries(byToken, new Map(), endpoint)["app.token.properties"] ?? "";
     assert.match(text, /^bootstrap\.servers=kafka-0:9092\n(?:.*\n)*sasl\.mechanism=OAUTHBEARER\n/);
     assert.deepEqual(teamSecretPatch({ "app.token.properties": "x" }, {}, new Set(["app"])), {});
   });
 
-  it("loses what is for TLS alone once the stack has none, and keeps what others have put there", () => {
+  it("loses the CA and the trust store if TLS is disabled, and keeps unrelated keys", () => {
     const found = { "ca.crt": "x", "truststore.jks": "x", "truststore.password": "x", "tls.key": "x", "own.crt": "x" };
     const wanted = { "bootstrap.servers": "kafka-0:9092" };
     const address = Buffer.from(wanted["bootstrap.servers"]).toString("base64");
@@ -507,7 +507,7 @@ describe("the Secret of a team's logins", () => {
     assert.deepEqual(teamSecretPatch(rest, wanted, new Set()), {}, "the password of the trust store is nobody's login");
   });
 
-  it("renews the trust store of a team that had a file, as its CAs change", () => {
+  it("gets a new trust store when the CAs change, if the team previously used a team file", () => {
     const base64 = (text: string) => Buffer.from(text).toString("base64");
     const renewed = buildJavaTrustStore(CA_CERTIFICATE, "changeit").toString("base64");
     const former = buildJavaTrustStore("", "changeit").toString("base64");
@@ -518,7 +518,7 @@ describe("the Secret of a team's logins", () => {
     assert.deepEqual(changes({}), { "truststore.jks": renewed }, "TLS was off for a while");
   });
 
-  it("changes where something differs, loses who is gone, and keeps who was refused a change", () => {
+  it("updates changed keys, drops removed users, and keeps users whose change was rejected", () => {
     const text = (value: string) => Buffer.from(value).toString("base64");
     const found = {
       "app.username": text("shop.app"),

@@ -58,9 +58,9 @@ const REFUSED = [
   ],
 ] as const;
 
-describe("rules on what teams ask for", () => {
+describe("the rules for team requests", () => {
   for (const [rule, text, remedy] of REFUSED) {
-    it(`${rule} refuses ${text.replaceAll("\n", " ")}`, () => {
+    it(`report ${rule} for ${text.replaceAll("\n", " ")}`, () => {
       const { problems } = judged(text);
       assert.deepEqual(
         problems.map((problem) => [problem.rule, problem.severity]),
@@ -70,7 +70,7 @@ describe("rules on what teams ask for", () => {
     });
   }
 
-  it("let pass what is the team's own, and what another shares", () => {
+  it("accept the team's own topics, and topics that another team shares with it", () => {
     const { problems, request: left } = judged(`
 topics: { shop.a: { config: { segment.ms: 1000 } }, old_orders: { purpose: Orders, readers: [billing, all] } }
 users: { app: { reads: [billing.invoices, old_orders], writes: [shop.a] } }`);
@@ -89,7 +89,7 @@ users: { app: { reads: [billing.invoices, old_orders], writes: [shop.a] } }`);
     });
   });
 
-  it("warn of a reader that is no team, and leave the topic", () => {
+  it("warn about a reader that is not a known team, but keep the topic", () => {
     const { problems, request: left } = judged("topics: { shop.a: { purpose: A, readers: [biling] } }");
     assert.deepEqual(
       problems.map(({ rule, severity, remedy }) => [rule, severity, remedy]),
@@ -98,7 +98,7 @@ users: { app: { reads: [billing.invoices, old_orders], writes: [shop.a] } }`);
     assert.ok(left.topics["shop.a"]);
   });
 
-  it("leave the rest of a request where one item is refused, and rights on that one out", () => {
+  it("drop a rejected item and the access to it, and keep the rest of the request", () => {
     const { problems, request: left } = judged(
       "topics: { orders: {}, shop.a: {} }\nusers: { app: { writes: [orders, shop.a] }, bad.name: {} }",
     );
@@ -109,7 +109,7 @@ users: { app: { reads: [billing.invoices, old_orders], writes: [shop.a] } }`);
     assert.deepEqual([Object.keys(left.topics), left.users], [["shop.a"], { app: { reads: [], writes: ["shop.a"] } }]);
   });
 
-  it("take a ServiceAccount of the team's namespaces, once, where brokers accept its token", () => {
+  it("accept a ServiceAccount for only one user, and only if the brokers accept tokens", () => {
     const users = request(
       "users: { app: { account: orders }, job: { account: orders }, old: { account: orders, state: absent } }",
     );
@@ -136,7 +136,7 @@ users: { app: { reads: [billing.invoices, old_orders], writes: [shop.a] } }`);
       );
   });
 
-  it("hold users to their team's rates", () => {
+  it("cap the quotas of users at their team's rate limit", () => {
     const limited = team("shop", { limits: { producerRate: "10Mi" } });
     const rate = (producerRate?: string) =>
       toStackUserEntry([limited], limited, producerRate ? { quotas: { producerRate } } : {}).quotas;
@@ -147,7 +147,7 @@ users: { app: { reads: [billing.invoices, old_orders], writes: [shop.a] } }`);
   });
 });
 
-describe("limits of teams", () => {
+describe("team limits", () => {
   const topic = (name: string, partitions: number, config: Record<string, string> = {}) =>
     ({
       name,
@@ -162,7 +162,7 @@ describe("limits of teams", () => {
       contact: "#kafka",
     }).map(({ rule, at, severity }) => `${severity} ${rule} ${at.slice(1).join(" ")}`);
 
-  it("refuse what takes the team over them, and leave the others their share", () => {
+  it("reject the topics that exceed them, and accept the other topics", () => {
     assert.deepEqual(found([topic("a", 6), topic("b", 5), topic("c", 4)]), [
       "error team-over-limit b partitions",
       "error team-over-limit b retentionBytes",
@@ -177,7 +177,7 @@ describe("limits of teams", () => {
     );
   });
 
-  it("name a size that fits where a topic has none", () => {
+  it("suggest a size that fits for a topic without retentionBytes", () => {
     const remedy = (partitions: number, storage: string) =>
       teamLimitProblems(
         team("shop", { limits: { storage } }),
@@ -193,7 +193,7 @@ describe("limits of teams", () => {
     assert.deepEqual(remedy(12, "10Mi"), ["use fewer partitions, or ask #kafka: 12 partitions, 10 MiB left"]);
   });
 
-  it("leave each topic what it has, whatever stands before it", () => {
+  it("reserve the share of existing topics, regardless of the topics' order", () => {
     const before = [topic("b", 2), topic("c", 7)];
     assert.deepEqual(found([topic("a", 1), topic("b", 3), topic("c", 7)], before), [
       "error team-over-limit b partitions",
@@ -202,7 +202,7 @@ describe("limits of teams", () => {
     assert.deepEqual(found([topic("a", 3), topic("b", 2), topic("c", 5)], before), [], "of what c gives back");
   });
 
-  it("refuse growth alone where they were lowered", () => {
+  it("reject only further growth after they were lowered", () => {
     const before = [topic("a", 20, { "retention.ms": "9000" })];
     assert.deepEqual(found(before, before), [
       "warning team-over-limit a partitions",

@@ -80,7 +80,7 @@ describe("the topics and users of many teams", function () {
   });
 
   for (const way of ["byRequests", "byJob"] as const)
-    it(`take requests and bytes that grow no faster than they do, and fewer requests than teams (${way})`, async () => {
+    it(`are created with fewer requests than teams, and with traffic that grows linearly (${way})`, async () => {
       const [few, many] = [world(39), world(117)];
       for (const one of [few, many]) await one[way]();
       assert.deepEqual([many.kafka.topics.size, many.kafka.credentials.size], [117 * TOPICS, 117]);
@@ -91,7 +91,7 @@ describe("the topics and users of many teams", function () {
       assert.ok(many.cost.bytes <= 3 * 1.1 * few.cost.bytes, both);
     });
 
-  it("are not read for a change of one team", async () => {
+  it("do not increase the bytes that are read for one team's change", async () => {
     const bytes = async (teams: number) => {
       const { ask, serve, cost, answer } = world(teams);
       const text = (team: string, topics: number) => teamRequestText(team, topics).replace(/^users.*/m, "");
@@ -106,7 +106,7 @@ describe("the topics and users of many teams", function () {
     assert.equal(await bytes(20), await bytes(2));
   });
 
-  it("are made but for those that brokers refuse, of which their own team hears", async () => {
+  it("are created except for those that the brokers reject, which are reported only to their team", async () => {
     const { kafka, byRequests, answer, said } = world(4);
     const refused = ["CreateTopics? team0.t7", "AlterUserScramCredentials team1.app", "AlterClientQuotas team1.app"];
     kafka.answer = (call, name) => (refused.includes(`${call} ${name}`) ? POLICY_VIOLATION : 0);
@@ -125,7 +125,7 @@ describe("the topics and users of many teams", function () {
     assert.ok(!said.some((line) => line.includes("one at a time")));
   });
 
-  it("are made team by team where one team's topic fails a whole request, and no other team hears of it", async () => {
+  it("are applied team by team if one topic fails a whole batch, so that other teams are not affected", async () => {
     const { kafka, byRequests, serve, answer } = world(3);
     kafka.answer = (_, name) => {
       if (name === "team1.t3") throw new Error(`cut off at ${name}`);
@@ -142,7 +142,7 @@ describe("the topics and users of many teams", function () {
     assert.equal(answer("team1"), "51 done\n");
   });
 
-  it("are asked for no faster than brokers show them, and the Job says how many they show", async () => {
+  it("are created in batches that each wait for the previous batch to appear, with progress in the Job's log", async () => {
     const { kafka, byJob, said } = world(30);
     const call = kafka.cluster.call.bind(kafka.cluster);
     /** The number of Metadata requests for which the newest topics remain unknown. */
@@ -164,7 +164,7 @@ describe("the topics and users of many teams", function () {
     assert.deepEqual(progress, ["created 500/1500 topics", "created 1000/1500 topics", "created 1500/1500 topics"]);
   });
 
-  it("may take longer than the Job's timeout, as long as brokers get on", async () => {
+  it("may take longer than the Job's timeout, as long as the brokers make progress", async () => {
     const { kafka, byJob } = world(30);
     let now = Date.now();
     mock.method(Date, "now", () => now);
@@ -174,7 +174,7 @@ describe("the topics and users of many teams", function () {
     assert.equal(await byJob(60_000), 0);
   });
 
-  it("go on where a Job was cut off", async () => {
+  it("are completed by the next Job after an interruption", async () => {
     const { kafka, byJob, said } = world(30);
     kafka.before = () => {
       if (kafka.topics.size >= 1_000) throw new Error("evicted");

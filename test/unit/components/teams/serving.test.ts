@@ -62,8 +62,8 @@ function program(world: ReturnType<typeof cluster>, platform = () => PLATFORM) {
 }
 const round = (server: TeamRequestServer) => server.round({} as KafkaClusterClient, ENDPOINT);
 
-describe("the program that answers teams", () => {
-  it("gives topics, logins and an answer, and does nothing twice, not even after a restart", async () => {
+describe("the request server", () => {
+  it("applies a request, writes credentials and a reply, and does not rewrite them even after a restart", async () => {
     const world = cluster();
     const { applied, open } = program(world);
     const server = open();
@@ -89,7 +89,7 @@ describe("the program that answers teams", () => {
     assert.deepEqual([world.changes, world.events.length], [[], 1], "a look after a restart finds all as it was");
   });
 
-  it("tells of values as the check of a file does, and gives no topic that brokers would refuse", async () => {
+  it("reports the same value problems as request check, and skips a topic that the brokers would reject", async () => {
     const world = cluster();
     const { applied, open } = program(world);
     world.ask(
@@ -106,7 +106,7 @@ describe("the program that answers teams", () => {
     assert.match(answer, /refused {2}topics\["shop\.b"\].*\[property-value-invalid\]: found "2MB"/);
   });
 
-  it("says which rounds leave teams waiting for their turn, and begins the next one with them", async () => {
+  it("reports a round as incomplete if teams are still waiting, and serves them in the next round", async () => {
     const world = cluster();
     const { applied, open } = program(world);
     const server = open();
@@ -129,7 +129,7 @@ describe("the program that answers teams", () => {
     assert.deepEqual(applied.map(({ team: { name } }) => name).sort(), ["billing", "shop"]);
   });
 
-  it("looks again at once where brokers have taken what others wait for", async () => {
+  it("asks for another round immediately after it creates a topic that another team is waiting for", async () => {
     const world = cluster();
     const { open } = program(world);
     const server = open();
@@ -140,7 +140,7 @@ describe("the program that answers teams", () => {
     assert.match(world.data("configmaps", "kafka-answer", "billing")["desk"] ?? "", /1 done/);
   });
 
-  it("says what brokers refuse, and that it waits where they don't answer", async () => {
+  it("replies that a request is waiting if the brokers do not respond, and reports rejected changes", async () => {
     const world = cluster();
     const { fake, open } = program(world);
     const server = open();
@@ -164,7 +164,7 @@ describe("the program that answers teams", () => {
     );
   });
 
-  it("counts the most that a topic may have where a change of it is cut off", async () => {
+  it("records the larger of a topic's old and new size if a change is interrupted", async () => {
     const world = cluster();
     const { fake, open } = program(world);
     const server = open();
@@ -180,7 +180,7 @@ describe("the program that answers teams", () => {
     assert.deepEqual(found, ["8", "8", "9", "1"]);
   });
 
-  it("serves the others where a namespace can't be read, and takes nothing from its team", async () => {
+  it("serves other teams if a namespace cannot be read, and keeps the users of the affected team", async () => {
     const world = cluster();
     const { applied, open } = program(world);
     const server = open();
@@ -202,7 +202,7 @@ describe("the program that answers teams", () => {
     assert.match(world.data("configmaps", "kafka-answer", "billing")["invoices"] ?? "", /1 done/);
   });
 
-  it("knows what a team had in a file between two times of asking", async () => {
+  it("remembers the users of a team that switches from requests to a team file and back", async () => {
     const world = cluster();
     let asking = PLATFORM.asking;
     const server = program(world, () => ({ ...PLATFORM, asking })).open();
@@ -218,7 +218,7 @@ describe("the program that answers teams", () => {
     assert.deepEqual(users.sort(), ["app", "old"]);
   });
 
-  it("reads the first hundred requests of a namespace, and tells the others so", async () => {
+  it("processes the first 100 requests of a namespace, and rejects the rest with a reason", async () => {
     const world = cluster();
     const { applied, open } = program(world);
     const server = open();
@@ -231,7 +231,7 @@ describe("the program that answers teams", () => {
     assert.match(answers["r100"] ?? "", /refused .*one of 101 requests, expected at most 100/);
   });
 
-  it("answers requests of every name", async () => {
+  it("replies to requests with reserved names such as rules.yaml or constructor", async () => {
     const world = cluster();
     const server = program(world).open();
     const names = ["rules.yaml", "constructor", "kafka-answer"];
@@ -248,7 +248,7 @@ describe("the program that answers teams", () => {
     assert.equal(world.events.length, names.length + 1, "no news of the others");
   });
 
-  it("answers where the rules are too large for a ConfigMap", async () => {
+  it("still replies if the rules are too large for a ConfigMap", async () => {
     const world = cluster();
     const shared = Array.from({ length: 10_000 }, (_, index) => [
       `stock.${"long-name-".repeat(8)}${index}`,
@@ -265,7 +265,7 @@ describe("the program that answers teams", () => {
     assert.match(answers["rules.yaml"] ?? "", /^# The rules are too large/);
   });
 
-  it("tells a team that nothing is made while its memory can't be kept", async () => {
+  it("applies nothing for a team whose state cannot be saved, and reports the reason in the reply", async () => {
     const world = cluster();
     const { applied, open } = program(world);
     const patch = world.api.patch.bind(world.api);
@@ -280,7 +280,7 @@ describe("the program that answers teams", () => {
     assert.match(world.data("configmaps", "kafka-answer", "shop")["orders"] ?? "", /2 waits\n.*422 Too long/);
   });
 
-  it("answers where somebody has deleted the Secret, and says how it comes back", async () => {
+  it("still replies if the credentials Secret was deleted, and logs how to recreate it", async () => {
     const world = cluster();
     const { open, said } = program(world);
     const read = world.api.read.bind(world.api);

@@ -171,7 +171,7 @@ describe("tiered topics of teams", () => {
     assert.match(remedyFor("remote.log.copy.disable: true, local.retention.ms: 3600000"), /\{ tiered: stopped \}/);
   });
 
-  it("keep working after the platform has forbidden new ones", () => {
+  it("keep working after the team's limits have forbidden new tiered topics", () => {
     const state = accepted(plan(stack({}, true), "tiered: true"));
     assert.equal(plan(stack({ tiered: false }, true), "tiered: true", state).topics.length, 1);
   });

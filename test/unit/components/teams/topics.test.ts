@@ -43,7 +43,7 @@ const SEEN = {
 };
 
 describe("the list of topics", () => {
-  it("has each topic of applications, with its owner and whom to ask", () => {
+  it("contains each application topic with its owner and contact", () => {
     const list = buildTopicList(SEEN, [SHOP]).map(({ name, team: owner, contact, bytes }) => [
       name,
       owner,
@@ -58,7 +58,7 @@ describe("the list of topics", () => {
     ]);
   });
 
-  it("has purpose and contact of the stack file's topics, however many ConfigMaps these take", () => {
+  it("shows the purpose and contact of the stack file's topics, even if they span several ConfigMaps", () => {
     const many = Array.from({ length: 6_000 }, (_, index) => ({ name: `t${index}`, purpose: "x".repeat(200) }));
     const { settings } = loadSettings(
       { preset: "none", topics: { items: { events: { purpose: "Clicks", contact: "#web" }, plain: {} } } },
@@ -81,7 +81,7 @@ describe("the list of topics", () => {
     assert.deepEqual(catalogueConfigMapNames("kafka", ["shop"], [{ name: "plain" }]), ["kafka-catalogue-shop"]);
   });
 
-  it("counts what a team has, topics that it no longer names as well", () => {
+  it("counts a team's partitions and bytes, including topics that the team no longer declares", () => {
     const samples = Object.fromEntries(teamMetricFamilies(SEEN, [SHOP]).map(({ name, samples: all }) => [name, all]));
     assert.deepEqual(samples, {
       kafka_team_partitions: [[{ team: "shop" }, 15]],
@@ -97,7 +97,7 @@ describe("the list of topics", () => {
     );
   });
 
-  it("is a page without scripts, and JSON", async () => {
+  it("is served as an HTML page without scripts, and as JSON", async () => {
     const topics = () => buildTopicList(SEEN, [SHOP]);
     const server = createExporterServer({ ready: true, text: () => "", topics }).listen(0, "127.0.0.1");
     await once(server, "listening");
@@ -117,7 +117,7 @@ describe("the list of topics", () => {
     assert.match(renderTopicsPage([]), /0 topics/);
   });
 
-  it("goes on with the other catalogues where one can't be read", () => {
+  it("skips and logs a catalogue that cannot be parsed", () => {
     const folder = mkdtempSync(join(tmpdir(), "kafka-platform-catalogues-"));
     try {
       writeFileSync(join(folder, "shop.json"), JSON.stringify(SHOP));

@@ -107,7 +107,7 @@ describe("the workflow of teams' pull requests", () => {
     for (const { run: script = "" } of steps) assert.doesNotMatch(script, /\$\{\{|git checkout/);
   });
 
-  it("takes the files as they would be after the merge, and leaves the program as it is", () => {
+  it("copies the team files from the merge result, and leaves the program unchanged", () => {
     const checkout = pullRequest((teams) => {
       writeFileSync(join(teams, "shop.yaml"), "topics: { shop.a: {} }\n");
       writeFileSync(join(teams, "shop.prod.yaml"), "topics: {}\n");
@@ -152,7 +152,7 @@ describe("the workflow of teams' pull requests", () => {
     assert.equal(statSync(join(checkout, "teams", "shop.yml")).mode & 0o111, 0);
   });
 
-  it("refuses a link", () => {
+  it("rejects a symbolic link", () => {
     const checkout = pullRequest((teams) => {
       symlinkSync("../program", join(teams, "shop.yaml"));
     });

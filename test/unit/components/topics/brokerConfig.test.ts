@@ -33,8 +33,8 @@ async function run(
 }
 const sent = (kafka: FakeKafka) => kafka.calls.filter((call) => call.startsWith("IncrementalAlterConfigs"));
 
-describe("broker configuration", () => {
-  it("sets what is declared and resets what is not; run again, asks once and changes nothing", async () => {
+describe("reconciling the broker configuration", () => {
+  it("sets declared configs, resets the others, and changes nothing in a second run", async () => {
     const kafka = fakeKafka();
     kafka.brokerConfig.set("message.max.bytes", "5");
     const first = await run(kafka, { "num.io.threads": "16" });
@@ -47,7 +47,7 @@ describe("broker configuration", () => {
     assert.deepEqual([second.code, kafka.calls], [0, ["ListPartitionReassignments", "Metadata", "DescribeConfigs"]]);
   });
 
-  it("writes anew what brokers do not show, but takes it for no drift; resets it where nobody declares it", () => {
+  it("rewrites a config whose value brokers hide without reporting drift, and resets it if it is undeclared", () => {
     const found = { "prometheus.metrics.reporter.allowlist": null };
     const wanted = { "prometheus.metrics.reporter.allowlist": "kafka_.*" };
     assert.deepEqual(
@@ -68,7 +68,7 @@ describe("broker configuration", () => {
     assert.match(lines.at(-1) ?? "", /^drift: 1 change needed/);
   });
 
-  it("leaves it alone where none is declared", async () => {
+  it("neither reads nor changes broker configs if no configuration is given", async () => {
     const kafka = fakeKafka();
     kafka.brokerConfig.set("message.max.bytes", "5");
     assert.equal((await run(kafka, undefined)).code, 0);
@@ -81,7 +81,7 @@ describe("broker configuration", () => {
     assert.equal((await run(kafka, {})).report["outcome"], "unchanged");
   });
 
-  it("steps thread counts up and down by what a broker takes at a time, and says so", async () => {
+  it("changes thread counts in steps that brokers accept, and logs the steps", async () => {
     const kafka = fakeKafka();
     kafka.brokerFile.set("log.cleaner.threads", "16");
     const { code, lines } = await run(kafka, { "num.io.threads": "100", "log.cleaner.threads": "2" });
@@ -98,7 +98,7 @@ describe("broker configuration", () => {
     );
   });
 
-  it("steps a thread count down to the default that its reset leads to", async () => {
+  it("lowers a thread count in steps before it resets the count to the default", async () => {
     const kafka = fakeKafka();
     kafka.brokerConfig.set("num.io.threads", "40");
     const { code, lines } = await run(kafka, {});
@@ -107,14 +107,14 @@ describe("broker configuration", () => {
     assert.ok(lines.includes("brokers: num.io.threads at 10 as a step towards its default"), lines.join("\n"));
   });
 
-  it("sends nothing but the rehearsal where the brokers do not take a value, and gives their words", async () => {
+  it("sends only the validation request if the brokers reject a config, and reports their error", async () => {
     const kafka = fakeKafka();
     const { code, report } = await run(kafka, { "no.such.key": "1" });
     assert.deepEqual([code, sent(kafka)], [1, ["IncrementalAlterConfigs?"]]);
     assert.deepEqual(report["failures"], [{ topic: "brokers", message: "INVALID_REQUEST: broker says 42" }]);
   });
 
-  it("fails where a broker does not run with what the cluster has, and names it", async () => {
+  it("fails and identifies the broker if a broker does not apply the cluster-wide value", async () => {
     const kafka = fakeKafka();
     type Call = typeof kafka.cluster.call;
     const stubborn = { name: "message.max.bytes", value: "7", configSource: 4, synonyms: [] };
@@ -130,13 +130,13 @@ describe("broker configuration", () => {
     });
   });
 
-  it("accepts a value that one broker has of its own", async () => {
+  it("accepts a per-broker override", async () => {
     const kafka = fakeKafka();
     kafka.brokerOwn.set("2 message.max.bytes", "7");
     assert.equal((await run(kafka, { "message.max.bytes": "9" })).code, 0);
   });
 
-  it("puts Kafka's default in place of a key that brokers still have in their file, and resets it once they have not", async () => {
+  it("overrides a removed key with Kafka's default while the brokers' file still sets it, and then resets it", async () => {
     const kafka = fakeKafka();
     kafka.brokerFile.set("message.max.bytes", "9");
     kafka.brokerConfig.set("message.max.bytes", "9");
@@ -149,7 +149,7 @@ describe("broker configuration", () => {
     assert.deepEqual([...kafka.brokerConfig], []);
   });
 
-  it("knows every key of a pool of threads", () => {
+  it("recognizes the keys that set the size of a thread pool", () => {
     const pools = knownConfigKeys("4.3.1", "broker").filter(isThreadCountKey);
     for (const key of [
       "num.io.threads",
@@ -162,7 +162,7 @@ describe("broker configuration", () => {
     assert.ok(!pools.includes("message.max.bytes"));
   });
 
-  it("reaches any number of threads from any in steps that every broker takes", () => {
+  it("reaches any thread count by at most doubling or halving it in each step", () => {
     const size = fc.integer({ min: 1, max: 5_000 });
     fc.assert(
       fc.property(size, size, (start, goal) => {
@@ -184,7 +184,7 @@ describe("broker configuration", () => {
     );
   });
 
-  it("is read back as it was written, and refused with the file's name", () => {
+  it("reads back its config file unchanged, and rejects an invalid file with the file's name", () => {
     const config = { b: "1", a: 'x "y"' };
     assert.deepEqual(parseBrokerConfigFile("f", renderBrokerConfigFile(config)), config);
     assert.equal(renderBrokerConfigFile(config), renderBrokerConfigFile({ a: 'x "y"', b: "1" }));
@@ -196,7 +196,7 @@ describe("broker configuration", () => {
   });
 });
 
-describe("features of the cluster", () => {
+describe("finalising cluster features", () => {
   /** Creates a cluster that was formatted by Kafka 3.9 and whose brokers run 4.3. */
   const upgraded = () => {
     const kafka = fakeKafka();
@@ -208,7 +208,7 @@ describe("features of the cluster", () => {
   const raise = (kafka: FakeKafka, level: string, check = false) => run(kafka, undefined, check, level);
   const updates = (kafka: FakeKafka) => kafka.calls.filter((call) => call.startsWith("UpdateFeatures"));
 
-  it("raises the metadata version and what belongs to it, but not the kind of quorum; then nothing", async () => {
+  it("raises metadata.version and its dependent features once, but not kraft.version", async () => {
     const kafka = upgraded();
     const { code, lines } = await raise(kafka, "4.1-IV1");
     assert.equal(code, 0, lines.join("\n"));
@@ -222,7 +222,7 @@ describe("features of the cluster", () => {
     assert.deepEqual(updates(kafka), []);
   });
 
-  it("never lowers one", async () => {
+  it("never lowers a feature level", async () => {
     const kafka = upgraded();
     kafka.finalised.set("metadata.version", 30);
     kafka.finalised.set("group.version", 1);
@@ -230,13 +230,13 @@ describe("features of the cluster", () => {
     assert.deepEqual([kafka.finalised.get("metadata.version"), updates(kafka)], [30, []]);
   });
 
-  it("reports with --check what is not finalised yet", async () => {
+  it("reports drift with --check if a feature is not finalised yet", async () => {
     const kafka = upgraded();
     assert.equal((await raise(kafka, "4.3-IV0", true)).code, 2);
     assert.deepEqual(updates(kafka), []);
   });
 
-  it("fails with the controller's words where a node is too old, after all else was done", async () => {
+  it("applies the other changes, and then fails with the controller's error if a node is too old", async () => {
     const kafka = upgraded();
     kafka.supported.set("metadata.version", 29);
     const { code, report, lines } = await run(kafka, { "num.io.threads": "16" }, false, "4.3-IV0");
@@ -248,7 +248,7 @@ describe("features of the cluster", () => {
     );
   });
 
-  it("asks again where the controller has yet to hear what nodes read, also for a log that knows its voters", async () => {
+  it("retries the upgrade to a dynamic quorum if the controller rejects it at first", async () => {
     const answers = [95, 0];
     const asked: string[] = [];
     const call = (_target: unknown, name: string) => {
@@ -263,11 +263,11 @@ describe("features of the cluster", () => {
     assert.deepEqual(asked, ["DescribeQuorum", "UpdateFeatures", "UpdateFeatures", "DescribeQuorum"]);
   });
 
-  it("leaves a cluster alone that has no features, as with ZooKeeper", async () => {
+  it("changes nothing in a cluster without features, such as a ZooKeeper cluster", async () => {
     assert.equal((await raise(fakeKafka(), "3.9-IV0")).report["outcome"], "unchanged");
   });
 
-  it("knows the level of every line, in the order of the lines", () => {
+  it("knows the metadata version level of every Kafka release line", () => {
     const levels = KAFKA_VERSION_LINES.map((line) => metadataVersionLevel(defaultMetadataVersion(`${line}.0`)) ?? 0);
     assert.deepEqual(levels, [21, 25, 27, 29, 30, 33]);
     assert.equal(metadataVersionLevel("4.3"), undefined);

@@ -116,12 +116,12 @@ describe("topic plan", () => {
       ["~ grow user.events  12 → 24 partitions"],
     ],
   ] as const) {
-    it(`holds ${what}`, () => {
+    it(`contains ${what}`, () => {
       assert.deepEqual(lines(wanted(spec), found(actual)), expected);
     });
   }
 
-  it("refuses to take records by the brokers' size limit, but where nobody looks and it is left to an `up`", () => {
+  it("rejects a change that lets the brokers' size limit delete records, unless less retention is allowed", () => {
     const limited = { config: { "retention.bytes": "-1" } };
     const kinds = (allowed: AllowedTopicChanges) =>
       planTopics([wanted({ config: OWN })], cluster(found(limited)), allowed).actions.map(({ kind }) => kind);
@@ -130,20 +130,20 @@ describe("topic plan", () => {
     assert.deepEqual(kinds({ sizeLimit: "1048576", lessRetention: true }), ["alter"]);
   });
 
-  it("R-TOP-08 creates a missing topic from its partitions, replication factor and config map alone", () => {
+  it("R-TOP-08 creates a missing topic with its partitions, replication factor and configs", () => {
     const spec = wanted({ partitions: 3, config: { "retention.ms": "604800000", "min.insync.replicas": "2" } });
     assert.deepEqual(lines(spec), [
       "+ create user.events  3 partitions × 3  min.insync.replicas=2  retention.ms=604800000",
     ]);
   });
 
-  it("R-TOP-09 refuses fewer partitions and says how to go on", () => {
+  it("R-TOP-09 rejects fewer partitions, and gives a remedy", () => {
     assert.deepEqual(lines(wanted({ partitions: 6 }), found()), [
       "! refuse user.events  partitions 12 → 6: Kafka cannot remove partitions; set partitions to 12 or more, or set recreate on this topic, which deletes its data",
     ]);
   });
 
-  it("refuses another replication factor, also beside a wanted grow", () => {
+  it("rejects a different replication factor, even if partitions are added too", () => {
     const actions = planTopics([wanted({ partitions: 24, replicationFactor: 2 })], cluster(found())).actions;
     assert.deepEqual(
       actions.map((action) => [action.kind, action.kind === "refuse" && action.field]),
@@ -151,13 +151,13 @@ describe("topic plan", () => {
     );
   });
 
-  it("R-TOP-11 leaves topics that nobody declares alone, lists them, and hides Kafka's own", () => {
+  it("R-TOP-11 lists undeclared topics as unmanaged, except for Kafka's internal topics", () => {
     const names = ["__consumer_offsets", "__debezium-heartbeat.shop", "a"];
     const plan = planTopics([], cluster(found(), ...names.map((name) => found({ name }))));
     assert.deepEqual(plan, { actions: [], unchanged: 0, unmanaged: ["__debezium-heartbeat.shop", "a", "user.events"] });
   });
 
-  it("does nothing for an absent topic that is gone", () => {
+  it("does nothing for an absent topic that does not exist", () => {
     assert.deepEqual(planTopics([wanted({ state: "absent" })], new Map()).actions, []);
   });
 
@@ -178,12 +178,12 @@ describe("topic plan", () => {
     ["", "0", false],
     ["compact,delete", "delete,compact", false],
   ] as const) {
-    it(`takes ${JSON.stringify(a)} and ${JSON.stringify(b)} for ${same ? "the same" : "different"}`, () => {
+    it(`treats the config values ${JSON.stringify(a)} and ${JSON.stringify(b)} as ${same ? "the same" : "different"}`, () => {
       assert.equal(isSameConfigValue(a, b), same);
     });
   }
 
-  it("sums up in numbers, with the first unmanaged names only", () => {
+  it("is summarized with counts and the first 20 unmanaged topics", () => {
     const strays = Array.from({ length: 25 }, (_, index) => found({ name: `stray-${String(index).padStart(2, "0")}` }));
     const [unmanaged, summary] = formatReconcileSummary(
       planTopics([wanted(), wanted({ name: "b" })], cluster(found(), ...strays)),
@@ -208,7 +208,7 @@ describe("topic plan, for any desired and actual topics", () => {
     )
     .map((topics) => cluster(...topics));
 
-  it("applied, gives what is desired, and leaves nothing to plan", () => {
+  it("produces the desired topics when it is applied, after which the next plan is empty", () => {
     fc.assert(
       fc.property(desired, actual, (specs, topics) => {
         const plan = planTopics(specs, topics);

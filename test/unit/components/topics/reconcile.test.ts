@@ -56,7 +56,7 @@ async function run(
 const changes = (kafka: FakeKafka) => kafka.calls.filter((call) => !/\?$|^Metadata|^Describe|^List/.test(call));
 
 describe("reconcile", () => {
-  it("creates what is missing and, run again, changes nothing", async () => {
+  it("creates missing topics, and changes nothing in a second run", async () => {
     const kafka = fakeKafka();
     const first = await run(kafka, [topic("a"), topic("b")]);
     assert.deepEqual([first.code, first.report["outcome"]], [0, "applied"]);
@@ -84,7 +84,7 @@ describe("reconcile", () => {
     assert.equal(kafka.topics.get("a")?.partitions, 6);
   });
 
-  it("changes nothing at all where one topic is refused, exit 3", async () => {
+  it("changes nothing and exits with code 3 if the plan rejects any topic", async () => {
     const kafka = fakeKafka({ a: existing({ partitions: 6 }) });
     const { code, report, out } = await run(kafka, [topic("a"), topic("new")]);
     assert.deepEqual([code, report["outcome"]], [3, "refused"]);
@@ -92,7 +92,7 @@ describe("reconcile", () => {
     assert.match(out.terminationMessage[0] ?? "", /^! refuse a {2}partitions 6 → 3/);
   });
 
-  it("R-USR-14 shuts a user out although a topic is refused, or not accepted", async () => {
+  it("R-USR-14 locks out a removed user even if the plan or the brokers reject a topic", async () => {
     const gone = { name: "gone", state: "absent", logins: [], acls: [], quotas: {} } as const;
     const brokerEndpoint = { brokers: [], security: { protocol: "SASL_PLAINTEXT" as const } };
     const access = { users: [gone], passwords: new Map(), kept: new Set<string>(), brokerEndpoint };
@@ -116,7 +116,7 @@ describe("reconcile", () => {
     assert.ok(!looked.calls.includes("AlterUserScramCredentials"));
   });
 
-  it("touches no cluster but the stack's own, wherever the kubeconfig led", async () => {
+  it("refuses to run against a cluster with a different cluster id", async () => {
     const { cluster, up } = fakeBrokers(3, {});
     assert.equal(up.size, 3);
     const kafka = { ...fakeKafka(), cluster };
@@ -128,7 +128,7 @@ describe("reconcile", () => {
     );
   });
 
-  it("leaves a topic that was there before, compacted, as it is, until somebody lets it end that", async () => {
+  it("keeps an existing topic compacted until ending compaction is allowed", async () => {
     const kafka = fakeKafka({ a: existing({ config: { "cleanup.policy": "compact" } }) });
     const desired = [topic("a", { config: { "cleanup.policy": "delete" } }), topic("new")];
     const { code, out } = await run(kafka, desired);
@@ -145,7 +145,7 @@ describe("reconcile", () => {
     assert.equal(kafka.topics.get("a")?.config["cleanup.policy"], "delete");
   });
 
-  it("leaves everything to the next run where nobody looks and brokers took long to answer", async () => {
+  it("changes nothing in an unattended run if the brokers took so long that the declared topics may be outdated", async () => {
     const kafka = fakeKafka({ a: existing() });
     const now = Date.now;
     const begun = now();
@@ -164,7 +164,7 @@ describe("reconcile", () => {
     }
   });
 
-  it("changes nothing at all where the brokers would not accept one topic, and says why", async () => {
+  it("changes nothing and reports the reason if the brokers would reject any topic", async () => {
     const kafka = fakeKafka({ a: existing() });
     const desired = [topic("a", { partitions: 6 }), topic("bad", { config: { nonsense: "1" } }), topic("good")];
     const { code, report } = await run(kafka, desired);
@@ -173,7 +173,7 @@ describe("reconcile", () => {
     assert.deepEqual(report["failures"], [{ topic: "bad", message: "INVALID_CONFIG: broker says 40" }]);
   });
 
-  it("tries a recreated topic under another name first, then deletes and creates it", async () => {
+  it("validates the new topic before it deletes and recreates a topic", async () => {
     const kafka = fakeKafka({ a: existing({ partitions: 6 }) });
     const bad = await run(kafka, [topic("a", { recreate: true, config: { nonsense: "1" } })]);
     assert.deepEqual([bad.code, kafka.topics.get("a")?.partitions], [1, 6]);
@@ -189,14 +189,14 @@ describe("reconcile", () => {
     assert.deepEqual([...kafka.topics.keys()], ["b"]);
   });
 
-  it("deletes by name where topics have no ids", async () => {
+  it("deletes topics by name if they have no ids", async () => {
     const kafka = fakeKafka({ a: existing(), b: existing() });
     kafka.hasIds = false;
     assert.equal((await run(kafka, [topic("a", { state: "absent" })])).code, 0);
     assert.deepEqual([...kafka.topics.keys()], ["b"]);
   });
 
-  it("leaves a topic that it has made anew alone, though a broker still tells of the former one", async () => {
+  it("does not delete a recreated topic again if a broker still reports the old topic", async () => {
     const kafka = fakeKafka({ a: existing({ partitions: 6 }) });
     const former = kafka.topics.get("a") ?? assert.fail();
     let lost = false;
@@ -226,11 +226,11 @@ describe("reconcile", () => {
     assert.ok(kafka.calls.every((call) => /^Metadata|^Describe|^List/.test(call)));
   });
 
-  it("--check ends with 0 where all is as declared", async () => {
+  it("--check exits with code 0 if there is no drift", async () => {
     assert.equal((await run(fakeKafka({ a: existing() }), [topic("a")], { check: true })).code, 0);
   });
 
-  it("looks again when somebody else creates the same topic at the same time", async () => {
+  it("plans again if another client creates the same topic concurrently", async () => {
     const kafka = fakeKafka();
     kafka.before = (call) => {
       if (call === "CreateTopics") kafka.topics.set("a", existing({ partitions: 1 }));
@@ -241,7 +241,7 @@ describe("reconcile", () => {
     assert.deepEqual(changes(kafka), ["CreateTopics", "CreatePartitions"]);
   });
 
-  it("sends topics again whose error passes, and those only", async () => {
+  it("retries only the topics that failed with a transient error", async () => {
     const kafka = fakeKafka();
     const NOT_CONTROLLER = 41;
     let left = 2;
@@ -254,7 +254,7 @@ describe("reconcile", () => {
     assert.deepEqual([...kafka.topics.keys()], ["a", "b"]);
   });
 
-  it("waits until new partitions have leaders on every broker, unless told not to", async () => {
+  it("waits until every broker reports leaders for new partitions, unless waiting is disabled", async () => {
     const kafka = fakeKafka();
     let asked = 0;
     kafka.leader = () => ((asked += 1) > 12 ? 0 : -1);
@@ -267,14 +267,14 @@ describe("reconcile", () => {
     });
   });
 
-  it("ends with the broker's message where an error does not pass before the deadline", async () => {
+  it("fails with the broker's message if a transient error lasts until the deadline", async () => {
     const kafka = fakeKafka();
     kafka.answer = () => 41;
     const { code, report } = await run(kafka, [topic("a")], { deadline: Date.now() + 300 });
     assert.deepEqual([code, report["failures"]], [1, [{ topic: "a", message: "NOT_CONTROLLER: broker says 41" }]]);
   });
 
-  it("keeps the errors of single topics beside what succeeded", async () => {
+  it("reports the topics that failed, and still creates the other topics", async () => {
     const kafka = fakeKafka();
     const POLICY_VIOLATION = 44;
     kafka.answer = (_call, name) => (changes(kafka).length > 0 && name === "b" ? POLICY_VIOLATION : 0);
@@ -284,7 +284,7 @@ describe("reconcile", () => {
     assert.match(lines.at(-1) ?? "", /^failed: 1 of 2 changes/);
   });
 
-  it("throws an error that no second try would mend", async () => {
+  it("throws an error that is not retriable", async () => {
     const kafka = fakeKafka();
     kafka.before = () => {
       throw new Error("socket closed");
@@ -292,7 +292,7 @@ describe("reconcile", () => {
     await assert.rejects(run(kafka, [topic("a")]), { message: "socket closed" });
   });
 
-  it("creates 1,000 topics in few requests, none over the controller's limit of records, with progress", async () => {
+  it("creates 1,000 topics in batches within the controller's record limit, and reports progress", async () => {
     const kafka = fakeKafka();
     const desired = Array.from({ length: 1_000 }, (_, index) => topic(`t${index}`, { partitions: 12 }));
     const { code, lines } = await run(kafka, desired);
@@ -309,7 +309,7 @@ describe("reconcile", () => {
     assert.ok(lines.includes("created 1000/1000 topics"));
   });
 
-  it("R-TOP-09 counts the copies that a partition will have, though all of a topic's are being moved", async () => {
+  it("R-TOP-09 uses the target replica count if all partitions of a topic are being reassigned", async () => {
     const kafka = fakeKafka({ a: { ...existing(), partitions: 1, replicationFactor: 4 } });
     const move = { partitionIndex: 0, replicas: [0, 1, 2, 3], addingReplicas: [3], removingReplicas: [0] };
     kafka.moving = [{ name: "a", partitions: [move] }];
@@ -317,7 +317,7 @@ describe("reconcile", () => {
     assert.deepEqual([code, report["outcome"]], [0, "unchanged"]);
   });
 
-  it("R-TOP-11 keeps data where nobody looks: other changes are made, and the exit code tells of what is left", async () => {
+  it("R-TOP-11 skips changes that delete data in an unattended run, applies the others, and exits with code 2", async () => {
     const own = { "min.insync.replicas": "2" };
     const other = existing({ config: { ...own, "retention.ms": "1000" } });
     const kafka = fakeKafka({ gone: existing(), smaller: existing({ partitions: 12 }), other });
@@ -335,7 +335,7 @@ describe("reconcile", () => {
     assert.deepEqual([kafka.topics.has("gone"), kafka.topics.get("smaller")?.partitions], [false, 6]);
   });
 
-  it("asks 10,000 declared topics for their configs in batches and nothing else", async () => {
+  it("checks 10,000 unchanged topics with 22 read-only requests", async () => {
     const desired = Array.from({ length: 10_000 }, (_, index) => topic(`t${index}`));
     const kafka = fakeKafka(Object.fromEntries(desired.map((spec) => [spec.name, existing()])));
     assert.equal((await run(kafka, desired)).code, 0);

@@ -95,8 +95,8 @@ const on = (...ids: number[]) => ({
 });
 const begun = ({ brokers }: World) => brokers.calls.filter((call) => call === "AlterPartitionReassignments").length;
 
-describe("reconcile with another replication factor", () => {
-  it("R-OPS-02 R-TOP-16 adds copies first and asks for more of them in sync afterwards", async () => {
+describe("reconcile with a changed replication factor", () => {
+  it("R-OPS-02 R-TOP-16 adds replicas before it raises min.insync.replicas", async () => {
     const one = world(3, on(0), 1);
     const { code, lines } = await run(one, 3, 2);
     assert.equal(code, 0, lines.join("\n"));
@@ -112,14 +112,14 @@ describe("reconcile with another replication factor", () => {
     assert.match((await run(one, 3, 2)).lines.join("\n"), /^no drift/m);
   });
 
-  it("R-OPS-02 asks for fewer copies in sync first and takes some away afterwards", async () => {
+  it("R-OPS-02 lowers min.insync.replicas before it removes replicas", async () => {
     const three = world(3, on(0, 1, 2), 2);
     assert.equal((await run(three, 1, 1)).code, 0);
     assert.deepEqual(replicaLayout(three.brokers), { ...on(0), "by.hand-0": [0, 1, 2] });
     assert.deepEqual([minima(three).slice(0, 4), [...three.shut]], [["1", "1", undefined, "1"], []]);
   });
 
-  it("R-PRG-15 goes on where it was cut short, and nobody asks for more copies in sync before they are", async () => {
+  it("R-PRG-15 resumes after an interruption, and raises min.insync.replicas only when the replicas are in sync", async () => {
     const one = world(3, on(0), 1);
     one.brokers.pace = 12;
     await assert.rejects(run(one, 3, 2, { deadline: Date.now() + 500 }), /still to move/);
@@ -135,7 +135,7 @@ describe("reconcile with another replication factor", () => {
     assert.deepEqual([begun(one), minima(one).slice(0, 2), [...one.shut]], [1, ["2", "2"], []]);
   });
 
-  it("shows what it would do, and does nothing of it", async () => {
+  it("shows the changes with --check, and applies none of them", async () => {
     const one = world(3, on(0), 1);
     const { code, lines } = await run(one, 3, 2, { check: true });
     assert.equal(code, 2);
@@ -164,7 +164,7 @@ describe("reconcile with another replication factor", () => {
     });
   }
 
-  it("changes nothing where brokers have too little room, unless that is not asked", async () => {
+  it("changes nothing if the brokers lack disk space, unless that check is disabled", async () => {
     const one = world(3, on(0), 1);
     one.brokers.volume = 4 * 2 ** 30;
     one.brokers.partitions.set("large-0", { replicas: [1, 2], isr: [1, 2], leader: 1 });

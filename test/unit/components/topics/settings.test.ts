@@ -84,13 +84,13 @@ const topic = (preset: PresetName, name: string) => {
   assert.ok(found, `${preset} has no ${name}`);
   return found;
 };
-describe("settings topics", () => {
+describe("the presets' topic list", () => {
   it("R-TOP-01 has the 14 topics of LLM Analytics Hub, 232 partitions", () => {
     assert.deepEqual(topicRows(presetSettings("llm-analytics-hub", "prod").settings), LLM_TOPICS);
     assert.equal(partitions(LLM_TOPICS), 232);
   });
 
-  it("R-TOP-02 has the 9 topics of VoiceCore, 156 partitions, beside the one for dead letters", () => {
+  it("R-TOP-02 has the 9 topics of VoiceCore, 156 partitions, in addition to the dead-letter topic", () => {
     const { topics } = presetSettings("voicecore", "prod").settings;
     const rows = topicRows(presetSettings("voicecore", "prod").settings);
     assert.deepEqual(
@@ -112,7 +112,7 @@ describe("settings topics", () => {
     assert.equal(partitions(AMAZON_TOPICS), 12);
   });
 
-  it("R-TOP-12 keeps partitions in the range of each system", () => {
+  it("R-TOP-12 keeps the partition counts within each system's range", () => {
     const range = (preset: PresetName) => {
       const counts = presetSettings(preset, "prod").settings.topics.items.map((item) => item.partitions);
       return [Math.min(...counts), Math.max(...counts)];
@@ -125,7 +125,7 @@ describe("settings topics", () => {
     ]);
   });
 
-  it("R-TOP-13 keeps the values of topics that two systems name alike apart", () => {
+  it("R-TOP-13 keeps separate values for topics that have the same name in two systems", () => {
     const values = (name: string) =>
       (["voicecore", "selfmonitor"] as const).map((preset) => {
         const found = topic(preset, name);
@@ -154,7 +154,7 @@ describe("settings topics", () => {
       assert.equal(presetSettings(preset, "prod").settings.topics.deadLetter, null);
   });
 
-  it("R-TOP-19 sets retention topic by topic, in the ranges in use", () => {
+  it("R-TOP-19 has the retention periods of each system, and allows setting retention per topic", () => {
     const days = (preset: PresetName) => {
       const all = presetSettings(preset, "prod").settings.topics.items.map(
         ({ config }) => Number(config["retention.ms"]) / DAY,

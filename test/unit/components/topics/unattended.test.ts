@@ -3,8 +3,8 @@ import type { ConfigChange } from "../../../../components/topics/job/configChang
 import type { ReconcileAction } from "../../../../components/topics/job/plan.ts";
 import { splitUnattendedActions } from "../../../../components/topics/job/unattended.ts";
 
-describe("a run that nobody looks at", () => {
-  it("leaves a topic that somebody else made as it is, where that one keeps more", () => {
+describe("an unattended reconcile run", () => {
+  it("does not alter a topic that was created outside the stack if that would shorten its retention", () => {
     const [mark, less, more] = [
       { key: "min.insync.replicas", from: null, to: "2" },
       { key: "retention.ms", from: "-1", to: "1000" },
@@ -15,7 +15,7 @@ describe("a run that nobody looks at", () => {
     assert.deepEqual(splitUnattendedActions([alter(mark, more)]), { scheduled: [alter(mark, more)], left: [] });
   });
 
-  it("deletes no records that somebody keeps for longer", () => {
+  it("skips config changes that could delete records, and applies the others", () => {
     const change = (key: string, from: string | null, to: string | null) => ({ key, from, to });
     const left = [
       change("retention.ms", "-1", "604800000"),
@@ -46,7 +46,7 @@ describe("a run that nobody looks at", () => {
     }
   });
 
-  it("takes no data along", () => {
+  it("does not delete topics", () => {
     const gone: ReconcileAction = { kind: "delete", topic: "orders", partitions: 3 };
     const other: ReconcileAction = { kind: "grow", topic: "carts", from: 1, to: 2 };
     assert.deepEqual(splitUnattendedActions([gone, other]), { scheduled: [other], left: [gone] });

@@ -45,7 +45,7 @@ function startIssuer(): Server {
   return server;
 }
 
-describe("who sees what in the web UI", () => {
+describe("access to the web UI", () => {
   let issuer: Server;
   let ui: Kafbat;
   const person = (name: string) =>
@@ -87,7 +87,7 @@ describe("who sees what in the web UI", () => {
   });
   after(() => issuer.close());
 
-  it("follows from the groups that the issuer says of them: topics, and what is named like them", async () => {
+  it("is granted by OIDC group, to topics and to the schemas and consumer groups with matching names", async () => {
     const grace = await person("grace");
     const sees = (resource: string, name?: string) => ui.allows(grace, "kafka", resource, "view", name);
     assert.deepEqual(
@@ -106,7 +106,7 @@ describe("who sees what in the web UI", () => {
     );
   });
 
-  it("is nothing for others, and never a change", async () => {
+  it("is denied to users outside the configured groups, and never includes changes to topics", async () => {
     const joan = await person("joan");
     assert.equal(ui.allows(joan, "kafka", "topic", "view", "orders"), false);
     const ada = await person("ada");
@@ -114,7 +114,7 @@ describe("who sees what in the web UI", () => {
       assert.equal(ui.allows(ada, "kafka", "topic", action, "orders"), false, action);
   });
 
-  it("has a group at least: without any the UI would show everything to everybody", () => {
+  it("requires at least one group, because the UI would otherwise show everything to everyone", () => {
     const oidc = { issuer: "https://id.test", clientId: "ui", secret: "ui", url: "https://ui.test", groups: {} };
     assert.throws(() => loadTestSettings({ ui: { enabled: true, oidc } }), /at least one group/);
   });

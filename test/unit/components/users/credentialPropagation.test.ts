@@ -8,8 +8,8 @@ const ACCESS = {
 } as const;
 const patient = () => ({ deadline: Date.now() + 60_000, say: () => undefined });
 
-describe("a login that was just made", () => {
-  it("is waited for at every broker that answers", async () => {
+describe("the wait for new credentials", () => {
+  it("lasts until every reachable broker accepts the credentials", async () => {
     const asked: string[] = [];
     await waitForCredentialPropagation(
       { actions: [credential("first", "create"), credential("app", "create"), credential("former", "lock")] },
@@ -25,7 +25,7 @@ describe("a login that was just made", () => {
     assert.deepEqual(asked.toSorted(), [...times(1, "a:1"), ...times(3, "b:1"), ...times(1, "c:1")]);
   });
 
-  it("fails the Job by the name of the broker that never hears of it", async () => {
+  it("fails with the address of a broker that has not accepted them by the deadline", async () => {
     const retry = { ...patient(), deadline: Date.now() };
     await assert.rejects(
       waitForCredentialPropagation({ actions: [credential("app", "create")] }, ACCESS, retry, ({ brokers }) =>
@@ -35,7 +35,7 @@ describe("a login that was just made", () => {
     );
   });
 
-  it("is not waited for where there is none", async () => {
+  it("is skipped if no credentials were created", async () => {
     const never = () => Promise.reject(new Error("asked"));
     await waitForCredentialPropagation({ actions: [credential("former", "lock")] }, ACCESS, patient(), never);
   });

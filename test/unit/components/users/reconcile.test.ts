@@ -38,8 +38,8 @@ async function applied(...errors: number[]) {
   return { calls, failures: failures.length };
 }
 
-describe("a user that goes", () => {
-  it("takes along the one that is there beside it alone", () => {
+describe("removing the archive user", () => {
+  it("also removes the user of the restore drill", () => {
     const archive = { name: "kafka-platform-archive", logins: [], state: "absent", acls: [], quotas: {} } as const;
     const drill = "kafka-platform-drill";
     const actual: ActualAccess = {
@@ -62,7 +62,7 @@ describe("a user that goes", () => {
   });
 });
 
-describe("entries that deny something", () => {
+describe("DENY ACLs", () => {
   const denies = (name: string): Acl => ({ ...reads("literal", name), permission: "deny" });
   const texts = (acls: readonly Acl[] = []) => acls.map(formatAcl).sort();
   const NOTHING: ActualAccess = {
@@ -100,7 +100,7 @@ describe("entries that deny something", () => {
     return { ...found, credentials, fitting, acls };
   }
 
-  it("outlive every `up` where somebody made them by hand, and go with the declaration of a stack file", () => {
+  it("survive every deployment if they were created manually, and are removed with their declaration otherwise", () => {
     const name = fc.constantFrom("*", "orders", "carts");
     const names = fc.uniqueArray(name, { maxLength: 3 });
     const state = fc.constantFrom("present", "locked", "absent");
@@ -119,7 +119,7 @@ describe("entries that deny something", () => {
     );
   });
 
-  it("come after what tells whose they are: a run that is cut short leaves none that passes for made by hand", () => {
+  it("are created after their ownership markers, so that they never look manual after an interrupted run", () => {
     const acls = ["*", "10.0.0.1", "fe80:0:0:0:0:0:0:1"].map((host): Acl => ({ ...denies("orders"), host }));
     const [action] = planAccessChanges([spec({ acls })], NOTHING).actions;
     const hosts = action?.kind === "rights" ? action.add.map(({ host }) => host) : [];
@@ -127,13 +127,13 @@ describe("entries that deny something", () => {
     for (const { host } of acls) assert.ok(hosts.indexOf(`kafka-platform:${host}`) < hosts.indexOf(host), hosts.join());
   });
 
-  it("are named where somebody made them by hand", () => {
+  it("are reported if they were created manually", () => {
     const found = { ...NOTHING, acls: new Map([["shop.2", [denies("*")]]]) };
     assert.deepEqual(planAccessChanges([spec({})], found).denied, ["shop.2"]);
     assert.deepEqual(planAccessChanges([spec({ logins: ["shop.2"], acls: [denies("*")] })], found).denied, []);
   });
 
-  it("keep a locked user out under each of its names, and let it in again with all that it had", () => {
+  it("block a locked user under all its principals, and unlocking restores the user's previous ACLs", () => {
     const account = "system:serviceaccount:shop:orders";
     const own = { accounts: [account], acls: [reads("literal", "orders")] };
     const before = after(NOTHING, spec(own));
@@ -155,13 +155,13 @@ describe("entries that deny something", () => {
   });
 });
 
-describe("rights and passwords", () => {
-  it("are sent again where the controller moved or was too slow", async () => {
+describe("ACL changes", () => {
+  it("are retried after a request timeout", async () => {
     const calls = ["CreateAcls", "CreateAcls", "AlterUserScramCredentials", "DeleteAcls"];
     assert.deepEqual(await applied(REQUEST_TIMED_OUT), { calls, failures: 0 });
   });
 
-  it("are not taken from a user whose new ones were refused", async () => {
+  it("do not remove a user's old ACLs if the new ACLs were rejected", async () => {
     const calls = ["CreateAcls", "AlterUserScramCredentials"];
     assert.deepEqual(await applied(INVALID_REQUEST), { calls, failures: 1 });
   });

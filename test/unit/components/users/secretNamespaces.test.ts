@@ -34,7 +34,7 @@ describe("the namespaces of a user's Secret", () => {
     for (const { remedy } of aboutSecret(stack(["apps", "web"]))) assert.match(remedy, /out of apps, web$/);
   });
 
-  it("can be corrected as the remedy says after a deployment, and the plan names the deleted Secret", () => {
+  it("can be corrected with the remedy after a deployment, and the plan lists the deleted Secret", () => {
     const remedies = aboutSecret(stack(["apps"])).map(({ remedy }) => remedy);
     assert.deepEqual(remedies, Array(2).fill("set users.items.app.namespaces=[apps]"));
     const corrected = stack(["apps"], ["apps"]);

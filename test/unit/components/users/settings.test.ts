@@ -14,7 +14,7 @@ describe("users of a stack", () => {
     return app ?? assert.fail("no such user");
   };
 
-  it("R-USR-14 make topics by their first use only where brokers do so, and only those that they may use", () => {
+  it("R-USR-14 get the Create ACL on their topics only if the brokers auto-create topics", () => {
     const writer: User = { roles: [{ role: "producer", prefixes: ["order."] }] };
     const entry = (operation: string) => `allow ${operation} on prefixed topic "order." from "*"`;
     assert.deepEqual(resolved(writer).acls.map(formatAcl), [entry("Write")]);
@@ -22,7 +22,7 @@ describe("users of a stack", () => {
     assert.deepEqual(made.acls.map(formatAcl).sort(), [entry("Create"), entry("Write")]);
   });
 
-  it("R-USR-13 have no limit with one client id where that says so, though they have one with others", () => {
+  it("R-USR-13 can have an unlimited quota for one client id while other client ids are limited", () => {
     const { quotas } = resolved({
       quotas: {
         consumerRate: "10Mi",
