@@ -34,10 +34,10 @@ const volume = (total: number, free: number, replicas = total - free): BrokerVol
   sizes: new Map([["t-0", replicas]]),
 });
 
-describe("when the disk guard throttles producers", () => {
+describe("the disk guard's throttling of producers", () => {
   const rate = (one: VolumeUsage, now?: number) => nextProducerRate([volume(500 * GIB, 400 * GIB), one], 5, now);
 
-  it("below the percentage on any broker, and harder as the rest runs out", () => {
+  it("starts if any broker has less than the configured percentage free, and tightens as space runs out", () => {
     const settled = (free: number) => {
       let now: number | undefined;
       for (let step = 0; step < 20; step++) now = rate(volume(500 * GIB, free * GIB), now);
@@ -46,7 +46,7 @@ describe("when the disk guard throttles producers", () => {
     assert.deepEqual([26, 24.9, 20, 12].map(settled), [undefined, 1311, 417, 137]);
   });
 
-  it("until half as much again is free", () => {
+  it("continues until 1.5 times the threshold is free", () => {
     assert.deepEqual(
       [37, 38].map((free) => rate(volume(500 * GIB, free * GIB), LOWEST) !== undefined),
       [true, false],
@@ -54,23 +54,23 @@ describe("when the disk guard throttles producers", () => {
     assert.ok(needsReplicaSizes(volume(500 * GIB, 37 * GIB), 5));
   });
 
-  it("not on a large disk that others have filled, unless hardly anything is left", () => {
+  it("does not start on a large disk that other files have filled, unless almost nothing is free", () => {
     const shared = (free: number) => rate(volume(250 * GIB, free, GIB));
     assert.deepEqual([shared(80 * GIB), shared(2 * GIB), shared(100 * MIB)], [undefined, undefined, LOWEST]);
   });
 
-  it("not on a small volume that has room", () => {
+  it("does not start on a small volume that has enough free space", () => {
     const rates = [volume(400 * MIB, 101 * MIB), volume(GIB, 130 * MIB), volume(400 * MIB, 99 * MIB)].map((one) =>
       rate(one),
     );
     assert.deepEqual(rates, [undefined, undefined, LOWEST]);
   });
 
-  it("as before where no broker reports a volume", () => {
+  it("stays unchanged if no broker reports a volume", () => {
     assert.deepEqual([nextProducerRate([], 5, undefined), nextProducerRate([], 5, SECOND)], [undefined, SECOND]);
   });
 
-  it("looks more often where little is free", () => {
+  it("is checked more often if little space is free", () => {
     assert.deepEqual(
       [
         nextDiskCheckDelayMs([volume(20 * GIB, 10 * GIB)], 5, false),
@@ -81,7 +81,7 @@ describe("when the disk guard throttles producers", () => {
   });
 });
 
-describe("a look of the disk guard", () => {
+describe("a disk check of the disk guard", () => {
   /** @param directory returns the free bytes on a broker's 10 GiB volume, and the broker's topics */
   const clusterOf = (count: number, directory: (id: number) => { free: number; topics?: object[] }) => {
     const brokers = Array.from({ length: count }, (_, id) => ({ nodeId: id, host: "localhost", port: id }));
@@ -96,12 +96,12 @@ describe("a look of the disk guard", () => {
   };
   const newGuard = () => new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
 
-  it("is followed by the next before producers can reach the threshold, also where sizes were not asked for", async () => {
+  it("schedules the next check before producers can reach the threshold, even without replica sizes", async () => {
     const { cluster } = clusterOf(1, () => ({ free: (512 + 500) * MIB }));
     assert.equal(await newGuard().look(cluster), 2_000);
   });
 
-  it("keeps nothing for each replica, as its heap has 64 MiB", async () => {
+  it("retains no memory per replica, because the guard's heap is only 64 MiB", async () => {
     setFlagsFromString("--expose-gc");
     const heap = () => {
       (runInNewContext("gc") as () => void)();
@@ -118,7 +118,7 @@ describe("a look of the disk guard", () => {
   });
 });
 
-describe("quotas of the disk guard", () => {
+describe("the disk guard's quotas", () => {
   const DECLARED = [
     entry({ user: "fast" }, { producer_byte_rate: 1e7 }),
     entry({ user: "slow" }, { producer_byte_rate: FIRST }),
@@ -133,7 +133,7 @@ describe("quotas of the disk guard", () => {
   const names = (entries: readonly Pick<ClientQuotaEntry, "entity">[]) =>
     entries.map(({ entity }) => entity.map(({ entityName }) => entityName ?? "*").join("/"));
 
-  it("stand beside declared ones, and raise nobody's", () => {
+  it("are added alongside declared quotas, and never raise a producer's rate", () => {
     assert.deepEqual(names(set(DECLARED, FIRST)), ["*", "*/*", "fast/*"]);
     assert.deepEqual(listExemptProducers(DECLARED), ["fast/batch"]);
   });
@@ -143,7 +143,7 @@ describe("quotas of the disk guard", () => {
     assert.deepEqual(names(set([team], FIRST)), ["*", "*/*"]);
   });
 
-  it("are found again by a guard that knows nothing, and are all that it removes", () => {
+  it("are recognised by a restarted guard, which removes no other quotas", () => {
     const found = [...DECLARED, ...set(DECLARED, FIRST)];
     assert.deepEqual(
       [currentDiskGuardProducerRate(DECLARED), currentDiskGuardProducerRate(found), guardQuotaChanges(found, FIRST)],
@@ -156,7 +156,7 @@ describe("quotas of the disk guard", () => {
     );
   });
 
-  it("never replace a default that somebody has set", () => {
+  it("never replace an existing default quota", () => {
     const found = [entry({ user: null }, { producer_byte_rate: 5e6 })];
     assert.deepEqual([names(set(found, FIRST)), guardQuotaChanges(found, undefined)], [["*/*"], []]);
   });
@@ -172,7 +172,7 @@ describe("quotas of the disk guard", () => {
   });
 });
 
-describe("expansion of a volume that fills", () => {
+describe("the expansion of a volume that is filling up", () => {
   const size = (total: number, requested: string, capacity: string, max: number) => {
     const claim = {
       spec: { resources: { requests: { storage: requested } } },
@@ -181,18 +181,18 @@ describe("expansion of a volume that fills", () => {
     return expandedClaimSize(volume(total * GIB, GIB), claim, max * GIB);
   };
 
-  it("is by half, up to the maximum", () => {
+  it("adds 50 %, up to the maximum", () => {
     assert.deepEqual(
       [1_000, 120, 100].map((max) => size(98, "100Gi", "100Gi", max)),
       [150 * GIB, 120 * GIB, undefined],
     );
   });
 
-  it("waits for the one before, and for its file system", () => {
+  it("waits until the previous expansion and its file system resize have finished", () => {
     assert.deepEqual([size(98, "150Gi", "100Gi", 999), size(98, "150Gi", "150Gi", 999)], [undefined, undefined]);
   });
 
-  it("is not asked for a folder on a larger disk, which plans count by its declared size", () => {
+  it("is not requested for a directory on a larger disk, for which plans use the declared size", () => {
     assert.equal(size(250, "20Gi", "20Gi", 999), undefined);
     const capacityOf = (one: BrokerVolume, declared: number) =>
       computeBrokerCapacities([{ id: 0, rack: null }], [one], declared).map(({ capacity, other }) => ({
@@ -207,14 +207,14 @@ describe("expansion of a volume that fills", () => {
   });
 });
 
-describe("the forecast of a volume", () => {
+describe("the disk usage forecast", () => {
   const limit = (config: Record<string, string>) =>
     replicaSizeLimit(
       { size: 5, write: 10 },
       new Map(Object.entries({ "retention.ms": "100000", "segment.bytes": "50", ...config })),
     );
 
-  it("knows what retention leaves of a replica", () => {
+  it("limits a replica's size according to the topic's retention", () => {
     assert.deepEqual(
       [limit({}), limit({ "retention.bytes": "200" }), limit({ "retention.ms": "-1" })],
       [1_050, 250, Infinity],
@@ -226,7 +226,7 @@ describe("the forecast of a volume", () => {
     );
   });
 
-  it("is never where retention comes first, and later where some replicas stop growing", () => {
+  it("predicts no full disk if retention applies first, and a later one if some replicas stop growing", () => {
     const [bounded, endless] = [100, Infinity].map((most) => ({ size: 0, write: 10, limit: most }));
     assert.ok(bounded && endless);
     const seconds = [[bounded], [endless], [endless, bounded], [endless, endless]].map((all) =>

@@ -69,7 +69,7 @@ describe("the size of a new data claim", () => {
     assert.deepEqual(await grown({ data: 500 }, [{ size: 500, used: 10 }, NEW]), ["data-1 500Gi"]);
   });
 
-  it("is raised to that of the smallest older claim, also for two brokers that a deployment is just adding", async () => {
+  it("is raised to the size of the smallest older claim, even if a deployment adds two brokers at once", async () => {
     const brokers = [GROWN, { size: 507, used: 300 }, NEW, NEW];
     assert.deepEqual(await grown({ data: 100, max: 1024, replicas: 2 }, brokers), ["data-2 338Gi", "data-3 338Gi"]);
   });
@@ -111,7 +111,7 @@ describe("the size of a new data claim", () => {
   });
 });
 
-describe("a volume that fills", () => {
+describe("a volume that is filling up", () => {
   it("is expanded before producers are throttled with diskGuard.free: 30", async () => {
     const { grown: sizes, log } = await check({ data: 100, max: 1024, free: 30 }, [{ size: 100, used: 50 }]);
     assert.deepEqual([sizes, log.filter((line) => line.includes("throttled"))], [["data-0 150Gi"], []]);
@@ -133,7 +133,7 @@ describe("a volume that fills", () => {
       }
   });
 
-  it("gets advice with a size above the one it has reached, and with the maximum if that is in the way", async () => {
+  it("makes the guard suggest a larger size, and a higher kafka.storage.max if that limit is reached", async () => {
     const { log } = await check({ data: 100, max: 338 }, [{ size: 338, used: 330 }]);
     assert.match(log.join("\n"), /Raise kafka\.storage\.data and kafka\.storage\.max to 507Gi/);
     assert.match(

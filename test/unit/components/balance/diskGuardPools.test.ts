@@ -77,7 +77,7 @@ describe("the disk guard with pools", () => {
     assert.deepEqual(await check({}), { grown: [], log: "" });
   });
 
-  it("expands the claim of the broker that fills, and no other claim", async () => {
+  it("expands only the claim of the broker that is filling up", async () => {
     const { grown } = await check({ "data-kafka-a-1": { id: 11, size: 400, used: 350 } });
     assert.deepEqual(grown, ["data-kafka-a-1 600Gi"]);
   });
@@ -106,7 +106,7 @@ describe("the disk guard with pools", () => {
     assert.deepEqual(grown, ["data-kafka-a-2 600Gi"]);
   });
 
-  it("does not take the first broker of an adjacent pool for a new broker of the default pool", async () => {
+  it("does not mistake the first broker of an adjacent pool for a new broker of the default pool", async () => {
     const adjacent = { kafka: { pools: { b: { firstId: 2, storage: { max: "1Ti" } } } } } as SettingsInput;
     const { grown } = await check({ "data-kafka-b-0": { id: 2, size: 50, used: 45 } }, adjacent);
     assert.deepEqual(grown, ["data-kafka-b-0 75Gi"]);

@@ -86,7 +86,7 @@ describe("the disk guard's throttle", () => {
     assert.equal(rates.at(-1), LOWEST);
   });
 
-  it("starts a second throttling no lower than the first has ended", async () => {
+  it("resumes at the rate at which the previous throttling ended, even after a restart", async () => {
     const { rateAt, restart } = setUp();
     await rateAt(-60, 50);
     const first = await rateAt(0, 4.9);
@@ -106,7 +106,7 @@ describe("the disk guard's throttle", () => {
       );
     });
 
-  it("leaves only other people's quotas when it is switched off, or only expands volumes", async () => {
+  it("leaves only other quotas behind if the guard is disabled or only expands volumes", async () => {
     for (const isRunning of [true, false]) {
       const { fake, rateAt, restart } = setUp();
       fake.quotas = [OWN_RATE];
@@ -127,7 +127,7 @@ describe("the disk guard's throttle", () => {
     assert.deepEqual([await rateAt(240, 50), await rateAt(360, 50)], [LOWEST, undefined]);
   });
 
-  it("is set before the guard fails for a refused login, which makes it log in again", async () => {
+  it("is set even if a broker rejects the guard's login and the check then fails", async () => {
     const { fake, rateAt } = setUp();
     fake.volumes.set(1, new NetworkError("connection refused"));
     await rateAt(0, 50);
@@ -136,7 +136,7 @@ describe("the disk guard's throttle", () => {
     assert.ok(currentDiskGuardProducerRate(fake.quotas));
   });
 
-  it("has a lowest rate that pays off the largest record and the other producers' requests in 30 s", () => {
+  it("has a minimum rate at which the largest record and the other producers' requests take 30 s", () => {
     const topics = { items: [{ name: "video", state: "present", config: { "max.message.bytes": String(20 * MIB) } }] };
     const cases = [
       [computeThrottlePacing({ kafka: { config: {} } }), 4],

@@ -32,14 +32,14 @@ describe("replication throttles that the disk guard finds", () => {
     assert.deepEqual([await pass(10 + 4), await pass(1)], [1, 0]);
   });
 
-  it("stay where a mover has just set them and is about to begin its reassignments", async () => {
+  it("are kept if a mover has just set them and has not started its reassignments yet", async () => {
     const { fake, pass } = watched();
     await pass(4);
     fake.configs.set("broker:1", throttledConfigs());
     assert.equal(await pass(4), 1);
   });
 
-  it("stay where somebody has set another rate, or only one of the two", async () => {
+  it("are kept if they have a different rate, or if only one of the two rates is set", async () => {
     const { fake, pass } = watched();
     fake.configs.set("broker:0", throttledConfigs().set("leader.replication.throttled.rate", "2"));
     fake.configs.set("broker:1", new Map([["follower.replication.throttled.rate", "1"]]));
@@ -48,7 +48,7 @@ describe("replication throttles that the disk guard finds", () => {
     assert.deepEqual(fake.configs, before);
   });
 
-  it("stay where the stack's own moves are not throttled", async () => {
+  it("are kept if the stack does not throttle its reassignments", async () => {
     const { fake, pass } = watched(null);
     fake.configs.set("broker:1", throttledConfigs());
     assert.equal(await pass(20), 1);
@@ -56,7 +56,7 @@ describe("replication throttles that the disk guard finds", () => {
 });
 
 describe("the metric of uneven brokers", () => {
-  it("counts brokers that share a disk by their declared volumes, as a balance does", async () => {
+  it("uses the declared volume size for brokers that share a disk, as a balance does", async () => {
     const fake = fakeBrokers(2, Object.fromEntries([0, 0, 0, 0, 0, 0, 1, 1].map((id, n) => [`a-${n}`, [id]])));
     const call = async (target: never, name: string, ...args: never) => {
       if (name === "DescribeClientQuotas") return { errorCode: 0, entries: [] };

@@ -52,7 +52,7 @@ describe("the queue of a balance", () => {
     ]);
   });
 
-  it("keeps a partition in all its racks after each step, as a balance may end there", () => {
+  it("keeps a partition in all its racks after each step, because a balance may stop at any step", () => {
     const brokers = [0, 1, 2, 3, 4, 5].map((id) => ({ id, rack: `rack-${id % 3}` }));
     for (const target of [
       [4, 3, 2],
@@ -64,13 +64,13 @@ describe("the queue of a balance", () => {
     }
   });
 
-  it("counts a move as begun whose answer was lost", () => {
+  it("counts a move as started even if the response to its request was lost", () => {
     const queue = new PartitionMoveQueue([move(0, [0], [1])], [], 0);
     queue.update(stateOf({ replicas: [1, 0], target: [1], moving: true }), 20_000);
     assert.deepEqual([numbers(queue.running), queue.skipped], [[0], []]);
   });
 
-  it("has a broker in four copies at most, and begins the next when one is through", () => {
+  it("runs at most four copies per broker, and starts the next copy when one finishes", () => {
     const queue = new PartitionMoveQueue(
       [0, 1, 2, 3, 4, 5].map((partition) => move(partition, [0], [1])),
       [],
@@ -85,7 +85,7 @@ describe("the queue of a balance", () => {
     assert.deepEqual([numbers(queue.next(state, ROOM)), queue.moved, queue.copied], [[4], 1, 10]);
   });
 
-  it("begins no copy that has no room beside those that run, but changes leaders", () => {
+  it("starts no copy that does not fit in addition to the running copies, but still changes leaders", () => {
     const queue = new PartitionMoveQueue(
       [move(0, [0], [1], 600), move(1, [0], [1], 600), move(2, [0, 1], [1, 0], 0)],
       [],
@@ -97,7 +97,7 @@ describe("the queue of a balance", () => {
     assert.deepEqual([numbers(first), queue.next(state, ROOM)], [[0, 2], []]);
   });
 
-  it("leaves alone what others have changed or deleted, but not for metadata that is a moment late", () => {
+  it("skips partitions that were changed or deleted by others, but tolerates briefly stale metadata", () => {
     const queue = new PartitionMoveQueue([move(0, [0], [1]), move(1, [0], [1]), move(2, [0], [1])], [], 0);
     queue.begun([move(0, [0], [1])], 0);
     const state = stateOf([0], [0, 2]);
@@ -108,7 +108,7 @@ describe("the queue of a balance", () => {
   });
 });
 
-describe("the mover, when a broker fails after its copies have begun", () => {
+describe("the mover, if a broker fails after the copies have started,", () => {
   const MOVES = [0, 1].map((partition) => move(partition, [0, 1], [2, 1]));
 
   /**
@@ -158,25 +158,25 @@ describe("the mover, when a broker fails after its copies have begun", () => {
   }
   const BOTH = [0, 1];
 
-  it("cancels them where the broker gives no answer, instead of waiting for it", async () => {
+  it("cancels the copies instead of waiting for a broker that does not respond", async () => {
     const expected = { outcome: "cancelled", reason: "connection refused", cancelled: [0, 1] };
     assert.deepEqual(await afterFailure(false, [BOTH, BOTH]), expected);
   });
 
-  it("still gives way to an up meanwhile", async () => {
+  it("still pauses for a deployment while it waits for that broker", async () => {
     const reasons = [undefined, undefined, "an up"];
     const giveWay = () => Promise.resolve(reasons.shift());
     const { outcome } = await afterFailure(false, [BOTH, BOTH], { giveWay, tolerance: 60_000 });
     assert.equal(outcome, "paused");
   });
 
-  it("cancels no copy that is in sync already, as that would shrink the ISR further", async () => {
+  it("does not cancel a copy that is already in sync, because that would shrink the ISR further", async () => {
     assert.deepEqual((await afterFailure(true, [[0, 2], [0]])).cancelled, [1]);
   });
 });
 
-describe("when a balance gives way", () => {
-  it("to a broker that is down and to replicas that are behind, but not to its own copies", () => {
+describe("a balance gives way", () => {
+  it("if a broker is down or a partition is under-replicated, unless that partition is being moved", () => {
     assert.equal(findBalanceHealthProblem(stateOf([0]), 4), "3 brokers up, expected 4");
     assert.equal(
       findBalanceHealthProblem(stateOf({ replicas: [0, 1], isr: [0] }), 3),
@@ -198,18 +198,18 @@ describe("when a balance gives way", () => {
       "b-own-x1",
     );
 
-  it("to the Jobs of an up while they run", () => {
+  it("to the Jobs of a deployment while they run", () => {
     assert.match(reason(job("p-1", 55)) ?? "", /a deployment is in progress \(Job p-1\)/);
     assert.match(reason(job("p-1", 55, "Complete"), job("s-1", 56)) ?? "", /Job s-1/);
     assert.equal(reason(job("p-1", 55, "Complete"), job("s-1", 56, "Failed")), undefined);
   });
 
-  it("to an up that has drained a broker, and not to one that was refused", () => {
+  it("to a deployment that has drained a broker, but not to a deployment that was refused", () => {
     assert.match(reason(job("p-1", 55, "Complete", 2)) ?? "", /Job p-1/);
     assert.equal(reason(job("p-1", 55, "Failed", 2)), undefined);
   });
 
-  it("to a rolling restart, also between two of its brokers", () => {
+  it("to a rolling restart, even between the restarts of two brokers", () => {
     const set = (observedGeneration: number, updatedReplicas: number) =>
       findRollingRestart([
         undefined,
@@ -223,12 +223,12 @@ describe("when a balance gives way", () => {
     assert.deepEqual([set(1, 3), set(2, 1), set(2, 3)], [rolling, rolling, undefined]);
   });
 
-  it("to restarts for renewed certificates, and not to the Job's short look for them", () => {
+  it("to restarts for renewed certificates, but not to a renewal Job that has only just started", () => {
     assert.match(reason(job("r-1", 55)) ?? "", /renewed certificates \(Job r-1\)/);
     assert.equal(reason(job("r-1", 55, "Complete"), job("r-2", Date.now() / 60_000)), undefined);
   });
 
-  it("to an older balance, and not to a younger one", () => {
+  it("to an older balance, but not to a newer one", () => {
     assert.deepEqual([reason(job("b-1", 40)), reason(job("b-2", 55))], ["Job b-1 is already rebalancing", undefined]);
   });
 });

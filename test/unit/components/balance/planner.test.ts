@@ -49,9 +49,9 @@ const brokersOf = (count: number, rack: (id: number) => string | null = () => nu
 const placed = (...all: readonly (readonly [gib: number, ...replicas: number[]])[]): PartitionLoad[] =>
   all.map(([gib, ...replicas], partition) => ({ topic: "t", partition, replicas, size: gib * GIB, write: 0, read: 0 }));
 
-describe("the planner of balance", () => {
+describe("the balance planner", () => {
   for (const [name, shape] of Object.entries(SHAPES)) {
-    it(`evens out ${name} with nearly the fewest bytes, and no part of a plan makes it worse`, () => {
+    it(`evens out ${name} with nearly the fewest bytes, and a partly executed plan is no worse than none`, () => {
       let [bytes, least] = [0, 0];
       for (let seed = 1; seed <= propertyRunCount(25); seed += 1) {
         const { brokers, partitions } = unevenCluster(shape, seed);
@@ -84,7 +84,7 @@ describe("the planner of balance", () => {
     }
   });
 
-  it("moves the smallest replica that is enough", () => {
+  it("moves the smallest replica that restores the balance", () => {
     const { moves } = planBalance(
       brokersOf(2),
       placed([30, 0], [20, 0], [9, 0], [7, 0], [1, 0], [20, 1], [23, 1]),
@@ -93,7 +93,7 @@ describe("the planner of balance", () => {
     assert.deepEqual(moves, [{ topic: "t", partition: 3, from: [0], replicas: [1], bytes: 7 * GIB }]);
   });
 
-  it("swaps replicas where no single move helps", () => {
+  it("swaps replicas if no single move helps", () => {
     const plan = planBalance(brokersOf(2), placed([40, 0], [40, 0], [25, 1], [25, 1]), GOALS);
     assert.deepEqual(
       plan.after.map(({ disk }) => disk),
@@ -101,19 +101,19 @@ describe("the planner of balance", () => {
     );
   });
 
-  it("only changes leaders where every broker has every partition", () => {
+  it("only changes leaders if every broker has every partition", () => {
     const plan = planBalance(brokersOf(3), placed(...Array.from({ length: 30 }, () => [2, 0, 1, 2] as const)), GOALS);
     assert.equal(plan.bytes, 0);
     assert.ok(plan.after.every(({ leaders }) => leaders <= 11));
   });
 
-  it("says so where one partition is too large, and moves nothing", () => {
+  it("moves nothing if one partition is too large, and reports that no reassignment can help", () => {
     const plan = planBalance(brokersOf(2), placed([80, 0], [10, 1]), GOALS);
     assert.deepEqual(plan.moves, []);
     assert.match(formatBalancePlan(plan, 10, null).join("\n"), /No reassignment can balance broker 0, 1/);
   });
 
-  it("without a question, leaves alone disks that have plenty of room, and brokers that are just over the limit", () => {
+  it("does not balance automatically if disks have plenty of room or brokers are barely over the limit", () => {
     const worth = (...gib: number[]) =>
       isWorthBalancing(
         planBalance(brokersOf(2), placed(...gib.map((one, id) => [one, id] as const)), createBalanceGoals(10, true)),

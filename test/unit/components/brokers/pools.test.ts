@@ -63,7 +63,7 @@ describe("the objects of broker pools", () => {
       assert.ok(script.includes(part), part);
   });
 
-  it("give a pool its own heap, resources, volumes and machines", () => {
+  it("give a pool its own heap, resources, volumes and node selector", () => {
     const fast = listWorkloads(build(), "StatefulSet").at(-1) ?? assert.fail("no StatefulSet");
     assert.match(JSON.stringify(fast.template), /-Xmx2g/);
     assert.equal(getAtPath(fast.template.spec.containers[0], ["resources", "limits", "memory"]), "4Gi");
@@ -175,7 +175,7 @@ describe("the order in which pools are updated", () => {
   ];
   const IN_TURN = AT_ONCE.with(2, "config-a < nodes").with(4, "config-fast < nodes-a");
 
-  it("changes nothing of a pool before the pool in front of it is ready", () => {
+  it("changes nothing in a pool until the preceding pool is ready", () => {
     assert.deepEqual(order(build()), IN_TURN);
   });
 

@@ -12,7 +12,7 @@ describe("pods that vote", () => {
     assert.deepEqual(voterPodNames(DEDICATED), THREE("kafka-controller"));
   });
 
-  it("are members of the ensemble, and controllers as soon as they keep something", () => {
+  it("are the ZooKeeper members, and also the controllers from the dual-write phase on", () => {
     const at = (phase: (typeof MIGRATION_PHASES)[number]) =>
       voterPodNames({ ...DEDICATED, coordination: { mode: "zookeeper", phase } });
     const both = [...THREE("zookeeper"), ...THREE("kafka-controller")];
@@ -22,7 +22,7 @@ describe("pods that vote", () => {
   });
 });
 
-describe("controllers that a node asks for the voters", () => {
+describe("the quorum's bootstrap servers", () => {
   const listed = (version: string, replicas: number) => {
     const input = {
       ...DEDICATED,
@@ -34,7 +34,7 @@ describe("controllers that a node asks for the voters", () => {
       .map((address) => address.split(".")[0]);
   };
 
-  it("are the same three for each number of voters; all of these with Kafka 4.1, whose brokers find no other leader again", () => {
+  it("are always the first three controllers, except that Kafka 4.1 gets all voters of a larger quorum", () => {
     for (const replicas of [1, 3, 5]) assert.deepEqual(listed("4.2.2", replicas), THREE("kafka-controller"));
     assert.deepEqual(listed("4.1.2", 1), THREE("kafka-controller"));
     assert.deepEqual(listed("4.1.2", 5), [...THREE("kafka-controller"), "kafka-controller-3", "kafka-controller-4"]);

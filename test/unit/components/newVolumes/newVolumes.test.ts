@@ -25,21 +25,21 @@ const change = (cluster: VolumeReplacementCluster, id: number, to: object) =>
   Object.assign(cluster.nodes[id] ?? {}, to);
 
 describe("the Job that replaces the brokers' volumes", () => {
-  it("takes one broker at a time, the highest first, and ends when all vote again", async () => {
+  it("handles one broker at a time, highest id first, and finishes when all are voters again", async () => {
     const cluster = new VolumeReplacementCluster();
     assert.deepEqual(await cluster.run(), DONE);
     assert.deepEqual([cluster.lost, cluster.harms], [[2, 1, 0], []]);
     assert.ok(cluster.nodes.every((node) => node.claim.class === "gp3" && cluster.votes(node)));
   });
 
-  it("deletes nothing when it runs again, nor twice beside a second one", async () => {
+  it("replaces each volume only once, even if it runs again or concurrently with a second Job", async () => {
     const cluster = new VolumeReplacementCluster();
     assert.deepEqual(await Promise.all([cluster.run(), cluster.run()]), [DONE, DONE]);
     assert.deepEqual(await cluster.run(), DONE);
     assert.deepEqual([cluster.lost, cluster.harms], [[2, 1, 0], []]);
   });
 
-  it("goes on after it was cut off before or after any change, at once or much later", async () => {
+  it("resumes after an interruption before or after any change, at once or much later", async () => {
     for (const pause of [0, 3, 100])
       for (let cut = 0; cut < 18; cut++) {
         const cluster = new VolumeReplacementCluster();
@@ -65,14 +65,14 @@ describe("the Job that replaces the brokers' volumes", () => {
     assert.deepEqual([cluster.lost, deleted(cluster)], [[], [2]]);
   });
 
-  it("begins with a broker whose claim somebody has deleted", async () => {
+  it("starts with a broker whose claim has already been deleted", async () => {
     const cluster = new VolumeReplacementCluster();
     Object.assign(cluster.nodes[0]?.claim ?? {}, { isDeleted: true });
     assert.deepEqual(await cluster.run(), DONE);
     assert.deepEqual([cluster.lost, cluster.harms], [[0, 2, 1], []]);
   });
 
-  it("leaves a new claim alone that was expanded meanwhile", async () => {
+  it("does not replace a new claim that has been expanded in the meantime", async () => {
     const cluster = new VolumeReplacementCluster();
     cluster.onRequest = () => {
       if (cluster.lost.length === 1) Object.assign(cluster.nodes[2]?.claim ?? {}, { size: "1536Mi" });
@@ -80,7 +80,7 @@ describe("the Job that replaces the brokers' volumes", () => {
     assert.deepEqual([await cluster.run(), cluster.lost], [DONE, [2, 1, 0]]);
   });
 
-  it("replaces a larger claim of the right class, and no smaller one", async () => {
+  it("replaces a claim of the right StorageClass only if it is larger than declared", async () => {
     const cluster = new VolumeReplacementCluster();
     for (const [id, size] of ["512Mi", "2Gi", "1024Mi"].entries())
       Object.assign(cluster.nodes[id]?.claim ?? {}, { class: "gp3", size });
@@ -106,7 +106,7 @@ describe("the Job that replaces the brokers' volumes", () => {
     "a rolling restart is under way": [(one) => Object.assign(one, { updatedReplicas: 2 }), /rolling restart/],
   };
   for (const [what, [arrange, reason]] of Object.entries(HINDRANCES))
-    it(`deletes nothing where ${what}`, async () => {
+    it(`deletes nothing if ${what}`, async () => {
       const cluster = new VolumeReplacementCluster();
       arrange(cluster);
       assert.match(reasonsOf(await cluster.run({}, 60)), reason);
@@ -119,13 +119,13 @@ describe("the Job that replaces the brokers' volumes", () => {
     assert.match(reasonsOf(await cluster.run({ action: "check", guardFree: 40 })), /more than 15 % of 1Gi/);
   });
 
-  it("deletes nothing of another cluster", async () => {
+  it("deletes nothing if the cluster id does not match", async () => {
     const cluster = new VolumeReplacementCluster();
     assert.match(reasonsOf(await cluster.run({}, 60, "other")), /found cluster own, expected other/);
     assert.deepEqual(deleted(cluster), []);
   });
 
-  it("stops before the next broker where a topic with one replica was created meanwhile", async () => {
+  it("stops before the next broker if a topic with one replica has been created in the meantime", async () => {
     const cluster = new VolumeReplacementCluster();
     cluster.onRequest = (request) => {
       if (request === "after POST kafka-2") cluster.topics.push(...topic([1], 1).topics);
@@ -134,7 +134,7 @@ describe("the Job that replaces the brokers' volumes", () => {
     assert.deepEqual([cluster.lost, deleted(cluster)], [[2], []]);
   });
 
-  it("only reads, and may only read, for a check", async () => {
+  it("only reads during a check, and is granted only read permissions", async () => {
     const cluster = new VolumeReplacementCluster();
     cluster.onRequest = (request) => {
       assert.match(request, /GET/);
@@ -148,7 +148,7 @@ describe("the Job that replaces the brokers' volumes", () => {
     );
   });
 
-  it("sends the uid of the claim that it has judged, and a dry run as one", async () => {
+  it("deletes a claim with a uid precondition, and marks a trial eviction as a dry run", async () => {
     const asked: TlsApiRequest[] = [];
     const api = await startTlsApi((one) => ({ status: 200, body: { requests: asked.push(one) } }));
     try {
@@ -217,7 +217,7 @@ describe("`next volumes`", () => {
     return { state, steps, brokers, run: () => replaceBrokerVolumes(own()) };
   }
 
-  it("asks, makes the StatefulSet anew, has the claims replaced, and then has nothing to do", async () => {
+  it("asks for confirmation, recreates the StatefulSet, replaces the claims, and then has nothing to do", async () => {
     const { run, steps, brokers } = stack();
     assert.deepEqual(await run(), ["data-kafka-2", "data-kafka-1", "data-kafka-0"]);
     assert.deepEqual(await run(), []);
@@ -230,7 +230,7 @@ describe("`next volumes`", () => {
     );
   });
 
-  it("goes on after a failure of any step", async () => {
+  it("resumes after a failure of any step", async () => {
     const rest = { confirm: ["orphan", "up"], orphan: ["orphan", "up"], up: ["orphan", "up"], replace: [] };
     for (const [failsAt, again] of Object.entries(rest)) {
       const { run, steps, state, brokers } = stack();
@@ -243,14 +243,14 @@ describe("`next volumes`", () => {
     }
   });
 
-  it("follows the Job of an earlier command, and starts nothing", async () => {
+  it("follows the running Job of an earlier command, and skips the other steps", async () => {
     const { run, steps, state } = stack();
     state.isRunning = true;
     await run();
     assert.deepEqual(steps, ["replace"]);
   });
 
-  it("is refused before anything is deleted", async () => {
+  it("refuses an unsupported or unhealthy stack before it changes anything", async () => {
     const combined = (replicas: number, quorum: "static" | "dynamic") =>
       ({ kafka: { replicas }, controllers: { mode: "combined" }, coordination: { quorum } }) as const;
     const storage = (own: object) => ({ kafka: { storage: { ...NEW.kafka.storage, ...own } } });

@@ -107,7 +107,7 @@ describe("settling brokers in pools", function () {
     assert.doesNotMatch((await runSettle(fake, options)).log, /spreading/);
   });
 
-  it("does not take a broker for a new one because its volume has grown", async () => {
+  it("does not mistake a broker for a new one because its volume has grown", async () => {
     const sizes = new Map(IDS.map((id) => [id, id === 30 ? 1_000 : 10]));
     assert.deepEqual(findBrokersWithFewReplicas(await readClusterState(cluster().cluster), sizes), []);
   });

@@ -24,21 +24,21 @@ const names = (
   ...sets: Parameters<typeof setsRestartedOnRenewal>[1]
 ) => setsRestartedOnRenewal(of, sets).map((set) => (set as unknown as { name: string }).name);
 
-describe("restarts over renewed certificates", () => {
-  it("R-TLS-03 are for nodes that show controllers a certificate, and for no others", () => {
+describe("restarts for renewed certificates", () => {
+  it("R-TLS-03 apply to nodes that authenticate to controllers with a certificate, but not with a password", () => {
     assert.deepEqual(names(TLS, controllers, brokers), ["kafka-controller", "kafka"]);
     for (const other of [security("plaintext"), security("scram"), security("scram-tls", "scram")]) {
       assert.deepEqual(names(other, controllers, brokers), [], JSON.stringify(other));
     }
   });
 
-  it("R-TLS-03 are for nodes that trust what somebody else's issuer says, passwords or not", () => {
+  it("R-TLS-03 apply to nodes with certificates from an external issuer, even if the nodes use passwords", () => {
     const named = { ...security("scram-tls", "scram"), certificates: { issuer: { name: "company" } } };
     assert.deepEqual(names(named, controllers, brokers), ["kafka-controller", "kafka"]);
     assert.deepEqual(names({ ...named, security: security("scram").security }, controllers, brokers), []);
   });
 
-  it("leave out nodes on ZooKeeper, controllers that are stopped, and a node that is alone", () => {
+  it("skip brokers in ZooKeeper mode, controllers that are scaled to zero, and a single-node cluster", () => {
     assert.deepEqual(names(TLS, { ...brokers, node: "zookeeper" }), []);
     const waiting = { ...controllers, node: "kraft-waiting" } as const;
     assert.deepEqual(names(TLS, waiting, { ...brokers, node: "zookeeper" }), ["kafka-controller"]);
@@ -48,7 +48,7 @@ describe("restarts over renewed certificates", () => {
     assert.deepEqual(names(TLS, { ...controllers, replicas: 1 }, { ...brokers, replicas: 1 }).length, 2);
   });
 
-  it("R-TLS-03 are for members of an ensemble too, even for one that is alone: brokers connect to it", () => {
+  it("R-TLS-03 also apply to ZooKeeper members, even to a single member, because brokers connect to it", () => {
     const members = { name: "zookeeper", replicas: 1, node: "ensemble" } as const;
     const onZooKeeper = { ...brokers, node: "zookeeper" } as const;
     for (const betweenNodes of ["tls", "scram"] as const) {
@@ -61,7 +61,7 @@ describe("restarts over renewed certificates", () => {
     assert.deepEqual(names(security("scram"), members, onZooKeeper), []);
   });
 
-  it("R-TLS-03 come in time even where a certificate was renewed when most of that time had gone by", () => {
+  it("R-TLS-03 happen before the old certificate expires, even if it was renewed late", () => {
     assert.deepEqual(renewalRestartDelays(30 * DAY), { grace: 3 * DAY, settle: 1.25 * HOUR });
     const edges = [30 * DAY, 6 * DAY, 6 * DAY - 1, 6 * HOUR, 6 * HOUR - 1].map(renewalCheckSchedule);
     assert.deepEqual(edges, ["43 3 * * *", "43 3 * * *", "43 * * * *", "43 * * * *", "*/5 * * * *"]);

@@ -62,8 +62,8 @@ const step = (
       : `${next.kind}: ${next.why}`;
 };
 
-describe("which node holds an older certificate", () => {
-  it("is told by when its server started: before the certificate, or before everybody had it", () => {
+describe("a node with an outdated certificate", () => {
+  it("is recognised by a server start before the renewed certificate had reached all pods", () => {
     const names = (...started: number[]) =>
       findStaleCertificates(
         [
@@ -83,7 +83,7 @@ describe("which node holds an older certificate", () => {
     assert.deepEqual(names(RENEWED + TIMING.settle, RENEWED + DAY), []);
   });
 
-  it("R-TLS-03 is told of members of an ensemble by their own server", () => {
+  it("R-TLS-03 is recognised by the start of the zookeeper container if it is a ZooKeeper member", () => {
     const { metadata, status } = pod(LONG_AGO);
     const containerStatuses = (status?.containerStatuses ?? []).map((one) =>
       one.name === "kafka" ? { ...one, name: "zookeeper" } : one,
@@ -93,7 +93,7 @@ describe("which node holds an older certificate", () => {
     assert.deepEqual([found?.name, found?.started], ["zookeeper-0", LONG_AGO]);
   });
 
-  it("is none that started after the first one: there was no other to be given", () => {
+  it("is not reported if it started after the first certificate was issued", () => {
     const first = certificate({ revision: 1 });
     assert.deepEqual(findStaleCertificates([set("kafka", [pod(RENEWED + 1)], first)], TIMING).older, []);
     assert.equal(findStaleCertificates([set("kafka", [pod(RENEWED - 1)], first)], TIMING).older.length, 1);
@@ -101,19 +101,19 @@ describe("which node holds an older certificate", () => {
     assert.equal(findStaleCertificates([set("kafka", [pod(RENEWED + 1)], uncounted)], TIMING).older.length, 1);
   });
 
-  it("R-TLS-03 is restarted before the former certificate ends, where the issuer grants only six days", () => {
+  it("R-TLS-03 is restarted before the old certificate expires if the issuer grants only six days", () => {
     const short = certificate({ notAfter: at(RENEWED + 6 * DAY), renewalTime: at(RENEWED + 4 * DAY) });
     assert.equal(step([set("kafka", [old], short)], RENEWED + DAY / 5 - 1), "done");
     assert.equal(step([set("kafka", [old], short)], RENEWED + DAY / 5), "restart kafka-0");
   });
 
-  it("R-TLS-03 is restarted before the next renewal, where the issuer grants little more than renewBefore", () => {
+  it("R-TLS-03 is restarted before the next renewal if the issuer grants little more than renewBefore", () => {
     const often = certificate({ notAfter: at(RENEWED + 32 * DAY), renewalTime: at(RENEWED + 2 * DAY) });
     assert.equal(step([set("kafka", [old], often)], RENEWED + DAY / 5 - 1), "done");
     assert.equal(step([set("kafka", [old], often)], RENEWED + DAY / 5), "restart kafka-0");
   });
 
-  it("is restarted from the end of the grace on, and never so early that it counts as old again", () => {
+  it("is restarted after the grace period, and never so early that it would count as outdated again", () => {
     assert.equal(step([set("kafka", [old])], DUE - 1), "done");
     assert.equal(step([set("kafka", [old])], DUE), "restart kafka-0");
     const atOnce = { grace: 0, settle: 5 * MINUTE };
@@ -124,8 +124,8 @@ describe("which node holds an older certificate", () => {
   });
 });
 
-describe("which node is restarted next", () => {
-  it("is of the first set, the last of its nodes, and those alone that are due", () => {
+describe("the next restart for a renewed certificate", () => {
+  it("picks the highest ordinal that is due in the first StatefulSet with such a node", () => {
     const controllers = set("kafka-controller", [old, old, pod(DUE)]);
     const brokers = set("kafka", [old, old]);
     assert.equal(step([controllers, brokers]), "restart kafka-controller-1");
@@ -134,7 +134,7 @@ describe("which node is restarted next", () => {
     assert.equal(step([set("kafka-controller", [old], later), brokers]), "restart kafka-1");
   });
 
-  it("is none while another node of any set is not Ready, stops or is missing", () => {
+  it("waits while another node of any StatefulSet is not Ready, stopping or missing", () => {
     for (const [away, why] of [
       [pod(DUE, { isReady: false }), "wait: kafka-controller-1 is not Ready"],
       [pod(DUE, { stops: true }), "wait: kafka-controller-1 is stopping"],
@@ -146,19 +146,19 @@ describe("which node is restarted next", () => {
     assert.equal(step([set("kafka", both)]), "wait: kafka-1 is not Ready; kafka-0 is not Ready");
   });
 
-  it("is the one that is not Ready itself: its certificate may be why", () => {
+  it("picks the node that is not Ready, because its certificate may be the cause", () => {
     assert.equal(step([set("kafka", [pod(LONG_AGO, { isReady: false }), old])]), "restart kafka-0");
     assert.equal(step([set("kafka", [pod(LONG_AGO, { stops: true }), old])]), "wait: kafka-0 is stopping");
   });
 
-  it("is none where nothing is due, whoever is not Ready; but those that this run restarted are waited for", () => {
+  it("is skipped if no node is due, and then waits only for nodes that this run has restarted", () => {
     const sets = [set("kafka", [pod(DUE, { isReady: false }), pod(DUE)])];
     assert.equal(step(sets), "done");
     assert.equal(step(sets, DUE, ["kafka-0"]), "wait: kafka-0 is not Ready");
     assert.equal(step([set("kafka", [undefined])], DUE, ["kafka-0"]), "wait: kafka-0 does not exist");
   });
 
-  it("is none while a Certificate is missing, not Ready or without a start: restarts would not help", () => {
+  it("waits while a Certificate is missing, is not Ready or has no start time", () => {
     const sets = (found: CertManagerCertificate | undefined) => [
       { ...set("kafka-controller", [old]), certificate: { name: "c", found } },
       set("kafka", [old]),
@@ -171,7 +171,7 @@ describe("which node is restarted next", () => {
     assert.equal(step(sets(unstarted)), "wait: certificate c has no start time");
   });
 
-  it("is not one that was asked to go, however Ready it still looks", () => {
+  it("waits for an evicted pod even if that pod still appears Ready", () => {
     const found = findStaleCertificates([set("kafka", [old, pod(LONG_AGO, { uid: "u2" })])], TIMING, new Set(["u2"]));
     assert.deepEqual(nextCertificateRestartStep(found, DUE, new Set(["kafka-1"])), {
       kind: "wait",
@@ -179,14 +179,14 @@ describe("which node is restarted next", () => {
     });
   });
 
-  it("is none at all once a node was restarted but still appears older: that would never end", () => {
+  it("is abandoned if a restarted node still appears outdated, to avoid an endless loop", () => {
     const why =
       "stuck: kafka-0 was restarted but still appears older than its certificate; check that the clocks are synchronised";
     assert.equal(step([set("kafka", [old, old])], DUE, ["kafka-0"]), why);
   });
 });
 
-describe("the role that restarts nodes over renewed certificates", () => {
+describe("the Job that restarts nodes for renewed certificates", () => {
   const SETS = [
     { name: "kafka-controller", replicas: 1, certificate: "kafka-controller-certificate" },
     { name: "kafka", replicas: 2, certificate: "kafka-certificate" },
@@ -266,7 +266,7 @@ describe("the role that restarts nodes over renewed certificates", () => {
   const three = (started: number) =>
     Object.fromEntries(["kafka-controller-0", "kafka-0", "kafka-1"].map((uid) => [uid, pod(started, { uid })]));
 
-  it("R-TLS-03 restarts each node that is due, one after the other is back, and says why; then finds nothing to do", async () => {
+  it("R-TLS-03 restarts the due nodes one at a time, logs why, and has nothing to do on a second run", async () => {
     const { evicted } = cluster(three(Date.now() - 60 * DAY));
     const { code, text, report } = await run();
     assert.equal(code, 0, text);
@@ -284,7 +284,7 @@ describe("the role that restarts nodes over renewed certificates", () => {
     assert.equal(evicted.length, 3);
   });
 
-  it("R-TLS-03 asks for nothing but the Certificates, the pods and their eviction, and reads alone where nothing is due", async () => {
+  it("R-TLS-03 only reads the Certificates and the pods if no restart is due", async () => {
     const renewed = Date.now() - DAY;
     cluster(three(renewed - DAY), certificate({ notBefore: at(renewed) }));
     const { code, text, report } = await run();
@@ -301,7 +301,7 @@ describe("the role that restarts nodes over renewed certificates", () => {
     ]);
   });
 
-  it("tries again where a budget lets no node go, where the pod was another one, and where the API server stumbles", async () => {
+  it("retries an eviction after a disruption budget refusal, a replaced pod or an API server error", async () => {
     const { evicted, refuse } = cluster(three(Date.now() - 60 * DAY));
     const budget = "Cannot evict pod as it would violate the pod's disruption budget.";
     refuse(
@@ -317,7 +317,7 @@ describe("the role that restarts nodes over renewed certificates", () => {
       assert.ok(text.includes(why), why);
   });
 
-  it("gives up at its deadline with what remains, and why", async () => {
+  it("fails at its deadline, and reports the remaining nodes and the reason", async () => {
     const { evicted } = cluster({ ...three(Date.now() - 60 * DAY), "kafka-1": pod(Date.now(), { isReady: false }) });
     const { code, text, report } = await run(60);
     assert.deepEqual([code, evicted], [1, []]);
@@ -327,7 +327,7 @@ describe("the role that restarts nodes over renewed certificates", () => {
     assert.equal(text.match(/waiting: /g)?.length, 1, "said once");
   });
 
-  it("fails at once with the API server's own words where it may not do what it has to", async () => {
+  it("fails at once with the API server's message if it lacks a permission", async () => {
     const { refuse } = cluster(three(Date.now() - 60 * DAY));
     refuse({ status: 403, body: { message: "pods/eviction is forbidden" } });
     await assert.rejects(
@@ -336,7 +336,7 @@ describe("the role that restarts nodes over renewed certificates", () => {
     );
   });
 
-  it("restarts no node twice in a run, whatever its clock says", async () => {
+  it("never restarts a node twice in one run, even if the node still appears outdated", async () => {
     const pods = three(Date.now() - 60 * DAY);
     cluster(pods);
     const nodes = createNodePodClient(createInClusterApiClient(api.env, api.access));

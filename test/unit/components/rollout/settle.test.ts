@@ -26,7 +26,7 @@ const settling = (fake: FakeBrokers, change: Partial<PostRolloutOptions> = {}) =
   );
 
 describe("settle", () => {
-  it("asks a healthy cluster and changes nothing", async () => {
+  it("changes nothing in a healthy cluster", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2], "a-1": [1, 2, 0] });
     const { code, report } = await settling(fake);
     assert.deepEqual([code, report], [0, { outcome: "settled", rescued: 0, spread: 0, elected: 0, unregistered: [] }]);
@@ -34,7 +34,7 @@ describe("settle", () => {
     assert.deepEqual(changing, []);
   });
 
-  it("R-OPS-02 spreads onto brokers that have joined, once", async () => {
+  it("R-OPS-02 spreads partitions onto new brokers, and moves nothing on a second run", async () => {
     const layout = Object.fromEntries(
       Array.from({ length: 10 }, (_, n) => [`a-${n}`, [n % 3, (n + 1) % 3, (n + 2) % 3]]),
     );
@@ -50,7 +50,7 @@ describe("settle", () => {
     assert.equal((await settling(fake)).report["spread"], 0);
   });
 
-  it("R-OPS-02 throttles moves of a topic whose replicas no config could list", async () => {
+  it("R-OPS-02 throttles a topic with * if it has too many moving replicas to list", async () => {
     const wide = Array.from({ length: 2_400 }, (_, n) => [`a-${n}`, [n % 3, (n + 1) % 3, (n + 2) % 3]]);
     const fake = fakeBrokers(4, Object.fromEntries(wide) as Record<string, number[]>);
     const held = new Set<string | undefined>();
@@ -80,7 +80,7 @@ describe("settle", () => {
     [5_000_000, "5000000"],
     [null, undefined],
   ] as const) {
-    it(`has its own limit hold for moves that an earlier run began: ${holds ?? "none"}`, async () => {
+    it(`applies its throttle to moves that an earlier run started: ${holds ?? "none"}`, async () => {
       const fake = fakeBrokers(2, { "a-0": [0, 1] });
       const rate = "follower.replication.throttled.rate";
       fake.configs.set("broker:1", new Map([[rate, "1"]]));
@@ -95,7 +95,7 @@ describe("settle", () => {
     });
   }
 
-  it("leaves partitions where they are when the stack says so, and says it", async () => {
+  it("moves no partitions if kafka.rebalance.onScaleUp is leave, and logs that", async () => {
     const fake = fakeBrokers(2, { "a-0": [0], "a-1": [0], "a-2": [0] });
     const { report, lines } = await settling(fake, { spread: false });
     assert.equal(report["spread"], 0);
@@ -106,7 +106,7 @@ describe("settle", () => {
     assert.deepEqual(findBrokersWithFewReplicas(await readClusterState(fake.cluster)), [1]);
   });
 
-  it("brings leaders back to the first replica, where that one is in sync", async () => {
+  it("moves leadership back to a preferred leader that is in sync", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1], "a-1": [1, 2], "a-2": [2, 0] });
     Object.assign(fake.partitions.get("a-0") ?? {}, { leader: 1 });
     const { report } = await settling(fake);
@@ -114,7 +114,7 @@ describe("settle", () => {
     assert.equal(fake.partitions.get("a-0")?.leader, 0);
   });
 
-  it("R-OPS-02 forgets brokers that are gone, after moving away what was put there meanwhile", async () => {
+  it("R-OPS-02 unregisters removed brokers after moving away the replicas that are still assigned to them", async () => {
     const fake = fakeBrokers(5, { "a-0": [0, 3], "b-0": [1, 2] });
     for (const id of [3, 4]) fake.up.delete(id);
     Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0] });
@@ -124,7 +124,7 @@ describe("settle", () => {
     assert.deepEqual([...fake.registered], [0, 1, 2]);
   });
 
-  it("finds brokers that are gone one by one where Kafka cannot list them", async () => {
+  it("unregisters removed brokers even if Kafka cannot list them", async () => {
     const fake = fakeBrokers(3, {});
     for (const id of [3, 4]) fake.registered.add(id);
     fake.before = (call) => {
@@ -134,7 +134,7 @@ describe("settle", () => {
     assert.deepEqual((await settling(fake)).report["unregistered"], [3, 4]);
   });
 
-  it("asks ZooKeeper's brokers for their controller, and to forget none", async () => {
+  it("unregisters no broker in ZooKeeper mode, where the quorum APIs are not supported", async () => {
     const fake = fakeBrokers(3, {});
     fake.before = (call) => {
       if (/Quorum|Unregister|DescribeCluster/.test(call)) throw new UnsupportedApiError(`Unsupported API ${call}.`);
@@ -142,7 +142,7 @@ describe("settle", () => {
     assert.deepEqual((await settling(fake)).report["unregistered"], []);
   });
 
-  it("ends at its deadline with the partitions that it waits for", async () => {
+  it("fails at its deadline, and lists the partitions that it was waiting for", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0, 1] });
     await assert.rejects(settling(fake, { deadline: Date.now() + 300 }), /1 partition under-replicated: a-0/);

@@ -46,8 +46,8 @@ async function runGrow(claims: VolumeClaimClient, milliseconds: number, wanted: 
   return { code, text: stderr, report: JSON.parse(stdout) as Record<string, unknown> };
 }
 
-describe("growth of claims", () => {
-  it("grows a smaller claim, leaves one of the size alone, and never shrinks a larger one", () => {
+describe("the expansion of claims", () => {
+  it("grows a smaller claim, leaves a claim of the declared size alone, and never shrinks a larger one", () => {
     assert.deepEqual(nextClaimExpansionStep(want, claim("1Gi")), { kind: "grow", from: "1Gi" });
     assert.deepEqual(nextClaimExpansionStep(want, claim("2Gi")), { kind: "done" });
     assert.deepEqual(nextClaimExpansionStep(want, claim("2048Mi")), { kind: "done" });
@@ -60,7 +60,7 @@ describe("growth of claims", () => {
     );
   });
 
-  it("asks for more exactly where a bound claim asks for less than is wanted", () => {
+  it("is requested if and only if a bound claim requests less than the declared size", () => {
     const sizes = fc.integer({ min: 1, max: 4096 }).map((mebi) => `${mebi}Mi`);
     fc.assert(
       fc.property(sizes, sizes, fc.constantFrom("Bound", "Pending", "Lost"), (asked, size, phase) => {
@@ -71,7 +71,7 @@ describe("growth of claims", () => {
     );
   });
 
-  it("waits for a claim that is still to be made or bound, and for its capacity, and says why", () => {
+  it("waits for a claim to be created, bound and resized, and reports the reason", () => {
     assert.match(JSON.stringify(nextClaimExpansionStep(want, undefined)), /does not exist yet/);
     assert.match(
       JSON.stringify(nextClaimExpansionStep(want, claim("1Gi", "1Gi", { phase: "Pending" }))),
@@ -91,14 +91,14 @@ describe("growth of claims", () => {
     );
   });
 
-  it("waits for no claim that a new stack has yet to make, and grows those that were there before it", async () => {
+  it("does not wait for claims that a new stack has not created yet, but grows existing claims", async () => {
     const { fake, patched } = fakeClaims({ "data-kafka-0": claim("1Gi") });
     const { code } = await runGrow(fake, 10_000, ["data-kafka-0=2Gi", "data-kafka-1=2Gi"], true);
     assert.deepEqual([code, patched], [0, ["data-kafka-0=2Gi"]]);
     assert.equal((await run(fake, 100, "data-kafka-1=2Gi")).code, 1);
   });
 
-  it("patches each claim once, those of replicas that joined at the old size too, and ends when the disks have grown", async () => {
+  it("patches each smaller claim once, and finishes when the volumes have grown", async () => {
     const { fake, patched } = fakeClaims({
       "data-kafka-0": claim("1Gi"),
       "data-kafka-1": claim("2Gi"),
@@ -111,7 +111,7 @@ describe("growth of claims", () => {
     assert.equal((await run(fake, 10_000, "data-kafka-0=2Gi")).report["outcome"], "unchanged");
   });
 
-  it("fails with the API server's own words, and grows the other claims all the same", async () => {
+  it("fails with the API server's message, and counts only the rejected claim as failed", async () => {
     const { fake } = fakeClaims(
       { a: claim("1Gi"), b: claim("2Gi") },
       undefined,
@@ -123,7 +123,7 @@ describe("growth of claims", () => {
     assert.match(text, /^failed: 1 of 2 claims did not reach the declared size$/m);
   });
 
-  it("fails at its deadline with what the storage class says", async () => {
+  it("fails at its deadline with the claim's resize error", async () => {
     const conditions = [{ type: "ControllerResizeError", status: "True", message: "quota exceeded" }];
     const { fake } = fakeClaims({ a: claim("1Gi") }, { conditions });
     const { code, text } = await run(fake, 800, "a=2Gi");

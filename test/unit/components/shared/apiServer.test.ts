@@ -19,7 +19,7 @@ import {
 const CLAIM = { api: "api/v1", plural: "persistentvolumeclaims", name: "data-kafka-0" };
 const CLAIM_URL = "/api/v1/namespaces/kafka/persistentvolumeclaims/data-kafka-0";
 
-describe("the agent at the API server", () => {
+describe("the agent's Kubernetes API client", () => {
   let api: TlsApi;
   let asked: TlsApiRequest[];
   let answer: TlsApiResponse;
@@ -36,7 +36,7 @@ describe("the agent at the API server", () => {
   });
   const own = () => createInClusterApiClient(api.env, api.access);
 
-  it("shows the pod's own token, as it is at that moment, and asks for objects of the pod's namespace", async () => {
+  it("sends the pod's current token, and addresses objects in the pod's namespace", async () => {
     const { send } = own();
     await send("GET", CLAIM);
     writeFileSync(join(api.access, "token"), "renewed\n");
@@ -53,13 +53,13 @@ describe("the agent at the API server", () => {
     ]);
   });
 
-  it("trusts the cluster's own authority alone", async () => {
+  it("rejects a server certificate that does not match the API server's host name", async () => {
     const { send } = createInClusterApiClient({ ...api.env, KUBERNETES_SERVICE_HOST: "localhost" }, api.access);
     await assert.rejects(send("GET", CLAIM), /^Error: the API server: .*altnames/);
     assert.deepEqual(asked, []);
   });
 
-  it("tells what may pass from what does not, in the API server's own words", async () => {
+  it("distinguishes transient from permanent errors, and includes the API server's message", async () => {
     for (const [status, passes] of [
       [403, false],
       [404, false],
@@ -84,12 +84,12 @@ describe("the agent at the API server", () => {
     await assert.rejects(own().send("GET", CLAIM), TransientError);
   });
 
-  it("asks again where an answer breaks off", async () => {
+  it("treats a truncated response as a transient error", async () => {
     answer = { status: 200, body: {}, breaksOff: true };
     await assert.rejects(own().send("GET", CLAIM), TransientError);
   });
 
-  it("reads claims, and asks for more of them by a patch of that alone", async () => {
+  it("reads claims, and expands them with a patch of only the storage request", async () => {
     answer = { status: 200, body: { status: { phase: "Bound" } } };
     const claims = createVolumeClaimClient(own());
     assert.deepEqual(await claims.read("data-kafka-0"), { status: { phase: "Bound" } });

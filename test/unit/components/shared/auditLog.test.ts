@@ -44,7 +44,7 @@ describe("audit log", () => {
   for (const version of VERSIONS) {
     const keeps = (line: string) => KEEPS[version]?.(config(version, true), line);
 
-    it(`R-USR-12 is a bounded file of its own on the volume for logs, and the console without one: ${version}`, () => {
+    it(`R-USR-12 goes to a dedicated, size-limited file on the log volume, or else to the console: ${version}`, () => {
       const target = (logVolume: boolean) => setTo(config(version, true, logVolume), /^(log4j\.)?appender\.audit\./);
       assert.ok(target(true).includes("/var/log/kafka/audit.log"));
       assert.ok(target(true).includes("100MB") && target(true).includes("10"));
@@ -52,7 +52,7 @@ describe("audit log", () => {
       assert.match(config(version, true, false), /appender\.audit(\.type)?=(org\.apache\.log4j\.)?Console/);
     });
 
-    it(`R-USR-12 keeps denials, and what was allowed that changes something: ${version}`, () => {
+    it(`R-USR-12 records denials, and allowed operations that change something: ${version}`, () => {
       for (const [operation, kept] of Object.entries(OPERATIONS)) {
         assert.equal(keeps(said("Allowed", "operation", operation)), kept, operation);
         assert.equal(keeps(said("Denied", "operation", operation)), true, operation);
@@ -61,11 +61,11 @@ describe("audit log", () => {
       assert.equal(keeps("principal = User:ann is a super user, allowing operation without checking acls."), false);
     });
 
-    it(`writes nothing of it to another log: ${version}`, () => {
+    it(`is not copied to any other log: ${version}`, () => {
       assert.deepEqual(setTo(config(version, true), /additivity/), ["false"]);
     });
 
-    it(`changes nothing where nobody logs in, and adds to the rest where somebody does: ${version}`, () => {
+    it(`is appended to the logging configuration only if authentication is enabled: ${version}`, () => {
       for (const logVolume of [true, false]) {
         const plain = config(version, false, logVolume);
         assert.equal(plain, nodeLoggingConfig({ version, logVolume }).text);
@@ -92,14 +92,14 @@ describe("audit log", () => {
       }
   });
 
-  it("R-USR-12 knows how the authorizer for ZooKeeper spells operations", () => {
+  it("R-USR-12 recognises the operation names of the ZooKeeper-mode authorizer", () => {
     for (const [operation, kept] of Object.entries(OPERATIONS)) {
       const line = said("Allowed", "Operation", camel(operation));
       assert.equal(KEEPS["3.9.2"]?.(config("3.9.2", true), line), kept, line);
     }
   });
 
-  it("denies what no filter before has accepted, last: reload4j sorts filters by name as text", () => {
+  it("has a deny-all filter whose name sorts last, because reload4j orders filters alphabetically", () => {
     const names = [...config("3.9.2", true).matchAll(/audit\.filter\.(\w+)=(\S+)/g)];
     const last = names.toSorted(([, left = ""], [, right = ""]) => (left < right ? -1 : 1)).at(-1);
     assert.match(last?.[2] ?? "", /DenyAllFilter$/);

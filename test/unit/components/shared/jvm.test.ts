@@ -12,7 +12,7 @@ import { KAFKA_VERSION_LINES } from "../../../../kafka/versions.ts";
 const input = { version: "4.3.1", heap: "4g", jvmOptions: ["-XX:MaxGCPauseMillis=50"], logVolume: false };
 
 describe("JVM", () => {
-  it("R-BRK-05 fixes the heap at one size", () => {
+  it("R-BRK-05 has the same initial and maximum heap size", () => {
     assert.equal(jvmHeapFlags("8g"), "-Xms8g -Xmx8g");
     assert.equal(new Map(kafkaServerEnvironment(input)).get("KAFKA_HEAP_OPTS"), "-Xms4g -Xmx4g");
   });
@@ -25,7 +25,7 @@ describe("JVM", () => {
     assert.ok(!jvmFlags({ ...input, heap: "512m" }).some((flag) => flag.startsWith("-XX:G1HeapRegionSize")));
   });
 
-  it("leaves G1 and its tuning out where a stack names another collector", () => {
+  it("omits G1 and its tuning if the stack selects another collector", () => {
     const flags = jvmFlags({ ...input, jvmOptions: ["-XX:+UseZGC"] });
     assert.deepEqual(
       flags.filter((flag) => /G1|GC$|PauseMillis|OccupancyPercent/.test(flag)),
@@ -33,16 +33,16 @@ describe("JVM", () => {
     );
   });
 
-  it("ends a JVM that is out of memory", () => {
+  it("exits if it runs out of memory", () => {
     assert.ok(jvmFlags(input).includes("-XX:+ExitOnOutOfMemoryError"));
   });
 
-  it("soon finds peers that came back at other addresses", () => {
+  it("caches DNS results for one second, so that it soon finds peers at new addresses", () => {
     assert.ok(jvmFlags(input).includes("-Dsun.net.inetaddr.ttl=1"));
     assert.match(renderZooKeeperJavaEnv("1g"), / -Dsun\.net\.inetaddr\.ttl=1/);
   });
 
-  it("writes files only where a volume is for logs", () => {
+  it("writes its GC log to a file only if there is a log volume", () => {
     const environment = new Map(kafkaServerEnvironment(input));
     assert.match(environment.get("KAFKA_JVM_PERFORMANCE_OPTS") ?? "", /-Xlog:gc:stdout/);
     assert.equal(environment.get("EXTRA_ARGS"), "-name kafkaServer");
@@ -58,7 +58,7 @@ describe("JVM", () => {
 });
 
 describe("logging", () => {
-  it("writes the format that the version reads, and points the JVM at it", () => {
+  it("uses the log4j format of the Kafka version, and points the JVM at the file", () => {
     for (const line of KAFKA_VERSION_LINES) {
       const { file, text, option } = nodeLoggingConfig({ version: `${line}.0`, logVolume: false });
       const old = line === "3.9";
@@ -71,7 +71,7 @@ describe("logging", () => {
     }
   });
 
-  it("R-BRK-31 adds bounded files on the volume for logs, and none without it", () => {
+  it("R-BRK-31 writes size-limited files only if there is a log volume", () => {
     for (const version of ["3.9.2", "4.3.1"]) {
       const bounded = nodeLoggingConfig({ version, logVolume: true }).text;
       assert.match(bounded, /\/var\/log\/kafka\/server\.log$/m);

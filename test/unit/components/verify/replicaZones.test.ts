@@ -41,7 +41,7 @@ describe("verify: the zones of replicas", () => {
     assert.deepEqual(await concentrated(["a", "b", "c"]), []);
   });
 
-  it("does not take brokers without a known zone for one zone", async () => {
+  it("does not treat brokers with unknown zones as being in the same zone", async () => {
     const { concentrated } = await readReplicaZones(fakeKafka({ orders: topic(4, 3) }, 4).cluster, { 0: "a", 1: "b" });
     assert.deepEqual(concentrated, {});
   });

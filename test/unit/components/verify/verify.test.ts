@@ -46,7 +46,7 @@ async function run(
 }
 
 describe("verify", () => {
-  it("R-VAL-03 prints one line a check and a closing count, exit 0", async () => {
+  it("R-VAL-03 prints one line per check and a summary, and exits with 0", async () => {
     const { code, lines } = await run(fakeKafka({ billing: BILLING }), [
       "R-VAL-03",
       "R-VAL-04",
@@ -65,7 +65,7 @@ describe("verify", () => {
     assert.equal(code, 0);
   });
 
-  it("ends with 1 where a check fails, goes on with the rest, and keeps the failure as last words", async () => {
+  it("continues after a failed check, exits with 1, and puts the failure in the termination message", async () => {
     const { code, lines, out } = await run(fakeKafka({ billing: { ...BILLING, partitions: 1 } }), [
       "R-VAL-08",
       "R-VAL-13",
@@ -82,12 +82,12 @@ describe("verify", () => {
     );
   });
 
-  it("R-VAL-09 finds a critical topic with another replication", async () => {
+  it("R-VAL-09 fails if a critical topic has the wrong replication settings", async () => {
     const { lines } = await run(fakeKafka({ billing: { ...BILLING, replicationFactor: 1, config: {} } }), ["R-VAL-09"]);
     assert.match(lines[0] ?? "", /^FAIL .*found replication factor 1, expected 3; billing: found min.insync.replicas/);
   });
 
-  it("R-VAL-16 answers the same checks with ZooKeeper, its quorum's aside", async () => {
+  it("R-VAL-16 runs the same checks in ZooKeeper mode, but skips the quorum checks", async () => {
     const ids = ["R-VAL-02", "R-VAL-03", "R-VAL-06", "R-VAL-08"];
     const { code, lines } = await run(fakeKafka({ billing: BILLING }), ids, { mode: "zookeeper", controllers: [] });
     assert.equal(code, 0);
@@ -97,7 +97,7 @@ describe("verify", () => {
     );
   });
 
-  it("R-VAL-11 asks Connect what it runs, and names what has failed", async () => {
+  it("R-VAL-11 queries Connect for its connectors, and lists those that have failed", async () => {
     let state = "RUNNING";
     const server = createServer((_, answer) => {
       const status = { connector: { state: "RUNNING" }, tasks: [{ id: 0, state }] };
@@ -113,7 +113,7 @@ describe("verify", () => {
     server.close();
   });
 
-  it("waits a while for what settles by itself", async () => {
+  it("retries a check that fails with a transient error", async () => {
     let left = 1;
     const check: VerifyCheck = {
       id: "R",
@@ -123,7 +123,7 @@ describe("verify", () => {
     assert.equal((await run(fakeKafka(), [], {}, [check])).code, 0);
   });
 
-  it("lists each of the register's fifteen basic checks once", () => {
+  it("includes each of the fifteen required basic checks once", () => {
     const ids = Array.from({ length: 15 }, (_, index) => `R-VAL-${String(index + 1).padStart(2, "0")}`);
     assert.deepEqual(
       VERIFY_CHECKS.map((check) => check.id),
@@ -133,11 +133,11 @@ describe("verify", () => {
 });
 
 describe("verify spec", () => {
-  it("reads back what it wrote", () => {
+  it("is unchanged after rendering and parsing", () => {
     assert.deepEqual(parseVerifySpec("f", renderVerifySpec(SPEC)), SPEC);
   });
 
-  it("reports every problem with path, finding and expectation", () => {
+  it("reports every problem with its path, the value found and the value expected", () => {
     const bad = { ...SPEC, mode: "raft", brokers: 0, controllers: [-1], services: [{ name: "a", host: "" }] };
     assert.throws(() => parseVerifySpec("f", JSON.stringify(bad)), {
       message: [

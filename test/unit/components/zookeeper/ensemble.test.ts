@@ -60,34 +60,34 @@ describe("a ZooKeeper ensemble", () => {
     assert.ok(lines(ensemble()).includes("4lw.commands.whitelist=ruok,srvr,stat,mntr"));
   });
 
-  it("R-CRD-17 shows its metrics to Prometheus", () => {
+  it("R-CRD-17 exposes Prometheus metrics", () => {
     const provider = "org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider";
     assert.ok(lines(ensemble()).includes(`metricsProvider.className=${provider}`));
     assert.ok(lines(ensemble()).includes("metricsProvider.httpPort=7070"));
   });
 
-  it("R-CRD-20 keeps the transaction log on the second volume where there is one, else beside the snapshots", () => {
+  it("R-CRD-20 keeps the transaction log on the second volume if there is one, or else with the snapshots", () => {
     const directories = (logVolume: boolean) => lines(ensemble(), logVolume).filter((line) => /^data.*Dir=/.test(line));
     assert.deepEqual(directories(true), ["dataDir=/data/zookeeper", "dataLogDir=/datalog/zookeeper"]);
     assert.deepEqual(directories(false), ["dataDir=/data/zookeeper", "dataLogDir=/data/zookeeper"]);
   });
 
-  it("removes old snapshots, which ZooKeeper by itself keeps for ever", () => {
+  it("purges old snapshots, which ZooKeeper keeps forever by default", () => {
     assert.ok(lines(ensemble()).includes("autopurge.purgeInterval=1"));
   });
 
-  it("R-CRD-08 runs on the stated heap with G1", () => {
+  it("R-CRD-08 runs with the configured heap and G1", () => {
     assert.match(
       renderZooKeeperJavaEnv("3g"),
       /^ZK_SERVER_HEAP=3072\nSERVER_JVMFLAGS="-Xms3g -Xmx3g -XX:\+UseG1GC .*"\nJMXDISABLE=true\n$/,
     );
   });
 
-  it("R-CRD-18 is the official image of the stated version", () => {
+  it("R-CRD-18 uses the official image of the configured version", () => {
     assert.equal(zookeeperImage("3.8.3"), "docker.io/library/zookeeper:3.8.3");
   });
 
-  it("asks a member's own server on loopback, by means that the image has", () => {
+  it("probes each member's local server over loopback with bash", () => {
     for (const [command, word] of [
       [ZOOKEEPER_LIVENESS_COMMAND, "ruok"],
       [ZOOKEEPER_READINESS_COMMAND, "srvr"],
@@ -98,7 +98,7 @@ describe("a ZooKeeper ensemble", () => {
   });
 });
 
-describeOnLinux("a member's init script", () => {
+describeOnLinux("a ZooKeeper member's init script", () => {
   let root: string;
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "zookeeper-init-"));
@@ -121,7 +121,7 @@ describeOnLinux("a member's init script", () => {
   };
   const myid = () => readFileSync(join(root, "data/zookeeper/myid"), "utf8").trim();
 
-  it("R-CRD-09 writes the id that follows from the pod's ordinal, and keeps the configuration of its start", () => {
+  it("R-CRD-09 derives myid from the pod's ordinal, and keeps the pod's configuration across container restarts", () => {
     assert.equal(run().status, 0);
     assert.equal(myid(), "98");
     assert.ok(existsSync(join(root, "log/zookeeper")));
@@ -134,7 +134,7 @@ describeOnLinux("a member's init script", () => {
     assert.equal(myid(), "98");
   });
 
-  it("refuses another member's volume, and data without an identity", () => {
+  it("refuses another member's volume, and data without a myid file", () => {
     assert.equal(run("zookeeper-0").status, 0);
     const other = run("zookeeper-1");
     assert.equal(other.status, 1);
@@ -145,7 +145,7 @@ describeOnLinux("a member's init script", () => {
     assert.match(readFileSync(join(root, "why"), "utf8"), /lost its identity/);
   });
 
-  it("removes the empty log that a full disk leaves, and no other", () => {
+  it("removes only the empty transaction log that a full disk leaves behind", () => {
     assert.equal(run().status, 0);
     const logs = join(root, "log/zookeeper/version-2");
     mkdirSync(logs);
@@ -155,7 +155,7 @@ describeOnLinux("a member's init script", () => {
     assert.deepEqual(readdirSync(logs), ["log.1"]);
   });
 
-  describe("of a member that is new", () => {
+  describe("on a new member", () => {
     const list = (members: number) =>
       Array.from(
         { length: members },
@@ -171,7 +171,7 @@ describeOnLinux("a member's init script", () => {
     };
     const leads = (quorum: number) => `zk_server_state\\tleader\\nzk_quorum_size\\t${quorum}\\n`;
 
-    it("R-CRD-19 waits in a running ensemble until the pod leads that a roll restarts last", () => {
+    it("R-CRD-19 waits in a running ensemble until the leader is the pod that a rolling restart reaches last", () => {
       writeFileSync(join(root, "config/zoo.cfg"), list(5));
       const follows = "zk_server_state\\tfollower\\nzk_quorum_size\\t3.0\\nzk_leader_unavailable_time_count\\t1.0\\n";
       answers({ "zookeeper-0": follows, "zookeeper-2": leads(3) });
@@ -183,7 +183,7 @@ describeOnLinux("a member's init script", () => {
       assert.equal(myid(), "96");
     });
 
-    it("starts at once in an ensemble that is new too, or that has its list already", () => {
+    it("starts at once if the whole ensemble is new, or if the ensemble already lists the member", () => {
       writeFileSync(join(root, "config/zoo.cfg"), list(3));
       answers({});
       assert.equal(run().status, 0);
@@ -192,7 +192,7 @@ describeOnLinux("a member's init script", () => {
       assert.equal(run().status, 0, "a volume that was emptied");
     });
 
-    it("waits for a leader where it has voted before and has lost its data, and starts as soon as one answers", () => {
+    it("waits for a leader if the member has voted before and lost its data, and starts once a leader responds", () => {
       writeFileSync(join(root, "config/zoo.cfg"), list(3));
       writeFileSync(join(root, "config/voted"), "zookeeper-1\nzookeeper-2\n");
       answers({ "zookeeper-0": "This ZooKeeper instance is not currently serving requests\n" });
@@ -203,13 +203,13 @@ describeOnLinux("a member's init script", () => {
       assert.equal(myid(), "98");
     });
 
-    it("waits for a leader where it is new beside others, whose list and its own could elect one each", () => {
+    it("waits for a leader if other members have voted before, to avoid electing two leaders", () => {
       writeFileSync(join(root, "config/voted"), "kafka-controller-0\nzookeeper-0\nzookeeper-1\n");
       answers({});
       assert.match(run().stdout, /waits for a leader to copy from/);
     });
 
-    it("begins without data where that is allowed", () => {
+    it("starts without data if the member is allowed to be empty", () => {
       writeFileSync(join(root, "config/zoo.cfg"), list(3));
       writeFileSync(join(root, "config/voted"), "zookeeper-0\nzookeeper-1 may-be-empty\nzookeeper-2 may-be-empty\n");
       answers({});
@@ -217,7 +217,7 @@ describeOnLinux("a member's init script", () => {
     });
   });
 
-  it("R-CRD-12 stops only once the others make a majority without it, or its time is up", () => {
+  it("R-CRD-12 is paired with a preStop hook that waits until the other members form a majority, or times out", () => {
     const stop = (members: number, serving: readonly string[]) => {
       const list = Array.from(
         { length: members },
@@ -262,7 +262,7 @@ describe("brokers on ZooKeeper", () => {
   const properties = (chroot: string | null = null) =>
     new Map(flattenProperties(brokerProperties(onZooKeeper(chroot))));
 
-  it("R-CRD-01 have a broker id and the ensemble's addresses, and nothing of KRaft", () => {
+  it("R-CRD-01 have a broker id and the ensemble's addresses, and no KRaft properties", () => {
     const found = properties();
     assert.equal(found.get("broker.id"), "@NODE_ID@");
     assert.equal(found.get("zookeeper.connect"), zookeeperAddresses(ensemble()));
@@ -273,12 +273,12 @@ describe("brokers on ZooKeeper", () => {
     assert.equal(found.get("inter.broker.listener.name"), "REPLICATION");
   });
 
-  it("keep their nodes under a path of their own where the stack says so", () => {
+  it("use the chroot path that the stack specifies", () => {
     assert.equal(properties("/kafka/one").get("zookeeper.connect"), zookeeperConnectString(ensemble(3, "/kafka/one")));
     assert.match(zookeeperConnectString(ensemble(3, "/kafka/one")), /:2181\/kafka\/one$/);
   });
 
-  it("R-CRD-01 R-BRK-09 replicate, balance and expire as brokers on KRaft do", () => {
+  it("R-CRD-01 R-BRK-09 have the same properties as KRaft brokers, except for roles, listeners and the quorum", () => {
     const kraft = new Map(flattenProperties(brokerProperties(withKafka({ version: "3.9.2" }))));
     const differs = [...kraft].filter(([key, value]) => properties().get(key) !== value).map(([key]) => key);
     assert.deepEqual(differs.sort(), [

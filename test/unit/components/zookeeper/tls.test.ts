@@ -48,7 +48,7 @@ const cfg = (tls: ZooKeeperTlsStage, input = ensemble()) =>
 const FILES = "/run/secrets/kafka-platform/certificates";
 
 describe("TLS of a ZooKeeper ensemble", () => {
-  it("R-TLS-02 follows the security mode: everything or nothing", () => {
+  it("R-TLS-02 is fully enabled or fully disabled, depending on the security mode", () => {
     for (const mode of ["plaintext", "scram"] as const) {
       assert.equal(zookeeperTlsStage(security(mode)), "off");
       assert.equal(hasZooKeeperCertificate(security(mode)) || usesZooKeeperTls(security(mode)), false, mode);
@@ -57,7 +57,7 @@ describe("TLS of a ZooKeeper ensemble", () => {
     assert.ok(hasZooKeeperCertificate(ENCRYPTED) && usesZooKeeperTls(ENCRYPTED));
   });
 
-  it("goes on with the listeners of brokers, a step at a time", () => {
+  it("is enabled in steps while the brokers' listeners switch to TLS", () => {
     const { listeners } = withKafka({});
     const at = (mode: ServerPropertiesInput["security"]["mode"], other: ServerPropertiesInput["security"]["mode"]) =>
       zookeeperTlsStage({ security: { mode, betweenNodes: "tls", alongside: { mode: other, listeners } } });
@@ -67,7 +67,7 @@ describe("TLS of a ZooKeeper ensemble", () => {
     );
   });
 
-  it("has steps between which members that have rolled and members that have not understand each other", () => {
+  it("lets restarted and not yet restarted members communicate at every step", () => {
     for (const [index, state] of STATES.slice(1).entries()) {
       const [before, after] = [ZOOKEEPER_TLS_FLAGS[STATES[index] ?? "off"], ZOOKEEPER_TLS_FLAGS[state]];
       for (const [one, other] of [
@@ -82,12 +82,12 @@ describe("TLS of a ZooKeeper ensemble", () => {
     }
   });
 
-  it("leaves an ensemble without TLS as it is", () => {
+  it("adds nothing to zoo.cfg if it is off", () => {
     assert.equal(renderZooCfg(ensemble(), false, "off"), renderZooCfg(ensemble(security("plaintext")), false));
     assert.doesNotMatch(renderZooCfg(ensemble(), false, "off"), /ssl|secure|enforce|Netty|portUnification/i);
   });
 
-  it("R-CRD-11 R-TLS-02 opens 2281 beside 2181 as soon as members have a certificate", () => {
+  it("R-CRD-11 R-TLS-02 opens 2281 in addition to 2181 as soon as members have a certificate", () => {
     for (const state of STATES) {
       const open = cfg(state);
       assert.equal(open.get("clientPort"), "2181");
@@ -96,7 +96,7 @@ describe("TLS of a ZooKeeper ensemble", () => {
     }
   });
 
-  it("R-TLS-02 has members speak TLS, and take plain text as long as one of them may speak it", () => {
+  it("R-TLS-02 encrypts quorum traffic, and accepts plaintext as long as a member may still send it", () => {
     const among = STATES.map((state) => [cfg(state).get("sslQuorum"), cfg(state).get("portUnification")]);
     assert.deepEqual(among, [
       [undefined, undefined],
@@ -106,7 +106,7 @@ describe("TLS of a ZooKeeper ensemble", () => {
     ]);
   });
 
-  it("R-CRD-14 R-TLS-02 refuses sessions without a certificate in the end, and not before; four-letter words stay", () => {
+  it("R-CRD-14 R-TLS-02 requires client certificates only at the last step, and keeps the four-letter words", () => {
     const enforced = STATES.map((state) => [
       cfg(state).get("enforce.auth.enabled"),
       cfg(state).get("enforce.auth.schemes"),
@@ -116,7 +116,7 @@ describe("TLS of a ZooKeeper ensemble", () => {
     assert.equal(cfg("only").get("4lw.commands.whitelist"), "ruok,srvr,stat,mntr");
   });
 
-  it("R-TLS-02 R-TLS-06 asks peers and clients for certificates of the authority, with protocols and ciphers of today", () => {
+  it("R-TLS-02 R-TLS-06 requires peers and clients to have certificates from the CA, with modern protocols and ciphers", () => {
     for (const state of STATES.slice(1)) {
       const found = cfg(state);
       assert.equal(found.get("serverCnxnFactory"), "org.apache.zookeeper.server.NettyServerCnxnFactory");
@@ -135,7 +135,7 @@ describe("TLS of a ZooKeeper ensemble", () => {
     }
   });
 
-  it("R-TLS-06 has members check each other's names, but where a mesh hides who connects", () => {
+  it("R-TLS-06 makes members verify each other's host names, except with Istio injection", () => {
     const checks = (istioInjection?: boolean) => {
       const namespace = { ...ensemble().namespace, ...(istioInjection === undefined ? {} : { istioInjection }) };
       return cfg("only", ensemble({ namespace })).get("ssl.quorum.hostnameVerification");
@@ -146,7 +146,7 @@ describe("TLS of a ZooKeeper ensemble", () => {
   });
 });
 
-describe("whoever connects to a ZooKeeper ensemble with TLS", () => {
+describe("a client of the ZooKeeper ensemble", () => {
   const at = (phase: MigrationPhase, of: ReturnType<typeof security> = ENCRYPTED): ServerPropertiesInput =>
     withKafka({ version: "3.9.2" }, { ...DEDICATED, ...of, coordination: { mode: "zookeeper", phase } });
   const found = (input: ServerPropertiesInput, of: typeof brokerProperties) =>
@@ -164,7 +164,7 @@ describe("whoever connects to a ZooKeeper ensemble with TLS", () => {
   const ofTls = (properties: ReadonlyMap<string, string>) =>
     Object.fromEntries([...properties].filter(([key]) => /^zookeeper\.(ssl|clientCnxn)/.test(key)));
 
-  it("R-TLS-02 is told so in its properties, and goes to 2281: brokers, and controllers on the way to KRaft", () => {
+  it("R-TLS-02 gets TLS properties and port 2281 if it is a broker or a migrating controller", () => {
     for (const phase of ["zookeeper", "controllers", "dual-write", "rollback"] as const) {
       const brokers = found(at(phase), brokerProperties);
       assert.deepEqual(ofTls(brokers), TLS, phase);
@@ -183,7 +183,7 @@ describe("whoever connects to a ZooKeeper ensemble with TLS", () => {
     assert.match(brokers.get("zookeeper.connect") ?? "", /^(zookeeper-\d[^:]*:2181,?){3}$/);
   });
 
-  it("R-USR-02 R-TLS-02 connects by the node's own properties while it is prepared, keys and passwords in files", () => {
+  it("R-USR-02 R-TLS-02 uses the node's properties for TLS in the init script", () => {
     const script = (of: Pick<ZooKeeperInput, "security">) =>
       kafkaInitScript({
         distribution: "apache",
@@ -200,7 +200,7 @@ describe("whoever connects to a ZooKeeper ensemble with TLS", () => {
     assert.doesNotMatch(script(security("scram")), /tls-config-file|2281/);
   });
 
-  it("R-CRD-30 R-TLS-02 connects by a file of its own in the Job between two phases", () => {
+  it("R-CRD-30 R-TLS-02 uses a dedicated TLS properties file in the Job between two migration phases", () => {
     for (const make of [waitForMetadataCopyScript, rollbackToZooKeeperScript]) {
       const script = (of: Pick<ZooKeeperInput, "security">) =>
         make({ distribution: "apache", access: zookeeperConnection(ensemble(of)), controllers: ["c-0"] });

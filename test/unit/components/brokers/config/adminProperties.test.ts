@@ -47,8 +47,8 @@ const WAYS = MODES.flatMap((from) =>
   MODES.flatMap((towards) => (["tls", "scram"] as const).map((between) => way(from, towards, between))),
 );
 
-describe("the file for Kafka's own tools", () => {
-  it("R-LSN-10 speaks what the node's listener at that port speaks, and spoke before it rolled: pods take it over first", () => {
+describe("the properties file for Kafka's command-line tools", () => {
+  it("R-LSN-10 uses the protocol of the listener at its port, both before and after the node restarts", () => {
     for (const states of WAYS) {
       states.forEach((state, index) => {
         for (const node of [state, states[index - 1] ?? state]) {
@@ -64,7 +64,7 @@ describe("the file for Kafka's own tools", () => {
     }
   });
 
-  it("R-LSN-10 is there in plaintext too, and logs nobody in", () => {
+  it("R-LSN-10 also exists in plaintext mode, without credentials", () => {
     assert.deepEqual(
       [...tools(secured("plaintext"))],
       [
@@ -74,7 +74,7 @@ describe("the file for Kafka's own tools", () => {
     );
   });
 
-  it("R-LSN-10 R-USR-02 logs in as the admin, by a reference to a mounted file in place of the password", () => {
+  it("R-LSN-10 R-USR-02 logs in as the admin, and refers to a mounted file instead of containing the password", () => {
     for (const state of [secured("scram"), secured("scram-tls"), secured("scram-tls", "scram")]) {
       const found = tools(state);
       assert.equal(found.get("sasl.mechanism"), "SCRAM-SHA-512");
@@ -86,7 +86,7 @@ describe("the file for Kafka's own tools", () => {
     }
   });
 
-  it("R-LSN-10 R-TLS-02 trusts the authority of the nodes where connections are encrypted", () => {
+  it("R-LSN-10 R-TLS-02 trusts the nodes' CA if connections are encrypted", () => {
     assert.equal(
       tools(secured("scram-tls")).get("ssl.truststore.location"),
       "/run/secrets/kafka-platform/certificates/ca.crt",
@@ -94,7 +94,7 @@ describe("the file for Kafka's own tools", () => {
     assert.equal(tools(secured("scram")).get("ssl.truststore.location"), undefined);
   });
 
-  it("gets in at a controller as a node: by its password there, or by its certificate", () => {
+  it("authenticates to controllers as a node, with the controller password or the node certificate", () => {
     const byPassword = quorumTools(secured("scram")).get("sasl.jaas.config") ?? "";
     assert.match(byPassword, /username="kafka-broker" password="\$\{secret:[^}]*:controller-password\}"/);
     const byCertificate = quorumTools(secured("scram-tls"));
@@ -105,7 +105,7 @@ describe("the file for Kafka's own tools", () => {
     );
   });
 
-  it("is one for each listener of the node that tools dial, in the mounted ConfigMap", () => {
+  it("exists in the mounted ConfigMap once for each role of the node", () => {
     assert.deepEqual(Object.keys(adminConfigFiles(INPUT, "combined")), [
       "admin.properties",
       "admin-controller.properties",

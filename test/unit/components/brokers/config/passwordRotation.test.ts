@@ -67,7 +67,7 @@ const supers = (node: GroupedProperties) =>
 const opensPlain = (node: GroupedProperties, { username, password }: Login) =>
   file(parseJaasOptions(jaas(node, "controller", "plain") ?? "")?.[`user_${username}`]) === password;
 
-describe("other passwords of the platform", () => {
+describe("the rotation of the platform's passwords", () => {
   for (const [name, cluster] of Object.entries(CLUSTERS)) {
     for (const security of SECURITY) {
       const at = (platformPasswords: PlatformPasswordRotation): ServerPropertiesInput => ({
@@ -79,7 +79,7 @@ describe("other passwords of the platform", () => {
         controller: name === "dedicated" ? controllerProperties(state) : brokerProperties(state),
       });
 
-      it(`R-USR-11 ${security.mode} (${security.betweenNodes}), ${name}: nodes that have rolled and nodes that have not let each other in`, () => {
+      it(`R-USR-11 ${security.mode} (${security.betweenNodes}), ${name}: lets restarted and not yet restarted nodes log in to each other`, () => {
         for (const { before, after } of STEPS) {
           const what = `${JSON.stringify(before)} → ${JSON.stringify(after)}`;
           const known = credentials(at(before));
@@ -108,7 +108,7 @@ describe("other passwords of the platform", () => {
         }
       });
 
-      it(`R-USR-11 ${security.mode} (${security.betweenNodes}), ${name}: tools and Jobs get in at nodes that have not rolled, and at all after it`, () => {
+      it(`R-USR-11 ${security.mode} (${security.betweenNodes}), ${name}: lets tools and Jobs log in before and after a node restarts`, () => {
         for (const { before, after } of STEPS) {
           const what = `${JSON.stringify(before)} → ${JSON.stringify(after)}`;
           const tools = login(
@@ -128,7 +128,7 @@ describe("other passwords of the platform", () => {
     }
   }
 
-  it("R-USR-11 are open no more at the end of the third step, under any name", () => {
+  it("R-USR-11 leaves no old username or password in use after the third step", () => {
     const done = {
       ...INPUT,
       security: { ...SCRAM, platformPasswords: { generation: 2, rotation: "done" } },
@@ -145,7 +145,7 @@ describe("other passwords of the platform", () => {
     assert.doesNotMatch(renderProperties(node), /(broker|controller)-password\}/);
   });
 
-  it("are read by the sidecar, whatever the name", () => {
+  it("makes the sidecar log in with the new username and password", () => {
     const state = {
       ...INPUT,
       security: { ...SCRAM, platformPasswords: { generation: 2, rotation: "use" } },

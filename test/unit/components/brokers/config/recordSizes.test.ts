@@ -6,28 +6,28 @@ import { loadTestSettings } from "../../../../support/settings/load.ts";
 
 const MIB = 2 ** 20;
 
-describe("requests of brokers", () => {
+describe("the brokers' maximum request size", () => {
   const limit = (config: NonNullable<SettingsInput["kafka"]>["config"], topic: object = {}) => {
     const { settings } = loadTestSettings({ kafka: { config }, topics: { items: { films: topic } } });
     return Number(new Map(flattenProperties(brokerProperties(settings))).get("socket.request.max.bytes"));
   };
   const films = { config: { "max.message.bytes": 200 * MIB } };
 
-  it("are as large as Kafka's until records are larger", () => {
+  it("stays at Kafka's default if the largest record fits", () => {
     assert.equal(limit({ "message.max.bytes": 50 * MIB }), 100 * MIB);
   });
 
-  it("hold the largest record of brokers and topics", () => {
+  it("grows to fit the largest record that the brokers or a topic allow", () => {
     assert.equal(limit({ "message.max.bytes": 200 * MIB }), 201 * MIB);
     assert.equal(limit({}, films), 201 * MIB);
     assert.equal(limit({}, { ...films, state: "absent" }), 100 * MIB);
   });
 
-  it("are as large as the stack file says", () => {
+  it("can be set in the stack file", () => {
     assert.equal(limit({ "message.max.bytes": 200 * MIB, "socket.request.max.bytes": 300 * MIB }), 300 * MIB);
   });
 
-  it("stay within their queue, without which brokers start, and below what a stray TLS handshake would take", () => {
+  it("stays within queued.max.request.bytes, and below the size that a stray TLS handshake appears to have", () => {
     assert.equal(limit({ "message.max.bytes": 200 * MIB, "queued.max.request.bytes": 150 * MIB }), 150 * MIB);
     const handshake = Buffer.from([0x16, 0x03, 0x01, 0x00]).readUInt32BE();
     const most = limit({ "message.max.bytes": 2 ** 31 - 1 });

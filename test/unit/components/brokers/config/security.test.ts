@@ -26,8 +26,8 @@ const nodeOf = (properties: GroupedProperties, id: number) =>
     (path) => PASSWORDS[path] ?? assert.fail(path),
   );
 
-describe("security of nodes", () => {
-  it("is nothing where nobody logs in", () => {
+describe("the nodes' security configuration", () => {
+  it("is empty in plaintext mode", () => {
     const keys = flattenProperties(brokerProperties(INPUT)).map(([key]) => key);
     assert.deepEqual(
       keys.filter((key) => /sasl|authorizer|super\.users|config\.providers/.test(key)),
@@ -35,7 +35,7 @@ describe("security of nodes", () => {
     );
   });
 
-  it("R-LSN-02 R-USR-01 with scram every listener asks for a login, clients by SCRAM-SHA-512", () => {
+  it("R-LSN-02 R-USR-01 requires SASL on every listener in scram mode, with SCRAM-SHA-512 for clients", () => {
     const found = mapOf(brokerProperties(scram(INPUT)));
     assert.equal(
       found.get("listener.security.protocol.map"),
@@ -49,7 +49,7 @@ describe("security of nodes", () => {
     assert.equal(found.get("sasl.mechanism.inter.broker.protocol"), "SCRAM-SHA-512");
   });
 
-  it("R-LSN-03 brokers log in at each other, and at controllers, which know no SCRAM", () => {
+  it("R-LSN-03 makes brokers log in to each other with SCRAM, and to controllers with PLAIN", () => {
     const found = mapOf(brokerProperties(scram(INPUT)));
     assert.match(
       found.get("listener.name.replication_scram.scram-sha-512.sasl.jaas.config") ?? "",
@@ -65,7 +65,7 @@ describe("security of nodes", () => {
     assert.equal(controller.get("sasl.mechanism.inter.broker.protocol"), undefined);
   });
 
-  it("R-USR-05 denies what no entry allows, on brokers and controllers alike, but to nodes and the admin", () => {
+  it("R-USR-05 denies access without an ACL on brokers and controllers, except to nodes and the admin", () => {
     for (const properties of [brokerProperties(scram(INPUT)), controllerProperties(scram(DEDICATED))]) {
       const found = mapOf(properties);
       assert.equal(found.get("authorizer.class.name"), "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
@@ -80,7 +80,7 @@ describe("security of nodes", () => {
     );
   });
 
-  it("R-USR-02 holds references to mounted files in place of passwords, which only that folder resolves", () => {
+  it("R-USR-02 refers to mounted files instead of containing passwords, and allows only their directory", () => {
     const found = mapOf(brokerProperties(scram(INPUT)));
     const passwords = [...found.values()].flatMap((value) => [
       ...value.matchAll(/(?:password|user_[\w-]+)="([^"]*)"/g),
@@ -92,7 +92,7 @@ describe("security of nodes", () => {
     assert.equal(parseSecretFileReference("plain"), undefined);
   });
 
-  it("lets the sidecar log in at its own server, and at the voters", () => {
+  it("lets the sidecar log in to its local server and to the voters", () => {
     const combined = nodeOf(brokerProperties(scram(INPUT)), 1);
     const among = { mechanism: "SCRAM-SHA-512", username: "kafka-broker", password: "among-brokers" };
     const at = { mechanism: "PLAIN", username: "kafka-broker", password: "at-controllers" };

@@ -17,7 +17,7 @@ const settings = (kafka: Kafka, topic: Topic = {}) =>
 const ofTopic = (topic: Topic, kafka: Kafka = {}) => settings(kafka, topic).topics.items[0]?.config["segment.ms"];
 const ofBrokers = (kafka: Kafka) => clusterWideBrokerConfig(settings(kafka))["log.roll.ms"];
 
-describe("time of a segment", () => {
+describe("the segment roll time", () => {
   const topics: [what: string, topic: Topic, kafka: Kafka, expected: number | undefined][] = [
     ["is the retention of a topic that keeps records for an hour", { retention: "1h" }, {}, HOUR],
     ["is that of the brokers where the topic has it from them", {}, { retention: "2d" }, 48 * HOUR],
@@ -51,7 +51,7 @@ describe("time of a segment", () => {
       assert.equal(ofTopic(topic, kafka), expected === undefined ? undefined : String(expected));
     });
 
-  it("follows from the retention of the brokers, unless kafka.config states it", () => {
+  it("follows the brokers' retention, unless kafka.config sets it", () => {
     assert.equal(ofBrokers({ retention: "1h" }), String(HOUR));
     assert.equal(ofBrokers({ retention: "30d" }), String(WEEK));
     assert.equal(ofBrokers({ retention: "unlimited" }), String(WEEK));
@@ -59,7 +59,7 @@ describe("time of a segment", () => {
     assert.equal(ofBrokers({ retention: "1h", config: { "log.roll.hours": 24 } }), undefined);
   });
 
-  it("is taken over by running brokers, both ways", () => {
+  it("is raised and lowered on running brokers without a restart", () => {
     const [long, short] = [settings({ retention: "30d" }), settings({ retention: "1h" })];
     for (const [before, after] of [
       [long, short],

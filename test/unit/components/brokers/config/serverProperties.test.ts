@@ -40,11 +40,11 @@ const anyInput = fc
   .map(({ mode, ...kafka }) => withKafka(kafka, { controllers: { mode, replicas: 3 } }));
 
 describe("server.properties", () => {
-  it("takes the program's settings as they are", () => {
+  it("accepts the stack's settings as its input type (checked at compile time)", () => {
     assert.equal(typeof fits, "function");
   });
 
-  it("sets only keys that the version knows, each once, on every line and layout", () => {
+  it("sets each key once, and only keys that the Kafka version knows, for every version and layout", () => {
     fc.assert(
       fc.property(anyInput, (input) => {
         for (const properties of [brokerProperties(input), controllerProperties(input)]) {
@@ -57,7 +57,7 @@ describe("server.properties", () => {
     );
   });
 
-  it("takes kafka.config last, but never an owned key", () => {
+  it("lets kafka.config override every key except those that the platform manages", () => {
     fc.assert(
       fc.property(anyInput, (input) => {
         const without = broker({ ...input, kafka: { ...input.kafka, config: {} } });
@@ -68,7 +68,7 @@ describe("server.properties", () => {
     );
   });
 
-  it("R-BRK-29 caps replication by the brokers and leaves room for one to be down", () => {
+  it("R-BRK-29 caps replication factors at the number of brokers, and tolerates one broker being down", () => {
     const one = broker(withKafka({ replicas: 1 }));
     for (const key of [...one.keys()].filter((name) => /replication\.factor$|min\.isr$|min\.insync/.test(name)))
       assert.equal(one.get(key), "1", key);
@@ -115,7 +115,7 @@ describe("server.properties", () => {
       for (const [key, value] of Object.entries(expected)) assert.equal(properties.get(key), value, key);
     });
 
-  it("gives dedicated controllers the defaults by which they create topics and elect leaders", () => {
+  it("gives dedicated controllers the defaults for creating topics and electing leaders", () => {
     const controller = map(controllerProperties(DEDICATED));
     assert.equal(controller.get("process.roles"), "controller");
     for (const key of ["min.insync.replicas", "log.retention.ms", "auto.leader.rebalance.enable"])
@@ -123,7 +123,7 @@ describe("server.properties", () => {
     assert.equal(controller.get("offsets.topic.replication.factor"), undefined);
   });
 
-  it("leaves partitions and replicas of new topics to dedicated controllers where brokers would warn about them", () => {
+  it("sets num.partitions and default.replication.factor only on dedicated controllers from Kafka 4.3 on", () => {
     const keys = ["default.replication.factor", "num.partitions"];
     for (const version of ["4.2.1", "4.3.1"]) {
       const input = { ...DEDICATED, kafka: { ...DEDICATED.kafka, version } };
@@ -135,13 +135,13 @@ describe("server.properties", () => {
     }
   });
 
-  it("sets the share coordinator's topic where the version has one", () => {
+  it("configures the share coordinator's topic only if the Kafka version has that topic", () => {
     const key = "share.coordinator.state.topic.replication.factor";
     assert.equal(broker(withKafka({ version: "3.9.2" })).get(key), undefined);
     assert.equal(broker(withKafka({ version: "4.0.2" })).get(key), "3");
   });
 
-  it("starts every node, dedicated controllers too, with the cluster-wide configuration that reaches it", () => {
+  it("contains the cluster-wide dynamic configuration on every node, including dedicated controllers", () => {
     fc.assert(
       fc.property(anyInput, (input) => {
         const wanted = clusterWideBrokerConfig(input);
@@ -166,7 +166,7 @@ describe("server.properties", () => {
     ]);
   });
 
-  it("leaves to a restart what a broker takes for itself alone, and what is looked up at a start", () => {
+  it("does not update per-broker keys or config.providers dynamically", () => {
     const config = { "principal.builder.class": "x.Y", "config.providers": "env", "log.cleaner.threads": "2" };
     const { dynamic } = splitStaticAndDynamic(brokerProperties(withKafka({ config })), "4.3.1");
     const keys = dynamic.map(([key]) => key);
@@ -175,7 +175,7 @@ describe("server.properties", () => {
     assert.equal(findBrokerConfigKey("4.3.1", "principal.builder.class")?.dynamic, "per-broker");
   });
 
-  it("tells what a change needs: a restart, or a request", () => {
+  it("is split into keys that need a restart and keys that are updated dynamically", () => {
     const { restart, dynamic } = splitStaticAndDynamic(brokerProperties(INPUT), "4.3.1");
     assert.ok(restart.some(([key]) => key === "node.id") && dynamic.some(([key]) => key === "num.io.threads"));
     assert.equal(restart.length + dynamic.length, flattenProperties(brokerProperties(INPUT)).length);

@@ -21,13 +21,13 @@ const broker = (
 ) => found(brokerProperties(withKafka({ replicas, config: { ...SYSTEM, ...config } }, { security })));
 
 describe("tiered storage", () => {
-  it("has brokers find, and be able to make, the topic that says what is where", () => {
+  it("sets the listener for the metadata topic, and lowers its replication factor on small clusters", () => {
     assert.deepEqual(broker({}), { [LISTENER]: "CLIENT" });
     assert.deepEqual(broker({}, 1), { [LISTENER]: "CLIENT", [FACTOR]: "1" });
     assert.deepEqual(broker({}, 2), { [LISTENER]: "CLIENT", [FACTOR]: "2" });
   });
 
-  it("has them log in there as brokers, and trust the authority of the nodes", () => {
+  it("uses the broker's login for the metadata topic, and a PEM trust store with TLS", () => {
     const scram = broker({}, 3, { mode: "scram", betweenNodes: "tls" });
     assert.deepEqual([scram[LISTENER], scram[`${CLIENT}sasl.mechanism`]], ["CLIENT_SCRAM", "SCRAM-SHA-512"]);
     assert.match(
@@ -39,7 +39,7 @@ describe("tiered storage", () => {
     assert.match(tls[`${CLIENT}sasl.jaas.config`] ?? "", /kafka-broker/);
   });
 
-  it("leaves a way that the stack file states as it is", () => {
+  it("does not override a metadata connection or manager that the stack file configures", () => {
     const scram = { mode: "scram", betweenNodes: "tls" } as const;
     const own = { [LISTENER]: "CLIENT_SCRAM", [`${CLIENT}sasl.jaas.config`]: "own" };
     assert.deepEqual(broker(own, 3, scram), own);
@@ -48,7 +48,7 @@ describe("tiered storage", () => {
     assert.deepEqual(broker({ "remote.log.metadata.manager.class.name": "org.example.Metadata" }, 1), {});
   });
 
-  it("says nothing of it without tiers, or to controllers", () => {
+  it("adds no properties if it is disabled, and none on controllers", () => {
     assert.deepEqual(found(brokerProperties(INPUT)), {});
     assert.deepEqual(found(controllerProperties(withKafka({ config: SYSTEM }))), {});
   });

@@ -17,8 +17,8 @@ const tls = (betweenNodes: "tls" | "scram"): ServerPropertiesInput => ({
 });
 const found = (properties: GroupedProperties) => new Map(flattenProperties(properties));
 
-describe("TLS of nodes", () => {
-  it("R-LSN-02 R-LSN-03 nodes know each other by certificates, clients log in", () => {
+describe("the nodes' TLS configuration", () => {
+  it("R-LSN-02 R-LSN-03 authenticates nodes with certificates and clients with SASL", () => {
     const broker = found(brokerProperties(tls("tls")));
     assert.equal(
       broker.get("listener.security.protocol.map"),
@@ -35,7 +35,7 @@ describe("TLS of nodes", () => {
     );
   });
 
-  it("R-LSN-02 C-14 every listener is SASL_SSL where a stack wants passwords among nodes too", () => {
+  it("R-LSN-02 C-14 uses SASL_SSL on every listener if nodes also authenticate with passwords", () => {
     const broker = found(brokerProperties(tls("scram")));
     const protocols = "CLIENT_TLS:SASL_SSL,REPLICATION_TLS:SASL_SSL,CONTROLLER_TLS:SASL_SSL";
     assert.equal(broker.get("listener.security.protocol.map"), protocols);
@@ -43,7 +43,7 @@ describe("TLS of nodes", () => {
     assert.equal(broker.get("listener.name.replication_tls.ssl.client.auth"), undefined);
   });
 
-  it("R-TLS-06 takes no protocol before TLS 1.2, checks host names, and keeps keys out of the properties", () => {
+  it("R-TLS-06 requires TLS 1.2 or later, checks host names, and keeps keys out of the properties", () => {
     const broker = found(brokerProperties(tls("tls")));
     assert.equal(broker.get("ssl.enabled.protocols"), "TLSv1.3,TLSv1.2");
     assert.equal(broker.get("ssl.endpoint.identification.algorithm"), "https");
@@ -58,7 +58,7 @@ describe("TLS of nodes", () => {
     );
   });
 
-  it("R-TLS-02 makes a node of whoever shows the nodes' common name, and of nobody else", () => {
+  it("R-TLS-02 maps only certificates with the nodes' common name to the broker principal", () => {
     const rule =
       found(brokerProperties(tls("tls"))).get("listener.name.replication_tls.ssl.principal.mapping.rules") ?? "";
     const [, pattern = ""] = /^RULE:(.*)\/\$1\/,DEFAULT$/.exec(rule) ?? [];
@@ -70,7 +70,7 @@ describe("TLS of nodes", () => {
     }
   });
 
-  it("R-TLS-06 R-LSN-06 has a certificate for every name by which a set is dialled", () => {
+  it("R-TLS-06 R-LSN-06 puts every DNS name of a StatefulSet's pods and Services into the certificate", () => {
     const names = certificateDnsNames({
       namespace: { name: "shop", clusterDomain: "cluster.local" },
       pods: ["kafka-0", "kafka-1"],

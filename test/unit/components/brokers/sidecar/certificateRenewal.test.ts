@@ -67,7 +67,7 @@ describe("renewed certificates", () => {
     return { state, listener, reload };
   }
 
-  it("R-TLS-03 are found by the node's own properties: a key store for each listener that encrypts", () => {
+  it("R-TLS-03 are read from the key store that the node's properties specify for each TLS listener", () => {
     const files: Record<string, string> = { "/tls/tls-combined.pem": "PAIR", "/tls/ca.crt": "CA" };
     const node = parseLocalKafkaNode("f", PROPERTIES, (path) => files[path] ?? path);
     assert.deepEqual(
@@ -124,7 +124,7 @@ describe("renewed certificates", () => {
     ]);
   });
 
-  it("R-TLS-03 are asked for by a request that leaves no path of a key store in the metadata", () => {
+  it("R-TLS-03 are reloaded by a request that leaves no key store path in the cluster metadata", () => {
     assert.deepEqual(reloadedConfigs("EXTERNAL"), [
       "3",
       "listener.name.external.ssl.keystore.location delete",
@@ -143,7 +143,7 @@ describe("renewed certificates", () => {
     assert.equal(state.reloads, 3);
   });
 
-  it("R-TLS-03 count only when the port serves them, for the host that it advertises", async () => {
+  it("R-TLS-03 count as loaded only if the port serves them and they match the advertised host", async () => {
     const { state, listener, reload } = await port("EXTERNAL", HOST);
     Object.assign(state, { mounted: second, fails: true });
     await assert.rejects(
@@ -157,7 +157,7 @@ describe("renewed certificates", () => {
     );
   });
 
-  it("R-TLS-03 keep a broker unready until it has served that for outside once, and no listener waits for another", async () => {
+  it("R-TLS-03 keep a broker unready until the external listener first serves one, without delaying other listeners", async () => {
     const [outside, inside] = [await port("EXTERNAL", HOST), await port("CLIENT")];
     Object.assign(outside.state, { mounted: second, fails: true });
     const lines: string[] = [];

@@ -34,32 +34,32 @@ function judged(...looks: readonly Look[]): boolean {
   return whole;
 }
 
-describe("a whole stop", () => {
-  it("is one where all the others stop", () => {
+describe("a shutdown of the whole cluster", () => {
+  it("is detected if all other nodes are stopping", () => {
     assert.equal(judged({ answers: [stops(1), stops(2)] }), true);
     assert.equal(judged({ answers: [stops(1), runningPeer(2)] }), false);
   });
 
-  it("R-BRK-28 is none while a peer is silent that was never seen to stop: its server may be all that there is", () => {
+  it("R-BRK-28 is not assumed while a peer that was never seen stopping does not respond", () => {
     assert.equal(judged({ answers: [stops(2)] }), false);
     assert.equal(judged({ answers: [] }), false);
     assert.equal(judged({ answers: [stops(2)], at: 0 }, { answers: [stops(2)], at: 1_000 }), false);
   });
 
-  it("is one also with peers that have stopped and are silent by now", () => {
+  it("is detected if peers that were seen stopping no longer respond", () => {
     assert.equal(judged({ answers: [stops(1), runningPeer(2)] }, { answers: [stops(2)] }), true);
     assert.equal(judged({ answers: [stops(1), runningPeer(2)] }, { answers: [stops(2)], active: [2] }), true);
     assert.equal(judged({ answers: [stops(1), stops(2)] }, { answers: [] }), true);
   });
 
-  it("is one also with peers that had gone before the first look, and that another one saw stopping", () => {
+  it("is detected if a peer left before the first poll and another peer saw it stopping", () => {
     assert.equal(judged({ answers: [stops(2, [1])] }), true);
     assert.equal(judged({ answers: [stops(2, [1]), runningPeer(1)] }), false, "it is there again");
     assert.equal(judged({ answers: [runningPeer(2, { seen: [1] })] }), false, "who told it goes on");
     assert.equal(judged({ answers: [stops(2, [1])] }, { answers: [stops(2)] }), false, "not told any more");
   });
 
-  it("R-BRK-28 is none with a peer that is there again, whether it says so or not", () => {
+  it("R-BRK-28 is not assumed if a stopped peer has come back, even if its sidecar does not respond", () => {
     const seen = { answers: [stops(1), runningPeer(2)] };
     assert.equal(judged(seen, { answers: [runningPeer(1), stops(2)] }), false);
     assert.equal(judged(seen, { answers: [runningPeer(1), stops(2)] }, { answers: [stops(2)] }), false);
@@ -69,7 +69,7 @@ describe("a whole stop", () => {
     assert.equal(judged(seen, gone, { answers: [stops(1), stops(2)] }), true, "it stops once more");
   });
 
-  it("R-BRK-28 waits for a peer that restarts: one that is gone is left out after a minute", () => {
+  it("R-BRK-28 is assumed only after a missing peer has been gone for a minute, because it may be restarting", () => {
     const gone = { answers: [stops(2)], active: [2] };
     assert.equal(judged({ ...gone, at: 0 }, { ...gone, at: 59 }), false);
     assert.equal(judged({ ...gone, at: 0 }, { ...gone, at: 60 }), true);

@@ -17,7 +17,7 @@ import {
 import { peerStates, runningPeer } from "../../../../support/fakes/peers.ts";
 import { propertyRunCount } from "../../../../support/generators/runCount.ts";
 
-describe("sidecar gate", function () {
+describe("the sidecar's shutdown gate", function () {
   this.timeout(240_000);
 
   const play = async (shape: GateClusterShape, scheduler: fc.Scheduler): Promise<GateModel> => {
@@ -27,7 +27,7 @@ describe("sidecar gate", function () {
     return model;
   };
 
-  it("R-BRK-28 never lets nodes through that together take a partition below its minISR", async () => {
+  it("R-BRK-28 never lets nodes stop that together would take a partition below min.insync.replicas", async () => {
     await fc.assert(
       fc.asyncProperty(gateClusterShapes({ healthy: false }), fc.scheduler(), async (shape, scheduler) => {
         assert.deepEqual((await play(shape, scheduler)).broken, []);
@@ -36,7 +36,7 @@ describe("sidecar gate", function () {
     );
   });
 
-  it("lets every node of a healthy cluster through, one after the other, long before timed out", async () => {
+  it("lets the nodes of a healthy cluster stop one after another, without timing out", async () => {
     await fc.assert(
       fc.asyncProperty(gateClusterShapes({ healthy: true }), fc.scheduler(), async (shape, scheduler) => {
         const { verdicts, broken } = await play(shape, scheduler);
@@ -50,7 +50,7 @@ describe("sidecar gate", function () {
     );
   });
 
-  it("holds nobody up when all nodes are stopping, however ill the cluster", async () => {
+  it("does not time out if all nodes are stopping, even in an unhealthy cluster", async () => {
     await fc.assert(
       fc.asyncProperty(gateClusterShapes({ healthy: false, spared: 0 }), fc.scheduler(), async (shape, scheduler) => {
         const { verdicts } = await play({ ...shape, silent: [] }, scheduler);
@@ -61,7 +61,7 @@ describe("sidecar gate", function () {
     );
   });
 
-  describe("of one node", () => {
+  describe("on a single node", () => {
     const address = { host: "localhost", port: 1 };
     const replica: HostedReplica = { topic: "orders", partition: 0, leader: 0, replicas: [0, 1, 2], isr: [0, 1] };
     const node: LocalKafkaNode = { id: 0, broker: address, controller: undefined, kraft: true, voters: new Map() };
@@ -96,7 +96,7 @@ describe("sidecar gate", function () {
       return { gate, why: await gate.enter(), lines, seconds: clock / 1000 };
     };
 
-    it("opens when timed out, and has said once what it waited for", async () => {
+    it("opens at the timeout, and logs the reason for waiting once", async () => {
       const { why, lines, seconds } = await enter({});
       const reason = "stopping would take orders-0 below min.insync.replicas";
       assert.equal(why, `timed out after 15 s: ${reason}`);
@@ -104,7 +104,7 @@ describe("sidecar gate", function () {
       assert.equal(seconds, 15);
     });
 
-    it("R-BRK-28 stays shut, and says why, while the other one that goes on cannot be asked", async () => {
+    it("R-BRK-28 stays closed, and logs why, while the sidecar of the remaining node does not respond", async () => {
       const { why, lines } = await enter({
         peers: () => Promise.resolve(peerStates(runningPeer(2, { stopping: true }))),
       });
@@ -113,7 +113,7 @@ describe("sidecar gate", function () {
       assert.equal(lines[0], `stop waits: ${reason}`);
     });
 
-    it("R-BRK-28 stays shut for a moment where another one's time was up while the broker was asked", async () => {
+    it("R-BRK-28 stays closed if a peer was allowed to stop while the metadata was being read", async () => {
       let told = false;
       const metadata = () => {
         told = true;
@@ -125,7 +125,7 @@ describe("sidecar gate", function () {
       assert.match(lines[1] ?? "", /^stop (waits|allowed: timed out after 15 s): stopping would take orders-0 below/);
     });
 
-    it("R-BRK-28 tells peers that the node leaves as soon as timed out, though its server has still to answer", async () => {
+    it("R-BRK-28 reports to peers that it has opened at the timeout, even if a request is still pending", async () => {
       let clock = 0;
       const metadata = () => new Promise<never>(() => undefined);
       const gate = createSafeShutdownGate(
@@ -140,7 +140,7 @@ describe("sidecar gate", function () {
       assert.deepEqual([before, gate.state().passed], [false, true]);
     });
 
-    it("opens at once when all are to stop and the first have gone already, seen by those that are left", async () => {
+    it("opens at once if all remaining peers are stopping and saw the missing peers stop", async () => {
       const left = runningPeer(2, { stopping: true, seen: [0, 1] });
       const { why, seconds } = await enter({ peers: () => Promise.resolve(peerStates(left)) });
       assert.deepEqual([why, seconds], ["all nodes are stopping", 0]);
@@ -151,14 +151,14 @@ describe("sidecar gate", function () {
       assert.deepEqual([why, seconds], ["the Kafka server is already down", 0]);
     });
 
-    it("opens for a server that has answered nothing for half a minute, whatever it was asked", async () => {
+    it("opens if the server has not responded to any request for 30 s", async () => {
       for (const change of [{ serving: silent }, { metadata: silent }]) {
         const { why, seconds } = await enter(change, 60_000);
         assert.deepEqual([why, seconds], ["the Kafka server does not respond: no answer within 5000 ms", 30]);
       }
     });
 
-    it("R-BRK-28 stays shut where an answer does not come once, or is a refusal", async () => {
+    it("R-BRK-28 stays closed if the server responds only occasionally, or responds with an error", async () => {
       let asked = 0;
       const busy = () => (++asked % 4 === 0 ? Promise.resolve(true) : silent());
       assert.match((await enter({ serving: busy }, 60_000)).why, /^timed out after 60 s: /);
@@ -166,12 +166,12 @@ describe("sidecar gate", function () {
       assert.equal((await enter({ metadata }, 60_000)).why, "timed out after 60 s: SaslAuthenticate: error 58");
     });
 
-    it("R-BRK-28 stays shut for a broker that lives, and whose ZooKeeper does not tell it configs", async () => {
+    it("R-BRK-28 stays closed if the broker is running but its request for min.insync.replicas times out", async () => {
       const { why } = await enter({ minIsr: silent }, 60_000);
       assert.equal(why, "timed out after 60 s: min.insync.replicas is not known: no answer within 5000 ms");
     });
 
-    it("R-BRK-28 stays shut for one of two voters while a third one is about to vote again", async () => {
+    it("R-BRK-28 stays closed for one of two voters while a third controller is about to rejoin the quorum", async () => {
       const replaced = {
         leader: 101,
         lag: new Map([100, 101].map((one) => [one, 0])),
@@ -190,7 +190,7 @@ describe("sidecar gate", function () {
       assert.match(why, /^timed out after 15 s: only 1 of 2 voters .* controllers 102 are not voters yet$/);
     });
 
-    it("gives all that ask the same answer, and starts anew for a server that came back in the same pod", async () => {
+    it("gives every caller the same result, and resets if the server restarts in the same pod", async () => {
       const { gate, why } = await enter({});
       assert.equal(await gate.enter(), why);
       assert.deepEqual(gate.state(), { id: 0, choosing: false, number: 0, stopping: true, passed: true, seen: [] });
@@ -201,7 +201,7 @@ describe("sidecar gate", function () {
       assert.deepEqual([gate.state().passed, gate.stopping], [false, false]);
     });
 
-    it("keeps the only controller until no broker fetches from it, a quarter of a minute at most", async () => {
+    it("keeps the only controller running until no broker fetches from it, for at most 15 s", async () => {
       const controller = { ...node, id: 100, broker: undefined, controller: address };
       const alone = {
         node: controller,

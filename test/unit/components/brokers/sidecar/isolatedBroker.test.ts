@@ -24,7 +24,7 @@ interface Network {
 
 const ADDRESS = { host: "localhost", port: 1 };
 
-describe("a broker that nobody hears", () => {
+describe("an isolated broker", () => {
   const asked: number[] = [];
   const viewOf = (id: number, network: Network): SidecarClusterReader => {
     const { brokers, parts, dead = [], busy = [], leader, combined = false, kraft = true, fenced = [] } = network;
@@ -123,7 +123,7 @@ describe("a broker that nobody hears", () => {
     });
   }
 
-  it("says who does not count on it", async () => {
+  it("reports which brokers do not respond or do not list it as registered", async () => {
     assert.deepEqual(await findUnreadyReasons(viewOf(1, { ...three, parts: [[0, 2, 100], [1]] })), [
       "broker 1 is cut off: no answer from brokers 0, 2",
     ]);
@@ -142,13 +142,13 @@ describe("a broker that nobody hears", () => {
     );
   });
 
-  it("costs the others one question at a time while all is well", async () => {
+  it("is ruled out with a request to a single peer while the cluster is healthy", async () => {
     asked.length = 0;
     await findUnreadyReasons(viewOf(0, { brokers: 30, leader: 100 }), true);
     assert.deepEqual(asked, [1]);
   });
 
-  it("is not made a controller by having served: without a leader, one that starts waits", async () => {
+  it("stays unready if it is a starting combined node and the quorum has no leader", async () => {
     assert.deepEqual(await findUnreadyReasons(viewOf(0, { brokers: 3, combined: true })), [
       "the metadata quorum has no reachable leader",
     ]);

@@ -93,7 +93,7 @@ describe("the sidecar's log levels", () => {
     assert.deepEqual([server.requests, logged, readdirSync(folder)], [0, [], []]);
   });
 
-  it("reach the classes of a package at the next poll, and leave them when the file vanishes", async () => {
+  it("apply to the classes of a package at the next poll, and are reverted when the file is removed", async () => {
     const poll = await startSidecar();
     declare({ [RAFT]: "debug", [STATE]: "error" });
     await poll();
@@ -112,7 +112,7 @@ describe("the sidecar's log levels", () => {
     assert.equal(server.level(CLIENT), "TRACE", "after the removal, a level that is set by hand stays");
   });
 
-  it("reach a logger that is created later, with one check a minute", async () => {
+  it("apply to a logger that is created later, with one check per minute", async () => {
     declare({ [RAFT]: "debug" });
     const poll = await startSidecar();
     server.classes.push(`${RAFT}.Late`);
@@ -146,7 +146,7 @@ describe("the sidecar's log levels", () => {
     assert.ok(!server.configured.has(CLIENT));
   });
 
-  it("reach a logger that has a level of its own below a changed one", async () => {
+  it("override an explicit level on a logger below the changed logger", async () => {
     server.configured.set(CLIENT, "DEBUG");
     declare({ root: "warn" });
     await startSidecar();

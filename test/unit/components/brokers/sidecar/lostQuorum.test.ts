@@ -19,7 +19,7 @@ import { describeOnLinux } from "../../../../support/linuxOnly.ts";
 import { projectPath } from "../../../../support/paths.ts";
 
 describe("a combined node that stops last", () => {
-  describe("its sidecar", () => {
+  describe("has a sidecar that", () => {
     const address = { host: "localhost", port: 1 };
     const voters = new Map([0, 1, 2].map((id) => [id, address]));
     /** Returns the decision and the second at which it is made. By default, the server closes its port after 300 s. */
@@ -42,23 +42,23 @@ describe("a combined node that stops last", () => {
       peers: () => Promise.resolve(peerStates(runningPeer(1, { stopping }))),
     });
 
-    it("R-BRK-28 gives the quorum up after half a minute without a leader, where no other voter goes on", async () => {
+    it("R-BRK-28 reports the quorum as gone after 30 s without a leader, if no other voter keeps running", async () => {
       assert.deepEqual(await verdict(() => ({})), [true, 30]);
       assert.deepEqual(await verdict(() => answering(true)), [true, 30]);
       const led = { quorum: () => Promise.resolve({} as QuorumStatus) };
       assert.deepEqual(await verdict((second) => (second <= 100 ? led : {})), [true, 130]);
     });
 
-    it("R-BRK-28 waits on where another voter's pod is back", async () => {
+    it("R-BRK-28 keeps waiting if another voter's pod has come back", async () => {
       assert.deepEqual(await verdict((second) => (second >= 20 ? answering(false) : {})), [false, 300]);
     });
 
-    it("R-BRK-28 leaves a server alone that has closed its port and writes its logs to disk", async () => {
+    it("R-BRK-28 does not report the quorum as gone once the server has closed its port to flush its logs", async () => {
       assert.deepEqual(await verdict((second) => ({ serving: () => Promise.resolve(second < 29) })), [false, 29]);
     });
   });
 
-  describeOnLinux("process 1 of its container", () => {
+  describeOnLinux("has a process 1 that", () => {
     const SHELL = projectPath("components/brokers/start/shell");
     const THREE = "process.roles=broker,controller\ncontroller.quorum.voters=0@a:1,1@b:1,2@c:1\n";
     /** A server that keeps running after SIGTERM, as a stuck broker does, and exits on SIGQUIT. */
@@ -88,15 +88,15 @@ describe("a combined node that stops last", () => {
       }
     }
 
-    it("R-BRK-28 kills the server when the sidecar says that the quorum is gone", async () => {
+    it("R-BRK-28 kills the server if the sidecar reports that the quorum is gone", async () => {
       assert.deepEqual(await stopped(THREE, true), { status: 137, isFirst: false });
     });
 
-    it("passes signals on otherwise, and ends as the server does", async () => {
+    it("otherwise forwards signals and exits with the server's exit code", async () => {
       assert.deepEqual(await stopped(THREE, false), { status: 7, isFirst: false });
     });
 
-    it("is the server itself on a broker, and on the only voter", async () => {
+    it("is the server itself if the node is only a broker, or is the only voter", async () => {
       for (const properties of [THREE.replace(",controller", ""), THREE.replace(",1@b:1,2@c:1", "")])
         assert.deepEqual(await stopped(properties, true), { status: 7, isFirst: true });
     });

@@ -38,14 +38,14 @@ const gone = { silent: 60_000, lag: 60_000 };
 const next = replica(102, { directory: "b102", votes: false });
 
 describe("a voter that has lost its volume", () => {
-  it("is replaced by what the node has begun anew, once that has the whole log", () => {
+  it("is replaced by the node's new replica once that replica has caught up", () => {
     const found = findVoterReplacement(102, view(replica(100), replica(101), replica(102, gone), next));
     assert.deepEqual([found?.lost.directory, found?.next.directory, found?.endpoints.length], ["a102", "b102", 1]);
     const copying = { ...next, lag: 60_000 };
     assert.equal(findVoterReplacement(102, view(replica(100), replica(101), replica(102, gone), copying)), undefined);
   });
 
-  it("stays where nothing is lost, or the others could not do without it", () => {
+  it("is not replaced if it is healthy or already removed, or if the other voters lack a majority", () => {
     assert.equal(findVoterReplacement(102, view(replica(100), replica(101), replica(102))), undefined);
     assert.equal(findVoterReplacement(102, view(replica(100), replica(101), replica(102), next)), undefined);
     assert.equal(
@@ -59,7 +59,7 @@ describe("a voter that has lost its volume", () => {
     );
   });
 
-  it("joins once: a stack that takes it out of the quorum afterwards is not fought over", async () => {
+  it("is added back only once, so that a later scale-down is not undone", async () => {
     const asked: string[] = [];
     const looks = [
       view(replica(100), replica(101), replica(102, gone), next),
@@ -88,7 +88,7 @@ describe("a voter that has lost its volume", () => {
     assert.deepEqual(asked, ["RemoveRaftVoter", "AddRaftVoter"]);
   });
 
-  it("joins by the request that Kafka 4.1 knows, as any voter does", () => {
+  it("is added back with AddRaftVoter version 0, which Kafka 4.1 supports", () => {
     const directory = "0123456789abcdef0123456789abcdef";
     const { version, body } = addVoterRequest({ id: 102, directory }, [{ name: "C", host: "h", port: 9093 }]);
     assert.deepEqual([version, CUSTOM_KAFKA_APIS.AddRaftVoter.version], [0, 0]);
@@ -96,7 +96,7 @@ describe("a voter that has lost its volume", () => {
     assert.equal(body.toString("hex"), `000000138800000066${directory}020243026823850000`);
   });
 
-  it("is not ready until then; a controller that is to join is, once it has the log", () => {
+  it("is not ready until it is replaced, but a joining controller is ready once it has caught up", () => {
     assert.match(
       controllerUnreadyReasons(102, view(replica(100), replica(101), replica(102, gone), next), true).join(),
       /behind/,
@@ -116,7 +116,7 @@ describe("a node of a dynamic quorum", () => {
     ];
   };
 
-  it("looks for the leader at any pod that may vote, before one tells who does", () => {
+  it("looks for the leader on every pod that could be a voter", () => {
     const combined = renderProperties(brokerProperties(testCluster(kinds)));
     assert.deepEqual(hosts(combined, 1), ["CONTROLLER", ["0 kafka-0", "1 kafka-1", "2 kafka-2", "3 kafka-3"]]);
     const dedicated = testCluster({ ...kinds, controllers: { mode: "dedicated" } });
@@ -125,7 +125,7 @@ describe("a node of a dynamic quorum", () => {
     assert.deepEqual(hosts(renderProperties(controllerProperties(dedicated)), 102), ["CONTROLLER", controllers]);
   });
 
-  it("knows brokers and controllers by their ids while these take over", () => {
+  it("bootstraps from both brokers and controllers while dedicated controllers are taking over", () => {
     const taking = testCluster({ ...kinds, controllers: { mode: "dedicated", joining: true } });
     const { voters, dynamic } = parseLocalKafkaNode(
       "f",
@@ -144,7 +144,7 @@ describe("a node of a dynamic quorum", () => {
     );
   });
 
-  it("finds the leader again where all voters have changed between two looks", async () => {
+  it("finds the new leader even if all voters have changed between two polls", async () => {
     // Two nodes respond, and one of them leads at a time. The other node does not report the leader.
     const leads = { id: 0 };
     const servers = await Promise.all([0, 100].map((id) => quorumServer(() => (leads.id === id ? id : undefined))));

@@ -11,7 +11,7 @@ describe("the sidecar's memory", () => {
     mock.timers.reset();
   });
 
-  it("is collected soon after the start and every five minutes, garbage that grew old included", async () => {
+  it("is garbage-collected 30 s after the start and then every five minutes", async () => {
     schedulePeriodicGc();
     for (const wait of [30_000, 300_000, 300_000]) {
       const garbage = new WeakRef({ of: wait });

@@ -22,7 +22,7 @@ const ADDRESSES: Readonly<Record<string, string>> = { [hostOf(101)]: "127.0.0.2"
 const HOSTS = new Map([101, 102].map((id) => [id, hostOf(id)]));
 
 // Only Linux answers on loopback addresses other than 127.0.0.1.
-describeOnLinux("sidecar names", () => {
+describeOnLinux("the sidecar's DNS lookups", () => {
   const usual = dns.lookup;
   let servers: Server[] = [];
   /** The names that resolve, with their addresses. A lookup of any other name fails. */
@@ -76,7 +76,7 @@ describeOnLinux("sidecar names", () => {
   };
   const asked = async (clusterView: SidecarClusterReader) => [...(await clusterView.peers(HOSTS)).keys()];
 
-  it("are not needed to find peers that were found before, once none has one", async () => {
+  it("fall back to the peers' last known addresses if no peer's name exists any more", async () => {
     const clusterView = controller();
     await looks(clusterView, 2);
     names = {};
@@ -84,7 +84,7 @@ describeOnLinux("sidecar names", () => {
     assert.deepEqual(await asked(clusterView), [101, 102]);
   });
 
-  it("are needed while a peer has one, or where the DNS server says nothing of them", async () => {
+  it("do not fall back to known addresses while another peer's name resolves, or if DNS is unavailable", async () => {
     const clusterView = controller();
     await looks(clusterView, 2);
     names = { [hostOf(101)]: "127.0.0.2" };
@@ -100,7 +100,7 @@ describeOnLinux("sidecar names", () => {
     assert.deepEqual(await asked(clusterView), []);
   });
 
-  it("are asked for as they are: a search domain of the machine may have a DNS server that nobody reaches", async () => {
+  it("use absolute names, because the DNS server of a search domain may be unreachable", async () => {
     const asked: string[] = [];
     dns.lookup = ((host: string, ...rest: [unknown, Parameters<typeof lookup>[2]]) => {
       asked.push(host);
@@ -115,7 +115,7 @@ describeOnLinux("sidecar names", () => {
     );
   });
 
-  it("hold up no stop of all nodes where they go first", async () => {
+  it("do not delay a shutdown of all nodes if the DNS records disappear first", async () => {
     const clusterView = controller();
     await looks(clusterView, 2);
     names = {};
@@ -125,7 +125,7 @@ describeOnLinux("sidecar names", () => {
     assert.ok(Date.now() - started < 5_000);
   });
 
-  it("tell who may vote where none has led yet: a pod that never was holds up no stop", async () => {
+  it("determine the possible voters while there is no leader, and leave out pods that do not exist", async () => {
     const voters = new Map([100, 101, 102, 103].map((id) => [id, { host: hostOf(id), port: 1 }] as const));
     const clusterView = controller({ voters, dynamic: { listener: "CONTROLLER", bootstrap: [100, 101, 102] } });
     const members = async () => {

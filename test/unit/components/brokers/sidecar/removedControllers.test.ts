@@ -85,16 +85,16 @@ const controller = (id: number): NodeBelowFeatureLevel => ({ node: "controller",
 describe("controllers that have left the quorum", () => {
   const dedicated = { voters: [100, 101, 102], observers: [0, 1, 2], bootstrap: [100, 101, 102] };
 
-  it("are registered anew: those of a scale-down, and brokers that were controllers", async () => {
+  it("are registered again, both after a scale-down and if they have become pure brokers", async () => {
     const behind = [0, 1, 2, 103, 104].map(controller);
     assert.deepEqual(await watched(100, { ...dedicated, behind }), { registered: [0, 1, 2, 103, 104], looks: 2 });
   });
 
-  it("are left to the sidecar beside the leader for a while", async () => {
+  it("are registered again by a follower's sidecar only after the leader's sidecar has had time to do so", async () => {
     assert.deepEqual(await watched(101, { ...dedicated, behind: [controller(0)] }), { registered: [0], looks: 7 });
   });
 
-  it("are known from those that live and have yet to restart, voters or not, which keep what they say themselves", async () => {
+  it("are not confused with running controllers that have not restarted yet, whether they vote or not", async () => {
     for (const id of [101, 103]) {
       const place = { ...dedicated, observers: [0, 103], behind: [controller(id), controller(0)] };
       assert.deepEqual(await watched(100, place), { registered: [], looks: undefined });
@@ -110,13 +110,13 @@ describe("controllers that have left the quorum", () => {
     }
   });
 
-  it("can wait while brokers have yet to restart, and need nothing once the version is raised", async () => {
+  it("are not registered again while brokers still have to restart, or once the metadata version is raised", async () => {
     const behind: NodeBelowFeatureLevel[] = [{ node: "broker", id: 0 }, controller(0)];
     assert.deepEqual(await watched(100, { ...dedicated, behind }), { registered: [], looks: undefined });
     assert.deepEqual(await watched(100, { ...dedicated, behind, finalised: 30 }), { registered: [], looks: 2 });
   });
 
-  it("are found in a static quorum as well, whose voters are listed", async () => {
+  it("are also found in a static quorum", async () => {
     const { voters, observers } = dedicated;
     assert.deepEqual((await watched(100, { voters, observers, behind: [controller(0)] })).registered, [0]);
   });

@@ -53,22 +53,22 @@ describe("sidecar rules", () => {
       ]);
     });
 
-    it("not before it is registered, or while it is fenced", () => {
+    it("only if it is registered and not fenced", () => {
       assert.deepEqual(brokerUnreadyReasons(0, metadata([], [1, 2]), none, false), [
         "broker 0 is not registered or is fenced",
       ]);
     });
 
-    it("whatever replicas it is only being given", () => {
+    it("even if a replica that a reassignment is adding has not caught up", () => {
       assert.deepEqual(brokerUnreadyReasons(0, metadata([replica([1, 2])]), new Set(["orders-0"]), false), []);
     });
 
-    it("whatever is wrong with its peers: out of sync with it, or gone with the only leader", () => {
+    it("even if its peers are out of sync, or one of its partitions has no leader", () => {
       assert.deepEqual(brokerUnreadyReasons(0, metadata([replica([0])], [0]), none, false), []);
       assert.deepEqual(brokerUnreadyReasons(0, metadata([replica([2], { leader: -1 })], [0, 1]), none, false), []);
     });
 
-    it("once in sync, unless more than one leader finds it behind, or finds it alone", () => {
+    it("after it has caught up once, unless two leaders drop it from an ISR or other followers keep up", () => {
       const ill = [0, 1].map((partition) => replica([2], { partition }));
       const other = replica([1, 2], { partition: 2 });
       const cases: readonly (readonly [string, HostedReplica[], boolean, boolean])[] = [
@@ -84,7 +84,7 @@ describe("sidecar rules", () => {
   });
 
   describe("a controller is ready", () => {
-    it("when it has caught up with the leader, and not without a leader", () => {
+    it("only if the quorum has a leader and the controller is a voter that has caught up", () => {
       assert.deepEqual(controllerUnreadyReasons(101, quorum({ 100: 0, 101: 400 })), []);
       assert.deepEqual(controllerUnreadyReasons(101, quorum({ 100: 0, 101: 9_000 })), [
         "controller 101 is behind the leader, 100, by 9000 ms",
@@ -98,7 +98,7 @@ describe("sidecar rules", () => {
   describe("a broker may stop", () => {
     const up = new Set([1, 2]);
     const two = new Map([["orders", 2]]);
-    it("when every partition that it is in sync with keeps its minISR", () => {
+    it("only if every partition for which it is in sync keeps min.insync.replicas", () => {
       assert.deepEqual(brokerStopBlockers(0, up, [replica([0, 1, 2])], two), []);
       assert.deepEqual(brokerStopBlockers(0, up, [replica([0, 1])], two), [
         "stopping would take orders-0 below min.insync.replicas",
@@ -106,7 +106,7 @@ describe("sidecar rules", () => {
       assert.deepEqual(brokerStopBlockers(0, up, [replica([1, 2])], two), [], "it is not in sync itself");
     });
 
-    it("not on the strength of peers that are down, or on their way", () => {
+    it("only if enough replicas remain without counting peers that are down or stopping", () => {
       assert.equal(brokerStopBlockers(0, new Set([1]), [replica([0, 1, 2])], two).length, 1);
       const states = peerStates(
         runningPeer(1),
@@ -116,12 +116,12 @@ describe("sidecar rules", () => {
       assert.deepEqual([...availablePeerIds(states)], [1]);
     });
 
-    it("when no order of stops would help: there are no more replicas than minISR", () => {
+    it("if the replication factor is not above min.insync.replicas, because waiting would not help", () => {
       assert.deepEqual(brokerStopBlockers(0, up, [replica([0], { replicas: [0] })], new Map()), []);
       assert.deepEqual(brokerStopBlockers(0, up, [replica([0, 1], { replicas: [0, 1] })], two), []);
     });
 
-    it("R-BRK-28 not as the last one in sync, though writes need more than there can be without it", () => {
+    it("R-BRK-28 only if it is not the last in-sync replica, even with too few replicas for min.insync.replicas", () => {
       const pair = replica([0], { replicas: [0, 1] });
       assert.deepEqual(brokerStopBlockers(0, up, [pair], two), [
         "stopping would remove the last in-sync replica of orders-0",
@@ -130,7 +130,7 @@ describe("sidecar rules", () => {
       assert.equal(brokerStopBlockers(0, new Set(), [leaving], two).length, 1, "the other one is on its way down");
     });
 
-    it("without asking for configs where all replicas are in sync", () => {
+    it("without reading the configs of topics whose replicas are all in sync", () => {
       const rest = replica([0, 1], { topic: "short" });
       assert.deepEqual(topicsNeedingMinIsrCheck(0, up, [replica([0, 1, 2]), rest]), ["short"]);
       assert.deepEqual(topicsNeedingMinIsrCheck(0, new Set([1]), [replica([0, 1, 2])]), ["orders"]);
@@ -138,7 +138,7 @@ describe("sidecar rules", () => {
   });
 
   describe("a controller may stop", () => {
-    it("when the others that have caught up are a majority of all", () => {
+    it("only if the other voters that are up and caught up form a majority", () => {
       const all = new Set([101, 102]);
       assert.deepEqual(controllerStopBlockers(100, all, quorum({ 100: 0, 101: 0, 102: 0 })), []);
       assert.deepEqual(controllerStopBlockers(100, all, quorum({ 100: 0, 101: 0, 102: 60_000 })), [
@@ -148,33 +148,33 @@ describe("sidecar rules", () => {
       assert.equal(controllerStopBlockers(100, all, undefined).length, 1);
     });
 
-    it("when it can never be spared, and when it is no voter", () => {
+    it("if the quorum has too few voters to ever spare one, or if it is not a voter", () => {
       assert.deepEqual(controllerStopBlockers(100, new Set(), quorum({ 100: 0 })), []);
       assert.deepEqual(controllerStopBlockers(100, new Set(), quorum({ 100: 0, 101: 0 })), []);
       assert.deepEqual(controllerStopBlockers(103, new Set(), quorum({ 100: 0, 101: 0, 102: 0 })), []);
     });
   });
 
-  describe("a controller of two that vote", () => {
+  describe("a stopping controller in a quorum of two voters", () => {
     const two = (...observers: [number, number][]): QuorumStatus => ({
       ...quorum({ 100: 0, 101: 0 }),
       observers: new Map(observers),
     });
     const pods = new Set([100, 101, 102, 103]);
-    it("R-BRK-28 waits for a third one that is about to: it has lost its volume, and has left for a moment", () => {
+    it("R-BRK-28 waits for a third controller that is about to rejoin after losing its volume", () => {
       assert.deepEqual(controllerStopBlockers(100, new Set([101, 102]), two([102, 100]), pods), [
         "only 1 of 2 voters would be up and caught up, but 2 are needed, and controllers 102 are not voters yet",
       ]);
     });
 
-    it("waits for no broker, and for no controller that is gone", () => {
+    it("does not wait for a broker, or for a controller that is gone", () => {
       assert.deepEqual(controllerStopBlockers(100, new Set([101]), two([0, 100]), pods), []);
       assert.deepEqual(controllerStopBlockers(100, new Set([101]), two([102, 60_000]), pods), []);
     });
   });
 
-  describe("turns", () => {
-    it("are taken by number, then by id, and not before all that choose have chosen", () => {
+  describe("the shutdown queue", () => {
+    it("orders nodes by ticket number and then by id, and waits for peers that are still choosing a number", () => {
       const ticket = { choosing: false, number: 4 };
       const others = [
         runningPeer(0, { number: 5 }),

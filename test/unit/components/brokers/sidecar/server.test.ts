@@ -14,8 +14,8 @@ import {
 } from "../../../../../components/brokers/job/sidecar/server.ts";
 import { waitForServerExit } from "../../../../../components/brokers/job/sidecar/shutdown.ts";
 
-describe("sidecar", () => {
-  describe("its own end", () => {
+describe("the sidecar", () => {
+  describe("exits", () => {
     const looks = async (answers: (boolean | undefined)[], asked: () => boolean) => {
       let seen = 0;
       const serving = () => {
@@ -31,18 +31,18 @@ describe("sidecar", () => {
       return seen;
     };
 
-    it("comes when its server is gone for good, not when it once has too much to do to answer", async () => {
+    it("once its server has stayed down, but not after a single timeout of a busy server", async () => {
       assert.equal(await looks([true, false, undefined, false, false, true], () => true), 6 + 3);
     });
 
-    it("comes not before the hook has had the time to ask, though no server runs", async () => {
+    it("only after the preStop hook has had time to call the gate, even if no server is running", async () => {
       assert.equal(await looks([], () => false), 25);
       let looked = 0;
       assert.equal(await looks([], () => ++looked > 10), 11 + 2);
     });
   });
 
-  describe("its answers", () => {
+  describe("has HTTP endpoints that", () => {
     const node: LocalKafkaNode = {
       id: 0,
       broker: { host: "127.0.0.1", port: 1 },
@@ -83,7 +83,7 @@ describe("sidecar", () => {
     const get = (path: string) => ask(port, path);
     const getInside = (path: string) => ask(portOf(1), path);
 
-    it("say before the node is prepared that the sidecar lives, that no server is ready and that none keeps from a stop", async () => {
+    it("report it as alive and not ready, and allow a stop, before the node is prepared", async () => {
       assert.deepEqual(await get("/livez"), [200, "alive\n"]);
       assert.deepEqual(await get("/readyz"), [503, "the node is not prepared yet\n"]);
       assert.deepEqual(await getInside("/gate"), [200, "the Kafka server has not started yet\n"]);
@@ -92,13 +92,13 @@ describe("sidecar", () => {
       assert.deepEqual(await get("/livez"), [200, "alive\n"]);
     });
 
-    it("R-BRK-22 say whether the node is ready, and why not", async () => {
+    it("R-BRK-22 report whether the node is ready, and why not", async () => {
       assert.deepEqual(await get("/readyz"), [200, "ready\n"]);
       readiness.reasons = ["broker 0 is not registered or is fenced", "another"];
       assert.deepEqual(await get("/readyz"), [503, "broker 0 is not registered or is fenced\nanother\n"]);
     });
 
-    it("tell peers where the node is, who leave out what is silent or somebody else", async () => {
+    it("report the node's state to peers, which ignore a missing response or another node's id", async () => {
       const state = { id: 0, choosing: false, number: 0, stopping: false, passed: false, seen: [], serving: true };
       const asked = await createSidecarClusterReader(node, port).peers(new Map([0, 7].map((id) => [id, "127.0.0.1"])));
       assert.deepEqual([...asked], [[0, state]]);
@@ -108,7 +108,7 @@ describe("sidecar", () => {
       assert.deepEqual([...(await createSidecarClusterReader(node, 1).peers(new Map([[0, "127.0.0.1"]])))], []);
     });
 
-    it("tell peers that the pod stops where no server runs for which the gate could be asked", async () => {
+    it("report the node as stopping if its pod is terminating and no server is running", async () => {
       const stopping = async () =>
         (await createSidecarClusterReader(node, port).peers(new Map([[0, "127.0.0.1"]]))).get(0)?.stopping;
       leaving = true;
@@ -120,19 +120,19 @@ describe("sidecar", () => {
       assert.deepEqual([...asked, await stopping()], [false, true, false]);
     });
 
-    it("do not take a stop from the port that peers reach: whoever asks there learns and changes nothing", async () => {
+    it("do not expose the shutdown gate on the port that peers can reach", async () => {
       for (const method of ["GET", "POST", "PUT"]) {
         assert.equal((await fetch(`http://127.0.0.1:${port}/gate`, { method })).status, 404);
       }
       assert.equal(gate.stopping, false);
     });
 
-    it("hold a stop up until the gate opens", async () => {
+    it("respond to /gate once the gate has opened", async () => {
       assert.deepEqual(await getInside("/gate"), [200, "the Kafka server is already down\n"]);
       assert.equal(gate.state().passed, true);
     });
 
-    it("come to a question in pieces, and to none that never ends", async () => {
+    it("accept a fragmented request, and drop an oversized one", async () => {
       const said = async (...pieces: string[]) => {
         const socket = connect({ host: "127.0.0.1", port });
         let text = "";
@@ -150,7 +150,7 @@ describe("sidecar", () => {
       assert.equal(await said("\r\n\r\n"), "HTTP/1.1 404 Not Found");
     });
 
-    it("name the paths there are", async () => {
+    it("list the valid paths in a 404 response", async () => {
       assert.deepEqual(await get("/"), [404, "expected one of /livez, /readyz, /state\n"]);
       assert.deepEqual(await getInside("/state"), [404, "expected one of /gate, /quorum-gone\n"]);
     });

@@ -21,8 +21,8 @@ import { itOnLinux } from "../../../../support/linuxOnly.ts";
 import { testCluster } from "../../../../support/mocks/fixtures.ts";
 import { createTestCa, serverCertificate } from "../../../../support/security/certificates.ts";
 
-describe("sidecar", () => {
-  describe("its node", () => {
+describe("the sidecar's", () => {
+  describe("node configuration", () => {
     const rendered = (text: string, id: number) => text.replaceAll(POD_CONFIG_PLACEHOLDERS.nodeId, String(id));
     const dedicated = testCluster({ controllers: { mode: "dedicated" } });
 
@@ -40,7 +40,7 @@ describe("sidecar", () => {
       assert.deepEqual([controller.id, controller.broker, controller.controller?.port], [100, undefined, 9093]);
     });
 
-    it("is a broker where ZooKeeper coordinates, known by the listener of brokers, whatever its name", () => {
+    it("describes a broker in ZooKeeper mode, reached through the inter-broker listener of any name", () => {
       const node = parseLocalKafkaNode(
         "f",
         "broker.id=3\nlisteners=CLIENT://127.0.0.1:9092\ninter.broker.listener.name=CLIENT\n",
@@ -49,7 +49,7 @@ describe("sidecar", () => {
       assert.deepEqual([node.id, node.kraft, node.voters.size], [3, false, 0]);
     });
 
-    it("is refused with the key that is wrong", () => {
+    it("is rejected with the name of the invalid key", () => {
       assert.throws(
         () => parseLocalKafkaNode("f", `node.id=${POD_CONFIG_PLACEHOLDERS.nodeId}\n`),
         /f: found node.id @NODE_ID@, expected a number/,
@@ -67,7 +67,7 @@ describe("sidecar", () => {
     });
   });
 
-  describe("its requests", () => {
+  describe("requests", () => {
     const answering = async <T>(react: (socket: Socket) => void, work: (port: number) => Promise<T>): Promise<T> => {
       const listener = createServer(react).listen(0, "127.0.0.1");
       await once(listener, "listening");
@@ -81,7 +81,7 @@ describe("sidecar", () => {
     // The fields are the length, the correlation id, tags, error 0 without a message, no topics, no nodes and tags.
     const answer = Buffer.from([0, 0, 0, 11, 0, 0, 0, 0, 0, 0, 0, 0, 1, 1, 0]);
 
-    it("are answered in whatever pieces the network makes", async () => {
+    it("handle a response that arrives in fragments", async () => {
       const pieces = [answer.subarray(0, 2), answer.subarray(2, 7), answer.subarray(7)];
       const view = await answering((socket) => {
         for (const [index, piece] of pieces.entries()) setTimeout(() => socket.write(piece), 20 * index);
@@ -89,7 +89,7 @@ describe("sidecar", () => {
       assert.deepEqual(view, { leader: -1, lag: new Map(), replicas: [], endpoints: new Map(), observers: new Map() });
     });
 
-    it("fail with the node's address: no answer, a closed connection, a short or a refusing answer", async () => {
+    it("fail on a timeout, a closed or refused connection, a truncated response or an error code", async () => {
       await assert.rejects(
         answering(() => undefined, to),
         /DescribeQuorum of 127\.0\.0\.1:\d+: no answer within 200 ms/,
@@ -111,7 +111,7 @@ describe("sidecar", () => {
       await assert.rejects(to(1), /DescribeQuorum of 127\.0\.0\.1:1: .*ECONNREFUSED/);
     });
 
-    it("fail where the connection ends while nobody listens: a password is being hashed", async () => {
+    it("fail if the connection closes while the SCRAM password is being hashed", async () => {
       const frame = (body: Buffer) => Buffer.concat([encodeInt32(body.length), body]);
       const logsIn = (socket: Socket) => {
         socket.once("data", () => {
@@ -133,7 +133,7 @@ describe("sidecar", () => {
       );
     });
 
-    it("do not take min.insync.replicas for 1 where a broker cannot tell", () => {
+    it("fail instead of assuming min.insync.replicas=1 if the broker returns an error", () => {
       const topic = (code: number) =>
         Buffer.concat([
           encodeInt32(0),
@@ -146,7 +146,7 @@ describe("sidecar", () => {
       assert.deepEqual([...read(3)], [], "a topic that is gone");
     });
 
-    it("reach the own server past a certificate that has ended, and no peer", async () => {
+    it("accept an expired certificate from the local server, but not from a peer", async () => {
       const authority = createTestCa("test");
       const ended = serverCertificate(authority, "kafka", ["localhost", "kafka-1"], [-3, -1]);
       const server = createSecureServer({ cert: ended.cert, key: ended.key }, (socket) => socket.write(answer));
@@ -163,7 +163,7 @@ describe("sidecar", () => {
       }
     });
 
-    it("name all voters to a controller that is to stop, also while none of them says who keeps up", async () => {
+    it("list all voters as members even if no voter responds", async () => {
       const voters = new Map([100, 101, 102].map((id) => [id, { host: "127.0.0.1", port: 1 }]));
       const node = { id: 100, broker: undefined, controller: { host: "127.0.0.1", port: 1 }, kraft: true, voters };
       const { all, active, hosts } = await createSidecarClusterReader(node).members();
@@ -177,7 +177,7 @@ describe("sidecar", () => {
       );
     });
 
-    it("are not needed to see a port open or closed", async () => {
+    it("are not needed to check whether a port is open", async () => {
       assert.equal(
         await answering(
           () => undefined,
@@ -189,18 +189,15 @@ describe("sidecar", () => {
       assert.equal(await isNodeListening({ host: "localhost", port: 1 }), false);
     });
 
-    itOnLinux(
-      "do not take a port for closed that answers nothing: more may have come at once than it can take",
-      async () => {
-        await assert.rejects(
-          withUnresponsivePort((port) => isNodeListening({ host: "127.0.0.1", port }, 300)),
-          (error) => isResponseTimeout(error) && /no answer within 300 ms/.test(String(error)),
-        );
-      },
-    );
+    itOnLinux("do not treat an unresponsive port as closed, because its backlog may be full", async () => {
+      await assert.rejects(
+        withUnresponsivePort((port) => isNodeListening({ host: "127.0.0.1", port }, 300)),
+        (error) => isResponseTimeout(error) && /no answer within 300 ms/.test(String(error)),
+      );
+    });
   });
 
-  describe("its readiness", () => {
+  describe("readiness", () => {
     const node: LocalKafkaNode = {
       id: 0,
       broker: { host: "127.0.0.1", port: 1 },
@@ -220,7 +217,7 @@ describe("sidecar", () => {
     const behind = { topic: "orders", partition: 0, leader: 1, replicas: [0, 1], isr: [1] };
     const whole = { ...createSidecarClusterReader(node), quorum: () => quorumOf(0) };
 
-    it("of a combined node is that of the broker and of the controller", async () => {
+    it("requires both the broker and the controller of a combined node to be ready", async () => {
       const metadata = { brokers, controller: 0, held: [behind] };
       const all = {
         ...whole,
@@ -236,7 +233,7 @@ describe("sidecar", () => {
       assert.deepEqual(await findUnreadyReasons(added), []);
     });
 
-    it("is looked at each second while it lacks, and told once", async () => {
+    it("is checked repeatedly until the node is ready, and each change is logged once", async () => {
       let looks = 0;
       const metadata = () => {
         looks += 1;

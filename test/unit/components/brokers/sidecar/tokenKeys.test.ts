@@ -11,7 +11,7 @@ import { jwtKeySet, signingKey, signJwt } from "../../../../support/security/jwt
 const [OLD, NEW] = [signingKey("old"), signingKey("new")];
 const ISSUER = "https://kubernetes.default.svc.cluster.local";
 
-describe("keys of tokens beside a broker", () => {
+describe("the token signing keys that the sidecar provides", () => {
   let api: TlsApi;
   let answer: TlsApiResponse;
   let asked: string[];
@@ -43,7 +43,7 @@ describe("keys of tokens beside a broker", () => {
     asked = [];
   });
 
-  it("are those of the API server, whose name is that in the pod's own token", async () => {
+  it("come from the API server, whose issuer name is read from the pod's token", async () => {
     answer = { status: 200, body: jwtKeySet(OLD) };
     const { next, said } = await look();
     assert.equal(readFileSync(file(), "utf8"), jwtKeySet(OLD));
@@ -56,7 +56,7 @@ describe("keys of tokens beside a broker", () => {
     assert.deepEqual(readdirSync(folder), ["client.json"], "nothing half written is left");
   });
 
-  it("stay as they were where the answer is none, torn or empty", async () => {
+  it("stay unchanged if the response is an error, invalid, truncated or empty", async () => {
     writeFileSync(file(), jwtKeySet(OLD));
     const answers: readonly [TlsApiResponse, RegExp][] = [
       [{ status: 403, body: { message: "forbidden" } }, /answered 403/],
@@ -75,7 +75,7 @@ describe("keys of tokens beside a broker", () => {
     }
   });
 
-  it("are none where the API server's name is no URL, so that clients with passwords have a broker", async () => {
+  it("are an empty set if the issuer is not a URL, so that the broker still starts for password clients", async () => {
     writeFileSync(join(api.access, "token"), signJwt(OLD, { iss: "kubernetes.default.svc" }));
     const own = mkdtempSync(join(folder, "none-"));
     const said: string[] = [];
@@ -86,7 +86,7 @@ describe("keys of tokens beside a broker", () => {
     assert.match(said.join(), /found issuer "kubernetes\.default\.svc".*--service-account-issuer/);
   });
 
-  it("are of nobody whose name could not stand in the broker's properties", () => {
+  it("are rejected if the issuer is missing, not a URL, or unsafe to put into server.properties", () => {
     for (const iss of [undefined, "kubernetes/serviceaccount", "https://a|b", "https://a\nsuper.users=User:me"]) {
       writeFileSync(join(api.access, "token"), signJwt(OLD, { iss }));
       assert.throws(() => kubernetesTokenIssuer(api.access, api.env), /expected a URL/);

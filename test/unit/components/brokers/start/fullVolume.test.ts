@@ -55,7 +55,7 @@ describeOnLinux("init script on a full volume", () => {
     while (!log().includes("waits for room") && script?.exitCode === null) await sleep(10);
   };
 
-  it("starts on its reserve, then waits until there is room, and says why", async () => {
+  it("frees its reserve to start, and if that is used up, waits for free space and logs why", async () => {
     await start(GIB, GIB / 2);
     assert.match(log(), /the server runs/);
     assert.equal(reserve(), Math.floor(GIB / 50));
@@ -84,7 +84,7 @@ describeOnLinux("init script on a full volume", () => {
     assert.equal(reserve(), Math.floor((2 * GIB) / 50));
   });
 
-  it("ends at once when its pod is deleted meanwhile, and starts no server", async () => {
+  it("exits at once without starting the server if its pod is deleted while it waits", async () => {
     const ended = start(GIB, GIB);
     await waits();
     const told = performance.now();
@@ -94,7 +94,7 @@ describeOnLinux("init script on a full volume", () => {
     assert.doesNotMatch(log(), /the server runs/);
   });
 
-  it("starts on a large disk that others have almost filled, and where nobody knows how full it is", async () => {
+  it("starts on a large disk that other files have almost filled, and if the disk usage is unknown", async () => {
     await start(1_000 * GIB, 999 * GIB);
     assert.match(log(), /the server runs/);
     assert.equal(reserve(), undefined);

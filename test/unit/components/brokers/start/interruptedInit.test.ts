@@ -14,7 +14,7 @@ import { nodePathsUnder } from "../../../../support/nodes/nodePaths.ts";
 import { INPUT } from "../../../../support/nodes/serverInput.ts";
 import { stubVolumeSize } from "../../../../support/nodes/volumeSize.ts";
 
-describeOnLinux("init script that is told to stop", () => {
+describeOnLinux("init script that receives SIGTERM", () => {
   let root: string;
   beforeEach(() => {
     root = mkdtempSync(join(tmpdir(), "kafka-init-"));
@@ -25,7 +25,7 @@ describeOnLinux("init script that is told to stop", () => {
 
   // The kernel delivers a signal to process 1 of a container only if that process has a handler for it. Without a
   // handler, the server would start anyway and run until the pod's termination grace period is over.
-  it("ends by itself, as process 1 has to, and starts no server", async () => {
+  it("handles the signal, as process 1 must, and exits without starting the server", async () => {
     const at = (file: string) => join(root, file);
     const paths = nodePathsUnder(root);
     for (const directory of Object.values(paths) as string[]) mkdirSync(directory);

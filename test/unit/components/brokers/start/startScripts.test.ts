@@ -18,7 +18,7 @@ import { INPUT } from "../../../../support/nodes/serverInput.ts";
 describeOnLinux("init script", () => {
   const { paths, at, run, refused } = initRuns();
 
-  it("becomes the command that it is given, once the node is prepared and not before", () => {
+  it("executes the given command only after the node has been prepared", () => {
     const handedOver = (clusterId: string) =>
       run({ CLUSTER_ID: clusterId }, {}, ["sh", "-c", 'echo "$PPID $0 $1"', "server", "its file"]);
     assert.match(
@@ -38,7 +38,7 @@ describeOnLinux("init script", () => {
     assert.doesNotMatch(handedOver("another").stdout, /server its file/);
   });
 
-  it("starts the server from the archive of its classes, where the image has one and the stack names no other", () => {
+  it("uses the image's class data archive if it exists and the stack specifies no other archive", () => {
     const options = (...flags: string[]) =>
       run({}, {}, ["env", ...flags, "sh", "-c", 'echo "options $KAFKA_OPTS"']).stdout;
     assert.match(options(), /^options $/m, "one that is missing would cost the JVM its own, too");
@@ -47,7 +47,7 @@ describeOnLinux("init script", () => {
     assert.match(options("KAFKA_JVM_PERFORMANCE_OPTS=-XX:SharedArchiveFile=/own.jsa"), /^options $/m);
   });
 
-  it("R-BRK-27 keeps the configuration that its pod was made with where it restarts amid a roll, and takes over what is taken live", () => {
+  it("R-BRK-27 keeps its pod's configuration if the container restarts during a rollout, but applies dynamic changes", () => {
     const rendered = () => readFileSync(at("rendered/server.properties"), "utf8");
     const mounted = (revision: string, line: string) => {
       writeFileSync(at("config/revision"), revision);
@@ -69,7 +69,7 @@ describeOnLinux("init script", () => {
     assert.match(rendered(), /^next=1$/m);
   });
 
-  it("R-USR-11 opens nothing by a password that is gone, however its node comes to start", () => {
+  it("R-USR-11 replaces a password whose file was removed with a random value, whatever the pod's revision", () => {
     const reference = (file: string) => secretFileReference(file, paths);
     const line = `jaas=user_old="${reference("controller-password")}" user_new="${reference("controller-password.2")}" again="${reference("controller-password")}"`;
     writeFileSync(at("config/server.properties"), `${renderProperties(brokerProperties(INPUT))}${line}\n`);
@@ -94,7 +94,7 @@ describeOnLinux("init script", () => {
     assert.notEqual(drawn(), first);
   });
 
-  it("R-LSN-08 gives each broker the port of the nodes that leads to it", () => {
+  it("R-LSN-08 makes each broker advertise its node port", () => {
     const access = {
       ...INPUT.externalAccess,
       enabled: true,
@@ -114,7 +114,7 @@ describeOnLinux("init script", () => {
       writeFileSync(at("config/server.properties"), renderProperties(properties));
     });
 
-    it("R-BRK-17 gives a broker the zone that was read from its node", () => {
+    it("R-BRK-17 sets broker.rack to the zone that was read from the Kubernetes node", () => {
       writeFileSync(at("rendered/zone"), "eu-central-1b");
       assert.equal(run({}, { zones: "node" }).status, 0);
       assert.equal(rackOf(), "eu-central-1b");
@@ -124,7 +124,7 @@ describeOnLinux("init script", () => {
       refused(run({}, { zones: "node" }), /rendered\/zone is missing/);
     });
 
-    it("R-BRK-18 gives zones of the settings by ordinal, in turn", () => {
+    it("R-BRK-18 assigns the configured zones round-robin by ordinal", () => {
       const racks = ["kafka-0", "kafka-1", "kafka-2", "kafka-3"].map((pod) => {
         rmSync(at("data"), { recursive: true });
         mkdirSync(at("data"));
@@ -163,7 +163,7 @@ describeOnLinux("init script", () => {
 });
 
 describe("start command", () => {
-  it("runs the image's own launcher on the rendered file, by distribution", () => {
+  it("runs the distribution's launcher with the rendered server.properties", () => {
     assert.deepEqual(kafkaStartCommand("apache"), [
       "/opt/kafka/bin/kafka-server-start.sh",
       "/run/kafka-platform/server.properties",

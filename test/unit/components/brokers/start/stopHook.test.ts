@@ -32,17 +32,17 @@ async function hook(limit: number, ...gate: ((response: ServerResponse) => unkno
   }
 }
 
-describeOnLinux("the hook before a stop", () => {
+describeOnLinux("the preStop hook", () => {
   const open = (response: ServerResponse) => response.end("this node may stop\n");
 
-  it("R-BRK-28 ends when the gate lets the node go, and not before", async () => {
+  it("R-BRK-28 exits only after the shutdown gate has opened", async () => {
     const later = (response: ServerResponse) => setTimeout(open, 1_200, response);
     const { seconds, ...answer } = await hook(20, later);
     assert.deepEqual(answer, { asked: ["GET /gate"], failed: false });
     assert.ok(seconds >= 1 && seconds < 15, String(seconds));
   });
 
-  it("R-BRK-28 asks anew where the sidecar breaks off or knows no gate: it may be there again soon", async () => {
+  it("R-BRK-28 retries if the sidecar drops the connection or responds with 404", async () => {
     const torn = (response: ServerResponse) => response.destroy();
     const lost = (response: ServerResponse) => response.writeHead(404).end();
     const { seconds, ...answer } = await hook(20, torn, lost, open);
@@ -50,7 +50,7 @@ describeOnLinux("the hook before a stop", () => {
     assert.ok(seconds >= 2 && seconds < 15, String(seconds));
   });
 
-  it("gives up, and says so, where nobody answers in time or nobody is there", async () => {
+  it("fails if the sidecar does not respond in time or is not running", async () => {
     const never = await hook(1, () => undefined);
     assert.deepEqual([never.failed, never.seconds < 15], [true, true]);
     const nobody = await hook(1);

@@ -10,7 +10,7 @@ import { CLUSTER, initRuns } from "../../../../support/nodes/initRuns.ts";
 describeOnLinux("init script", () => {
   const { at, run, refused } = initRuns();
 
-  describe("with users from the start", () => {
+  describe("with initial SCRAM users", () => {
     /** Stands in for kafka-run-class.sh, and for the JVM's reading of an argument file. */
     const RUN_CLASS = `#!/bin/sh
 echo "$@" > seen
@@ -26,7 +26,7 @@ exec ./storage.sh "$@"
       return run({}, { runClass: at("run-class.sh"), initialScramUsers: { "kafka-broker": "broker-password" } });
     };
 
-    it("R-CRD-27 gives the formatter their passwords by a file that is gone afterwards", () => {
+    it("R-CRD-27 passes their passwords to the storage formatter in a file, and then deletes the file", () => {
       const { status, stdout, stderr } = format();
       assert.equal(status, 0, stderr);
       assert.match(stdout, /formatted its storage/);
@@ -43,7 +43,7 @@ exec ./storage.sh "$@"
       assert.ok(!`${stdout}${stderr}`.includes("s3cret"));
     });
 
-    it("R-CRD-27 leaves no password behind where formatting fails", () => {
+    it("R-CRD-27 deletes the password file even if formatting fails", () => {
       writeFileSync(at("fail"), "");
       const { status, stderr } = format();
       assert.equal(status, 1);
@@ -52,7 +52,7 @@ exec ./storage.sh "$@"
     });
   });
 
-  it("starts new storage at the metadata version that is asked for, else at Kafka's own", () => {
+  it("formats new storage with the requested metadata version, or else with Kafka's default", () => {
     const script = (metadataVersion?: string) =>
       kafkaInitScript({ distribution: "apache", nodeIdBase: 0, metadataVersion });
     assert.match(script("4.2-IV1"), /"--config=\$properties" --release-version=4.2-IV1 2>&1/);
@@ -69,7 +69,7 @@ exec ./storage.sh "$@"
     assert.ok(!existsSync(at("data/.formatting")));
   });
 
-  it("keeps what the formatter prints out of the log", () => {
+  it("keeps the formatter's output out of the log", () => {
     const { stdout, stderr } = run();
     assert.doesNotMatch(stdout + stderr, /SCRAM/);
   });
@@ -83,7 +83,7 @@ exec ./storage.sh "$@"
     assert.equal(run().calls.length, 1);
   });
 
-  it("refuses data without identity, and a volume of which a part is gone", () => {
+  it("refuses data without meta.properties, and a volume with a missing directory", () => {
     run();
     rmSync(at("data/kafka-log0/meta.properties"));
     writeFileSync(at("data/kafka-log0/topic-0"), "");
@@ -92,7 +92,7 @@ exec ./storage.sh "$@"
     refused(run(), /only part of a node's storage/);
   });
 
-  it("refuses an empty volume of a node that has voted, and of no other", () => {
+  it("refuses an empty volume only if the node has voted before", () => {
     writeFileSync(at("config/voted"), "kafka-1\nkafka-20\n");
     assert.equal(run().status, 0);
     for (const directory of ["kafka-log0", "kafka-metadata"]) rmSync(at("data", directory), { recursive: true });
@@ -103,7 +103,7 @@ exec ./storage.sh "$@"
     assert.ok(!existsSync(at("data/.formatting")));
   });
 
-  it("begins a dynamic quorum with its first voters alone, and lets others join it", () => {
+  it("bootstraps a dynamic quorum only on its initial voters, and formats other nodes to join it", () => {
     const voter = (id: number): QuorumVoter => ({ id, pod: `kafka-${id}`, host: `kafka-${id}.kafka`, port: 9093 });
     const optionOf = (...ids: number[]) => {
       rmSync(at("data"), { recursive: true });
@@ -125,7 +125,7 @@ exec ./storage.sh "$@"
     assert.equal(optionOf(2), "--standalone");
   });
 
-  it("begins a dynamic quorum anew with one voter where all may be empty, also if it has waited for the others", () => {
+  it("bootstraps a new dynamic quorum on one voter if all voters may be empty, even after it waited for them", () => {
     const firstVoters = [0, 1, 2].map(
       (id): QuorumVoter => ({ id, pod: `kafka-${id}`, host: `kafka-${id}.kafka`, port: 9093 }),
     );
@@ -156,7 +156,7 @@ exec ./storage.sh "$@"
     assert.match(start("kafka-1"), /^3 --no-initial-controllers /);
   });
 
-  it("finishes a format that was cut short, of a node that has voted meanwhile too", () => {
+  it("finishes an interrupted format, even if the node has since been listed as having voted", () => {
     writeFileSync(at("fail"), "");
     refused(run(), /formatting the storage failed: StorageTool says why/);
     mkdirSync(at("data/kafka-metadata"));

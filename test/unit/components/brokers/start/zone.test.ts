@@ -14,7 +14,7 @@ import { INPUT } from "../../../../support/nodes/serverInput.ts";
 
 const REPLICA_SELECTOR = "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
-describe("zone of a broker", () => {
+describe("a broker's zone", () => {
   let folder: string;
   let api: TlsApi;
   let answer: { status: number; body: object };
@@ -50,21 +50,21 @@ describe("zone of a broker", () => {
     return { code: child.exitCode, stderr, zone, why: readFileSync(at("why"), "utf8") };
   };
 
-  it("R-BRK-17 is that of the node, read with the pod's own short-lived token", async () => {
+  it("R-BRK-17 is read from its Kubernetes node with the pod's short-lived token", async () => {
     answer = node({ [ZONE_LABEL]: "eu-central-1a" });
     const { code, zone, stderr } = await run();
     assert.deepEqual([code, zone], [0, "eu-central-1a"], stderr);
     assert.deepEqual(asked, [{ url: "/api/v1/nodes/node-1", authorization: "Bearer short-lived" }]);
   });
 
-  it("R-BRK-18 names the way out where the cluster lets no pod read nodes", async () => {
+  it("R-BRK-18 cannot be read without access to nodes, and the error suggests rackAwareness.zones", async () => {
     answer = { status: 403, body: { message: "nodes is forbidden" } };
     const { code, zone, why } = await run();
     assert.deepEqual([code, zone], [1, undefined]);
     assert.match(why, /^refused: may not read node node-1 \(nodes is forbidden\): .*rackAwareness.zones$/m);
   });
 
-  it("is refused where the node has none, or one that could not stand in a properties file", async () => {
+  it("is refused if the node's zone label is missing or unsafe for a properties file", async () => {
     for (const labels of [{}, { [ZONE_LABEL]: "a|b\n" }] as Record<string, string>[]) {
       answer = node(labels);
       const { code, zone, stderr } = await run();
@@ -73,7 +73,7 @@ describe("zone of a broker", () => {
     }
   });
 
-  it("R-BRK-17 is the rack of brokers alone, with reads from the closest replica, and only where switched on", () => {
+  it("R-BRK-17 becomes broker.rack and enables follower fetching, only on brokers with rack awareness", () => {
     const rack = (enabled: boolean, of = brokerProperties) =>
       flattenProperties(of({ ...INPUT, rackAwareness: { enabled } })).filter(([key]) =>
         /rack|replica\.selector/.test(key),

@@ -67,7 +67,7 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
     writeFileSync(at("nodes_cluster_id"), `{"version":"1","id":"${id}"}`);
   };
 
-  it("R-CRD-26 gives ZooKeeper the cluster id of the stack before a broker could draw one, and formats nothing", () => {
+  it("R-CRD-26 writes the stack's cluster id to ZooKeeper before a broker generates one, and formats nothing", () => {
     const { status, stderr } = run();
     assert.equal(status, 0, stderr);
     assert.equal(inZooKeeper("nodes_cluster_id"), `{"version":"1","id":"${CLUSTER}"}`);
@@ -76,13 +76,13 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
     assert.equal(run().status, 0, "a second broker finds the id");
   });
 
-  it("makes every level of a path of its own", () => {
+  it("creates every level of the chroot path", () => {
     assert.equal(run("zookeeper", "/kafka/one").status, 0);
     for (const node of ["nodes_kafka", "nodes_kafka_one", "nodes_kafka_one_cluster"]) assert.ok(existsSync(at(node)));
     assert.match(inZooKeeper("nodes_kafka_one_cluster_id") ?? "", new RegExp(CLUSTER));
   });
 
-  it("refuses another cluster's ZooKeeper, volume and node, and says when ZooKeeper does not answer", () => {
+  it("refuses another cluster's ZooKeeper or another node's volume, and reports an unreachable ZooKeeper", () => {
     zooKeeperHas("other");
     assert.match(run().stderr, /ZooKeeper belongs to cluster 'other'.*zookeeper\.chroot/s);
     writeFileSync(at("away"), "");
@@ -96,7 +96,7 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
     assert.match(run().stderr, /lost its identity/);
   });
 
-  it("asks nobody when the volume says whose it is", () => {
+  it("does not need ZooKeeper if the volume already has the right cluster id and node id", () => {
     hasData();
     writeFileSync(at("away"), "");
     assert.equal(run().status, 0);
@@ -104,7 +104,7 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
     assert.equal(run().status, 0, "a volume that was on KRaft for a while");
   });
 
-  it("R-CRD-33 removes what a given-up attempt left on a broker, once ZooKeeper has said that it owns the cluster", () => {
+  it("R-CRD-33 removes the metadata of an abandoned migration once ZooKeeper confirms the cluster id", () => {
     hasData();
     hasMetadata();
     assert.equal(run().status, 1, "ZooKeeper knows nothing of the cluster");
@@ -115,7 +115,7 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
     assert.ok(existsSync(at("data/kafka-log0/t-0")), "records are left alone");
   });
 
-  it("R-CRD-31 refuses to go back to ZooKeeper alone while a quorum leads, and changes nothing", () => {
+  it("R-CRD-31 refuses to return to ZooKeeper mode while a KRaft quorum leads, and keeps the metadata", () => {
     hasData();
     hasMetadata();
     zooKeeperHas();
@@ -138,7 +138,7 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
     }
   });
 
-  it("deletes no metadata if ZooKeeper answers the first question but not a later one", () => {
+  it("deletes no metadata if ZooKeeper answers the first request but not a later one", () => {
     hasData();
     hasMetadata();
     zooKeeperHas();
@@ -154,14 +154,14 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
     }
   });
 
-  it("leaves a broker's metadata alone while it takes part in the copying", () => {
+  it("keeps a broker's KRaft metadata while the broker is migrating", () => {
     hasData();
     hasMetadata();
     assert.equal(run("zookeeper-migrating").status, 0);
     assert.ok(existsSync(at("data/kafka-metadata")));
   });
 
-  it("takes a volume that came from ZooKeeper over to KRaft", () => {
+  it("accepts a volume from ZooKeeper mode when the node starts in KRaft mode", () => {
     hasData();
     mkdirSync(at("data/kafka-metadata"));
     writeFileSync(at("data/kafka-metadata/meta.properties"), `version=0\ncluster.id=${CLUSTER}\nbroker.id=2\n`);
@@ -170,7 +170,7 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
     assert.match(stdout, /storage is formatted/);
   });
 
-  describe("of a controller on the way", () => {
+  describe("on a controller during the migration", () => {
     const formatted = () => {
       for (const folder of ["data/kafka-metadata", "data/kafka-log0"]) {
         mkdirSync(at(folder), { recursive: true });
@@ -178,7 +178,7 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
       }
     };
 
-    it("begins anew where ZooKeeper knows of no migration, before brokers hear of it", () => {
+    it("reformats its storage if ZooKeeper has no record of a migration", () => {
       zooKeeperHas();
       formatted();
       const { stdout, stderr } = run("kraft-waiting");
@@ -186,14 +186,14 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
       assert.equal(readFileSync(at("formatted"), "utf8"), "formatted\n");
     });
 
-    it("begins anew though another controller has made the entry of a migration already, as long as nothing is copied", () => {
+    it("reformats its storage if another controller has recorded a migration but nothing is copied yet", () => {
       zooKeeperHas();
       formatted();
       writeFileSync(at("nodes_migration"), '{"version":0,"kraft_metadata_offset":-1}');
       assert.match(run("kraft-waiting").stdout, /removed the metadata of an attempt that was given up/);
     });
 
-    it("keeps its log once a migration has begun, and where ZooKeeper does not answer", () => {
+    it("keeps its metadata log if a migration has started, or if ZooKeeper does not respond", () => {
       zooKeeperHas();
       formatted();
       writeFileSync(at("nodes_migration"), '{"version":0,"kraft_metadata_offset":12}');
@@ -205,7 +205,7 @@ describeOnLinux("init script of a node that uses ZooKeeper", () => {
       assert.equal(existsSync(at("formatted")), false);
     });
 
-    it("R-CRD-31 refuses to lead brokers by the log of an attempt that was given up", () => {
+    it("R-CRD-31 refuses to start dual-write with the metadata log of an abandoned migration", () => {
       zooKeeperHas();
       formatted();
       assert.match(run("kraft-dual-write").stderr, /an attempt that was given up[^]*coordination\.phase=rollback/);

@@ -60,7 +60,7 @@ describe("R-OPS-02 plans by size", () => {
     });
   }
 
-  it("keep racks and replication factors of any cluster, and copy large partitions only to brokers that have joined", () => {
+  it("keep racks and replication factors in any cluster, and copy large partitions only to new brokers", () => {
     fc.assert(
       fc.property(
         arbitraryFilledClusters,
@@ -80,7 +80,7 @@ describe("R-OPS-02 plans by size", () => {
     );
   });
 
-  it("give new brokers a share of each topic and of its leaders, be it empty, small or large", () => {
+  it("give new brokers a share of each topic's replicas and leaders, whatever the topic's size", () => {
     const sizes = { empty: 0, small: MIB, medium: 50 * MIB, large: GIB, largest: 2 * GIB };
     const partitions = Object.entries(sizes).flatMap(([topic, size]) => topicOf(topic, 30, size));
     // The file system itself uses a tenth of each volume.
@@ -101,11 +101,11 @@ describe("R-OPS-02 plans by size", () => {
     assert.deepEqual(planBalance(brokersInRacks(5, 0), done, createBalanceGoals(10, false)).moves, []);
   });
 
-  it("move nothing where the only partition would just change its broker", () => {
+  it("move nothing if the only partition would merely end up on another broker", () => {
     assert.deepEqual(planScaleUp(brokersInRacks(2, 0), [{ ...emptyPartition("t", 0, [0]), size: GIB }], [1]), []);
   });
 
-  it("empty brokers by exactly their bytes, onto those with the most room", () => {
+  it("copy only the data of drained brokers, and put it on the brokers with the most room", () => {
     const shape = { brokers: 12, racks: 3, replicationFactor: 3, partitions: 600, volumes: [1, 1.5] };
     for (let seed = 1; seed <= propertyRunCount(25); seed += 1) {
       const { brokers, partitions } = unevenCluster(shape, seed);

@@ -43,8 +43,8 @@ function expectSound(
 }
 
 describe("reassignment plans", () => {
-  describe("R-OPS-02 spread", () => {
-    it("evens brokers out to within one replica, with as few copies as can be, where there are no racks", () => {
+  describe("R-OPS-02 to spread replicas", () => {
+    it("even out brokers without racks to within one replica, with as few copies as possible", () => {
       fc.assert(
         fc.property(arbitraryClusters, ({ brokers: all, placements }) => {
           const brokers = brokersInRacks(all.length, 0);
@@ -64,7 +64,7 @@ describe("reassignment plans", () => {
       );
     });
 
-    it("never takes a partition out of a rack, and never makes the brokers more uneven", () => {
+    it("never reduce a partition's number of racks, and never make the brokers more uneven", () => {
       fc.assert(
         fc.property(arbitraryClusters, ({ brokers, placements }) => {
           const moves = spreadEmpty(placements, brokers);
@@ -80,7 +80,7 @@ describe("reassignment plans", () => {
       );
     });
 
-    it("gives two new brokers of five their share of replicas, of leaders and of each topic", () => {
+    it("give two new brokers out of five their share of replicas, of leaders and of each topic", () => {
       const placements = [0, 1, 2].flatMap((topic) =>
         Array.from({ length: 20 }, (_, partition) =>
           emptyPartition(
@@ -112,7 +112,7 @@ describe("reassignment plans", () => {
       }
     });
 
-    it("keeps a replica of every partition on the one broker of a zone", () => {
+    it("keep a replica of every partition on the only broker of a zone", () => {
       const placements = Array.from({ length: 1_000 }, (_, n) =>
         emptyPartition(`t${n % 50}`, Math.floor(n / 50), [n % 3, (n + 1) % 3, (n + 2) % 3]),
       );
@@ -123,13 +123,13 @@ describe("reassignment plans", () => {
     });
   });
 
-  describe("R-OPS-02 drain", () => {
+  describe("R-OPS-02 to drain brokers", () => {
     const drains = fc.tuple(fc.oneof(arbitraryClusters, arbitraryFilledClusters), fc.nat(8)).map(([cluster, left]) => {
       const stay = cluster.brokers.slice(0, Math.max(1, Math.min(cluster.brokers.length, left)));
       return { ...cluster, stay, gone: cluster.brokers.slice(stay.length).map(({ id }) => id) };
     });
 
-    it("leaves nothing on the brokers that go, moves nothing else, and covers as many racks as it can", () => {
+    it("empty the removed brokers, move nothing else, and cover as many racks as possible", () => {
       fc.assert(
         fc.property(drains, ({ placements, stay, gone }) => {
           const { moves, impossible } = planDrain(stay, placements, (id) => gone.includes(id));
@@ -152,7 +152,7 @@ describe("reassignment plans", () => {
       );
     });
 
-    it("puts no moved replica where a broker with two fewer could have taken it", () => {
+    it("never move a replica to a broker if another eligible broker ends up with two fewer replicas", () => {
       fc.assert(
         fc.property(drains, ({ placements: filled, stay: places, gone }) => {
           const placements = filled.map((one) => ({ ...one, size: 0 }));
@@ -174,7 +174,7 @@ describe("reassignment plans", () => {
       );
     });
 
-    it("leaves a broker that stays what it has, though it is down", () => {
+    it("keep the replicas of a remaining broker in place, even if that broker is down", () => {
       const placements = [emptyPartition("leaves", 0, [1, 3]), emptyPartition("stays", 0, [0, 1])];
       const up = brokersInRacks(3, 0).filter(({ id }) => id !== 1);
       const { moves, impossible } = planDrain(up, placements, (id) => id >= 3);
@@ -182,7 +182,7 @@ describe("reassignment plans", () => {
       assert.ok(moves[0]?.replicas.includes(1));
     });
 
-    it("names partitions that fewer brokers cannot hold, and moves the others", () => {
+    it("list the partitions that have more replicas than brokers remain, and move the others", () => {
       const placements = [emptyPartition("three", 0, [0, 1, 2]), emptyPartition("one", 0, [2])];
       const { moves, impossible } = planDrain(brokersInRacks(2, 0), placements, (id) => id >= 2);
       assert.deepEqual(impossible, [placements[0]]);

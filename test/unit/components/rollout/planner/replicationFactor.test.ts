@@ -34,8 +34,8 @@ const subsets = (ids: readonly number[], size: number): number[][] =>
   size === 0 ? [[]] : ids.flatMap((id, at) => subsets(ids.slice(at + 1), size - 1).map((rest) => [id, ...rest]));
 const held = (replicas: number[], isr = replicas): Held => ({ ...emptyPartition("a", 0, replicas), isr });
 
-describe("plans for another number of copies", () => {
-  it("R-OPS-02 give each partition its number, or name it where there are fewer brokers, and leave other topics alone", () => {
+describe("plans that change the replication factor", () => {
+  it("R-OPS-02 reach the requested factor, list partitions with too few brokers, and leave other topics alone", () => {
     fc.assert(
       fc.property(changes, ({ brokers, placements, copies }) => {
         copies.delete("t0");
@@ -56,7 +56,7 @@ describe("plans for another number of copies", () => {
     );
   });
 
-  it("R-OPS-02 move nothing that is there, and go on from wherever an earlier run was cut short", () => {
+  it("R-OPS-02 move no existing replica, and resume wherever an earlier run was interrupted", () => {
     fc.assert(
       fc.property(changes, fc.nat(40), ({ brokers, placements, copies }, done) => {
         const { moves } = planReplicationFactors(brokers, placements, copies);
@@ -76,7 +76,7 @@ describe("plans for another number of copies", () => {
     );
   });
 
-  it("cover as many racks as they can, keep the preferred leader, and one that is in sync", () => {
+  it("cover as many racks as possible, and keep the preferred leader and an in-sync replica", () => {
     fc.assert(
       fc.property(changes, ({ brokers, placements, copies }) => {
         const { moves } = planReplicationFactors(brokers, placements, copies);
@@ -107,7 +107,7 @@ describe("plans for another number of copies", () => {
     );
   });
 
-  it("put no new copy where a broker with two fewer could have taken it", () => {
+  it("never add a replica to a broker if another eligible broker ends up with two fewer replicas", () => {
     fc.assert(
       fc.property(changes, ({ brokers: places, placements: filled, copies }) => {
         const brokers = brokersInRacks(places.length, 0);
@@ -139,7 +139,7 @@ describe("plans for another number of copies", () => {
     { what: "the last copy is one that is in sync", racks: 0, from: held([0, 1, 2], [2]), copies: 1, to: [2] },
   ];
   for (const { what, racks, from, copies, to } of TABLE) {
-    it(`[${from.replicas.join()}] → ${copies}: ${what}`, () => {
+    it(`change [${from.replicas.join()}] to replication factor ${copies}: ${what}`, () => {
       const { moves } = planReplicationFactors(brokersInRacks(4, racks), [from], new Map([["a", copies]]));
       assert.deepEqual(
         moves.map(({ replicas }) => replicas),
@@ -148,7 +148,7 @@ describe("plans for another number of copies", () => {
     });
   }
 
-  it("take copies from the fullest brokers", () => {
+  it("remove replicas from the brokers that have the most", () => {
     const three = (partition: number) =>
       emptyPartition("a", partition, [partition % 3, (partition + 1) % 3, (partition + 2) % 3]);
     const other = Array.from({ length: 6 }, (_, partition) => emptyPartition("b", partition, [2]));

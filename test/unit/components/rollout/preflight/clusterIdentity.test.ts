@@ -16,7 +16,7 @@ const CASES: readonly (readonly [what: string, change: Partial<ClusterIdentity>,
   ["nothing to compare with", { clusterId: null, voters: [] }, null],
 ];
 
-describe("whose cluster answers, whatever was applied last", () => {
+describe("the preflight's check of the running cluster's id and voters", () => {
   for (const [what, change, refused] of CASES) {
     it(`R-PRG-17 ${what}: ${refused ? "refused" : "may be changed"}`, async () => {
       const why = await findClusterMismatch(fakeBrokers(3, {}).cluster, { ...OWN, ...change });
@@ -25,7 +25,7 @@ describe("whose cluster answers, whatever was applied last", () => {
     });
   }
 
-  it("has no voters to compare where ZooKeeper coordinates", async () => {
+  it("does not compare voters in ZooKeeper mode", async () => {
     const fake = fakeBrokers(3, {});
     fake.before = (call) => {
       if (call === "DescribeQuorum") throw new UnsupportedApiError("Unsupported API DescribeQuorum.");

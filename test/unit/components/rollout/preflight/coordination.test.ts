@@ -19,7 +19,7 @@ const CASES: readonly (readonly [phase: MigrationPhase, places: string, refused:
   ["rollback", "migrating kraft migrating", /1 \(kraft\).*coordination\.phase=dual-write first/],
 ];
 
-describe("where a phase on the way to KRaft may begin, whatever was applied last", () => {
+describe("the preflight's check of a KRaft migration phase against the running brokers", () => {
   for (const [phase, places, refused] of CASES) {
     it(`R-CRD-31 ${phase} with brokers ${places}: ${refused ? "refused" : "may begin"}`, async () => {
       const fake = fakeBrokers(3, {});
@@ -32,7 +32,7 @@ describe("where a phase on the way to KRaft may begin, whatever was applied last
     });
   }
 
-  it("asks nobody where there is no ZooKeeper", async () => {
+  it("sends no request if the stack does not use ZooKeeper", async () => {
     const fake = fakeBrokers(3, {});
     assert.equal(await findMigrationPhaseBlocker(fake.cluster, null), undefined);
     assert.deepEqual(fake.calls, []);

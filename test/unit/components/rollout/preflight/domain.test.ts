@@ -18,7 +18,7 @@ const CASES: readonly (readonly [what: string, service: string, resolver: string
   ["a name that is no Service's", "localhost", resolver("svc.corp.example"), null],
 ];
 
-describe("the domain that addresses end with", () => {
+describe("the preflight's check of the cluster's DNS domain", () => {
   for (const [what, service, text, refused] of CASES) {
     it(`R-PRG-17 ${what}: ${refused ? "refused, with the setting that mends it" : "goes on"}`, () => {
       const why = findClusterDomainMismatch(service, text);

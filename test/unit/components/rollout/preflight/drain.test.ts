@@ -11,7 +11,7 @@ describe("preflight", function () {
   this.timeout(240_000);
   const flight = usePreflightRunner();
 
-  it("R-OPS-02 moves nothing at once where an override meets brokers that are down, and too few others", async () => {
+  it("R-OPS-02 refuses a drain if too few remaining brokers are up, even with health checks overridden", async () => {
     const fake = fakeBrokers(4, { "a-0": [0, 2, 3] });
     fake.up.delete(1);
     const { code, lines } = await flight(fake, { replicas: 3, checks: false });
@@ -41,7 +41,7 @@ describe("preflight", function () {
     assert.equal(last, "0:1");
   });
 
-  it("R-OPS-02 empties brokers that go, throttled, and takes the throttle away", async () => {
+  it("R-OPS-02 drains the brokers to be removed with a throttle, and then removes the throttle", async () => {
     const fake = fakeBrokers(5, { "a-0": [3, 0, 1], "a-1": [4, 3, 2], "b-0": [0, 1, 2] });
     let throttled = 0;
     fake.before = (call) => {
@@ -54,7 +54,7 @@ describe("preflight", function () {
     assert.equal(countLeftoverConfigs(fake), 0);
   });
 
-  it("R-OPS-02 moves nothing where brokers that stay have no room for it, and lets those that cannot go take replicas again", async () => {
+  it("R-OPS-02 moves nothing and leaves no configs behind if the remaining brokers lack disk space", async () => {
     const layout = Object.fromEntries(Array.from({ length: 8 }, (_, n) => [`a-${n}`, [n % 4]]));
     const fake = fakeBrokers(4, layout);
     fake.volume = 3 * 2 ** 30;
@@ -69,7 +69,7 @@ describe("preflight", function () {
     assert.equal((await flight(fake, { replicas: 2 })).code, 0);
   });
 
-  it("R-OPS-02 takes up a drain that was cut short, moves nothing twice, and lifts the throttle that it finds", async () => {
+  it("R-OPS-02 resumes an interrupted drain, moves nothing twice, and removes the leftover throttle", async () => {
     const fake = fakeBrokers(4, { "a-0": [3], "a-1": [3] });
     const begun = fake.partitions.get("a-0");
     assert.ok(begun);
@@ -82,7 +82,7 @@ describe("preflight", function () {
     assert.equal(countLeftoverConfigs(fake), 0);
   });
 
-  it("R-OPS-02 plans nothing anew for a move that has just ended, though a broker does not know of it yet", async () => {
+  it("R-OPS-02 does not plan a move again that has just finished, even if a broker's metadata is stale", async () => {
     const fake = fakeBrokers(5, { "a-0": [3, 0, 1] });
     fake.late = 3;
     const begun = fake.partitions.get("a-0");
@@ -95,14 +95,14 @@ describe("preflight", function () {
     assert.deepEqual(replicaLayout(fake), { "a-0": [2, 0, 1] });
   });
 
-  it("R-OPS-02 waits for a broker that is late to hear of this run's own moves, however late", async () => {
+  it("R-OPS-02 waits until a broker with stale metadata reflects the moves of this run", async () => {
     const fake = fakeBrokers(5, { "a-0": [3, 4, 0] });
     fake.late = 3;
     const { code, report, lines } = await flight(fake, { replicas: 3 });
     assert.deepEqual([code, report["moved"]], [0, 1], lines.join("\n"));
   });
 
-  it("R-OPS-02 ignores what a broker that goes lacks itself, and rescues what it should hold", async () => {
+  it("R-OPS-02 moves replicas away from a broker to be removed even if that broker is down", async () => {
     const fake = fakeBrokers(4, { "a-0": [0, 3] });
     fake.up.delete(3);
     Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0] });
@@ -111,7 +111,7 @@ describe("preflight", function () {
     assert.equal(replicaLayout(fake)["a-0"]?.includes(3), false);
   });
 
-  it("R-OPS-02 moves nothing where a partition has more replicas than brokers would stay", async () => {
+  it("R-OPS-02 moves nothing if a partition has more replicas than brokers would remain", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2], "b-0": [2] });
     const { code, lines } = await flight(fake, { replicas: 2 });
     assert.equal(code, 3);

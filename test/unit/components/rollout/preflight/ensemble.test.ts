@@ -23,7 +23,7 @@ const CASES: readonly (readonly [what: string, answers: readonly (string | null)
   ["two are to join three", [serving(3), serving(3), serving(3), null, null], false],
 ];
 
-describe("a ZooKeeper ensemble before a roll", () => {
+describe("the preflight's check of a ZooKeeper ensemble", () => {
   let servers: Server[] = [];
   afterEach(() => {
     for (const server of servers) server.close();
@@ -57,7 +57,7 @@ describe("a ZooKeeper ensemble before a roll", () => {
     });
   }
 
-  it("R-CRD-19 grows while the first member leads, and tells which one to delete else", async () => {
+  it("R-CRD-19 blocks a scale-up if a member is down, or if a member other than the first is the leader", async () => {
     const leading = (listed: number) => serving(listed).replace("follower", "leader");
     const blocker = async (...answers: (string | null)[]) =>
       findEnsembleGrowthBlocker(await Promise.all(answers.map(member)));
@@ -72,7 +72,7 @@ describe("a ZooKeeper ensemble before a roll", () => {
     assert.equal(await blocker(leading(1), null, null), undefined);
   });
 
-  it("has nothing to say where there is none", async () => {
+  it("reports no problem if the stack has no ensemble", async () => {
     assert.deepEqual(await findEnsembleProblems([]), []);
   });
 });

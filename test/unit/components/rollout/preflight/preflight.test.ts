@@ -12,7 +12,7 @@ describe("preflight", function () {
   this.timeout(240_000);
   const flight = usePreflightRunner();
 
-  it("passes at once where there is no cluster yet, without asking any broker", async () => {
+  it("passes at once without contacting a broker if there is no cluster yet", async () => {
     const fake = fakeBrokers(3, {});
     const start = Date.now();
     const { code, report } = await flight(fake, {
@@ -23,7 +23,7 @@ describe("preflight", function () {
     assert.ok(Date.now() - start < 10_000, `${Date.now() - start} ms`);
   });
 
-  it("takes no broker away from a cluster whose pods all wait for a machine, unless it is told to", async () => {
+  it("refuses a scale-down while no pod has an address, unless health checks are overridden", async () => {
     const fake = fakeBrokers(3, {});
     const waiting = { discovery: "kafka-headless.invalid", former: 5 };
     const { code, lines } = await flight(fake, waiting);
@@ -32,7 +32,7 @@ describe("preflight", function () {
     assert.equal((await flight(fake, { ...waiting, checks: false })).report["outcome"], "no cluster");
   });
 
-  it("passes where brokers exist and none runs, but not where one of them is about to go", async () => {
+  it("passes if no broker is running, unless the deployment removes a broker or rolls back a migration", async () => {
     const closed = createServer().listen(0, "127.0.0.1");
     await once(closed, "listening");
     const brokers = [`127.0.0.1:${(closed.address() as { port: number }).port}`];
@@ -48,7 +48,7 @@ describe("preflight", function () {
     assert.match(goes.lines.join("\n"), /refused: localhost would be removed, but no broker responds/);
   });
 
-  it("R-CRD-12 asks brokers nothing while no ZooKeeper serves, and refuses unless it is told to let that pass", async () => {
+  it("R-CRD-12 refuses without contacting brokers while no ZooKeeper member serves, unless overridden", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     const refused = await flight(fake, { members: ["127.0.0.1:1"] });
     assert.deepEqual([refused.code, refused.report["outcome"]], [3, "refused"]);
@@ -62,7 +62,7 @@ describe("preflight", function () {
     assert.deepEqual([code, report], [0, { outcome: "ready", problems: [], moved: 0 }]);
   });
 
-  it("R-CRD-31 refuses a phase that brokers are not ready for, without an override", async () => {
+  it("R-CRD-31 refuses a migration phase that the brokers are not ready for, even with an override", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     for (const checks of [true, false]) {
       const { code, lines } = await flight(fake, { phase: "rollback", checks });
@@ -71,7 +71,7 @@ describe("preflight", function () {
     }
   });
 
-  it("R-OPS-17 refuses a release that cannot read the cluster's metadata, without an override", async () => {
+  it("R-OPS-17 refuses a Kafka release that cannot read the cluster's metadata, even with an override", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     fake.metadataLevel = 30;
     for (const checks of [true, false]) {
@@ -89,7 +89,7 @@ describe("preflight", function () {
     assert.equal((await flight(fake, { reads: "3.9-IV0" })).code, 0, "nothing is finalised");
   });
 
-  it("R-OPS-17 refuses a release whose brokers would end over a topic's small segments", async () => {
+  it("R-OPS-17 refuses a Kafka release whose minimum segment.bytes is above a topic's value", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2], "canary-0": [0] });
     fake.configs.set("topic:canary", new Map([["segment.bytes", "16384"]]));
     const to = async (reads: string, level: number) => {
@@ -125,7 +125,7 @@ describe("preflight", function () {
   ];
 
   for (const [what, harm, says] of ILL) {
-    it(`refuses while ${what}, by name, unless it is told to let that pass`, async () => {
+    it(`refuses and reports the problem while ${what}, unless overridden`, async () => {
       const fake = fakeBrokers(3, { "a-0": [0, 1, 2], "b-0": [1] });
       harm(fake);
       const { code, report, lines } = await flight(fake);
@@ -140,7 +140,7 @@ describe("preflight", function () {
     });
   }
 
-  it("lets a roll begin that the broker needs with which it begins, and no other", async () => {
+  it("tolerates a broker that is down only if the rolling restart starts with that broker", async () => {
     const without = async (broker: number) => {
       const fake = fakeBrokers(3, { "a-0": [0, 1, 2], "a-1": [1, 2, 0] });
       fake.up.delete(broker);
@@ -154,7 +154,7 @@ describe("preflight", function () {
     assert.match(lines.join("\n"), /2 partitions under-replicated: a-0 \(brokers \[1\] behind\)/);
   });
 
-  it("does not take a broker that is still to join, or one before those that go, for the one that a roll mends", async () => {
+  it("does not mistake a broker that is down for the first to restart during a scale-up or scale-down", async () => {
     const lost = fakeBrokers(3, { "a-0": [1], "b-0": [0] });
     lost.up.delete(1);
     Object.assign(lost.partitions.get("a-0") ?? {}, { leader: -1 });
@@ -165,7 +165,7 @@ describe("preflight", function () {
     assert.match((await flight(shrinking, { replicas: 3 })).lines.join("\n"), /under-replicated: a-0/);
   });
 
-  it("refuses where controllers can spare none of theirs, unless the roll begins with the one that is down", async () => {
+  it("refuses if the quorum cannot spare a controller, unless the lagging controller restarts first", async () => {
     const without = async (voters: readonly number[], ...late: number[]) => {
       const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
       fake.voters = [...voters];
@@ -180,7 +180,7 @@ describe("preflight", function () {
     assert.equal((await without([100])).code, 0);
   });
 
-  it("refuses while partitions are to move to a broker that is down, unless the roll begins with that one", async () => {
+  it("refuses while partitions are moving to a broker that is down, unless that broker restarts first", async () => {
     const without = (down: number) => {
       const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
       fake.up.delete(down);
@@ -193,7 +193,7 @@ describe("preflight", function () {
     assert.equal((await without(2)).code, 0);
   });
 
-  it("lets a change pass that can bring the controller back, and no other without an override", async () => {
+  it("refuses without an active controller, except with an override or for a rollback that removes no broker", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     for (const id of [0, 1, 2]) fake.onZooKeeper.set(id, { migrating: true });
     fake.before = (call) => {
@@ -212,7 +212,7 @@ describe("preflight", function () {
     }
   });
 
-  it("asks ZooKeeper's brokers for their controller", async () => {
+  it("passes in ZooKeeper mode, where brokers do not support the quorum APIs", async () => {
     const fake = fakeBrokers(3, {});
     fake.before = (call) => {
       if (/Quorum|DescribeCluster/.test(call)) throw new UnsupportedApiError(`Unsupported API ${call}.`);

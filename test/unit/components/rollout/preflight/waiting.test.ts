@@ -12,14 +12,14 @@ describe("preflight", function () {
   this.timeout(240_000);
   const flight = usePreflightRunner();
 
-  it("R-PRG-15 waits for as long as partitions move, which an `up` may have begun before it was cut short", async () => {
+  it("R-PRG-15 waits for running reassignments, which an interrupted deployment may have started", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1] });
     Object.assign(fake.partitions.get("a-0") ?? {}, { target: { replicas: [2, 1], looks: 6 } });
     assert.equal((await flight(fake)).code, 0, "with no patience for anything else");
     assert.deepEqual(replicaLayout(fake), { "a-0": [2, 1] });
   });
 
-  it("R-PRG-15 lifts a throttle that nothing needs any more, which holds up a replica that has to catch up", async () => {
+  it("R-PRG-15 removes a leftover throttle that keeps a replica from catching up", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     const held = fake.partitions.get("a-0");
     assert.ok(held);
@@ -31,7 +31,7 @@ describe("preflight", function () {
     assert.equal((await flight(fake, { wait: 2_000 })).code, 0);
   });
 
-  it("waits for no move onto a broker that is about to go, nor from one that is lost", async () => {
+  it("does not wait for a move to a broker that is being removed, or for a move without a leader", async () => {
     const fake = fakeBrokers(4, { "a-0": [0], "b-0": [1] });
     Object.assign(fake.partitions.get("a-0") ?? {}, { replicas: [3, 0], target: { replicas: [3], looks: 99 } });
     assert.equal((await flight(fake, { replicas: 3 })).code, 0);
@@ -45,7 +45,7 @@ describe("preflight", function () {
     );
   });
 
-  it("R-PRG-15 begins to wait anew with each replica that comes back", async () => {
+  it("R-PRG-15 restarts its timeout whenever a replica rejoins the ISR", async () => {
     const layout = Object.fromEntries(Array.from({ length: 8 }, (_, index) => [`a-${index}`, [0, 1]]));
     const fake = fakeBrokers(3, layout);
     const behind = [...fake.partitions.values()];
@@ -58,7 +58,7 @@ describe("preflight", function () {
     assert.ok(Date.now() - start > wait);
   });
 
-  it("waits for what passes by itself", async () => {
+  it("waits for under-replicated partitions to recover", async () => {
     const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
     const one = fake.partitions.get("a-0");
     assert.ok(one);
@@ -71,7 +71,7 @@ describe("preflight", function () {
   });
 
   itOnLinux(
-    "waits for a broker that starts, and no longer for one whose pod has no address or whose host is silent",
+    "waits for a starting broker, but not if its pod has no address or its Kubernetes node does not respond",
     async () => {
       const fake = fakeBrokers(3, { "a-0": [0, 1, 2] });
       fake.up.delete(0);

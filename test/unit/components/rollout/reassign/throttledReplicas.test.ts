@@ -71,7 +71,7 @@ describe("the lists of throttled replicas", function () {
     );
   });
 
-  it("name single partitions of a large topic if few of them move", async () => {
+  it("list individual partitions of a large topic if few of them move", async () => {
     const fake = uneven(600);
     const seen = listsWhileMoving(fake, 1);
     const move = { topic: "t", partition: 7, from: [0], replicas: [1], bytes: GIB };
@@ -164,7 +164,7 @@ describe("writes that use up the throttle", function () {
     assert.equal(await draining(120 * MIB), 6);
   });
 
-  it("make a scale-up move partitions in turn, and stop it only if one partition is too much", async () => {
+  it("make a scale-up move partitions in batches, and stop it only if a single partition exceeds the throttle", async () => {
     const fake = writing(uneven(12), 10 * MIB);
     await assert.rejects(runSettle(fake, { throttle: 10 * MIB }), /would never catch up.*throttle=20Mi/);
     let most = 0;
@@ -194,7 +194,7 @@ describe("writes that use up the throttle", function () {
     assert.deepEqual([(await runBalanceCommand(fake)).report.outcome, most], ["done", 2]);
   });
 
-  it("make a balance refuse if one partition is too much", async () => {
+  it("make a balance refuse if a single partition exceeds the throttle", async () => {
     const fake = writing(uneven(12), 50 * MIB);
     const { code, report } = await runBalanceCommand(fake);
     assert.deepEqual([code, countReplicasOnBroker(fake, 1)], [3, 0]);
