@@ -40,7 +40,7 @@ const ALLOWED = {
   },
 };
 
-describe("users, rights and limits on a real broker", function () {
+describe("reconciling users, ACLs and quotas on a real broker", function () {
   this.timeout(180_000);
   let broker: SecuredBroker;
   let admin: KafkaClusterClient;
@@ -56,7 +56,7 @@ describe("users, rights and limits on a real broker", function () {
   });
   after(() => broker.stop());
 
-  it("R-USR-04 makes users that can log in, with their rights and limits, and changes nothing a second time", async () => {
+  it("R-USR-04 creates users that can authenticate, with their ACLs and quotas, and changes nothing in a second run", async () => {
     const { code, report, lines } = await reconcile([WRITER, READER]);
     assert.equal(code, 0, lines);
     assert.deepEqual(kinds(report), [
@@ -74,7 +74,7 @@ describe("users, rights and limits on a real broker", function () {
     assert.deepEqual([again.code, again.report.outcome, again.report.plan.actions], [0, "unchanged", []]);
   });
 
-  it("R-USR-11 a new password works, and the old one no more", async () => {
+  it("R-USR-11 replaces a password, after which the old password is rejected", async () => {
     const passwords = { ...testPasswords([WRITER, READER]), writer: "a new one" };
     const { report } = await reconcile([WRITER, READER], passwords);
     assert.deepEqual(kinds(report), ["credential writer"]);
@@ -85,7 +85,7 @@ describe("users, rights and limits on a real broker", function () {
     await reconcile([WRITER, READER]);
   });
 
-  it("R-USR-11 a second name opens beside the first while a password is replaced, and the first is taken away", async () => {
+  it("R-USR-11 keeps both usernames valid during a password rotation, and then revokes the old username", async () => {
     const both = { ...WRITER, logins: ["writer.2", "writer"] };
     await reconcile([both, READER]);
     assert.deepEqual(
@@ -102,7 +102,7 @@ describe("users, rights and limits on a real broker", function () {
     await reconcile([WRITER, READER]);
   });
 
-  it("R-USR-04 puts right what was changed by hand, and leaves what nobody declared alone", async () => {
+  it("R-USR-04 reverts manual changes to ACLs and quotas, and leaves undeclared users alone", async () => {
     const [entry] = WRITER.acls;
     assert.ok(entry);
     const coded = {
@@ -128,7 +128,7 @@ describe("users, rights and limits on a real broker", function () {
     assert.equal((await reconcile([WRITER, READER])).report.outcome, "unchanged");
   });
 
-  it("R-USR-13 limits a user, and a client id of a user on its own, and takes back what was set by hand", async () => {
+  it("R-USR-13 sets a quota for one client id of a user, and removes quotas that were set by hand", async () => {
     const limits = async (client: string) => {
       const [user, id] = [
         { entityType: "user", matchType: 0, match: "writer" } as const,
@@ -158,7 +158,7 @@ describe("users, rights and limits on a real broker", function () {
     assert.equal((await reconcile([WRITER, READER])).report.outcome, "unchanged");
   });
 
-  it("R-TOP-18 R-USR-05 R-USR-06 R-VAL-20 lets each role do on each topic what follows from it, and nothing else: 160 cases by the broker's own word", async () => {
+  it("R-TOP-18 R-USR-05 R-USR-06 R-VAL-20 grants each role exactly its topic operations, as the broker reports them in 160 cases", async () => {
     const topic = (name: string) => ({ name, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] });
     await admin.call("controller", "CreateTopics", Object.keys(ALLOWED.producer).slice(1).map(topic), 30_000, false);
     const users = {
@@ -182,7 +182,7 @@ describe("users, rights and limits on a real broker", function () {
     assert.deepEqual(found, ALLOWED);
   });
 
-  it("gives an account what its user has, and clears accounts that no user has any more", async () => {
+  it("gives a ServiceAccount its user's ACLs and quotas, and removes them when no user lists it any more", async () => {
     const [first, second] = ["system:serviceaccount:shop:writer", "system:serviceaccount:shop:reader"] as const;
     const owned = { owned: ["system:serviceaccount:"] };
     const rights = async () => [...(await readAclsByPrincipal(admin)).keys()].filter((name) => name.includes("shop"));
@@ -201,7 +201,7 @@ describe("users, rights and limits on a real broker", function () {
     await reconcile([WRITER, READER], undefined, owned);
   });
 
-  it("takes away what is declared absent, and nobody else, also after the broker's next start", async () => {
+  it("revokes only the users that are declared absent, and they stay revoked after a broker restart", async () => {
     // Because of its hash, a broker that replays its metadata log processes this user name first. See
     // components/users/job/disabledCredential.ts for why that matters.
     const app = userWithRole("app", { topics: ["orders"] });

@@ -55,7 +55,7 @@ describe("additions in namespaces that enforce a Pod Security Standard", () => {
   }
 
   for (const [rank, admitting] of POD_SECURITY_LEVELS.entries())
-    it(`are admitted from ${admitting} on if the rule says so`, async () => {
+    it(`are admitted at level ${admitting} but at no stricter level, if the rule assigns them that level`, async () => {
       for (const additions of ADDITIONS_BY_LEVEL[admitting]) {
         const pod = brokerPod(additions);
         assert.deepEqual(

@@ -128,7 +128,7 @@ describe("agent against real brokers", function () {
     rmSync(folder, { recursive: true });
   });
 
-  it("R-TOP-05 creates topics as declared; run again, finds nothing to do; brokers come from KAFKA_BROKERS", async () => {
+  it("R-TOP-05 creates the declared topics on the brokers in KAFKA_BROKERS, and has nothing to do in a second run", async () => {
     const topics = declare(
       { name: "a", config: { "retention.ms": "604800000", "min.insync.replicas": "1" } },
       { name: "b" },
@@ -146,7 +146,7 @@ describe("agent against real brokers", function () {
     assert.match(second.lines.at(-1) ?? "", /^no drift: 2 topics as declared/);
   });
 
-  it("R-TOP-09 grows partitions and refuses to take them away, with nothing else applied", async () => {
+  it("R-TOP-09 adds partitions, and refuses the whole change if it would remove partitions", async () => {
     const grown = await reconcile(declare({ name: "a", partitions: 6, config: {} }, { name: "b" }));
     assert.equal(grown.code, 0, grown.stdout);
     assert.ok(ownLines(grown).includes(`~ grow ${PREFIX}.a  3 → 6 partitions`));
@@ -157,7 +157,7 @@ describe("agent against real brokers", function () {
     assert.equal(unchanged.code, 0, unchanged.stdout);
   });
 
-  it("R-TOP-10 applies changed configs to an existing topic and resets stray ones", async () => {
+  it("R-TOP-10 applies changed configs to an existing topic, and resets undeclared configs", async () => {
     const config = { "compression.type": "snappy", "retention.ms": "86400000" };
     const altered = await reconcile(declare({ name: "b", config }));
     assert.deepEqual(ownLines(altered), [
@@ -171,7 +171,7 @@ describe("agent against real brokers", function () {
     );
   });
 
-  it("fails with the broker's own message and leaves the good half of the change alone", async () => {
+  it("fails with the broker's error message if one topic is invalid, and does not apply the valid changes", async () => {
     const failed = await reconcile(
       declare({ name: "b", partitions: 4, config: {} }, { name: "c", config: { nonsense: "1" } }),
     );
@@ -186,7 +186,7 @@ describe("agent against real brokers", function () {
     );
   });
 
-  it("R-TOP-11 leaves a topic that is no longer declared, recreates and deletes only with the opt-in", async () => {
+  it("R-TOP-11 keeps a topic that is no longer declared, and recreates or deletes a topic only on request", async () => {
     const undeclared = await reconcile(declare({ name: "a", partitions: 6 }));
     assert.match(undeclared.stdout, new RegExp(`unmanaged, left alone: .*${PREFIX}\\.b`));
     const recreated = await reconcile(declare({ name: "a", partitions: 2, recreate: true }));
@@ -195,7 +195,7 @@ describe("agent against real brokers", function () {
     assert.deepEqual([deleted.code, ownLines(deleted)], [0, [`- delete ${PREFIX}.b  3 partitions and their records`]]);
   });
 
-  it("keeps the cluster-wide configuration of running brokers, thread counts in steps, and gives it back", async function () {
+  it("sets and resets cluster-wide dynamic broker configs, and changes thread counts in steps", async function () {
     // Do not change the configuration of brokers that the test has not started, because others may use them.
     if (own === undefined) this.skip();
     const topics = declare({ name: "a", partitions: 2 });
@@ -228,12 +228,12 @@ describe("agent against real brokers", function () {
     assert.equal((await configure({ "min.insync.replicas": floor }, { check: true })).code, 0);
   });
 
-  it("passes brokers whose binaries are new and whose metadata is not yet", async function () {
+  it("passes the verification if the metadata version is older than the brokers' release", async function () {
     if (own === undefined) this.skip();
     await verified();
   });
 
-  it("finalises the metadata version upwards, and only once", async function () {
+  it("raises the metadata version once, and never lowers it", async function () {
     if (own === undefined) this.skip();
     const topics = declare({ name: "a", partitions: 2 });
     const at = (metadataVersion: string, order: Partial<ReconcileInput> = {}) =>
@@ -252,7 +252,7 @@ describe("agent against real brokers", function () {
     assert.equal((await at("4.3-IV0")).code, 0);
   });
 
-  it("R-VAL-08 R-VAL-12 R-VAL-13 verifies the cluster and moves records through a topic and back", async () => {
+  it("R-VAL-08 R-VAL-12 R-VAL-13 verifies the cluster with a round trip of records, and fails if the quorum or a topic differs", async () => {
     const { spec, expected } = await verified();
     writeFileSync(spec, renderVerifySpec({ ...expected, controllers: [9_999] }));
     const bad = await agent(

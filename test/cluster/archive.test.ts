@@ -50,7 +50,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
     await s3.stop();
   });
 
-  it("R-DR-04 brings every committed record of a day back once and in order, though the archiver was killed three times", async () => {
+  it("R-DR-04 restores a day's committed records once and in order, although the archiver was killed three times", async () => {
     for (const moment of ["before", "half", "after"] as const satisfies readonly RelayPhase[]) {
       let uploads = 0;
       const killed = await kafka.killed(
@@ -96,7 +96,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
     assert.equal(config?.["retention.ms"], "-1");
   });
 
-  it("writes each record once into a declared topic, though the restore was killed, and then ran twice at a time", async () => {
+  it("restores each record once into a declared topic, although the restore is killed and then runs twice concurrently", async () => {
     const to = "user.events.declared";
     await kafka.create(to, [[0], [0], [0]]);
     await setTopicConfig(kafka.client, to, "retention.ms", "-1");
@@ -118,7 +118,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
     assert.deepEqual([found.length, new Set(found).size], [RECORDS, RECORDS]);
   });
 
-  it("R-DR-05 is restored by a drill, which names an object with a flipped bit, one that was cut off and one that is gone", async () => {
+  it("R-DR-05 is checked by a restore drill, which reports a corrupted, a truncated and a missing object", async () => {
     const drill = () => kafka.agent<RestoreDrillReport>("drill", ...place(), "--topic", TOPIC);
     const well = await drill();
     const [restored] = well.report.topics;
@@ -162,7 +162,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
     assert.equal(mended.code, 0, mended.lines.join("\n"));
   });
 
-  it("R-BKP-05 fills a topic that was lost under its own name, and its groups go on at their next records", async () => {
+  it("R-BKP-05 restores a lost topic under its original name, and moves a consumer group's offset to its next record", async () => {
     const group = "billing";
     const offset = 12_345;
     const groups = [{ groupId: group }];

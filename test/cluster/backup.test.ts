@@ -93,7 +93,7 @@ describe("backup and restore on a real broker and S3 server", function () {
     await s3.stop();
   });
 
-  it("R-BKP-01 R-BKP-04 writes a backup that is listed, and from which nothing differs", async () => {
+  it("R-BKP-01 R-BKP-04 writes a backup that appears in the list and matches the cluster", async () => {
     const { code, report, lines } = await agent<{ manifest: BackupManifest }>("backup");
     assert.equal(code, 0, lines.join("\n"));
     const entries = Object.values(report.manifest.files).map((file) => file.entries);
@@ -103,12 +103,12 @@ describe("backup and restore on a real broker and S3 server", function () {
     assert.deepEqual(await differences(), []);
   });
 
-  it("R-BKP-07 holds who can log in, and nothing by which somebody could", async () => {
+  it("R-BKP-07 stores the users' names and SCRAM mechanisms, but no credentials", async () => {
     const { report } = await agent<{ snapshot: MetadataSnapshot }>("backup-show", "--only", "users");
     assert.deepEqual(report.snapshot.users, [{ name: "clerk", mechanisms: ["SCRAM-SHA-512"] }]);
   });
 
-  it("R-BKP-05 R-VAL-22 names what has changed since, plans a restore without touching anything, and restores it", async () => {
+  it("R-BKP-05 R-VAL-22 lists the changes since the backup, plans a restore without changing anything, and then restores the backup", async () => {
     await withAdmin(kafka.client, async (admin) => {
       await admin.deleteTopics({ topics: ["audit"] });
       await admin.deleteAcls({ filters: [acl] });
@@ -132,7 +132,7 @@ describe("backup and restore on a real broker and S3 server", function () {
     assert.equal((await topicFacts(kafka.client, ["audit"]))["audit"]?.config["retention.ms"], "1000000");
   });
 
-  it("reports a position past the end of its partition instead of setting it", async () => {
+  it("reports a consumer offset beyond the end of its partition instead of committing it", async () => {
     await withAdmin(kafka.client, (admin) => admin.deleteTopics({ topics: ["orders"] }));
     const { code, report, lines } = await agent<MetadataRestoreReport>("restore", "--yes");
     assert.equal(code, 0, lines.join("\n"));

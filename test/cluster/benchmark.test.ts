@@ -39,7 +39,7 @@ describe("benchmark on a real broker", function () {
   });
   after(() => kafka.close());
 
-  it("R-PRF-05 writes what it plans and reads it back, with each codec, and leaves nothing behind", async () => {
+  it("R-PRF-05 writes and reads back the planned records with each codec, and deletes its topic", async () => {
     const { code, report, lines } = await run(
       ...["--rate", "200", "--records", "1000", "--threads", "2", "--compression", "none,lz4,snappy"],
       ...["--target-p99", "30s"],
@@ -58,7 +58,7 @@ describe("benchmark on a real broker", function () {
     assert.deepEqual(await withAdmin(kafka.client, (admin) => admin.listTopics()), ["orders"]);
   });
 
-  it("R-PRF-06 counts every record as late that was due while a broker stood still for two seconds", async () => {
+  it("R-PRF-06 counts the records that were due while the broker was frozen for two seconds as late", async () => {
     const [broker] = kafka.brokers.processes;
     assert.ok(broker);
     const running = run("--rate", "100", "--records", "1500", "--target-p99", "1s");
@@ -78,7 +78,7 @@ describe("benchmark on a real broker", function () {
     }
   });
 
-  it("takes its topic away when it is stopped, as by the deadline of its Job", async () => {
+  it("deletes its topic on SIGTERM, for example at the deadline of its Job", async () => {
     const brokers = ["--brokers", kafka.client.brokers.join(",")];
     const child = spawn(process.execPath, ["agent.mjs", "benchmark", "--like", "orders", ...brokers], {
       cwd: kafka.folder,
@@ -92,7 +92,7 @@ describe("benchmark on a real broker", function () {
   });
 });
 
-describe("benchmark where clients log in", function () {
+describe("benchmark on a broker that requires authentication", function () {
   this.timeout(240_000);
   let broker: SecuredBroker;
   before(async () => {
@@ -102,7 +102,7 @@ describe("benchmark where clients log in", function () {
   });
   after(() => broker.stop());
 
-  it("R-PRF-06 runs by a user of its own, which is gone afterwards with its rights", async () => {
+  it("R-PRF-06 uses a temporary user, and deletes that user and its ACLs afterwards", async () => {
     const { report, lines } = await broker.agent<{ runs: readonly BenchmarkReport[] }>(
       "benchmark",
       ...["--like", "orders", "--rate", "50", "--records", "100", "--target-p99", "30s"],

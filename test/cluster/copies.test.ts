@@ -25,7 +25,7 @@ const MIN_ISR = "min.insync.replicas";
 const PARTITIONS = 6;
 const TOPICS = ["orders", "__consumer_offsets", "__transaction_state"];
 
-describe("copies on three real brokers", function () {
+describe("changing the replication factor on three real brokers", function () {
   this.timeout(180_000);
   let kafka: AgentCluster;
   let load: RunningLoad;
@@ -100,13 +100,13 @@ describe("copies on three real brokers", function () {
   });
   after(() => kafka.close());
 
-  it("R-OPS-02 refuses another number unless replicas may move", async () => {
+  it("R-OPS-02 is refused unless reassignments are allowed", async () => {
     const { code, lines } = await reconcile(3, 2);
     assert.equal(code, 3);
     assert.match(lines.join("\n"), /! refuse orders {2}replication\.factor 1 → 3/);
   });
 
-  it("R-OPS-02 R-PRG-15 is cut short, and nobody asks for more copies in sync meanwhile", async () => {
+  it("R-OPS-02 R-PRG-15 does not raise min.insync.replicas while an interrupted change is unfinished", async () => {
     const slow = await reconcile(3, 2, moving(3, 256 * 1024), 4_000);
     assert.equal(slow.code, 1, slow.lines.join("\n"));
     assert.match(slow.lines.join("\n"), /still to move: .*; the next run continues from here/);
@@ -117,7 +117,7 @@ describe("copies on three real brokers", function () {
     await load.more(300);
   });
 
-  it("R-OPS-02 R-TOP-16 makes one copy three where it was cut short, without its throttle", async () => {
+  it("R-OPS-02 R-TOP-16 resumes the interrupted change from one replica to three, and leaves no throttle", async () => {
     const { code, lines } = await reconcile(3, 2, moving(3));
     assert.equal(code, 0, lines.join("\n"));
     assert.ok(lines.includes("~ replication factor of orders  3, under way"), lines.join("\n"));
@@ -127,7 +127,7 @@ describe("copies on three real brokers", function () {
     assert.equal((await reconcile(3, 2, moving(3))).report.outcome, "unchanged");
   });
 
-  it("R-OPS-02 makes three copies two", async () => {
+  it("R-OPS-02 goes from three replicas to two without losing records", async () => {
     const { code, lines } = await reconcile(2, 1, moving(2, 50 * 2 ** 20));
     assert.equal(code, 0, lines.join("\n"));
     assert.deepEqual(await state(), [[[2], "1"], [[2], undefined], [[2], "1"], "1"]);

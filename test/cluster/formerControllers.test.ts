@@ -36,7 +36,7 @@ describe("a controller that has left the quorum", function () {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("keeps the metadata version down until the sidecar of the leader has registered it anew", async () => {
+  it("blocks a metadata version upgrade until the leader's sidecar has registered it again", async () => {
     const file = join(folder, "brokers", "0", "server.properties");
     const clusterView = createSidecarClusterReader(parseLocalKafkaNode(file, readFileSync(file, "utf8")));
     await clusterView.quorum();

@@ -41,13 +41,13 @@ describe("a dynamic quorum that has lost all volumes", function () {
     return createSidecarClusterReader(parseLocalKafkaNode(file, text));
   };
 
-  it("has no leader, and says what to do", async () => {
+  it("elects no leader, and its pods log a hint about coordination.emptyVoters", async () => {
     for (const said of await start(pods)) assert.match(said, /waits for voters that have.*coordination\.emptyVoters/s);
     assert.equal(await view().quorum(), undefined);
     await Promise.all(pods.map((_, ordinal) => loopback.stop(SET, ordinal)));
   });
 
-  it("begins anew with the first of its voters once all may be empty, and the others join it", async () => {
+  it("starts again with its first voter once all voters may be empty, and the other controllers can join", async () => {
     await start(pods.map((pod) => `${pod} may-be-empty`));
     const quorum = view();
     await pollUntil("the first one leads", 60, async () => (await quorum.quorum())?.leader === 100);

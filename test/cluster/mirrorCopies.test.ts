@@ -26,7 +26,7 @@ const TOPICS = [
 const JAAS = 'org.apache.kafka.common.security.scram.ScramLoginModule required username="a" password="b";';
 
 for (const version of [BENCH_KAFKA_VERSION, "3.9.2"]) {
-  describe(`copies by Kafka ${version}`, function () {
+  describe(`the MirrorMaker configuration, as Kafka ${version} parses it`, function () {
     this.timeout(300_000);
     const folder = mkdtempSync(join(tmpdir(), "mirror-copies-"));
     const reads: Record<string, ParsedMirrorConfig> = {};
@@ -65,15 +65,15 @@ for (const version of [BENCH_KAFKA_VERSION, "3.9.2"]) {
       rmSync(folder, { recursive: true });
     });
 
-    it("R-DR-01 producers trust the CA of the other cluster, or what Java does, and no CA of this one", () => {
+    it("R-DR-01 makes producers trust only the target cluster's CA, or Java's default trust store", () => {
       assert.deepEqual([reads["hub"]?.trusted, reads["dr"]?.trusted], [undefined, 1]);
     });
 
-    it("R-DR-01 records are copied up to what their topics allow", () => {
+    it("R-DR-01 allows records as large as the topics' max.message.bytes", () => {
       assert.ok((reads["dr"]?.largest ?? 0) > 8388608);
     });
 
-    it("R-DR-02 the topics are copied of which no rule says that they are not", () => {
+    it("R-DR-02 replicates exactly the topics that no exclusion rule matches", () => {
       const expected = TOPICS.filter(
         (topic) => findTopicExclusion(topic, requireKafkaVersionInfo(version)) === undefined,
       );

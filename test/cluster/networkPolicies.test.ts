@@ -45,7 +45,7 @@ describe("network policies of a rendered stack, read by Cyclonus", function () {
   });
 
   for (const one of FLOW_CASES) {
-    it(`${one.rows ?? ""} lets through what is needed and nothing else: ${one.title}`.trim(), async () => {
+    it(`${one.rows ?? ""} allow exactly the required connections: ${one.title}`.trim(), async () => {
       const world = await flowWorld(flowSettings(one));
       assert.deepEqual(await actualReachability(world, cyclonus), expectedReachability(one, world));
     });

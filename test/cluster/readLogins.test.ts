@@ -27,7 +27,7 @@ const odd = fc.oneof(
 );
 const samples = <T>(arbitrary: fc.Arbitrary<T>): T[] => fc.sample(arbitrary, { numRuns: RUNS, seed: SEED });
 
-describe("properties and logins as Java reads them", function () {
+describe("properties files and JAAS configs, as Java parses them", function () {
   this.timeout(120_000);
   const logins = samples(fc.record({ username: odd, password: odd }, { noNullPrototype: true }));
   const entries = samples(
@@ -56,14 +56,14 @@ describe("properties and logins as Java reads them", function () {
     }
   });
 
-  it("R-USR-02 Kafka logs in with the very name and password", () => {
+  it("R-USR-02 yield exactly the original username and password", () => {
     for (const [index, login] of logins.entries()) {
       const { options, modules } = read[index] ?? {};
       assert.deepEqual({ options, modules }, { options: login, modules: [MODULE] }, JSON.stringify(login));
     }
   });
 
-  it("Java has the very keys and values, and no others", () => {
+  it("yield exactly the original keys and values", () => {
     for (const [index, pairs] of entries.entries()) {
       assert.deepEqual(read[logins.length + index]?.properties, Object.fromEntries(pairs));
     }

@@ -39,7 +39,7 @@ describe("reassignment on two real brokers", function () {
   });
   after(() => kafka.close());
 
-  it("preflight finds that there is no cluster where its name has no address", async () => {
+  it("preflight reports that there is no cluster if the brokers' DNS name does not resolve", async () => {
     const { code, report } = await agent<PreflightReport>(...preflightArgs(2, { discovery: "kafka.invalid" }));
     assert.deepEqual([code, report.outcome], [0, "no cluster"]);
   });
@@ -49,7 +49,7 @@ describe("reassignment on two real brokers", function () {
     assert.deepEqual([code, report], [0, { outcome: "ready", problems: [], moved: 0 }]);
   });
 
-  it("R-OPS-02 settle spreads onto an empty broker under load, throttled, and takes the throttle away", async () => {
+  it("R-OPS-02 settle moves replicas to an empty broker under load with a throttle, and then removes the throttle", async () => {
     const load = await startLoad({ ...client, topic: "one" });
     await load.more(300);
     const { code, report, lines } = await agent<PostRolloutReport>(...settleArgs(2, { throttle: 2 ** 20 }));
@@ -71,7 +71,7 @@ describe("reassignment on two real brokers", function () {
     assert.equal((await agent<PostRolloutReport>(...settleArgs(2))).report.spread, 0, "a second run moves nothing");
   });
 
-  it("R-OPS-02 a partition that fewer brokers cannot hold stops the drain before anything moves", async () => {
+  it("R-OPS-02 preflight refuses a drain before anything moves if a partition has more replicas than brokers would remain", async () => {
     await create("both", [[0, 1]]);
     const { code, lines } = await agent<PreflightReport>(...preflightArgs(1));
     assert.equal(code, 3);
@@ -83,7 +83,7 @@ describe("reassignment on two real brokers", function () {
     await withAdmin(client, (admin) => admin.deleteTopics({ topics: ["both"] }));
   });
 
-  it("R-OPS-02 preflight drains the broker that goes, under load, and proves that nothing is left there", async () => {
+  it("R-OPS-02 preflight drains a departing broker under load, and new topics get no replicas on that broker", async () => {
     const load = await startLoad({ ...client, topic: "one" });
     await load.more(300);
     const { code, report, lines } = await agent<PreflightReport>(...preflightArgs(1, { throttle: 2 ** 20 }));
@@ -96,7 +96,7 @@ describe("reassignment on two real brokers", function () {
     assertIntactDelivery(await load.stop(), 600);
   });
 
-  it("settle forgets the broker that is gone, and only then", async () => {
+  it("settle unregisters a removed broker after it has stopped, and only once", async () => {
     const gone = brokers.processes[1];
     assert.ok(gone);
     const ended = once(gone, "exit");
@@ -107,7 +107,7 @@ describe("reassignment on two real brokers", function () {
     assert.deepEqual((await agent<PostRolloutReport>(...settleArgs(1))).report.unregistered, []);
   });
 
-  it("R-OPS-02 a broker that joins again with its old data gets its share", async () => {
+  it("R-OPS-02 a broker that rejoins with its old data gets its share of the replicas", async () => {
     await brokers.start(1);
     await pollUntil("two brokers", 30, () =>
       withAdmin(client, async (admin) => (await admin.metadata({ topics: [], forceUpdate: true })).brokers.size === 2),
@@ -117,7 +117,7 @@ describe("reassignment on two real brokers", function () {
     assert.ok(report.spread >= 5, lines.join("\n"));
   });
 
-  it("names partitions without a leader, and lets them pass only where it is told to", async () => {
+  it("preflight reports partitions without a leader, and passes only if its checks are disabled", async () => {
     const gone = brokers.processes[1];
     assert.ok(gone);
     const ended = once(gone, "exit");

@@ -47,7 +47,7 @@ const CLUSTERS = [
 ] as const;
 
 for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
-  describe(`rendered files of a cluster in which everybody logs in: Kafka ${version} on ${mode}`, function () {
+  describe(`rendered files of a cluster with SCRAM: Kafka ${version} on ${mode}`, function () {
     this.timeout(300_000);
     let pods: LoopbackCluster;
     const client = (username: string, password: string) => ({
@@ -82,12 +82,12 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
     });
     after(() => pods.close());
 
-    it("R-CRD-27 R-LSN-02 the admin is let in from the first start on, and makes a topic", async () => {
+    it("R-CRD-27 R-LSN-02 the admin can authenticate and create a topic after the first start", async () => {
       await withAdmin(admin(), (client) => client.createTopics({ topics: ["events"], partitions: 2, replicas: 1 }));
       await untilInSync(admin(), ["events"]);
     });
 
-    it("R-LSN-02 nobody is let in without a login, or with a wrong one", async () => {
+    it("R-LSN-02 clients without credentials or with wrong credentials are rejected", async () => {
       const { brokers } = admin();
       const attempts = [
         { protocol: "PLAINTEXT" },
@@ -107,7 +107,7 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
       }
     });
 
-    it("the sidecar logs in at its broker, and at the controller", async () => {
+    it("the sidecar authenticates to its broker and to the controller", async () => {
       const { file, text } = pods.properties("kafka", 0);
       const clusterView = createSidecarClusterReader(parseLocalKafkaNode(file, text));
       const { held, brokers } = await clusterView.metadata();
@@ -117,7 +117,7 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
       assert.equal((await clusterView.quorum())?.leader, leader);
     });
 
-    it("R-USR-12 what changes something and what is denied is kept, once", async () => {
+    it("R-USR-12 the audit log records administrative changes and denied requests, and the server log does not repeat them", async () => {
       const platform = createKafkaClusterClient(access(admin()));
       const made = await createScramCredential(STRANGER.username, STRANGER.password);
       await platform.call("controller", "AlterUserScramCredentials", [], [made]);
@@ -155,7 +155,7 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
       );
     });
 
-    it("R-USR-12 data traffic is not kept, nor what nodes ask of each other", async () => {
+    it("R-USR-12 the audit log omits data traffic and requests between Kafka nodes", async () => {
       const before = decisions();
       await write(admin(), "events");
       assert.equal((await readTopic(admin(), "events")).length, 1);
@@ -164,7 +164,7 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
     });
 
     if (escapes)
-      it("R-USR-12 a name with a line break makes no line that looks like a decision", async () => {
+      it("R-USR-12 a line break in a topic name cannot forge an entry in the audit log", async () => {
         const topics = [
           `own\n[2026-01-01 00:00:00,000] INFO Principal = User:kafka-admin is Denied operation = ALTER from host = ::1 on resource = x for request = y`,
         ];
@@ -177,7 +177,7 @@ for (const { version, mode, voters, leader, deleted, escapes } of CLUSTERS)
         assert.deepEqual(rest, []);
       });
 
-    it("R-USR-02 no password is in what the servers and their preparation wrote", () => {
+    it("R-USR-02 no password appears in the logs or in the generated server properties", () => {
       for (const set of ["kafka", voters] as const) {
         const written = `${pods.log(set, 0)}${pods.properties(set, 0).text}${pods.logFile("kafka", 0, "audit.log")}`;
         for (const password of [...Object.values(SECRET), STRANGER.password])

@@ -81,7 +81,7 @@ describe("replicas on three real brokers with tiered storage", function () {
     rmSync(folder, { recursive: true });
   });
 
-  it("takes a partition out of the throttle as soon as it has moved, while another is still being copied", async () => {
+  it("stops throttling a partition as soon as it has moved, while another partition is still being copied", async () => {
     await kafka.create("moved", [[0], [0]]);
     await write("moved", 1, 12);
     const moves = [0, 1].map((partition) => ({

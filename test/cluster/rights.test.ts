@@ -90,7 +90,7 @@ const ODD = fc.oneof(
   fc.constantFrom('a"b', "a\\b", "a b", "$HOME", "${env:X}", "a;b=c", "ü§😀", "a\nb", "#", "'", "a,b", "*x", "\t"),
 );
 
-describe("rights and limits on a real broker", function () {
+describe("ACLs and quotas on a real broker", function () {
   this.timeout(180_000);
   let broker: SecuredBroker;
   const as = async <T>(
@@ -121,7 +121,7 @@ describe("rights and limits on a real broker", function () {
   });
   after(() => broker.stop());
 
-  it("R-USR-05 R-USR-06 R-USR-15 R-VAL-20 lets each role do to groups, transactions, topics and the cluster what follows from it, and nothing else: 138 cases by trying", async () => {
+  it("R-USR-05 R-USR-06 R-USR-15 R-VAL-20 each role can perform only its operations on groups, transactions, topics and the cluster", async () => {
     const found = await Promise.all(
       ALLOWED.map(async ([attempt, name]) => {
         const may: string[] = [];
@@ -142,7 +142,7 @@ describe("rights and limits on a real broker", function () {
     }
   });
 
-  it("R-USR-14 R-VAL-12 the verification is green by its own login, which may change no topic and write to its own alone", async () => {
+  it("R-USR-14 R-VAL-12 the verification passes as its dedicated user, which can alter no topic and write only to its test topic", async () => {
     const options = broker.options(PLATFORM_USERS.verify);
     const [host = "", port] = options.brokers[0]?.split(":") ?? [];
     const spec: VerifySpec = {
@@ -174,7 +174,7 @@ describe("rights and limits on a real broker", function () {
     assert.equal(said.match(/^skip/gm)?.length, 6, said);
   });
 
-  it("the verification's own login sees the disk guard's throttle, and still writes its records without waiting", async () => {
+  it("the verification's user detects the disk guard's throttle, and still writes its records without waiting", async () => {
     const options = broker.options(PLATFORM_USERS.verify);
     const { spec, health } = verifyJobExpectations(
       loadTestSettings({ preset: "none", environment: "dev", kafka: { replicas: 1 } }).settings,
@@ -221,7 +221,7 @@ describe("rights and limits on a real broker", function () {
     }
   });
 
-  it("R-USR-13 a limit holds up whoever writes more, and nobody else", async () => {
+  it("R-USR-13 a quota throttles the user that exceeds it, and not another user", async () => {
     const [slow, free] = ["slow", "free"].map((name) => userWithRole(name, { topics: ["orders"] }));
     assert.ok(slow && free);
     const limited = { ...slow, quotas: { [ANY_CLIENT_ID]: { producer_byte_rate: 1024 } } };
@@ -237,7 +237,7 @@ describe("rights and limits on a real broker", function () {
     assert.equal(await throttled("free"), 0);
   });
 
-  it("R-USR-04 takes names of every kind to the broker as they are, and changes nothing a second time", async () => {
+  it("R-USR-04 ACLs with unusual resource names reach the broker unchanged, and a second run changes nothing", async () => {
     const [odd = []] = fc.sample(fc.uniqueArray(ODD, { minLength: 60, maxLength: 60 }), { numRuns: 1, seed: 20261130 });
     const part = (from: number) => odd.slice(from, from + 15);
     const grants: Partial<RoleGrant>[] = [

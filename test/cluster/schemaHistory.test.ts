@@ -173,14 +173,14 @@ describe("the schema history of a database", function () {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("is written by the workers' login, beside heartbeats and rows", async () => {
+  it("is written by the Connect workers' user, as are heartbeats and rows", async () => {
     await reconcile();
     await pollUntil("the row arrives", 60, async () => (await records(ROWS)).length === 1);
     assert.match((await records(HISTORY)).map(({ value }) => value).join("\n"), /CREATE TABLE `orders`/i);
     await pollUntil("a heartbeat arrives", 60, async () => (await records("__debezium-heartbeat.books")).length > 0);
   });
 
-  it("is read again when the connector goes on", async () => {
+  it("is read again when the connector resumes", async () => {
     // Stopping the connector stops its task, and the next task starts by reading the schema history.
     await api.change("ledger", "stop");
     await database.sql("insert into shop.orders values (2, 20)");

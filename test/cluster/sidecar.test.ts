@@ -42,7 +42,7 @@ function reassign(topic: string, replicas: readonly number[]): SidecarRequest<vo
   return { name: "AlterPartitionReassignments", key: 45, version: 0, body, parse: () => undefined };
 }
 
-describe("sidecar beside real brokers", function () {
+describe("the sidecar with real brokers", function () {
   this.timeout(120_000);
   let folder: string;
   let brokers: LocalBrokers;
@@ -111,7 +111,7 @@ describe("sidecar beside real brokers", function () {
     rmSync(folder, { recursive: true });
   });
 
-  it("R-BRK-22 finds brokers and controller ready, each by what it holds itself", async () => {
+  it("R-BRK-22 reports the brokers and the controller as ready, based on each node's own metadata", async () => {
     await pollUntil(
       "both are ready",
       30,
@@ -131,14 +131,14 @@ describe("sidecar beside real brokers", function () {
     ]);
   });
 
-  it("R-BRK-28 lets a broker stop while the other one is in sync, and none wait when both are to stop", async () => {
+  it("R-BRK-28 lets a broker stop while the other broker is in sync, and delays neither if both are stopping", async () => {
     arm();
     assert.equal(await enter(1), "this node may stop");
     arm();
     assert.deepEqual(await Promise.all([enter(0), enter(1)]), ["all nodes are stopping", "all nodes are stopping"]);
   });
 
-  it("stays ready when its peer dies, but holds its own stop up until time is up", async () => {
+  it("stays ready when the other broker dies, but delays its own broker's shutdown until the timeout", async () => {
     await kill();
     assert.deepEqual(await findUnreadyReasons(at(0)), []);
     await assert.rejects(findUnreadyReasons(at(1)), /ECONNREFUSED/);
@@ -150,7 +150,7 @@ describe("sidecar beside real brokers", function () {
     assert.match(await enter(0), /^timed out after 3 s: stopping would take two-0 below min\.insync\.replicas$/);
   });
 
-  it("tells which replicas a broker is only being given", async () => {
+  it("lists the replicas that a reassignment is still adding to a broker", async () => {
     await sendSidecarRequest(own(0), reassign("one", [0, 1]));
     await pollUntil("the reassignment waits for the dead broker", 20, async () =>
       (await sendSidecarRequest(own(0), listAddingReplicasRequest(1))).has("one-0"),

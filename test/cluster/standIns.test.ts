@@ -64,7 +64,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  it("R-UI-03 the UI's variables open the brokers, and show topics", async () => {
+  it("R-UI-03 a client with the UI's environment variables connects to the brokers and lists topics", async () => {
     const { variables } = buildUiProductConfig("kafbat", {
       cluster: "kafka",
       brokers: broker.options(viewer.name).brokers.join(","),
@@ -89,7 +89,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
     assert.match(output, /^orders$/m);
   });
 
-  it("R-UI-01 brokers refuse whatever the UI would change", async () => {
+  it("R-UI-01 brokers deny changes by the UI's user", async () => {
     const client = broker.open(viewer.name);
     try {
       assert.deepEqual(await authorizedTopicOperations(client, ["orders"]), {
@@ -110,7 +110,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
     }
   });
 
-  it("R-KSQ-01 ksqlDB starts with a file that opens the brokers", async () => {
+  it("R-KSQ-01 ksqlDB's start script writes a properties file with which a client connects to the brokers", async () => {
     const at = (path: string) => join(folder, "pod", path);
     for (const path of [KSQLDB_PATHS.rendered, KSQLDB_PATHS.login]) mkdirSync(at(path), { recursive: true });
     const properties = ksqldbProperties({
@@ -137,7 +137,7 @@ describe("stand-ins for the web UI and ksqlDB on a real broker", function () {
     assert.match(output, /^orders$/m);
   });
 
-  it("lets ksqlDB write exactly once, to topics of its own and no others", async () => {
+  it("ksqlDB's user can create topics, use transactions and commit offsets only under its own prefixes", async () => {
     const client = broker.open(streams.name);
     try {
       for (const [attempt, name, may] of [

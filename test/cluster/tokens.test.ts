@@ -30,7 +30,7 @@ const ISSUER = "https://id.shop.test";
 const AUDIENCE = "kafka";
 const OUTSIDE = 9094;
 
-describe("a broker that takes tokens of two issuers", function () {
+describe("a broker that accepts tokens from two issuers", function () {
   this.timeout(300_000);
   const [first, second, outside] = [signingKey("first"), signingKey("second"), signingKey("outside")];
   let pods: LoopbackCluster;
@@ -115,14 +115,14 @@ describe("a broker that takes tokens of two issuers", function () {
     await api.stop();
   });
 
-  it("starts without an answer of the API server, and takes pods as soon as it has one", async () => {
+  it("starts while the API server is unavailable, and accepts pods' tokens once it has the signing keys", async () => {
     assert.deepEqual(await topics(admin()), ["events"]);
     await assert.rejects(byToken(ofPod(first)));
     published = [first];
     await pollUntil("a pod gets in", 20, () => byToken(ofPod(first)).then((found) => found.includes("events")));
   });
 
-  it("goes on through a change of the signing key, and refuses the former one in the end", async () => {
+  it("accepts both signing keys during a key rotation, and rejects the old key afterwards", async () => {
     published = [first, second];
     await pollUntil("the new key counts", 20, () => byToken(ofPod(second)).then(Boolean));
     assert.deepEqual(await byToken(ofPod(first)), ["events"]);
@@ -136,7 +136,7 @@ describe("a broker that takes tokens of two issuers", function () {
     assert.deepEqual(await byToken(ofPod(second)), ["events"]);
   });
 
-  it("refuses tokens for others, of others, and ones that have expired", async () => {
+  it("rejects tokens that are expired, for another audience or from another issuer", async () => {
     const wrong = {
       audience: ofPod(second, { aud: ["kafka.elsewhere"] }),
       issuer: ofPod(second, { iss: "https://another.test" }),
@@ -146,7 +146,7 @@ describe("a broker that takes tokens of two issuers", function () {
     for (const [what, made] of Object.entries(wrong)) await assert.rejects(byToken(made), Error, what);
   });
 
-  it("takes pods by their former tokens and by new ones where Kubernetes has become another issuer", async () => {
+  it("accepts pods' old and new tokens after the issuer URL of Kubernetes has changed", async () => {
     const next = { iss: "https://oidc.cloud.test/7f3a" };
     await assert.rejects(byToken(ofPod(second, next)));
     writeFileSync(join(api.access, "token"), signJwt(second, next));
@@ -155,14 +155,14 @@ describe("a broker that takes tokens of two issuers", function () {
     await assert.rejects(byToken(ofPod(second, { iss: "https://another.test" })));
   });
 
-  it("takes clients outside by their issuer's names, of which none is a name of this stack", async () => {
+  it("accepts external clients by their token's subject, and gives no rights to a subject named like a platform user", async () => {
     assert.deepEqual(await byToken(fromOutside("shop"), OUTSIDE), ["events"]);
     for (const name of ["kafka-admin", "kafka-broker", "system:serviceaccount:shop:orders"])
       assert.deepEqual(await byToken(fromOutside(name), OUTSIDE), [], name);
     await assert.rejects(byToken(ofPod(second), OUTSIDE));
   });
 
-  it("takes Java clients that get their tokens by an id and a secret", async () => {
+  it("accepts Java clients that obtain their tokens with a client id and a client secret", async () => {
     const asked: string[] = [];
     const server = createServer((request, response) => {
       void text(request).then((body) => {
@@ -201,7 +201,7 @@ describe("a broker that takes tokens of two issuers", function () {
     );
   });
 
-  it("logs why it refused a token, and never the token", () => {
+  it("redacts the tokens that it rejects in its log", () => {
     const log = pods.log("kafka", 0);
     assert.match(log, /\(token\)/);
     assert.doesNotMatch(log, /eyJ[\w-]{10}/);

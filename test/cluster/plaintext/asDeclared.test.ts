@@ -34,12 +34,12 @@ describe("three brokers: SelfMonitor's staging case", function () {
     ]);
   });
 
-  it("the server runs from the archive of its classes that the image brings", async () => {
+  it("the broker's JVM uses the image's class archive", async () => {
     const maps = readFileSync(`/proc/${await platform().pods.mainProcess("kafka-0")}/maps`, "utf8");
     assert.match(maps, /\/opt\/kafka\/kafka\.jsa$/m);
   });
 
-  it("R-VAL-01 R-VAL-14 the namespace is there and every claim in it is bound", async () => {
+  it("R-VAL-01 R-VAL-14 the namespace exists, and every volume claim in it is bound", async () => {
     const { core } = platform().pods;
     const namespace = await core.readNamespace({ name: platform().stack.namespace });
     assert.equal(namespace.status?.phase, "Active");
@@ -49,7 +49,7 @@ describe("three brokers: SelfMonitor's staging case", function () {
     assert.deepEqual(claims.sort(), nodes.map((node) => `data-${node} Bound`).sort());
   });
 
-  it("R-TOP-03 R-TOP-05 the 11 topics exist with exactly their configs, three replicas each, and no other", async () => {
+  it("R-TOP-03 R-TOP-05 exactly the 11 declared topics exist, with their configs and three replicas each", async () => {
     assert.deepEqual(await topicNames(platform().client), SELFMONITOR_TOPIC_NAMES.toSorted());
     assert.deepEqual(await topicFacts(platform().client, SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     await untilInSync(platform().client, SELFMONITOR_TOPIC_NAMES);
@@ -75,7 +75,7 @@ describe("three brokers: SelfMonitor's staging case", function () {
     assert.deepEqual(topics.items.map(({ name }) => name).sort(), SELFMONITOR_TOPIC_NAMES.toSorted());
   });
 
-  it("R-BRK-09 R-BRK-25 the running brokers replicate three times, with two in sync, transactions and offsets too", async () => {
+  it("R-BRK-09 R-BRK-25 the brokers use three replicas and min.insync.replicas=2, including for offsets and transactions", async () => {
     const wanted = {
       "min.insync.replicas": "2",
       "offsets.topic.replication.factor": "3",
@@ -92,7 +92,7 @@ describe("three brokers: SelfMonitor's staging case", function () {
     assert.deepEqual([made?.partitions, made?.replicas], [4, 3]);
   });
 
-  it("R-VAL-02 R-VAL-03 R-VAL-06 R-VAL-07 R-VAL-15 the verification Job that the up ran is green, every check that applies with its line", async () => {
+  it("R-VAL-02 R-VAL-03 R-VAL-06 R-VAL-07 R-VAL-15 the deployment's verify Job succeeds, and logs each applicable check as ok", async () => {
     const { succeeded, log } = await platform().pods.jobLog("kafka-verify");
     assert.ok(succeeded, log);
     const ids = ["R-VAL-02", "R-VAL-03", "R-VAL-06", "R-VAL-07", "R-VAL-08", "R-VAL-12", "R-VAL-13", "R-VAL-15"];
@@ -103,14 +103,14 @@ describe("three brokers: SelfMonitor's staging case", function () {
     assert.doesNotMatch(log, /disks have room|not throttled/, "a deployment must be able to repair a full disk");
   });
 
-  it("`status` sees the nodes, the quorum and the disks through port-forwards", async () => {
+  it("`status` reads the nodes, the quorum and the disks through port-forwards", async () => {
     const { health, problems, unseen, nodes, quorums } = await platform().stack.status();
     assert.deepEqual({ health, problems, unseen }, { health: "healthy", problems: [], unseen: [] });
     assert.equal(nodes.filter(({ disk, zone }) => disk && zone).length, 3);
     assert.deepEqual(quorums[0]?.members, ["kafka-controller-0", "kafka-controller-1", "kafka-controller-2"]);
   });
 
-  it("R-VAL-18 `npm run deploy -- verify` says the same at any time, and what is wrong as soon as something is", async () => {
+  it("R-VAL-18 `verify` passes on the running stack, and reports a deleted Service and a changed topic config", async () => {
     const { healthy, lines } = await platform().stack.verify();
     assert.ok(healthy, lines.join("\n"));
     for (const title of [
@@ -132,7 +132,7 @@ describe("three brokers: SelfMonitor's staging case", function () {
     assert.match(after.lines.join("\n"), /^FAIL +topics as declared: .*fraud\.alerts/m);
   });
 
-  it("R-BRK-17 R-BRK-18 each broker has the zone of its node, which it was told by a container with the one right to ask", async () => {
+  it("R-BRK-17 R-BRK-18 each broker's rack is the zone of its Kubernetes node", async () => {
     const racks = await withAdmin(platform().client, async (admin) => {
       const { brokers } = await admin.metadata({ topics: [], forceUpdate: true });
       return [...brokers.values()].map(({ rack }) => rack);

@@ -32,7 +32,7 @@ describe("clients in plaintext", function () {
   this.timeout(900_000);
   const platform = usePlatform(PLAINTEXT_PLATFORM);
 
-  it("R-VAL-25 R-LIB-03 transactions: what is committed is read, what is aborted is not, offsets are committed by hand", async () => {
+  it("R-VAL-25 R-LIB-03 a consumer reads committed but not aborted transactions, and resumes after a manual offset commit", async () => {
     // Run twice, so that a partition has two records and a consumer can resume between them.
     for (let round = 1; round <= 2; round += 1) {
       const { committed, written } = await runTransactions(platform().client, "transaction.events");
@@ -43,7 +43,7 @@ describe("clients in plaintext", function () {
     assert.ok(second > first, `committed up to ${first}, but ${second} came next`);
   });
 
-  it("R-BRK-25 R-TOP-14 idempotent and transactional producers are taken; what is aborted is never read", async () => {
+  it("R-BRK-25 R-TOP-14 brokers accept a transactional producer, and aborted records are never read", async () => {
     const { committed, written } = await runTransactions(platform().client, "audit.events");
     assert.deepEqual(committed, ["committed 0", "committed 1", "committed 2"]);
     assert.equal(written.length, 6, "the aborted records must have been written, or this proves nothing");
@@ -57,7 +57,7 @@ describe("clients in plaintext", function () {
     }
   });
 
-  it("a share group reads a topic as a queue, and the exporter tells how far it is", async () => {
+  it("a share group reads a topic as a queue, and the exporter reports its lag", async () => {
     const [topic, group] = ["queue.records", "queue"];
     const { client, pods } = platform();
     const tool = async (line: string): Promise<void> => {
@@ -110,7 +110,7 @@ describe("clients in plaintext", function () {
     assert.match(log, /^user\.events$/m);
   });
 
-  it("R-LIB-06 an application in another namespace connects with what was published there", async () => {
+  it("R-LIB-06 an application in another namespace connects with the published ConfigMap", async () => {
     const script =
       'echo "$KAFKA_TOPICS"; /opt/kafka/bin/kafka-topics.sh --bootstrap-server "$KAFKA_BROKERS" --command-config /etc/kafka-client/client.properties --describe --topic "$KAFKA_TOPIC_USER_EVENTS"';
     const pod = scriptPod(IMAGE, script, { environment: "kafka-client", files: "kafka-client" });
@@ -120,7 +120,7 @@ describe("clients in plaintext", function () {
     assert.match(log, /Topic: ?user\.events.*PartitionCount: ?12/);
   });
 
-  it("R-VAL-35 R-PRF-06 `npm run benchmark` measures from a pod, says whether the target is met, and leaves nothing", async () => {
+  it("R-VAL-35 R-PRF-06 `npm run benchmark` runs in a pod, reports that the target is met, and leaves no Job or topic behind", async () => {
     const { client, stack } = platform();
     const { namespace } = stack;
     const own = { namespace: { name: namespace }, benchmark: { target: { messagesPerSecond: 50, p99: "30s" } } };
@@ -146,7 +146,7 @@ describe("clients in plaintext", function () {
     );
   });
 
-  it("R-LSN-07 R-LSN-08 clients outside reach each broker by its own load balancer, and only from where they may", async () => {
+  it("R-LSN-07 R-LSN-08 external clients reach each broker through its load balancer, and only from the allowed source ranges", async () => {
     const addresses = await assignLoadBalancerAddresses(platform().pods.core, platform().stack.namespace);
     assert.deepEqual([...addresses.keys()].sort(), [
       ...["kafka-0-external", "kafka-1-external", "kafka-2-external", "kafka-external"],

@@ -14,7 +14,7 @@ describe("three brokers under load", function () {
   this.timeout(900_000);
   const platform = usePlatform(PLAINTEXT_PLATFORM);
 
-  it("R-BRK-26 with a broker lost and away, writes at acks=all go on and nothing acknowledged is lost", async () => {
+  it("R-BRK-26 keep accepting writes with acks=all while one broker is down, and lose no acknowledged record", async () => {
     const load = await startLoad({ ...platform().client, topic: "user.events" });
     await load.more(600);
     await platform().pods.scale("kafka", 2);
@@ -32,7 +32,7 @@ describe("three brokers under load", function () {
     assert.ok(partitions && partitions.underReplicated.count > 0, "`status` shows no under-replicated partition");
   });
 
-  it("R-BRK-26 R-VAL-27 a broker process killed under load: nothing lost, nothing twice, in order per key", async () => {
+  it("R-BRK-26 R-VAL-27 do not lose, duplicate or reorder records when a broker's process is killed", async () => {
     const load = await startLoad({ ...platform().client, topic: "transaction.events" });
     await load.more(600);
     await platform().pods.killProcess("kafka-0");
@@ -42,7 +42,7 @@ describe("three brokers under load", function () {
     assertIntactDelivery(await load.stop(), 1800, "A broker's process is killed");
   });
 
-  it("R-CRD-12 the quorum's leader lost under load: another one takes over and nothing is lost", async () => {
+  it("R-CRD-12 lose no records when the active controller is killed and another controller takes over", async () => {
     const load = await startLoad({ ...platform().client, topic: "analytics.events" });
     await load.more(300);
     const before = await quorumLeader(platform());
@@ -56,7 +56,7 @@ describe("three brokers under load", function () {
     await platform().pods.untilReady("kafka-controller", 3);
   });
 
-  it("R-BRK-27 R-OPS-12 a larger heap rolls the brokers one at a time, with writes all along and nothing lost", async () => {
+  it("R-BRK-27 R-OPS-12 restart one at a time for a larger heap, and lose no records", async () => {
     const load = await startLoad({ ...platform().client, topic: "user.events" });
     await load.more(300);
     const uids = async () => (await platform().pods.list("kafka")).map(({ metadata }) => metadata?.uid);

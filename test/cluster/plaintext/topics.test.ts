@@ -25,7 +25,7 @@ describe("topics of a running platform", function () {
   this.timeout(900_000);
   const platform = usePlatform(PLAINTEXT_PLATFORM);
 
-  it("drift is repaired by the CronJob's own run; a topic that nobody declared is left alone and listed", async () => {
+  it("the drift check reverts a manual change, and lists an undeclared topic without changing it", async () => {
     const { client } = platform();
     await setTopicConfig(client, "fraud.alerts", "retention.ms", "1000000");
     await withAdmin(client, (admin) => admin.createTopics({ topics: ["somebody.elses"], partitions: 2, replicas: 1 }));
@@ -41,28 +41,28 @@ describe("topics of a running platform", function () {
     assert.equal(facts["somebody.elses"]?.partitions, 2);
   });
 
-  describe("after an edit of three topics and a second up", () => {
+  describe("after three topics are edited and deployed", () => {
     before(async () => {
       await platform().up(EDIT);
       platform().keep({ topics: { items: { "system.events": EDIT.topics.items["system.events"] } } });
     });
 
-    it("R-TOP-06 R-TOP-10 changed configs are on the broker", async () => {
+    it("R-TOP-06 R-TOP-10 the broker has the changed configs", async () => {
       const { config } = (await topicFacts(platform().client, ["user.events"]))["user.events"] ?? {};
       assert.deepEqual([config?.["compression.type"], config?.["retention.ms"]], ["lz4", "259200000"]);
     });
 
-    it("R-TOP-09 the grown topic has its partitions", async () => {
+    it("R-TOP-09 the expanded topic has its new partitions", async () => {
       assert.equal((await topicFacts(platform().client, ["system.events"]))["system.events"]?.partitions, 6);
       await untilInSync(platform().client, ["system.events"]);
     });
 
-    it("R-TOP-08 a topic that is only an entry in the stack file exists", async () => {
+    it("R-TOP-08 a topic that was added to the stack file exists", async () => {
       const found = (await topicFacts(platform().client, ["order.created"]))["order.created"];
       assert.deepEqual([found?.partitions, found?.config["retention.ms"]], [3, "604800000"]);
     });
 
-    it("R-TOP-09 fewer partitions fail the up, and the broker keeps them", async () => {
+    it("R-TOP-09 a lower partition count fails the deployment, and the topic keeps its partitions", async () => {
       const items = { ...EDIT.topics.items, "system.events": { partitions: 4 } };
       const until = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10);
       const allowUnsafe = [{ rule: "partitions-decreased", reason: "the agent is to refuse it too", until }];
@@ -74,7 +74,7 @@ describe("topics of a running platform", function () {
       assert.equal((await topicFacts(platform().client, ["system.events"]))["system.events"]?.partitions, 6);
     });
 
-    it("R-TOP-05 a topic that the broker does not take fails the up with the broker's own words, and nothing of it is done", async () => {
+    it("R-TOP-05 a topic that the broker rejects fails the deployment with the broker's error, and no topic is changed", async () => {
       const { client } = platform();
       await withAdmin(client, (admin) => admin.createTopics({ topics: ["order_paid"], partitions: 1, replicas: 1 }));
       const items = {
@@ -93,7 +93,7 @@ describe("topics of a running platform", function () {
       assert.equal(config?.["retention.ms"], "31536000000");
     });
 
-    it("R-TOP-11 a topic that leaves the stack file stays, and its records with it", async () => {
+    it("R-TOP-11 a topic that is removed from the stack file is kept, with its records", async () => {
       const load = await startLoad({ ...platform().client, topic: "order.created" });
       await load.more(30);
       const { readBack } = await load.stop();

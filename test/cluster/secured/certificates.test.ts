@@ -26,7 +26,7 @@ import { SELFMONITOR_TOPIC_NAMES, selfMonitorTopics } from "../../support/settin
 const TOPIC = "user.events";
 const HEADLESS = "kafka-headless";
 
-describe("three brokers whose every connection is encrypted", function () {
+describe("three brokers with TLS on every listener", function () {
   this.timeout(900_000);
   const platform = usePlatform(SECURED_PLATFORM);
   let ca = "";
@@ -60,7 +60,7 @@ describe("three brokers whose every connection is encrypted", function () {
     ca = String((await admin()).tls?.ca);
   });
 
-  it("R-TLS-02 R-TLS-07 the platform's Jobs and a user connect by what their Secrets hold", async () => {
+  it("R-TLS-02 R-TLS-07 the platform's Jobs and a user connect with the contents of their Secrets", async () => {
     assert.deepEqual(await topicFacts(await admin(), SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     assert.equal((await platform().pods.jobLog("kafka-verify")).succeeded, true);
     const load = await startLoad({ ...(await platform().login("kafka-client-app")), topic: TOPIC });
@@ -69,7 +69,7 @@ describe("three brokers whose every connection is encrypted", function () {
     assert.equal(platform().outputs["ca"], ca, "for clients that no Secret reaches");
   });
 
-  it("R-TLS-01 R-TLS-05 Java's own tool opens the stores by their password: a key of the nodes, and who to trust for users", async () => {
+  it("R-TLS-01 R-TLS-05 keytool opens the nodes' key store and a user's trust store, which have different passwords", async () => {
     const folder = mkdtempSync(join(tmpdir(), "stores-"));
     const listed = (store: Buffer | undefined, password: string) => {
       const file = join(folder, "store.jks");
@@ -89,7 +89,7 @@ describe("three brokers whose every connection is encrypted", function () {
     }
   });
 
-  it("R-TLS-06 R-LSN-03 every listener shows a certificate of the stack's authority for the names that are dialled", async () => {
+  it("R-TLS-06 R-LSN-03 brokers and controllers serve a certificate from the stack's CA that is valid for their host names", async () => {
     const { namespace } = platform().stack;
     const names = (pod: string, headless: string) => [
       `${pod}.${headless}`,
@@ -107,7 +107,7 @@ describe("three brokers whose every connection is encrypted", function () {
     }
   });
 
-  it("R-TLS-02 what is wrong is refused: another authority, another host, an old protocol, no encryption, no certificate among nodes", async () => {
+  it("R-TLS-02 connections fail with a wrong CA, a wrong host name, TLS 1.1, plaintext, or no certificate on the inter-broker port", async () => {
     const host = await address("kafka-1");
     const servername = `kafka-1.${HEADLESS}`;
     const refused = async (port: number, options: ConnectionOptions) =>
@@ -142,7 +142,7 @@ describe("three brokers whose every connection is encrypted", function () {
     }
   });
 
-  it("R-TLS-02 among nodes a certificate of the stack's authority is taken while it is valid: not one that has ended, nor one of another authority", async () => {
+  it("R-TLS-02 the inter-broker listener accepts a client certificate only if it is currently valid and from the stack's CA", async () => {
     const signer = await authority();
     const [host, servername] = [await address("kafka-1"), `kafka-1.${HEADLESS}`];
     const outcome = async (from: number, to: number, by = signer) => {
@@ -157,14 +157,14 @@ describe("three brokers whose every connection is encrypted", function () {
     assert.match((await outcome(-1, 1, createTestCa("another authority"))) ?? "", refused, "of another authority");
   });
 
-  it("R-TLS-02 a scanner finds TLS 1.2 and 1.3 alone, with ciphers that keep past records secret", async () => {
+  it("R-TLS-02 a TLS scan finds only TLS 1.2 and 1.3, and only ciphers with forward secrecy", async () => {
     // The listeners between Kafka nodes require a client certificate.
     const node = clientCertificate(await authority(), "kafka-broker", -1, 1);
     for (const { name, host, port } of await listeners())
       assert.deepEqual(await scanTls(host, port, node), MODERN_TLS_SCAN, name);
   });
 
-  it("R-USR-04 the examples of Node and of librdkafka connect by what a user's Secret holds", async () => {
+  it("R-USR-04 the Node.js and librdkafka examples connect with the contents of a user's Secret", async () => {
     const librdkafka = await pythonPackage("confluent-kafka", "2.11.1");
     const folder = mkdtempSync(join(tmpdir(), "mounted-"));
     try {
@@ -186,7 +186,7 @@ describe("three brokers whose every connection is encrypted", function () {
     }
   });
 
-  it("R-TLS-03 certificates are renewed under load: every listener shows the new ones, open connections stay, no pod restarts, nothing is lost", async () => {
+  it("R-TLS-03 every listener serves a renewed certificate without a restart, a dropped connection or a lost record", async () => {
     const restarts = async () =>
       (await pods()).map(({ metadata, status }) => [
         metadata?.uid,
@@ -222,7 +222,7 @@ describe("three brokers whose every connection is encrypted", function () {
     assert.deepEqual(await restarts(), running);
   });
 
-  it("R-USR-02 no key of a node or of an authority is in the state, not even encrypted", async () => {
+  it("R-USR-02 the state contains no private key of a Kafka node or of the CA, not even in encrypted form", async () => {
     const state = await platform().stack.openState();
     const password = (await admin()).sasl?.password;
     assert.ok(typeof password === "string" && state.includes(password), "the state is open to be searched");

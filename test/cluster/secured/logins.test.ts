@@ -18,7 +18,7 @@ const app = (credential: { generation: number; keepPrevious?: boolean }): Settin
 });
 const SECRET = "kafka-client-app";
 
-describe("three brokers where everybody logs in", function () {
+describe("three brokers that require authentication", function () {
   this.timeout(900_000);
   const platform = usePlatform(SECURED_PLATFORM);
   let search: SecretSearch;
@@ -32,7 +32,7 @@ describe("three brokers where everybody logs in", function () {
     await search.look();
   });
 
-  it("R-LSN-02 R-USR-14 the platform's own Jobs log in: topics are as declared, the verification is green by its own login", async () => {
+  it("R-LSN-02 R-USR-14 the Jobs authenticate and create the declared topics, and the verify Job passes as its dedicated user", async () => {
     await platform().pods.untilReady("kafka", 3);
     assert.deepEqual(await topicFacts(await admin(), SELFMONITOR_TOPIC_NAMES), selfMonitorTopics(3));
     assert.equal((await platform().pods.jobLog("kafka-verify")).succeeded, true);
@@ -43,7 +43,7 @@ describe("three brokers where everybody logs in", function () {
     assert.deepEqual(mounted, [["kafka-verify"]]);
   });
 
-  it("R-LSN-02 nobody is let in without a login, with another password or another's", async () => {
+  it("R-LSN-02 a client is rejected with no credentials, a wrong password or another user's password", async () => {
     const [mine, others] = [await platform().login(SECRET), await admin()];
     assert.ok((await listing(mine)).includes(TOPIC));
     const { sasl: known, ...endpoint } = mine;
@@ -60,7 +60,7 @@ describe("three brokers where everybody logs in", function () {
     for (const [what, client] of Object.entries(attempts)) await assert.rejects(listing(client), Error, what);
   });
 
-  it("R-USR-05 R-VAL-20 a user does what its roles say and nothing else", async () => {
+  it("R-USR-05 R-VAL-20 a user cannot create or delete topics outside its roles, and sees only its own topic", async () => {
     const mine = await platform().login(SECRET);
     const denied = (work: Parameters<typeof withAdmin>[1]) => assert.rejects(withAdmin(mine, work), /[Aa]uthoriz/);
     await denied((one) => one.createTopics({ topics: ["mine"], partitions: 1, replicas: 1 }));
@@ -68,7 +68,7 @@ describe("three brokers where everybody logs in", function () {
     assert.deepEqual(await listing(mine), [TOPIC], "topics of others are not even seen");
   });
 
-  it("R-LSN-08 R-USR-05 clients outside log in through the ports of the nodes, and reach every broker by its own", async () => {
+  it("R-LSN-08 R-USR-05 external clients authenticate through node ports, and reach each broker at its advertised address", async () => {
     const restore = useHosts(new Map([[EXTERNAL_NODE_HOST, EMBEDDED_NETWORK.node]]));
     try {
       // The client gets only one bootstrap address, so it must use the addresses that the brokers advertise.
@@ -84,7 +84,7 @@ describe("three brokers where everybody logs in", function () {
     }
   });
 
-  it("R-BRK-17 a consumer reads from the replica in its own zone, whoever leads", async () => {
+  it("R-BRK-17 a consumer reads from the replica in its own zone, whichever broker is the leader", async () => {
     const client = await platform().login(SECRET);
     for (const [broker, zone] of ZONES.entries()) {
       const served = await fetchAsRack(zone, client, TOPIC, 0);
@@ -93,7 +93,7 @@ describe("three brokers where everybody logs in", function () {
     }
   });
 
-  it("R-USR-11 a password is replaced under load: both open meanwhile, no send fails, no pod restarts", async () => {
+  it("R-USR-11 a password is rotated under load: both passwords work meanwhile, no write fails, and no pod restarts", async () => {
     const before = await uids();
     const old = await platform().login(SECRET);
     const oldLoad = await startLoad({ ...old, topic: TOPIC });
@@ -121,7 +121,7 @@ describe("three brokers where everybody logs in", function () {
     assert.deepEqual(await uids(), before);
   });
 
-  it("R-USR-02 no password is in manifests, state, events, logs, arguments or environments", async () => {
+  it("R-USR-02 no password appears in manifests, state, events, logs, arguments or environments", async () => {
     await search.look();
     const { found, secrets } = search.report();
     assert.deepEqual(found, []);

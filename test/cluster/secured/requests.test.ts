@@ -48,7 +48,7 @@ users:
   second: { reads: [red.second], writes: [red.second] }
 `;
 
-describe("teams that ask in their own namespaces", function () {
+describe("teams that request topics and users from their namespaces", function () {
   this.timeout(900_000);
   const platform = usePlatform(SECURED_PLATFORM);
   const clients = {} as Record<Team, CoreV1Api>;
@@ -148,7 +148,7 @@ describe("teams that ask in their own namespaces", function () {
     for (const team of TEAMS) await platform().pods.core.deleteNamespace({ name: namespaceOf(team) });
   });
 
-  it("get a topic and a login within a minute, and a reason for what is refused", async () => {
+  it("get a topic and credentials within a minute, and a reason for each refused entry", async () => {
     await Promise.all([ask("blue", "invoices", BLUE(SHARED)), ask("red", "orders", RED), ask("red", "second", SECOND)]);
     assert.match(await answered("blue", "invoices", /done/), /^text \w+: 2 done\n$/);
     // Team red gets access to the shared topic only after team blue's topic has been created.
@@ -169,7 +169,7 @@ describe("teams that ask in their own namespaces", function () {
     await assert.rejects(read(await byToken(), "red.second"), /[Aa]uthoriz/);
   });
 
-  it("cannot take what is another's: not at the brokers, nor at the API server", async () => {
+  it("are denied access to another team's resources by the brokers and by the API server", async () => {
     const red = await login("red", "app");
     await assert.rejects(write(red, "blue.invoices", "forged"));
     await assert.rejects(read(await login("blue", "app"), "red.orders"));
@@ -198,7 +198,7 @@ describe("teams that ask in their own namespaces", function () {
     await refused(own.readNamespacedSecret({ namespace, name: "kafka-admin" }), "the platform's logins");
   });
 
-  it("lose a login that nobody asks for, and no topic; the same text brings back all of it", async () => {
+  it("lose the user but keep the topic if a request is deleted, and regain the same credentials if it is recreated", async () => {
     const [red, second] = [await login("red", "app"), await login("red", "second")];
     await Promise.all([
       clients.red.deleteNamespacedConfigMap({ name: "second", namespace: namespaceOf("red") }),
@@ -226,7 +226,7 @@ describe("teams that ask in their own namespaces", function () {
     assert.ok(items.some(({ reason, involvedObject }) => reason === "Refused" && involvedObject.name === "orders"));
   });
 
-  it("keep what they have when the hourly Job looks for drift", async () => {
+  it("keep their topics and access when the hourly drift check runs", async () => {
     const job = await platform().pods.podOfCronJob("kafka-topics-init-drift");
     const { exitCode, log } = await platform().runPod("drift", job);
     assert.equal(exitCode, 0, log);

@@ -96,7 +96,7 @@ describe("teams that declare their own topics", function () {
     for (const team of TEAMS) await platform().pods.core.deleteNamespace({ name: namespaceOf(team) });
   });
 
-  it("each gets its topic and its login, and sees nothing of the other", async () => {
+  it("each team gets its topic and its user, and cannot see the other team's topic", async () => {
     const [checkout, books] = [await login("shop", "checkout"), await login("billing", "books")];
     assert.deepEqual([await seen(checkout), await seen(books)], [[ORDERS], [INVOICES]]);
     await write(checkout, ORDERS, "first");
@@ -108,7 +108,7 @@ describe("teams that declare their own topics", function () {
     );
   });
 
-  it("one reads the other's topic once both have said so, by the login that it has, and not after it is taken back", async () => {
+  it("a team can read another team's topic with its existing user while both teams declare that access", async () => {
     const books = await login("billing", "books");
     await apply(shop(", readers: [billing]"));
     assert.deepEqual(await login("billing", "books"), books, "the login is another");
@@ -120,7 +120,7 @@ describe("teams that declare their own topics", function () {
     assert.deepEqual(await valuesOf(await login("shop", "checkout"), ORDERS), ["first"]);
   });
 
-  it("a preview that deletes a team's topic names the group that reads it, with its team", async () => {
+  it("a preview that deletes a team's topic lists the group that reads it, with its team", async () => {
     const reader = startGroupReader(await login("shop", "checkout"), ORDERS, "shop.reports");
     try {
       await pollUntil("the group to read a record", 60, () => Promise.resolve(reader.delivered() > 0));

@@ -17,7 +17,7 @@ const [NAMESPACE = ""] = TOKEN_ACCOUNT.split("/");
 const STRANGER = `${NAMESPACE}/stranger`;
 const SECRET = "kafka-client-pods";
 
-describe("pods that log in by their tokens", function () {
+describe("pods that authenticate with ServiceAccount tokens", function () {
   this.timeout(600_000);
   const platform = usePlatform(SECURED_PLATFORM);
   let audience: string;
@@ -34,7 +34,7 @@ describe("pods that log in by their tokens", function () {
     for (const account of [TOKEN_ACCOUNT, STRANGER]) await createServiceAccount(core(), account);
   });
 
-  it("a pod writes and reads with Kafka's own client, and no password in its manifest", async () => {
+  it("a pod writes and reads with Kafka's console tools, without a password in its manifest", async () => {
     const value = `by a token at ${new Date().toISOString()}`;
     const script = [
       `echo '${value}' | ./kafka-console-producer.sh $at --topic ${TOPIC}`,
@@ -48,7 +48,7 @@ describe("pods that log in by their tokens", function () {
     assert.ok(records.some((record) => record.value === value));
   });
 
-  it("the examples of Java, Node and librdkafka connect by the token that lies beside the user's Secret", async () => {
+  it("the Java, Node.js and librdkafka examples connect with a token file next to the files of the user's Secret", async () => {
     const folder = mkdtempSync(join(tmpdir(), "mounted-"));
     try {
       const { data = {} } = await core().readNamespacedSecret({ name: SECRET, namespace: NAMESPACE });
@@ -69,14 +69,14 @@ describe("pods that log in by their tokens", function () {
     }
   });
 
-  it("an account sees what its user may, one of no user nothing; passwords go on beside", async () => {
+  it("a ServiceAccount sees its user's topics, an unlisted ServiceAccount sees none, and passwords still work", async () => {
     assert.deepEqual(await listing(await tokenOf(TOKEN_ACCOUNT)), [TOPIC]);
     assert.deepEqual(await listing(await tokenOf(STRANGER)), []);
     const byPassword = await platform().login("kafka-client-app");
     assert.deepEqual(await withAdmin(byPassword, (one) => one.listTopics()), [TOPIC]);
   });
 
-  it("a token for somebody else is refused, and one that Kubernetes has not signed", async () => {
+  it("a token is rejected if it is for another audience, or if Kubernetes has not signed it", async () => {
     const valid = await tokenOf(TOKEN_ACCOUNT);
     const forged = signJwt(signingKey("unknown"), jwtClaims(valid));
     for (const [what, token] of Object.entries({ audience: await tokenOf(TOKEN_ACCOUNT, "kafka.elsewhere"), forged }))
@@ -84,7 +84,7 @@ describe("pods that log in by their tokens", function () {
     assert.deepEqual(await listing(valid), [TOPIC]);
   });
 
-  it("brokers log why they refused a token, and never the token", async () => {
+  it("brokers log why they rejected a token, but never the token", async () => {
     const { namespace } = platform().stack;
     const logs = await Promise.all(
       (await platform().pods.list("kafka")).flatMap(({ metadata }) =>

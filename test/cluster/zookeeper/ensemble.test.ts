@@ -40,7 +40,7 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     assert.match(quorums[0]?.leader ?? "", /^zookeeper-\d$/);
   });
 
-  it("R-CRD-14 R-VAL-34 every member answers ruok with imok, and the words of health and metrics, but no others", async () => {
+  it("R-CRD-14 R-VAL-34 every member answers ruok, mntr and stat, but rejects conf", async () => {
     for (const member of [0, 1, 2]) {
       assert.equal((await fourLetterWordInPod(platform().pods, member, "ruok")).trim(), "imok");
       assert.match(await fourLetterWordInPod(platform().pods, member, "mntr"), /zk_server_state\t(leader|follower)/);
@@ -52,14 +52,14 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     }
   });
 
-  it("R-CRD-17 every member shows its metrics on port 7070", async () => {
+  it("R-CRD-17 a member exposes its metrics on port 7070", async () => {
     const request = "exec 3<>/dev/tcp/127.0.0.1/7070; printf 'GET /metrics HTTP/1.0\\r\\n\\r\\n' >&3; cat <&3";
     const { output } = await platform().pods.exec("zookeeper-1", ["bash", "-c", request]);
     assert.match(output, /^quorum_size 3(\.0)?$/m);
     assert.match(output, /^jvm_memory_bytes_used\{/m);
   });
 
-  it("R-VAL-30 brokers answer on 9092 what requests they know, as ZooKeeper does on its own port", async () => {
+  it("R-VAL-30 a broker lists its API versions on port 9092, and ZooKeeper answers ruok", async () => {
     const tool = ["/opt/kafka/bin/kafka-broker-api-versions.sh", "--bootstrap-server", "localhost:9092"];
     const { code, output } = await platform().pods.exec("kafka-0", tool);
     assert.equal(code, 0, output);
@@ -67,7 +67,7 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     assert.equal((await fourLetterWordInPod(platform().pods, 0, "ruok")).trim(), "imok");
   });
 
-  it("R-VAL-31 pods are found by label, Services are there, logs and use of resources can be read", async () => {
+  it("R-VAL-31 pods can be found by label, the Services exist, and logs and memory usage can be read", async () => {
     const { core } = platform().pods;
     const { namespace } = platform().stack;
     const node = (await platform().pods.get("kafka-0")).spec?.nodeName ?? "";
@@ -101,12 +101,12 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     assert.ok(output.includes(`"id":"${String(outputs["clusterId"])}"`), output);
   });
 
-  it("R-CRD-01 R-BRK-25 transactional producers are taken; what is aborted is never read", async () => {
+  it("R-CRD-01 R-BRK-25 brokers accept a transactional producer, and aborted records are never read", async () => {
     const { committed } = await runTransactions(platform().client, "audit.events");
     assert.deepEqual(committed, ["committed 0", "committed 1", "committed 2"]);
   });
 
-  it("R-CRD-12 the ensemble's leader lost under load: another one takes over and nothing is lost", async () => {
+  it("R-CRD-12 the cluster keeps working and loses no records when the ZooKeeper leader is killed under load", async () => {
     const load = await startLoad({ ...platform().client, topic: "user.events" });
     await load.more(300);
     const before = await waitForEnsembleLeader(platform().pods, 3);
@@ -121,7 +121,7 @@ describe("three brokers on ZooKeeper: SelfMonitor's staging case", function () {
     assertIntactDelivery(await load.stop(), 900, "The ZooKeeper leader is killed");
   });
 
-  it("R-BRK-26 the broker that is the controller lost under load: another one takes over and nothing is lost", async () => {
+  it("R-BRK-26 the cluster keeps working and loses no records when the controller broker is killed under load", async () => {
     const load = await startLoad({ ...platform().client, topic: "transaction.events" });
     await load.more(300);
     const shell = ["/opt/kafka/bin/zookeeper-shell.sh", "zookeeper-service:2181", "get", "/controller"];
