@@ -16,7 +16,7 @@ const PRODUCTION: SettingsInput = { environment: "prod", security: { mode: "scra
 const SKIPS_CLASSES_AND_NODES =
   /^warning \[cluster-check-skipped\] \S+ found no way to check StorageClasses \(no permission\), nodes and zones \(no permission\), expected.*$/;
 
-describe("the check of the cluster", function () {
+describe("the cluster check", function () {
   this.timeout(300_000);
   let cloud: ImitatedCloud;
   const namespaces: string[] = [];
@@ -69,7 +69,7 @@ describe("the check of the cluster", function () {
       cloud = await sharedCloud("eks", { "zone-a": 2, "zone-b": 2 });
     });
 
-    it("refuses a preview with all problems at once", async () => {
+    it("refuses a preview, and reports all problems at once", async () => {
       const stack = await CloudStack.open(cloud, "check", {
         ...PRODUCTION,
         rackAwareness: { enabled: true },
@@ -87,7 +87,7 @@ describe("the check of the cluster", function () {
       ]);
     });
 
-    it("accepts a static volume of a class that has no object", async () => {
+    it("accepts a static PersistentVolume whose StorageClass does not exist as an object", async () => {
       const single = {
         ...(await stackIn("check-static")),
         environment: "dev",
@@ -128,7 +128,7 @@ describe("the check of the cluster", function () {
       assert.equal(await check("admin", stack), "");
     });
 
-    it("refuses a running stack only for what its change introduces", async () => {
+    it("refuses a change to a running stack only for the problems that the change introduces", async () => {
       const running = await stackIn("check-running");
       const small = { kafka: { resources: { requests: { cpu: "100m" } } } };
       assert.match(
@@ -167,7 +167,7 @@ describe("the check of the cluster", function () {
       for (const role of yamlBlocksOfPage("docs/platforms/permissions.md")) await cloud.api.apply(role as Manifest);
     });
 
-    it("refuses a fixed user id, unless the pods' future ServiceAccounts are granted a constraint", async () => {
+    it("refuses a fixed user id, unless the pods' future ServiceAccounts may use a suitable security context constraint", async () => {
       const stack = await stackIn("check-scc", "tenant");
       assert.match(
         await check("tenant", stack),

@@ -18,7 +18,7 @@ describe("a stack with a fixed user id on OpenShift", function () {
   });
   after(() => stack.remove());
 
-  it("ends its deployment with the refusal and a remedy, and leaves a state that can be resumed", async () => {
+  it("fails its deployment with the admission error and a remedy, and leaves no lock or pending operation in the state", async () => {
     await assert.rejects(stack.up({ admissionGraceSeconds: 1 }), (error) => {
       assert.ok(error instanceof ResourceFailedError, String(error));
       assert.match(error.message, /is forbidden: .*unable to validate against any security context constraint/);

@@ -13,7 +13,7 @@ import { resolveKubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { type ImitatedCloud, sharedCloud } from "../support/clouds/imitatedCloud.ts";
 import { loadTestSettings } from "../support/settings/load.ts";
 
-describe("load balancers on an imitated EKS", function () {
+describe("the check of load balancers on a simulated EKS", function () {
   this.timeout(300_000);
   let cloud: ImitatedCloud;
   let namespace: string;

@@ -40,7 +40,7 @@ describe("README's production stack", function () {
     await stack.remove();
   });
 
-  it("is refused on EKS for want of a default StorageClass, and deploys with the remedy", async () => {
+  it("is refused on EKS because there is no default StorageClass, and deploys with the remedy", async () => {
     await openOn("eks");
     const problems = await stack.refusedPreview();
     assert.deepEqual(
@@ -72,7 +72,7 @@ describe("README's production stack", function () {
     assert.ok(steps.some(({ op, type }) => op === "update" && type.endsWith(":ServiceAccount")));
   });
 
-  it("is refused to a namespace administrator, and deploys with the remedies", async () => {
+  it("is refused for a namespace administrator, and deploys with the remedies", async () => {
     await openOn("plain", "tenant");
     const problems = await stack.refusedPreview();
     assert.deepEqual(problems.map(({ rule, path }) => `${rule} ${path}`).sort(), [

@@ -90,7 +90,7 @@ describe("zones on the real scheduler", function () {
       await cloud.api.patch(`/api/v1/nodes/${zone}-${number}`, { spec: { taints } });
   }
 
-  it("waits for a zone without room, and prints a remedy", async () => {
+  it("leaves pods pending while a zone is full, and suggests a remedy", async () => {
     await start({ [A]: 2, [B]: 2, [C]: 2 });
     await cloud.fillZone(C);
     await applyNodeSets();
@@ -160,7 +160,7 @@ describe("zones on the real scheduler", function () {
     assert.deepEqual(await zonesOf("kafka-controller", 3), [A, B, C]);
   });
 
-  it("waits for a zone without nodes, and lets larger sets restart beside a fourth zone and with a zone down", async () => {
+  it("waits for a zone without nodes, and lets pods of larger sets restart with a fourth zone or with a zone down", async () => {
     await start({ [A]: 3, [B]: 3 });
     await applyNodeSets(LARGE);
     await settle(2);

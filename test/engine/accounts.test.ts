@@ -85,7 +85,7 @@ const asked = (text: string): AccessQuery => {
   return { verb, resource, namespace: HOME, ...(name === undefined ? {} : { name }) };
 };
 
-describe("accounts against a real API server", function () {
+describe("ServiceAccounts on a real API server", function () {
   this.timeout(120_000);
   const kubeconfig = new KubeConfig();
   let objects: KubernetesObjectApi;
@@ -130,7 +130,7 @@ describe("accounts against a real API server", function () {
     });
   }
 
-  it("R-USR-08 an application's rights end at the platform's namespace", async () => {
+  it("R-USR-08 an application cannot list Services or Secrets outside the platform's namespace", async () => {
     for (const namespace of [APP, "kube-system"]) {
       for (const resource of ["services", "secrets"]) {
         const allowed = await isAccountAllowed(kubeconfig, `${APP}/kafka-user`, { verb: "list", resource, namespace });

@@ -46,9 +46,9 @@ function asked(
   };
 }
 
-describe("R-ALR-07 alerts, as Prometheus judges them", () => {
+describe("R-ALR-07 alert rules, evaluated by promtool", () => {
   for (const [name, different] of Object.entries(FAULT_SERIES_BY_ALERT)) {
-    it(`${ROWS[name] ?? ""}${name} fires for what it is about`, async () => {
+    it(`${ROWS[name] ?? ""}${name} fires for its fault`, async () => {
       const alone = groups.map((group) => ({
         ...group,
         rules: group.rules.filter((rule) => !("alert" in rule) || rule.alert === name),
@@ -62,13 +62,13 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
   const between = (first: number, last: number) =>
     Array.from({ length: Math.floor((last - first) / 2) + 1 }, (_, index) => first + 2 * index);
 
-  it("none fires while all is well", async () => {
+  it("no alert fires for a healthy stack", async () => {
     await testRules(groups, [asked("well", {}, firing, [], [30, 59, 60, EVALUATION_MINUTE])]);
   });
-  it("none fires while brokers restart one after another, each for minutes", async () => {
+  it("no alert fires during a rolling restart in which each broker is down for minutes", async () => {
     await testRules(groups, [asked("roll", ROLLING_RESTART_SERIES, firing, [], between(58, EVALUATION_MINUTE))]);
   });
-  it("a restart that stands still is told", async () => {
+  it("KafkaBrokerDown fires if a rolling restart is stuck", async () => {
     const down = 'count(ALERTS{alertname="KafkaBrokerDown",alertstate="firing"}) > bool 0';
     await testRules(groups, [asked("stuck", STUCK_RESTART_SERIES, down, [1])]);
   });
@@ -97,10 +97,10 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
       asked("full", full, count("KafkaDiskUsageHigh"), [1]),
     ]);
   });
-  it("none fires after an install, though rules are there before the first scrape", async () => {
+  it("no alert fires after an installation, although the rules are loaded before the first scrape", async () => {
     await testRules(groups, [asked("install", FRESH_INSTALL_SERIES, firing, [], between(0, 20))]);
   });
-  it("a served certificate that lives longer than was asked for is told only once its renewal is late", async () => {
+  it("a served certificate with a longer lifetime than requested causes an alert only once its renewal is overdue", async () => {
     const told = 'count(ALERTS{alertname="KafkaServedCertificateExpiring"}) or vector(0)';
     await testRules(groups, [
       asked("not due", servedCertificateSeries(-325, 40, "client"), told, [0]),
@@ -130,19 +130,19 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
       ]),
     );
   });
-  it("R-DR-05 a restore that was never proven is told once the first drill is overdue", async () => {
+  it("R-DR-05 KafkaRestoreNotProven fires for a new stack only once the first restore drill is overdue", async () => {
     const told = 'count(ALERTS{alertname="KafkaRestoreNotProven",topic="archived topics"}) or vector(0)';
     await testRules(groups, [
       asked("new stack", neverProven(1), told, [0]),
       asked("overdue", neverProven(1.1), told, [1]),
     ]);
   });
-  it("none fires where the leading controller restarts between two scrapes that are far apart", async () => {
+  it("no alert fires if the active controller restarts between two scrapes that are far apart", async () => {
     const rare = prometheusRuleGroups(alertStack({ interval: "2m" }), ALERT_STACK_IDENTITY);
     await testRules(rare, [asked("another leads", LEADER_CHANGE_SERIES, firing, [], between(48, 60))]);
   });
 
-  it("KafkaConnectorFailed outlasts an automatic restart, and resolves ten minutes after a recovery", async () => {
+  it("KafkaConnectorFailed keeps firing through an automatic restart, and resolves ten minutes after a recovery", async () => {
     const stack = alertStack();
     const connect = { ...stack.connect, autoRestart: true };
     const restarting = prometheusRuleGroups({ ...stack, connect }, ALERT_STACK_IDENTITY);
@@ -157,7 +157,7 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
     await testRules(groups, [asked("without autoRestart", series, count, [0], [20, 22, 41])]);
   });
 
-  it("KafkaProducerLatencyHigh fires for nodes that tell by the JMX exporter, which has averages and no sums", async () => {
+  it("KafkaProducerLatencyHigh also works with the JMX exporter, which exposes averages but no sums", async () => {
     const jmx = prometheusRuleGroups(
       alertStack({ nodes: { exporter: "jmx", jmx: { image: "jmx:1" } } }),
       ALERT_STACK_IDENTITY,
@@ -172,7 +172,7 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
     ]);
   });
 
-  it("R-MON-12 records the names that systems use", async () => {
+  it("R-MON-12 recording rules provide the series for message rate, consumer lag and producer latency", async () => {
     const perTopic = 'kafka_server_brokertopicmetrics_messagesinpersec_total{topic="orders",pod="kafka-0"}';
     await testRules(groups, [
       asked("messages", { [perTopic]: "0+120x120" }, 'sum(kafka_messages_per_sec{topic="orders"})', [2]),
@@ -181,7 +181,7 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
     ]);
   });
 
-  it("R-DSH-04 reads the query of every panel", async () => {
+  it("R-DSH-04 the query of every dashboard panel is valid", async () => {
     const queries = Object.values<DashboardPanelSpec>(DASHBOARD_PANELS).flatMap(({ queries: own }) => Object.keys(own));
     const typed = Object.values<DashboardLayout>(DASHBOARD_LAYOUTS).flatMap(({ numbers = {} }) => Object.keys(numbers));
     const filled = (text: string) =>
@@ -195,14 +195,14 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
     await testRules([...groups.slice(0, 1), { name: "panels", rules }], [asked("panels", {}, shown, [10])]);
   });
 
-  it("shows partitions of applications' topics alone, as nobody shares Kafka's own", async () => {
+  it("the partitions panel excludes Kafka's internal topics", async () => {
     const [query = ""] = Object.keys(DASHBOARD_PANELS.topicPartitions.queries);
     const own: PromtoolSeries = { 'kafka_topic_partitions{topic="__consumer_offsets"}': `50x${EVALUATION_MINUTE}` };
     const shown = `sum(${query.replaceAll("$namespace", "kafka")})`;
     await testRules([], [asked("partitions", own, shown, [27])]);
   });
 
-  it("Debian's Prometheus loads the list of docs/monitoring.md, with the stack's rules", async () => {
+  it("Debian's Prometheus accepts the configuration in docs/monitoring.md, with the stack's rules", async () => {
     const page = readFileSync(new URL("../../docs/monitoring.md", import.meta.url), "utf8");
     const [, config = ""] = /```yaml\n(# prometheus\.yml\n[^]*?)```/.exec(page) ?? [];
     const rules = JSON.stringify({ groups });
@@ -211,7 +211,7 @@ describe("R-ALR-07 alerts, as Prometheus judges them", () => {
     await assert.rejects(checkConfig({ "prometheus.yml": unknown, "kafka-rules.yaml": rules }, "prometheus.yml"));
   });
 
-  it("a wrong expectation is told", async () => {
+  it("a rule test with a wrong expectation fails", async () => {
     await assert.rejects(testRules(groups, [asked("well", {}, "vector(1)", [2])]), /well|FAILED/);
   });
 });

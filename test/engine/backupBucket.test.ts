@@ -13,7 +13,7 @@ import { loadTestSettings } from "../support/settings/load.ts";
 const OIDC = "arn:aws:iam::123456789012:oidc-provider/oidc.eks.eu-central-1.amazonaws.com/id/ABC";
 
 if (canApplyToAws) {
-  describe("bucket and role of backups on AWS", function () {
+  describe("the bucket and the IAM role for backups on AWS", function () {
     this.timeout(600_000);
     let aws: MockAws;
 
@@ -22,7 +22,7 @@ if (canApplyToAws) {
     });
     after(() => aws.stop());
 
-    it("R-BKP-03 are taken by the AWS provider, which makes the bucket private, encrypted and versioned", async () => {
+    it("R-BKP-03 are accepted by the AWS provider, which makes the bucket private, encrypted and versioned", async () => {
       const { settings } = loadTestSettings({ backup: { enabled: true, region: "eu-central-1", oidcProvider: OIDC } });
       const { resources } = await recordProgram(() =>
         registerPlatform(settings, createProviders(settings), STUB_PROGRAMS),

@@ -11,7 +11,7 @@ import { ensurePulumiEngine } from "../../local/index.ts";
 import { beginPlatformState, type RunningBrokerStatefulSet } from "../../stacks/state/runningPlatform.ts";
 import { loadTestSettings } from "../support/settings/load.ts";
 
-describe("a state without outputs, and brokers in its namespace", function () {
+describe("a deployment whose state has no outputs, with brokers in its namespace", function () {
   this.timeout(300_000);
   const folder = mkdtempSync(join(tmpdir(), "kafka-platform-first-up-"));
   const path = process.env["PATH"];
@@ -34,7 +34,7 @@ describe("a state without outputs, and brokers in its namespace", function () {
     return LocalWorkspace.createStack({ projectName: "first-up", stackName, program }, options);
   }
 
-  it("goes on where they came after the state", async () => {
+  it("continues if the brokers were created after the state", async () => {
     const stack = await open("interrupted");
     running = [];
     await stack.up();
@@ -44,7 +44,7 @@ describe("a state without outputs, and brokers in its namespace", function () {
     await stack.up({ expectNoChanges: true });
   });
 
-  it("is refused where they were there before it, also after an up that was refused", async () => {
+  it("is refused if the brokers existed before the state, even after an earlier refusal", async () => {
     const stack = await open("lost");
     running = [{ name: "kafka", uid: "others" }];
     await assert.rejects(stack.preview(), REFUSED);

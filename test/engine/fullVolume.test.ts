@@ -35,7 +35,7 @@ wait $!
 ls data/.reserve >> third
 `;
 
-describe("init script on a real volume that is full", () => {
+describe("the init script on a real volume that is full", () => {
   const shells = {
     dash: () => ["dash", process.env["PATH"]],
     bash: () => ["bash --posix", process.env["PATH"]],
@@ -50,7 +50,7 @@ describe("init script on a real volume that is full", () => {
     },
   };
   for (const [name, find] of Object.entries(shells))
-    it(`starts on its reserve, and then not before there is room: ${name}`, async () => {
+    it(`starts once by using its reserved space, and then waits until there is free space: ${name}`, async () => {
       const root = mkdtempSync(join(tmpdir(), "full-volume-"));
       try {
         const paths = nodePathsUnder(root);

@@ -18,7 +18,7 @@ describe("a platform in an inline program that does not await it", function () {
     rmSync(workDir, { recursive: true });
   });
 
-  it("is created whole, and loses nothing when a change is refused", async () => {
+  it("is created completely, and keeps all its resources when a change is refused", async () => {
     writeFileSync(join(workDir, "Pulumi.yaml"), "name: inline\nruntime: nodejs\n");
     const state = { PULUMI_BACKEND_URL: `file://${workDir}`, PULUMI_CONFIG_PASSPHRASE: "test" };
     const { stack } = await openPulumiStack("dev", {

@@ -14,7 +14,7 @@ import {
   RELEASE_DEPENDENT_JAVA_FLAGS,
 } from "../support/settings/javaFlagSamples.ts";
 
-describe("the verdicts on JVM flags", function () {
+describe("the checks of JVM flags", function () {
   this.timeout(300_000);
   let java: string;
   let release: number;
@@ -30,7 +30,7 @@ describe("the verdicts on JVM flags", function () {
     release = Number(/version "(\d+)/.exec(run([]).stderr)?.[1]);
   });
 
-  it("are those of Java for a command line", () => {
+  it("agree with Java on command-line flags", () => {
     // The samples include a flag that only x86-64 has.
     const lines = [...ACCEPTED_JAVA_FLAGS, ...Object.keys(REJECTED_JAVA_FLAGS), ...RELEASE_DEPENDENT_JAVA_FLAGS].filter(
       (line) => process.arch === "x64" || !line.includes("UseAVX"),
@@ -39,14 +39,14 @@ describe("the verdicts on JVM flags", function () {
     assert.deepEqual(wrong, []);
   });
 
-  it("are those of Java for the variables that it reads itself", () => {
+  it("agree with Java on the environment variables that the JVM reads itself", () => {
     const values = ["--add-opens java.base/java.nio=ALL-UNNAMED", "--add-opens=java.base/java.nio=ALL-UNNAMED"];
     for (const variable of ["JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"])
       for (const value of [...values, "-server", "-noverify", "-Da='b c'", "-Da='b", "-Da=b c", '"-Da=b"'])
         assert.equal(isAccepted(variable, value), run([], { [variable]: value }).status === 0, `${variable}=${value}`);
   });
 
-  it("are those of Java for several collectors", () => {
+  it("agree with Java on combinations of garbage collectors", () => {
     const lines = ["+UseG1GC +UseZGC", "+UseG1GC -UseG1GC +UseZGC", "+UseG1GC +UseG1GC", "+UseSerialGC +UseParallelGC"];
     for (const line of lines) {
       const flags = line.split(" ").map((flag) => `-XX:${flag}`);
@@ -54,7 +54,7 @@ describe("the verdicts on JVM flags", function () {
     }
   });
 
-  it("are those of Java for a file in a missing folder", () => {
+  it("agree with Java on flags that refer to a file in a missing folder", () => {
     const options = [
       ...["-javaagent:", "-agentpath:", "-XX:Flags=", "-XX:VMOptionsFile=", "-Xloggc:", "-Xlog:gc:", "-Xlog:gc:file="],
       ...["-XX:StartFlightRecording=filename=", "-XX:HeapDumpPath=", "-XX:ErrorFile=", "-XX:SharedArchiveFile="],
@@ -63,7 +63,7 @@ describe("the verdicts on JVM flags", function () {
       assert.equal(fileOfFlag(flag) === undefined, run([flag]).status === 0, flag);
   });
 
-  it("come with remedies that Java accepts", () => {
+  it("suggest remedies that Java accepts", () => {
     const suggested = Object.keys(REJECTED_JAVA_FLAGS)
       .flatMap((line) => checkJavaArguments(release, splitJavaVariable("KAFKA_OPTS", line) ?? []))
       // A remedy with a placeholder such as <value> cannot be typed as it is.

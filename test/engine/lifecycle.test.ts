@@ -67,7 +67,7 @@ const HOLDS_DATA = /:(StatefulSet|PersistentVolumeClaim|Namespace|RandomId)$/;
 const kind = (step: Step) => step.type.slice(step.type.lastIndexOf(":") + 1);
 const withEdit = (change: SettingsInput): SettingsInput => deepMergeSettings(ADOPTED, change);
 
-describe("a stack's life on the engine", function () {
+describe("a stack's lifecycle on the Pulumi engine", function () {
   this.timeout(600_000);
   let stack: StackUnderTest;
   let planned: Readonly<Record<string, number | undefined>>;
@@ -87,13 +87,13 @@ describe("a stack's life on the engine", function () {
     return items.map(({ metadata }) => metadata?.name ?? "").filter((name) => name.startsWith(prefix));
   };
 
-  it("R-PRG-05 a preview of a new stack touches nothing", async () => {
+  it("R-PRG-05 a preview of a new stack creates no pods", async () => {
     planned = (await stack.preview(ADOPTED)).changes;
     const pods = await stack.core.listNamespacedPod({ namespace: stack.namespace });
     assert.deepEqual([pods.items.length, (planned["create"] ?? 0) > 10], [0, true]);
   });
 
-  it("R-PRG-06 one up brings the whole platform up, exactly as the preview said", async () => {
+  it("R-PRG-06 one deployment creates the whole platform, with exactly the changes of the preview", async () => {
     const result = await stack.up(ADOPTED);
     clusterId = result.outputs["clusterId"];
     assert.deepEqual(result.changes, planned);
@@ -102,7 +102,7 @@ describe("a stack's life on the engine", function () {
     assert.match(String(result.outputs["bootstrap"]), /^kafka\.test-lifecycle\.svc\.cluster\.local:9092$/);
   });
 
-  it("R-PRG-15 the same settings again change nothing, after a look at every live object", async () => {
+  it("R-PRG-15 a preview with a refresh shows no changes for the same settings", async () => {
     const result = await stack.preview(ADOPTED, { refresh: true, expectNoChanges: true });
     // Every preview reads the existing namespace, which is not a change.
     assert.deepEqual(
@@ -111,7 +111,7 @@ describe("a stack's life on the engine", function () {
     );
   });
 
-  it("an up that has nothing to do ends with its preview, and tells the outputs", async () => {
+  it("a deployment with nothing to do ends after its preview, and returns the outputs", async () => {
     const { isUpToDate, outputs } = await stack.up(ADOPTED);
     assert.deepEqual([isUpToDate, outputs["clusterId"]], [true, clusterId]);
     assert.equal((await stack.preview(withEdit({ kafka: { heap: "288m" } }))).isUpToDate, false);
@@ -134,7 +134,7 @@ describe("a stack's life on the engine", function () {
     });
   }
 
-  it("R-PRG-17 a refused setting names its rule and leaves everything as it is", async () => {
+  it("R-PRG-17 a refused setting reports its rule and changes nothing", async () => {
     const before = (await statefulSet()).metadata?.resourceVersion;
     await assert.rejects(stack.up(withEdit({ topics: { items: { "user.events": { partitions: 0 } } } })), (error) => {
       assert.ok(error instanceof RefusedByRuleError, String(error));
@@ -145,7 +145,7 @@ describe("a stack's life on the engine", function () {
     await stack.preview(ADOPTED, { expectNoChanges: true });
   });
 
-  it("R-PRG-17 a refused change names its rule, in a preview as in an up, and leaves everything as it is", async () => {
+  it("R-PRG-17 a refused change reports its rules in a preview and in a deployment, and changes nothing", async () => {
     const before = (await statefulSet()).metadata?.resourceVersion;
     const smaller = withEdit({ kafka: { storage: { data: "900Mi" } }, names: { headless: "nodes" } });
     for (const refused of [() => stack.preview(smaller), () => stack.up(smaller)]) {
@@ -159,7 +159,7 @@ describe("a stack's life on the engine", function () {
     assert.deepEqual((await stack.preview(ADOPTED, { expectNoChanges: true })).restartPlan, []);
   });
 
-  it("R-PRG-17 what an up of some resources alone left as it was is still known to the next one", async () => {
+  it("R-PRG-17 the changes that a targeted deployment has skipped still appear in the next plan", async () => {
     const change = withEdit({ kafka: { heap: "288m" }, topics: { items: { "user.events": { retention: "2d" } } } });
     const before = (await statefulSet()).metadata?.resourceVersion;
     await stack.upTarget(change, "topics-files");
@@ -169,7 +169,7 @@ describe("a stack's life on the engine", function () {
     await stack.preview(ADOPTED, { expectNoChanges: true });
   });
 
-  it("R-TOP-09 fewer partitions, where the rule is overridden, fail the up with the agent's own words", async () => {
+  it("R-TOP-09 a lower partition count fails the deployment with the agent's error if the rule is overridden", async () => {
     const shrunk = withEdit({
       topics: { items: { "user.events": { partitions: 6, retention: "1d" } } },
       ...allowed("partitions-decreased"),
@@ -181,7 +181,7 @@ describe("a stack's life on the engine", function () {
     });
   });
 
-  it("R-PRG-17 an up that went on although a Job failed is known to be unfinished", async () => {
+  it("R-PRG-17 a deployment that continued after a failed Job is recorded as unfinished", async () => {
     const shrunk = withEdit({
       kafka: { heap: "288m" },
       topics: { items: { "user.events": { partitions: 6, retention: "1d" } } },
@@ -191,12 +191,12 @@ describe("a stack's life on the engine", function () {
     assert.match((await stack.preview(shrunk)).restartPlan.join("\n"), /kafka\.heap: "256m" → "288m"/);
   });
 
-  it("R-PRG-15 after a failed up the next one goes on and ends with nothing left to do", async () => {
+  it("R-PRG-15 the next deployment after a failed deployment succeeds, and leaves nothing to do", async () => {
     await stack.up(ADOPTED);
     await stack.preview(ADOPTED, { expectNoChanges: true });
   });
 
-  it("an approved plan is applied, and no other settings by it", async () => {
+  it("an approved plan is applied, but is rejected if the settings differ", async () => {
     const change = (retention: string) =>
       withEdit({
         kafka: { config: { "num.replica.fetchers": 2 } },
@@ -210,7 +210,7 @@ describe("a stack's life on the engine", function () {
     await stack.preview(change("3d"), { expectNoChanges: true });
   });
 
-  it("R-PRG-17 an up that is cut short is remembered: what does not follow from both ends of it is refused", async () => {
+  it("R-PRG-17 after an interrupted deployment, a change is refused unless it is safe from both the old and the new settings", async () => {
     const beside = (client: number) =>
       withEdit({
         security: {
@@ -245,7 +245,7 @@ describe("a stack's life on the engine", function () {
     await stack.preview(beside(9292));
   });
 
-  it("R-PRG-15 what an up had changed when it was killed becomes what the next one says, though no state knows of it", async () => {
+  it("R-PRG-15 the next deployment reverts a change that a killed deployment had made but not recorded in the state", async () => {
     const isLarger = async () => JSON.stringify((await statefulSet()).spec?.template).includes("-Xmx288m");
     const killed = assert.rejects(stack.up(withEdit({ kafka: { heap: "288m" } })));
     await pollUntil("the StatefulSet has changed", 240, isLarger);
@@ -263,7 +263,7 @@ describe("a stack's life on the engine", function () {
     await stack.up(ADOPTED);
   });
 
-  it("R-NS-07 destroy leaves the adopted namespace, every data volume and what opens it, and nothing else", async () => {
+  it("R-NS-07 destroy keeps the adopted namespace, the data volumes and the identity Secret, but no pods or Services", async () => {
     await stack.destroy();
     const { namespace, core } = stack;
     const claims = await core.listNamespacedPersistentVolumeClaim({ namespace });
@@ -289,7 +289,7 @@ describe("a stack's life on the engine", function () {
     assert.equal((await core.readNamespace({ name: namespace })).status?.phase, "Active");
   });
 
-  it("the next up uses them again, as its preview says", async () => {
+  it("the next deployment reuses the retained volumes, as its preview shows", async () => {
     assert.match(
       (await stack.preview(ADOPTED)).volumePlan.join("\n"),
       /^existing claims: data-kafka-0; they are reused/,

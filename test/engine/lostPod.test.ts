@@ -31,7 +31,7 @@ const setOf = (probe?: object): unknown => ({
   },
 });
 
-describe("a pod that is lost in mid-roll", function () {
+describe("a pod that is lost during a rolling restart", function () {
   this.timeout(180_000);
   let pods: Pods;
   let apps: AppsV1Api;
@@ -46,7 +46,7 @@ describe("a pod that is lost in mid-roll", function () {
   });
   after(() => pods.core.deleteNamespace({ name: NAMESPACE }));
 
-  it("R-PRG-15 comes back as the change makes it, as the configuration beside it is that of after the change", async () => {
+  it("R-PRG-15 is recreated from the new revision of its StatefulSet", async () => {
     await apps.createNamespacedStatefulSet({ namespace: NAMESPACE, body: setOf() as V1StatefulSet });
     await pods.untilReady(name, 3);
     const revision = async (pod: string) => (await pods.get(pod)).metadata?.labels?.["controller-revision-hash"];

@@ -38,7 +38,7 @@ describe("changes made with kubectl", function () {
   });
   after(() => platform.close());
 
-  it("a first deployment takes over an empty namespace, as a recovery needs it to", async () => {
+  it("a first deployment adopts an existing empty namespace, which a recovery requires", async () => {
     kubectl("create", "namespace", platform.stack.namespace);
     const { warnings } = await platform.up();
     assert.match(warnings.map(({ text }) => text).join("\n"), /takes over the empty namespace \S+-kubectl, /);

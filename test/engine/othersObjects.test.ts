@@ -8,7 +8,7 @@ import type { SettingsInput } from "../../components/schema.ts";
 import { platformPodSelector } from "../../components/shared/labels.ts";
 import { StackUnderTest } from "../support/engine/stackUnderTest.ts";
 
-describe("a namespace of applications that another platform has made", function () {
+describe("a client namespace that another platform has created", function () {
   this.timeout(300_000);
   const clients = "test-owners-shop";
   const settings = (create: boolean, client = "kafka-client"): SettingsInput => ({
@@ -31,7 +31,7 @@ describe("a namespace of applications that another platform has made", function 
     await stack.remove();
   });
 
-  it("is neither taken over nor written to, and is used as it is under names of its own", async () => {
+  it("cannot be adopted or have its ConfigMap overwritten, but can be shared with different object names", async () => {
     await assert.rejects(stack.preview(settings(true)), (error: Error) => {
       assert.match(error.message, /-owners-shop\.create.*\n +Found: .*of the platform in namespace first/);
       assert.match(error.message, /names\.client.*\n +Found: +a ConfigMap kafka-client in \S+-owners-shop/);
@@ -41,7 +41,7 @@ describe("a namespace of applications that another platform has made", function 
     assert.ok((changes["create"] ?? 0) > 10);
   });
 
-  it("is not used for the platform itself while somebody else's Service there has one of its names", async () => {
+  it("cannot be the platform's namespace if it contains an unrelated Service with a conflicting name", async () => {
     const service: unknown = { metadata: { name: "kafka" }, spec: { ports: [{ port: 9092 }] } };
     await stack.core.createNamespacedService({ namespace: clients, body: service as V1Service });
     await assert.rejects(stack.preview({ namespace: { name: clients, create: false } }), /Found: +a Service kafka in/);

@@ -25,7 +25,7 @@ describe("the package", function () {
   this.timeout(900_000);
   const { folder: folderOf, install } = usePackage();
 
-  it("has its components by the paths, names and types that they had, for Node.js and for bundlers", async () => {
+  it("keeps the released paths, names and types of its components, for Node.js and for bundlers", async () => {
     const folder = folderOf("components");
     await install("components", ARCHIVE);
     cpSync(join(ROOT, "test", "released"), folder, { recursive: true });
@@ -69,7 +69,7 @@ describe("the package", function () {
     await checkTypes(folder, "--module", "nodenext", "types.ts");
   });
 
-  it("renders from its archive what a checkout does, without the large libraries and the bundler", async () => {
+  it("renders the same manifests from its tarball as a checkout, without installing the large libraries or esbuild", async () => {
     const folder = folderOf("components");
     for (const name of [...INLINED_LIBRARIES, "esbuild"])
       assert.ok(!existsSync(join(folder, "node_modules", name)), name);
@@ -90,7 +90,7 @@ describe("the package", function () {
     );
   });
 
-  it("has types for programs of one's own", async () => {
+  it("provides types with which the example programs compile", async () => {
     const folder = folderOf("archive");
     await install("archive", ARCHIVE, EMBEDDED);
     cpSync(join(ROOT, "examples"), join(folder, "examples"), { recursive: true });

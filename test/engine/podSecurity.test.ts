@@ -42,7 +42,7 @@ const standalone = ({ resource, pod }: ReturnType<typeof workloadsWithPods>[numb
   return { ...pod, volumes, serviceAccountName: undefined, priorityClassName: undefined };
 };
 
-describe("pods where the restricted standard is enforced", function () {
+describe("a namespace that enforces the restricted Pod Security Standard", function () {
   this.timeout(180_000);
   let core: CoreV1Api;
 
@@ -68,7 +68,7 @@ describe("pods where the restricted standard is enforced", function () {
     }
   };
 
-  it("R-NS-06 takes the pod of every StatefulSet, Job and CronJob of every stack", async () => {
+  it("R-NS-06 admits the pod of every StatefulSet, Job and CronJob of every stack", async () => {
     const refused: string[] = [];
     const seen = new Map<string, string>();
     for (const stack of ALL_STACKS) {
@@ -94,7 +94,7 @@ describe("pods where the restricted standard is enforced", function () {
   });
 
   for (const [what, { pod = {}, container = {}, volumes = [], says }] of Object.entries(FORBIDDEN)) {
-    it(`refuses ${what}`, async () => {
+    it(`rejects ${what}`, async () => {
       const [stack] = ALL_STACKS;
       assert.ok(stack);
       const [made] = workloadsWithPods((await recordedStack(stack)).resources);

@@ -8,8 +8,8 @@ import { unpackDebianPackages } from "../support/processes/debianPrograms.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 
-describe("shell that pods run", () => {
-  it("gives shellcheck nothing to say, each file on its own and with those that it sources", async () => {
+describe("the shell scripts", () => {
+  it("pass shellcheck without findings", async () => {
     const program =
       findExecutable("shellcheck") ?? join(await unpackDebianPackages("shellcheck"), "usr/bin/shellcheck");
     const files = globSync("{.github,components,deploy}/**/*.sh", { cwd: ROOT });

@@ -28,7 +28,7 @@ const BASE: SettingsInput = {
 };
 const LARGER: SettingsInput = { kafka: { storage: { data: "2Gi" } } };
 
-describe("volumes that grow", function () {
+describe("expanding volumes", function () {
   this.timeout(600_000);
   let stack: StackUnderTest;
   let pods: Pods;
@@ -70,7 +70,7 @@ describe("volumes that grow", function () {
     }
   };
 
-  it("a larger volume grows the claim in place: no StatefulSet, no pod and no claim is replaced", async () => {
+  it("a larger size expands the claim in place, and replaces no StatefulSet, pod or claim", async () => {
     const [set, [pod]] = await Promise.all([statefulSet(), pods.list("kafka")]);
     const { steps } = await resizing(() => stack.up(deepMergeSettings(BASE, LARGER)));
     assert.deepEqual(
@@ -84,7 +84,7 @@ describe("volumes that grow", function () {
     await stack.preview(deepMergeSettings(BASE, LARGER), { expectNoChanges: true });
   });
 
-  it("a broker that joins later gets the new size too, though claim templates keep the old one", async () => {
+  it("a broker that joins later gets the new size too, although the claim template keeps the old size", async () => {
     const two = deepMergeSettings(deepMergeSettings(BASE, LARGER), { kafka: { replicas: 2 } });
     await resizing(() => stack.up(two));
     const template = (await statefulSet()).spec?.volumeClaimTemplates?.[0]?.spec?.resources?.requests?.["storage"];
@@ -92,7 +92,7 @@ describe("volumes that grow", function () {
     assert.equal((await sizes())["data-kafka-1"], "2Gi");
   });
 
-  it("the account may read and patch these claims, and may do nothing else", async () => {
+  it("the Job's ServiceAccount can read and patch only the stack's claims, and cannot delete them", async () => {
     const { namespace } = stack;
     const may = (verb: string, name: string, resource = "persistentvolumeclaims") =>
       isAccountAllowed(stack.kubeconfig, `${namespace}/kafka-volumes`, { verb, name, resource });
@@ -108,7 +108,7 @@ describe("volumes that grow", function () {
     );
   });
 
-  it("a smaller volume is refused, and nothing is touched", async () => {
+  it("a smaller size is refused, and no claim changes", async () => {
     const before = await sizes();
     await assert.rejects(stack.up(BASE), (error) => {
       assert.ok(error instanceof RefusedByRuleError, String(error));

@@ -17,7 +17,7 @@ const firstEvent = (kubeconfig: KubeConfig, parameters: Record<string, string | 
     new Watch(kubeconfig).watch(PATH, { timeoutSeconds: "5", ...parameters }, seen, ended).catch(reject);
   });
 
-describe("watches of the embedded cluster", function () {
+describe("watches on the local cluster", function () {
   this.timeout(180_000);
   const kubeconfig = new KubeConfig();
   before(async () => {
@@ -29,7 +29,7 @@ describe("watches of the embedded cluster", function () {
     "with bookmarks, from any version": { allowWatchBookmarks: true, resourceVersion: "0" },
     "with neither": {},
   })) {
-    it(`begin with what is there: ${title}`, async () => {
+    it(`start with the existing objects: ${title}`, async () => {
       assert.equal(await firstEvent(kubeconfig, parameters), "ADDED kubernetes");
     });
   }
