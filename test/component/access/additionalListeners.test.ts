@@ -38,7 +38,7 @@ const podAddresses = (port: number) =>
   [0, 1].map((id) => `kafka-${id}.kafka-headless.kafka.svc.cluster.local:${port}`).join(",");
 
 describe("the Services of additional listeners", () => {
-  it("are the existing Services for internal listeners only", async () => {
+  it("are the existing Services for an internal listener, and expose only internal listeners", async () => {
     const { ports } = await record();
     const internal = ["tcp-x-apps:9096", "tcp-x-corp:9097"];
     for (const service of ["kafka", "kafka-0", "kafka-1"])
@@ -46,7 +46,7 @@ describe("the Services of additional listeners", () => {
     assert.deepEqual(ports("kafka-headless"), ["tcp-client:9092", "tcp-replication:9091", ...internal]);
   });
 
-  it("are one bootstrap load balancer and one per broker, which lead to the listener's container port", async () => {
+  it("are one bootstrap load balancer and one per broker, which target the listener's container port", async () => {
     const { names, read } = await record();
     const [container] = (read("StatefulSet", "kafka", "spec.template.spec") as V1PodSpec).containers;
     const expected = { office: [443, 9095], partners: [9098, 9098] };
@@ -107,7 +107,7 @@ describe("the certificates of additional listeners", () => {
     assert.deepEqual(dnsNames("kafka-outside-corp-certificate"), inCluster);
   });
 
-  it("name no single broker for an internal listener with a wildcard", async () => {
+  it("list no individual broker for an internal listener with a wildcard", async () => {
     const { dnsNames } = await record({ listeners: { additional: { corp: { certificate: { wildcard: true } } } } });
     const names = dnsNames("kafka-outside-corp-certificate");
     assert.ok(names.includes("*.kafka-headless.kafka.svc.cluster.local"));
@@ -154,7 +154,7 @@ describe("the clients of additional listeners", () => {
     assert.deepEqual(trusting, ["apps", "office"]);
   });
 
-  it("cannot lose another file of that Secret to a listener, because its name is reserved", async () => {
+  it("cannot have a file of that Secret overwritten by a listener, because those names are reserved", async () => {
     const { userFiles } = await record({
       security: { tokens: { client: { issuer: "kubernetes" } } },
       users: { items: { orders: { serviceAccounts: ["shop/orders"] } } },

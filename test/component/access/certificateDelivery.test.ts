@@ -72,7 +72,7 @@ function planWith(change: SettingsInput): DeliveryPlan {
 }
 
 describe("the delivery of client certificates", () => {
-  it("has a client-only Certificate for each open generation", async () => {
+  it("creates a client-only Certificate for each generation that is still valid", async () => {
     const certificates = [...(await objectsWith(OVERLAP)).keys()].filter((key) => key.startsWith("Certificate "));
     assert.deepEqual(
       certificates.sort(),
@@ -90,7 +90,7 @@ describe("the delivery of client certificates", () => {
     assert.deepEqual(usages, ["digital signature", "client auth"]);
   });
 
-  it("may read only the newest sources, and write only the targets of each namespace", async () => {
+  it("may read only the newest source Secrets, and write only the target Secrets of each namespace", async () => {
     const rule = (resource: string, resourceNames: string[], ...verbs: string[]) => ({
       apiGroups: [""],
       resources: [resource],

@@ -35,7 +35,7 @@ const leavesOf = (found: readonly RecordedResource[]) =>
 const called = (found: readonly RecordedResource[]) => found.map((one) => String(inputAt(one, "metadata.name"))).sort();
 
 describe("KafkaCertificates", () => {
-  it("R-TLS-07 makes a self-signed root, an authority and an issuer in the namespace, and protects the authority", async () => {
+  it("R-TLS-07 creates a self-signed root Issuer, a CA and its Issuer, and protects the CA", async () => {
     const { all } = await make();
     assert.deepEqual(called(all("Issuer")), ["kafka-ca", "kafka-root"]);
     const authority = all("Certificate").find((one) => inputAt(one, "spec.isCA") === true);
@@ -45,7 +45,7 @@ describe("KafkaCertificates", () => {
     assert.equal(authority.options.protect, true);
   });
 
-  it("R-TLS-06 issues each set of nodes a certificate for its names, with a new key each time, in the form that Kafka reads", async () => {
+  it("R-TLS-06 issues each StatefulSet a certificate for its DNS names, in a format that Kafka reads", async () => {
     const { all } = await make();
     const leaves = leavesOf(all("Certificate"));
     assert.deepEqual(called(leaves), ["kafka-certificate", "kafka-controller-certificate"]);
@@ -58,7 +58,7 @@ describe("KafkaCertificates", () => {
     assert.equal(inputAt(brokers, "spec.issuerRef.name"), "kafka-ca");
   });
 
-  it("R-TLS-03 asks an issuer for renewBefore as it is, which cert-manager 1.15 knows", async () => {
+  it("R-TLS-03 sets renewBefore as a duration, because cert-manager 1.15 supports no percentage", async () => {
     const { all } = await make({ issuer: { name: "company", kind: "ClusterIssuer" }, renewBefore: 45 * DAY });
     const [leaf] = leavesOf(all("Certificate"));
     assert.ok(leaf);
@@ -68,7 +68,7 @@ describe("KafkaCertificates", () => {
     );
   });
 
-  it("R-TLS-01 R-TLS-05 has Java key stores made with a password that is drawn, where a stack asks for them", async () => {
+  it("R-TLS-01 R-TLS-05 requests Java key stores with a generated password only if jks is set", async () => {
     const { all, one } = await make({ jks: true });
     expectSecret(one("Secret", "certificates-stores"), "stringData");
     for (const leaf of leavesOf(all("Certificate"))) {
@@ -79,7 +79,7 @@ describe("KafkaCertificates", () => {
     assert.ok(leaf && inputAt(leaf, "spec.keystores") === undefined);
   });
 
-  it("R-TLS-01 R-TLS-05 has a Java key store of who to trust for users, who do not get the password of the nodes' stores", async () => {
+  it("R-TLS-01 R-TLS-05 builds a Java trust store for users, with a different password than the nodes' key stores", async () => {
     for (const jks of [false, true]) {
       const { result, all } = await make({ jks });
       assert.deepEqual(
@@ -97,7 +97,7 @@ describe("KafkaCertificates", () => {
     }
   });
 
-  it("R-TLS-03 brings another authority in beside the first, has it sign, and lets the first one go", async () => {
+  it("R-TLS-03 rotates the CA in three steps: trust the new CA, sign with it, remove the old CA", async () => {
     const step = async (generation: number, rotation: CaRotationPhase) => {
       const { all } = await make({ authority: { generation, rotation } });
       const certificates = all("Certificate");
@@ -139,14 +139,14 @@ describe("KafkaCertificates", () => {
     });
   });
 
-  it("R-TLS-07 learns the authority's certificate from one that no listener and no client takes", async () => {
+  it("R-TLS-07 reads the CA from an anchor certificate that is valid for neither servers nor clients", async () => {
     const { all } = await make();
     const anchor = all("Certificate").find((one) => inputAt(one, "metadata.name") === "kafka-ca-anchor");
     assert.ok(anchor);
     assert.deepEqual(inputAt(anchor, "spec.usages"), ["digital signature", "code signing"]);
   });
 
-  it("R-TLS-04 has an issuer that is there sign them, and makes no authority", async () => {
+  it("R-TLS-04 uses an existing issuer for all certificates, and creates no CA", async () => {
     const { all } = await make({ issuer: { kind: "ClusterIssuer", name: "company" } });
     assert.deepEqual(all("Issuer"), []);
     for (const leaf of all("Certificate")) {
@@ -160,7 +160,7 @@ describe("KafkaCertificates", () => {
 });
 
 describe("KafkaCertManager", () => {
-  it("R-TLS-08 installs cert-manager with its resources into a namespace of its own", async () => {
+  it("R-TLS-08 installs cert-manager with its CRDs into a dedicated namespace", async () => {
     const { all } = await runWithMocks(() => new KafkaCertManager("cert-manager", { deletionProtection: true }));
     const [release] = all("CertManager");
     assert.ok(release);

@@ -24,7 +24,7 @@ const data = async (change?: Partial<KafkaClientsArgs>) =>
   inputAt((await make(change)).one("ConfigMap"), "data") as Record<string, string>;
 
 describe("KafkaClients", () => {
-  it("R-LIB-06 puts a ConfigMap and a Secret of one name into each client namespace", async () => {
+  it("R-LIB-06 puts a ConfigMap and a Secret with the same name into each client namespace", async () => {
     const { inventory, one, result } = await make();
     assert.deepEqual(inventory(), [
       "ConfigMap clients-selfmonitor-config",
@@ -45,18 +45,18 @@ describe("KafkaClients", () => {
     assert.equal(await resolveOutput(secrets["selfmonitor"] ?? assert.fail(), "secrets"), "selfmonitor/kafka-client");
   });
 
-  it("R-NS-08 creates a client namespace with its labels where the stack says so", async () => {
+  it("R-NS-08 creates a client namespace with its labels if `create` is set", async () => {
     const { one } = await make();
     assert.equal(one("Namespace").read, false);
     assert.equal(inputAt(one("Namespace"), "metadata.labels.name"), "selfmonitor");
   });
 
-  it("otherwise reads the namespace, so that a missing one shows in the preview", async () => {
+  it("reads a namespace without `create`, so that the preview detects a missing namespace", async () => {
     const { one } = await make({ namespaces: { shop: {} } });
     assert.equal(one("Namespace").read, true);
   });
 
-  it("uses the platform's own namespace as it is", async () => {
+  it("neither creates nor reads the platform's namespace if clients run in it", async () => {
     const { all, one } = await make({ namespaces: { kafka: {} } });
     assert.deepEqual(all("Namespace"), []);
     assert.equal(inputAt(one("ConfigMap"), "metadata.namespace"), "kafka");
@@ -93,7 +93,7 @@ describe("KafkaClients", () => {
     assert.equal(inventory().filter((name) => /^(Role|RoleBinding) /.test(name)).length, 2);
   });
 
-  it("gives the account that every namespace has its rights, and does not make it", async () => {
+  it("binds the Role to the `default` ServiceAccount without creating that account", async () => {
     const { all, one } = await make({ namespaces: { shop: { serviceAccount: "default" } } });
     assert.deepEqual(all("ServiceAccount"), []);
     assert.deepEqual(inputAt(one("RoleBinding"), "subjects"), [
@@ -101,19 +101,19 @@ describe("KafkaClients", () => {
     ]);
   });
 
-  it("gives no rights where no account is asked for", async () => {
+  it("creates no ServiceAccount, Role or RoleBinding if no account is configured", async () => {
     const { all } = await make();
     for (const kind of ["ServiceAccount", "Role", "RoleBinding"]) assert.deepEqual(all(kind), []);
   });
 
-  it("R-LSN-12 gives the full broker list, and the Service beside it", async () => {
+  it("R-LSN-12 publishes both the full broker list and the address of the bootstrap Service", async () => {
     const found = await data();
     assert.equal(found["KAFKA_BROKERS"], BROKERS);
     assert.equal(found["KAFKA_BOOTSTRAP_SERVERS"], "kafka.kafka.svc.cluster.local:9092");
     assert.ok(found["producer.properties"]?.includes(`bootstrap.servers=${BROKERS}\n`));
   });
 
-  it("R-LIB-05 has amazon-api's environment keys, the stack's own among them", async () => {
+  it("R-LIB-05 publishes amazon-api's environment variables, including those from the stack file", async () => {
     const env = { KAFKA_CLIENT_ID: "notifications-service", KAFKA_GROUP_ID: "notifications-service-group" };
     const found = await data({ namespaces: { kafka: { env } } });
     assert.equal(found["KAFKA_TOPIC_ORDER_CREATED"], "order.created");
@@ -129,23 +129,23 @@ describe("KafkaClients", () => {
     assert.equal(found["KAFKA_COMPRESSION_TYPE"], "lz4");
   });
 
-  it("lets the stack's own keys win", async () => {
+  it("lets variables from the stack file override the generated ones", async () => {
     const found = await data({ namespaces: { kafka: { env: { KAFKA_BROKERS: "other:9092" } } } });
     assert.equal(found["KAFKA_BROKERS"], "other:9092");
   });
 
-  it("keeps the Secret secret and the ConfigMap free of secrets", async () => {
+  it("marks the Secret's data as secret, and keeps secrets out of the ConfigMap", async () => {
     const { one } = await make();
     expectSecret(one("Secret"), "stringData.client.properties");
     expectPlain(one("ConfigMap"));
     assert.match(String(inputAt(one("Secret"), "stringData[client.properties]")), /^security\.protocol=PLAINTEXT$/m);
   });
 
-  it("gives no variable to two topics that would share one", () => {
+  it("omits the variable of two topics whose names map to the same variable", () => {
     assert.deepEqual(topicEnvVariables(["a.b", "a-b", "c"]), { KAFKA_TOPIC_C: "c" });
   });
 
-  it("gives thousands of topics ConfigMaps of their own, each small enough for the API server", async () => {
+  it("splits the variables of thousands of topics into ConfigMaps that fit the API server's limit", async () => {
     const topics = Array.from({ length: 12_000 }, (_, index) => `integration.events.of.service.${index}`);
     const maps = (await make({ topics })).all("ConfigMap");
     assert.deepEqual(maps.map((map) => inputAt(map, "metadata.name")).sort(), [
@@ -158,12 +158,12 @@ describe("KafkaClients", () => {
     assert.equal(told.filter((key) => key.startsWith("KAFKA_TOPIC_")).length, topics.length);
   });
 
-  it("gives no variable to a topic whose name is too long for a key of a ConfigMap", () => {
+  it("omits the variable of a topic whose name is too long for a ConfigMap key", () => {
     const lengths = [241, 242].map((length) => Object.values(topicEnvVariables(["a".repeat(length)])).length);
     assert.deepEqual(lengths, [1, 0]);
   });
 
-  it("leaves a variable out with which Linux starts no program", () => {
+  it("omits KAFKA_TOPICS if it is too long for Linux to start a process", () => {
     const connection = { brokers: "a:1", bootstrap: "b:1", securityProtocol: "PLAINTEXT" } as const;
     const keys = (count: number) => {
       const topics = Array.from({ length: count }, (_, index) => `a.topic.of.the.shop.${index}`);

@@ -27,8 +27,8 @@ const propertiesOf = (config: RecordedResource) =>
       .map((line) => line.split("=", 2) as [string, string]),
   );
 
-describe("access from outside", () => {
-  it("R-LSN-07 R-LSN-08 has a load balancer to begin with and one a broker, each for the pod that it names", async () => {
+describe("external access", () => {
+  it("R-LSN-07 R-LSN-08 creates a bootstrap load balancer, and one per broker that selects its pod", async () => {
     const { all, one } = await make({});
     const services = outside(all("Service"));
     assert.deepEqual(column(services, "metadata.name"), [
@@ -80,7 +80,7 @@ describe("access from outside", () => {
     assert.equal(result.externalBrokers, "kafka-0.corp.test:9094,kafka-1.corp.test:9094,kafka-2.corp.test:9094");
   });
 
-  it("R-LSN-08 advertises the port of the nodes that leads to the broker", async () => {
+  it("R-LSN-08 advertises each broker's node port", async () => {
     const { all, one, result } = await make({
       type: "nodePort",
       hostTemplate: "nodes.corp.test",
@@ -101,7 +101,7 @@ describe("access from outside", () => {
     assert.equal(result.externalBrokers, "nodes.corp.test:30092,nodes.corp.test:30093,nodes.corp.test:30094");
   });
 
-  it("R-LSN-08 advertises each broker's address where it has no name, at the port that load balancers have", async () => {
+  it("R-LSN-08 advertises each broker's IP address if there is no host name, with the load balancer's port", async () => {
     const brokers = ["203.0.113.11", "203.0.113.12", "203.0.113.13"];
     const { all, one, result } = await make({
       hostTemplate: null,
@@ -141,7 +141,7 @@ describe("access from outside", () => {
     ]);
   });
 
-  it("leaves out an annotation that names a host where there is none", async () => {
+  it("omits an annotation with {host} from a Service that has no host", async () => {
     const { all } = await make({ bootstrapHost: null, annotations: { dns: "{host}" } });
     assert.deepEqual(column(outside(all("Service")), "metadata.annotations.dns"), [
       undefined,
@@ -151,14 +151,14 @@ describe("access from outside", () => {
     ]);
   });
 
-  it("has no listener and no Service where it is switched off", async () => {
+  it("has no listener and no Service if it is disabled", async () => {
     const { all, one, result } = await make({ enabled: false });
     assert.deepEqual(outside(all("Service")), []);
     assert.ok(!String(inputAt(one("ConfigMap"), "data[server.properties]")).includes("EXTERNAL"));
     assert.equal(result.externalBrokers, undefined);
   });
 
-  it("keeps the Services for inside free of it", async () => {
+  it("does not add its port to the internal Services", async () => {
     const { all } = await make({});
     for (const service of all("Service").filter(({ name }) => !name.includes("-external-"))) {
       const ports = inputAt(service, "spec.ports") as { name: string }[];

@@ -35,7 +35,7 @@ const spec = (host: string, service: string, port = 443, listener: object = { se
 });
 
 describe("access through a gateway", () => {
-  it("has a route for each host, to a Service that is open inside the cluster alone", () => {
+  it("has a route for each host, which leads to a ClusterIP Service", () => {
     assert.deepEqual(
       routesOf().map(({ body }) => body.spec),
       [
@@ -50,7 +50,7 @@ describe("access through a gateway", () => {
     }
   });
 
-  it("changes neither routes nor pods from load balancers to the gateway", async () => {
+  it("changes neither routes nor pods when the type changes from loadBalancer to gateway", async () => {
     const made = async (type: "loadBalancer" | "gateway") => {
       const { one } = await runWithMocks(() => new KafkaBrokers("brokers", args({ type })));
       return [inputAt(one("StatefulSet"), "spec"), routesOf({ type })];
@@ -67,7 +67,7 @@ describe("access through a gateway", () => {
     }
   });
 
-  it("keeps the route of a removed broker, but no load balancer", () => {
+  it("keeps the route of a removed broker only if the type is gateway", () => {
     assert.equal(routesOf({}, 4).at(-1)?.name, "kafka-3-external");
     assert.equal(routesOf({ type: "loadBalancer" }, 4).at(-1)?.name, "kafka-2-external");
   });
@@ -83,7 +83,7 @@ describe("access through a gateway", () => {
       assert.ok(!("external-dns.kubernetes.io/hostname" in annotations));
   });
 
-  it("keeps the routes of MirrorMaker and of clients on listeners of their own", () => {
+  it("attaches the routes of MirrorMaker and of clients to separate gateway listeners", () => {
     const routes = routesOf({
       gateway: { name: "edge", namespace: "gateways" },
       mirrorPort: 9095,
@@ -99,7 +99,7 @@ describe("access through a gateway", () => {
     );
   });
 
-  it("is let in by network policies, from the namespace of its pods where that is set", () => {
+  it("is allowed by the network policy, only from the gateway's podNamespace if that is set", () => {
     const peers = (externalAccess: SettingsInput["externalAccess"]) => {
       const allowUnsafe = [{ rule: "gateway-hides-clients", reason: "the gateway limits clients itself" }];
       const input = {
@@ -169,7 +169,7 @@ describe("external.properties of a user", () => {
     ]);
   });
 
-  it("has no trust store where the listener has a certificate of its own", async () => {
+  it("has no trust store if the listener has a separate certificate", async () => {
     const found = await lines({ certificate: { issuer: { name: "letsencrypt", kind: "ClusterIssuer" } } });
     assert.deepEqual(
       found.filter((line) => /^(ssl|security)\./.test(line)),
@@ -177,7 +177,7 @@ describe("external.properties of a user", () => {
     );
   });
 
-  it("bootstraps from the shared host alone, and again when its cluster is silent", async () => {
+  it("bootstraps only from the shared host, and rebootstraps when its cluster does not respond", async () => {
     const found = await lines({ sharedHost: "kafka.corp.test" });
     assert.equal(found[0], "bootstrap.servers=kafka.corp.test:443");
     assert.ok(found.includes("metadata.recovery.rebootstrap.trigger.ms=15000"));
@@ -186,7 +186,7 @@ describe("external.properties of a user", () => {
       assert.ok(page.includes(`\`${line}\``), line);
   });
 
-  it("names all brokers where the bootstrap address is unknown", async () => {
+  it("lists all brokers if the bootstrap address is unknown", async () => {
     const servers = async (change: Partial<ExternalAccessConfig>) =>
       (await keysOf(change))["external.bootstrap.servers"];
     assert.equal(await servers({ bootstrapHost: null }), "b0.main.corp.test:443,b1.main.corp.test:443");
@@ -194,7 +194,7 @@ describe("external.properties of a user", () => {
     assert.equal(await servers({ type: "nodePort", nodePorts }), "b0.main.corp.test:30000,b1.main.corp.test:30001");
   });
 
-  it("is left out where no login works from outside", async () => {
+  it("is omitted if external access is disabled or has no authentication", async () => {
     for (const keys of [await keysOf({ enabled: false }), await keysOf({}, "PLAINTEXT")])
       assert.deepEqual(
         Object.keys(keys).filter((key) => key.startsWith("external")),

@@ -29,7 +29,7 @@ describe("network policies of a rendered stack", function () {
   this.timeout(240_000);
 
   for (const one of FLOW_CASES) {
-    it(`${one.rows ?? ""} let through what is needed and nothing else: ${one.title}`.trim(), async () => {
+    it(`${one.rows ?? ""} allow the required connections and no others: ${one.title}`.trim(), async () => {
       const world = await worldOf(one);
       assert.ok(world.policies.length > 0);
       const reach = await actualReachability(world, (policies, connections) =>
@@ -39,7 +39,7 @@ describe("network policies of a rendered stack", function () {
     });
   }
 
-  it("R-NET-02 SelfMonitor's client policy is the one that its guide prints", async () => {
+  it("R-NET-02 include the client policy that SelfMonitor's guide shows", async () => {
     const policy = named(await policiesOf("selfmonitor, prod"), "kafka-client-access");
     assert.ok(policy);
     assert.equal(policy.metadata.namespace, "kafka");
@@ -55,7 +55,7 @@ describe("network policies of a rendered stack", function () {
     });
   });
 
-  it("R-NET-05 refuses the rest of what comes in, unless applications share the namespace", async () => {
+  it("R-NET-05 deny all other ingress, unless applications share the namespace", async () => {
     for (const { title, shared } of FLOW_CASES) {
       const deny = named(await policiesOf(title), "default-deny-ingress");
       if (shared) assert.equal(deny, undefined, title);
@@ -63,20 +63,20 @@ describe("network policies of a rendered stack", function () {
     }
   });
 
-  it("R-NET-06 leaves what goes out open", async () => {
+  it("R-NET-06 do not restrict egress", async () => {
     for (const { title } of FLOW_CASES) {
       for (const { spec } of await policiesOf(title)) assert.deepEqual(spec.policyTypes, ["Ingress"], title);
     }
   });
 
-  it("are there where a stack asks for them", async () => {
+  it("exist only if security.networkPolicies is set", async () => {
     for (const stack of GOLDEN_STACKS) {
       const policies = ofStack((await recordedStack(stack)).resources);
       assert.equal(policies.length > 0, stack.settings().security.networkPolicies, stack.title);
     }
   });
 
-  it("are there before the pods, and the one that refuses everything comes after those that allow", async () => {
+  it("are created before the pods, with the default-deny policy last", async () => {
     const stack = GOLDEN_STACKS.find(({ title }) => title === "preset selfmonitor, prod");
     assert.ok(stack);
     const { resources } = await recordedStack(stack);

@@ -26,11 +26,11 @@ async function accounts(stack: SettingsInput, namespace: SettingsInput["namespac
   return { secrets, used: new Set(workloadsWithPods(resources).map(({ pod }) => pod.serviceAccountName ?? "")) };
 }
 
-describe("accounts of pods", function () {
+describe("the ServiceAccounts of pods", function () {
   this.timeout(240_000);
 
   for (const [title, stack] of Object.entries(STACKS)) {
-    it(`bring every pod the Secrets for its images, and clients none, on ${title}`, async () => {
+    it(`provide the image pull Secrets to every platform pod but not to clients, on ${title}`, async () => {
       const { secrets, used } = await accounts(stack, { imagePullSecrets: ["registry-login", "mirror"] });
       const special = title === "KRaft" ? ["kafka-renewals"] : ["kafka-migration", "zookeeper"];
       const expected = [
@@ -50,7 +50,7 @@ describe("accounts of pods", function () {
       assert.deepEqual([secrets.has("shop"), secrets.get("shop")], [true, undefined]);
     });
 
-    it(`have none by default on ${title}`, async () => {
+    it(`have no image pull Secrets by default on ${title}`, async () => {
       const { secrets } = await accounts(stack);
       for (const [name, found] of secrets) assert.equal(found, undefined, name);
     });

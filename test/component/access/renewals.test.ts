@@ -52,7 +52,7 @@ const containerOf = (cronJob: RecordedResource) => {
 };
 
 describe("KafkaRenewals", () => {
-  it("R-TLS-03 looks once a night, one run at a time, and never twice for one look", async () => {
+  it("R-TLS-03 runs nightly, or hourly if renewBefore is short, without concurrent runs or retries", async () => {
     const { inventory, one } = await make();
     assert.deepEqual(inventory(), [
       "CronJob renewals-look",
@@ -73,7 +73,7 @@ describe("KafkaRenewals", () => {
     assert.equal(inputAt(often, "spec.schedule"), "43 * * * *");
   });
 
-  it("R-TLS-03 names every set with its Certificate, a tenth of renewBefore, and a time-out that its words get out before", async () => {
+  it("R-TLS-03 passes each StatefulSet's Certificate, a tenth of renewBefore, and a timeout below the Job's deadline", async () => {
     const cronJob = (await make()).one("CronJob");
     assert.deepEqual(readCommandInput(certificateRestartCommand, cronJob), {
       sets: [
@@ -92,7 +92,7 @@ describe("KafkaRenewals", () => {
     assert.equal(inputAt((await make({ sets: large })).one("CronJob"), `${TEMPLATE}.activeDeadlineSeconds`), 14_460);
   });
 
-  it("is run with arguments that the agent takes", async () => {
+  it("runs with arguments that the agent accepts", async () => {
     const { command } = containerOf((await make()).one("CronJob"));
     let said = "";
     const out = { write: (text: string) => (said += text) };
@@ -101,7 +101,7 @@ describe("KafkaRenewals", () => {
     assert.match(said, /^failed: ENOENT: .*\/api\/namespace/);
   });
 
-  it("R-TLS-03 may read these Certificates and pods and evict these pods, and nothing else, with a token of its own and no login", async () => {
+  it("R-TLS-03 may only read the nodes' Certificates and read and evict their pods, and has no Kafka credentials", async () => {
     const { one } = await make();
     const pods = ["kafka-controller-0", "kafka-0", "kafka-1"];
     assert.deepEqual(inputAt(one("Role"), "rules"), [
@@ -134,7 +134,7 @@ describe("KafkaRenewals", () => {
   });
 });
 
-describe("a stack's restarts over renewed certificates", () => {
+describe("a stack's restarts after certificate renewals", () => {
   const made = async (change: SettingsInput = {}) => {
     const input = { preset: "none", security: { mode: "scram-tls" }, ...change } as const;
     const { settings } = loadTestSettings(input);
@@ -149,7 +149,7 @@ describe("a stack's restarts over renewed certificates", () => {
       .flatMap((cronJob) => readCommandInput(certificateRestartCommand, cronJob).sets)
       .map(({ name, replicas, certificate }) => `${name}:${replicas}=${certificate}`);
 
-  it("R-TLS-03 are there where nodes know each other by certificates, controllers first", async () => {
+  it("R-TLS-03 cover nodes that authenticate each other with certificates, controllers first", async () => {
     assert.deepEqual(await setsOf(dedicated), [
       "kafka-controller:3=kafka-controller-certificate",
       "kafka:3=kafka-certificate",
@@ -157,12 +157,12 @@ describe("a stack's restarts over renewed certificates", () => {
     assert.deepEqual(await setsOf(combined), ["kafka:3=kafka-certificate"]);
   });
 
-  it("R-TLS-03 follow the nodes to the Certificates of another authority", async () => {
+  it("R-TLS-03 watch the Certificates of the new CA once it signs", async () => {
     const certificates = { authority: { generation: 2, rotation: "sign" } } as const;
     assert.deepEqual(await setsOf({ ...combined, certificates }), ["kafka:3=kafka-certificate-2"]);
   });
 
-  it("R-TLS-03 are of an ensemble first, and of the sets that speak to controllers, on the way from ZooKeeper", async () => {
+  it("R-TLS-03 cover ZooKeeper first during a migration to KRaft, then the nodes that connect to controllers", async () => {
     const phase = (name: string) =>
       setsOf({
         ...dedicated,
@@ -183,7 +183,7 @@ describe("a stack's restarts over renewed certificates", () => {
     assert.deepEqual(await setsOf({ ...alone, ...plain, coordination }), []);
   });
 
-  it("are not there for passwords among nodes, in plain text, or for a node that is alone", async () => {
+  it("are not scheduled with SCRAM between nodes, without TLS, or for a single node", async () => {
     for (const security of [
       { mode: "scram-tls", betweenNodes: "scram" },
       { mode: "scram" },
@@ -194,7 +194,7 @@ describe("a stack's restarts over renewed certificates", () => {
     assert.deepEqual(await setsOf({ ...combined, kafka: { replicas: 1 } }), []);
   });
 
-  it("come after the nodes, whose Certificates are there before them", async () => {
+  it("are set up after the brokers and the agent's bundle", async () => {
     const { one, resources } = await made();
     const urn = (name: string) => resources.find((resource) => resource.name.startsWith(name))?.urn ?? name;
     for (const earlier of ["brokers-nodes", "agent-bundle"]) {

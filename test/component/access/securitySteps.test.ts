@@ -29,7 +29,7 @@ const STACK: SettingsInput = {
   clients: { namespaces: { shop: {} } },
 };
 
-describe("a stack that goes from plaintext to TLS", function () {
+describe("a stack that moves from plaintext to TLS", function () {
   this.timeout(240_000);
   let worlds: MockedRun<unknown>[] = [];
   const step = (index: number) => worlds[index] ?? assert.fail();
@@ -51,7 +51,7 @@ describe("a stack that goes from plaintext to TLS", function () {
     return (container?.command ?? []).join(" ");
   };
 
-  it("opens ports by number on every Service, of both modes while there are two", () => {
+  it("exposes numeric ports on the bootstrap Service, for both modes while both are active", () => {
     const ports = [0, 1, 2, 3].map((index) =>
       (
         inputAt(step(index).one("Service", "brokers-bootstrap"), "spec.ports") as { port: number; targetPort: number }[]
@@ -64,7 +64,7 @@ describe("a stack that goes from plaintext to TLS", function () {
     assert.deepEqual(ports, [[former], [former, next], [next, former], [next]]);
   });
 
-  it("gives nodes certificates and passwords before they use them", () => {
+  it("mounts certificates and passwords into the nodes before they are used", () => {
     for (const index of [1, 2, 3]) {
       const volumes = inputAt(step(index).one("StatefulSet", "controllers-nodes"), "spec.template.spec.volumes");
       const names = (volumes as { name: string }[]).map(({ name }) => name);
@@ -73,12 +73,12 @@ describe("a stack that goes from plaintext to TLS", function () {
     assert.deepEqual(step(0).all("Certificate"), []);
   });
 
-  it("protects the authority while its certificates are in use, and lets it go with listeners that are not", () => {
+  it("protects the CA only from the step in which TLS becomes the main mode", () => {
     const isProtected = (index: number) => step(index).one("Certificate", "certificates-ca").options.protect;
     assert.deepEqual([1, 2, 3].map(isProtected), [false, true, true]);
   });
 
-  it("lets the agent in without a login until nodes use logins, and has it write theirs before", () => {
+  it("lets the agent connect without credentials until the nodes authenticate, and has it create their users first", () => {
     const logins = [1, 2, 3].map((index) => command(index).includes("--client-config"));
     assert.deepEqual(logins, [false, true, true]);
     const sasl = (index: number) =>
@@ -97,7 +97,7 @@ describe("a stack that goes from plaintext to TLS", function () {
     for (const index of [1, 2, 3]) assert.deepEqual(written(index).sort(), users);
   });
 
-  it("R-USR-14 gives each Job the login that it needs and no other: the verification its own, one that asks no broker none", () => {
+  it("R-USR-14 mounts into each Job only the credentials that it needs, with a dedicated user for the verify Job", () => {
     const mounted = (index: number) =>
       Object.fromEntries(
         step(index)
@@ -126,7 +126,7 @@ describe("a stack that goes from plaintext to TLS", function () {
     ]);
   });
 
-  it("lets applications log in from the first step on, and shows the others where they need no login until that closes", () => {
+  it("gives users the TLS listener from the first step, and other clients the plaintext listener until it closes", () => {
     for (const index of [1, 2, 3]) {
       assert.match(text(index, "Secret", "clients-shop-user-app", "stringData[bootstrap.servers]"), /:9192$/);
       const properties = text(index, "Secret", "clients-shop-user-app", "stringData[client.properties]");

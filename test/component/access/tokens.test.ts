@@ -33,8 +33,8 @@ const podOf = (set: RecordedResource) =>
   inputAt(set, "spec.template.spec") as { containers: Container[]; volumes: { name: string; projected?: object }[] };
 const filesOf = (map: RecordedResource) => inputAt(map, "data") as Record<string, string>;
 
-describe("logins by the tokens of pods", () => {
-  it("open the listener of clients beside SCRAM, and no other", async () => {
+describe("token authentication", () => {
+  it("enables OAUTHBEARER in addition to SCRAM, on the client listener only", async () => {
     const { one } = await make(byToken());
     const properties = filesOf(one("ConfigMap", "brokers-config"))["server.properties"] ?? "";
     const lines = properties.split("\n").filter((line) => /oauthbearer/i.test(line));
@@ -54,7 +54,7 @@ describe("logins by the tokens of pods", () => {
     assert.doesNotMatch(controllers, /oauthbearer|token/i);
   });
 
-  it("give the sidecar a token and the server none: it may read keys, from that file alone", async () => {
+  it("mounts the API token only into the sidecar, and lets the broker read signing keys from one file only", async () => {
     const { one } = await make(byToken());
     const { containers, volumes } = podOf(one("StatefulSet", "brokers-nodes"));
     const holding = volumes.filter(({ projected }) => JSON.stringify(projected ?? {}).includes("serviceAccountToken"));
@@ -73,7 +73,7 @@ describe("logins by the tokens of pods", () => {
     assert.match(filesOf(one("ConfigMap", "brokers-config"))["log4j2.properties"] ?? "", /replace\{%m\}\{eyJ/);
   });
 
-  it("have the agent give the account what the user has, and clear accounts of nobody", async () => {
+  it("has the agent grant the user's ACLs to its ServiceAccount, and clean up accounts that no user lists", async () => {
     const { all, one } = await make(byToken());
     const spec = parseUserFile("orders", filesOf(one("ConfigMap", "users-files"))["orders"] ?? "");
     assert.deepEqual([spec.logins, spec.accounts], [["orders"], ["system:serviceaccount:shop:orders"]]);
@@ -84,7 +84,7 @@ describe("logins by the tokens of pods", () => {
     assert.equal(filesOf(gone.one("ConfigMap", "users-files"))["orders"]?.includes("account"), false);
   });
 
-  it("of another issuer open the listener of clients outside, under names that are nobody else's", async () => {
+  it("enables an external issuer on the external listener, and prefixes its subjects with oidc:", async () => {
     const external = { issuer: "https://id.test/shop", keys: "https://id.test/keys", audience: "kafka", claim: "azp" };
     const { one } = await make({
       security: { mode: "scram-tls", tokens: { external } },
@@ -111,7 +111,7 @@ describe("logins by the tokens of pods", () => {
     assert.deepEqual(parseUserFile("partner", file).accounts, ["oidc:f2c0"]);
   });
 
-  it("need no password: the user's Secret says how to connect, and holds nothing secret", async () => {
+  it("needs no password, so the user's Secret contains connection settings but no credentials", async () => {
     const { all, one } = await make(byToken({ password: false }));
     assert.ok(!all("RandomPassword").some(({ name }) => name.startsWith("users-orders")));
     const secret = inputAt(one("Secret", "clients-shop-user-orders"), "stringData") as Record<string, string>;

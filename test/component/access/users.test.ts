@@ -42,7 +42,7 @@ const users = (change: Partial<UserArgs> = {}) =>
   });
 
 describe("KafkaUsers", () => {
-  it("R-USR-03 draws one password a user, which is secret wherever it goes", async () => {
+  it("R-USR-03 generates one password per user, and marks it as secret in both Secrets", async () => {
     const { all, one } = await users();
     assert.deepEqual(
       all("RandomPassword").map(({ name }) => name),
@@ -53,7 +53,7 @@ describe("KafkaUsers", () => {
     for (const secret of [passwords, one("Secret", "clients-shop-user-reader")]) expectSecret(secret, "stringData");
   });
 
-  it("draws no password for a user that takes it from a Secret, and keeps that one secret too", async () => {
+  it("generates no password for a user with passwordFrom, and keeps the existing password secret", async () => {
     const { all, one } = await users({ passwordFrom: "main-passwords" });
     assert.deepEqual(all("RandomPassword"), []);
     expectSecret(one("Secret", "users-passwords"), "stringData");
@@ -65,7 +65,7 @@ describe("KafkaUsers", () => {
     );
   });
 
-  it("R-USR-03 shows in a ConfigMap what a user may do, and no password", async () => {
+  it("R-USR-03 writes a user's ACLs and quotas to a ConfigMap, without the password", async () => {
     const { one } = await users();
     const files = one("ConfigMap", "users-files");
     expectPlain(files);
@@ -75,7 +75,7 @@ describe("KafkaUsers", () => {
     );
   });
 
-  it("R-LIB-06 gives the Secret to the namespaces of the user, ready for Java and for Kafka's own tools", async () => {
+  it("R-LIB-06 puts a Secret with client.properties into the user's namespaces only", async () => {
     const { all, one } = await users();
     assert.deepEqual(
       all("Secret")
@@ -91,7 +91,7 @@ describe("KafkaUsers", () => {
     );
   });
 
-  it("R-USR-11 replaces a password under the user's other name, and keeps the first as long as it is told to", async () => {
+  it("R-USR-11 rotates a password under a second username, and keeps the old one while keepPrevious is set", async () => {
     const { all, one } = await users({ credential: { generation: 2, keepPrevious: true } });
     assert.deepEqual(
       all("RandomPassword").map(({ name }) => name),
@@ -109,7 +109,7 @@ describe("KafkaUsers", () => {
     );
   });
 
-  it("has room for more users than one ConfigMap holds", async () => {
+  it("splits users across several ConfigMaps if they do not fit into one", async () => {
     const [entry] = READER.acls;
     assert.ok(entry);
     const acls = Array.from({ length: 500 }, (_, index) => ({ ...entry, name: `transaction.events.${index}` }));
@@ -130,7 +130,7 @@ describe("KafkaUsers", () => {
     for (const one of data) assert.ok(Object.values(one).join("").length < 2 ** 20);
   });
 
-  it("takes password and Secret of an absent user away, and tells the agent so", async () => {
+  it("generates no password for an absent user, and marks the user as absent for the agent", async () => {
     const { all, one } = await users({ state: "absent" });
     assert.deepEqual(all("RandomPassword"), []);
     assert.match(String(inputAt(one("ConfigMap", "users-files"), "data.reader")), /^absent\n/);
@@ -154,7 +154,7 @@ describe("KafkaPlatformLogins", () => {
       });
     });
 
-  it("R-USR-03 gives brokers, controllers, the admin and the verification a password each", async () => {
+  it("R-USR-03 generates separate passwords for brokers, controllers, the admin and the verify Job", async () => {
     const { all, one } = await logins({ generation: 1, rotation: "done" });
     assert.equal(all("RandomPassword").length, 4);
     const nodes = one("Secret", "logins-nodes");
@@ -164,7 +164,7 @@ describe("KafkaPlatformLogins", () => {
     assert.equal(inputAt(one("Secret", "logins-admin"), "stringData.username"), "kafka-admin");
   });
 
-  it("R-USR-14 gives the verification a Secret of its own, which nodes do without, and has the agent keep its rights", async () => {
+  it("R-USR-14 gives the verify Job a dedicated Secret whose password the nodes do not get, and declares its ACLs", async () => {
     const { one } = await logins({ generation: 1, rotation: "done" });
     const own = one("Secret", "logins-verify");
     expectSecret(own, "stringData");
@@ -180,7 +180,7 @@ describe("KafkaPlatformLogins", () => {
     assert.deepEqual([acls, names], [platformUserAcls("kafka-verify"), ["kafka-verify"]]);
   });
 
-  it("R-USR-11 has two of each while others take their place, and tells the agent which names are to open", async () => {
+  it("R-USR-11 keeps the old and the new passwords during a rotation, and lists the valid usernames for the agent", async () => {
     const files = ["broker-password", "controller-password", "admin-password"];
     const newer = files.map((file) => `${file}-2`);
     const steps = [

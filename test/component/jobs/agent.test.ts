@@ -20,7 +20,7 @@ const make = (digest = "0123456789abcdef") =>
   );
 
 describe("KafkaAgent", () => {
-  it("carries the program in an immutable ConfigMap named by its digest", async () => {
+  it("stores the program in an immutable ConfigMap that is named after its digest", async () => {
     const { one, inventory, result } = await make();
     assert.deepEqual(inventory(), [
       "ConfigMap agent-bundle-01234567",
@@ -35,13 +35,13 @@ describe("KafkaAgent", () => {
     expectPlain(bundle);
   });
 
-  it("is another resource when the program is another: CronJobs run the former one until an `up` has come to its end", async () => {
+  it("registers a new ConfigMap for a changed program, so that CronJobs can run the old one until the deployment ends", async () => {
     const [former, next] = [(await make()).one("ConfigMap"), (await make("ffffffffffff")).one("ConfigMap")];
     assert.equal(inputAt(next, "metadata.name"), "kafka-agent-ffffffff");
     assert.notEqual(next.urn, former.urn);
   });
 
-  it("runs as an account that knows no API token", async () => {
+  it("uses a ServiceAccount that does not automount an API token", async () => {
     assert.equal(inputAt((await make()).one("ServiceAccount"), "automountServiceAccountToken"), false);
   });
 });

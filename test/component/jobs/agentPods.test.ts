@@ -77,7 +77,7 @@ describe("pods that run the agent", () => {
     containers = [...containersIn(recorded), ...(await containersOf(FURTHER_PARTS))];
   });
 
-  it("have a command line that the agent takes, and mount every file and folder that it names", async () => {
+  it("have a command line that the agent accepts, and mount every path that it refers to", async () => {
     for (const container of containers) {
       const { input, context } = await started(container);
       const paths = textsIn([input, context.clientConfig]).filter((text) => /^\/(etc|run)\//.test(text));
@@ -88,7 +88,7 @@ describe("pods that run the agent", () => {
     }
   });
 
-  it("are all among those that are tried here", () => {
+  it("are covered by these tests for each expected agent command", () => {
     const tried = new Set(containers.map(({ command }) => command[2]));
     const ordered =
       "preflight repair settle grow renew reconcile verify connectors schemas registry-proxy export requests";
@@ -96,12 +96,12 @@ describe("pods that run the agent", () => {
     for (const name of `${ordered} ${withFlags}`.split(" ")) assert.ok(tried.has(name), name);
   });
 
-  it("know the stack's cluster id where they must not change another cluster", async () => {
+  it("get the stack's cluster id if they must not change another cluster", async () => {
     const guarded = containers.filter(({ command }) => /^(preflight|reconcile|requests)$/.test(command[2] ?? ""));
     for (const container of guarded) assert.ok((await started(container)).context.clusterId, container.command[2]);
   });
 
-  it("take the flags that commands add to a copy of them", async () => {
+  it("accept the arguments that CLI commands add to a copy of the pod", async () => {
     const copyOf = (role: string) => structuredClone(containers.find(({ command }) => command[2] === role));
     const [verify, reconcile] = [copyOf("verify"), copyOf("reconcile")];
     assert.ok(verify && reconcile);
@@ -111,7 +111,7 @@ describe("pods that run the agent", () => {
     assert.partialDeepStrictEqual((await started({ ...reconcile, command })).input, { like: "orders" });
   });
 
-  it("get their order unchanged by Kubernetes' expansion of variables", async () => {
+  it("receive their input unchanged by Kubernetes' variable expansion", async () => {
     const groupExclude = ["^a$", "$(KAFKA_BROKERS)", "b$$"];
     const all = await containersOf({ monitoring: { enabled: true, exporter: { groupExclude } } });
     const exporter = all.find(({ command }) => command[2] === exportMetricsCommand.name);

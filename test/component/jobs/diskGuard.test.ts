@@ -27,7 +27,7 @@ describe("the disk guard's objects", () => {
       resources.includes("persistentvolumeclaims"),
     )?.resourceNames;
 
-  it("let it raise the brokers' claims to kafka.storage.data, also without kafka.storage.max", async () => {
+  it("let it expand the brokers' claims to kafka.storage.data, even without kafka.storage.max", async () => {
     const object = await objectsOf({ kafka: { replicas: 1, storage: { data: "50Gi" } } });
     const guard = object("Deployment", "kafka-disk-guard");
     assert.deepEqual(readCommandInput(diskGuardCommand, guard).declared, {
@@ -45,7 +45,7 @@ describe("the disk guard's objects", () => {
     assert.deepEqual(claimsIn(inputAt(object("Role", "kafka-balance"), "rules")), claims);
   });
 
-  it("pass on the largest record and the producers per client id, and have a probe that no deployment waits for", async () => {
+  it("size the burst for the largest record, and have a readiness probe that no deployment waits for", async () => {
     const kafka = { config: { "message.max.bytes": "8000000" }, diskGuard: { free: 5, producersPerClientId: 2 } };
     const guard = (await objectsOf({ kafka }))("Deployment", "kafka-disk-guard");
     const { pacing, port } = readCommandInput(diskGuardCommand, guard);
@@ -57,7 +57,7 @@ describe("the disk guard's objects", () => {
     assert.deepEqual(inputAt(guard, "metadata.annotations"), { "pulumi.com/skipAwait": "true" });
   });
 
-  it("retry the Job that removes the quotas of a guard that is off", async () => {
+  it("retry the Job that removes the quotas of a disabled guard", async () => {
     const object = await objectsOf({ kafka: { diskGuard: null } });
     assert.equal(inputAt(object("Job", "kafka-disk-guard-off"), "spec.backoffLimit"), 10);
   });

@@ -58,7 +58,7 @@ const commandOf = (job: RecordedResource): string[] => {
 const nameOf = (job: RecordedResource) => String(inputAt(job, "metadata.name"));
 
 describe("KafkaPreflight", () => {
-  it("asks whether there is a cluster, whether it can stand a roll, and empties brokers that go", async () => {
+  it("creates one Job whose input describes the brokers, the voters and the checks before a roll", async () => {
     const { inventory, one } = await preflight();
     assert.deepEqual(inventory(), ["Job preflight-check", "KafkaPreflight preflight"]);
     const job = one("Job");
@@ -84,7 +84,7 @@ describe("KafkaPreflight", () => {
     assert.equal(container.env[0]?.value.split(",").length, 3);
   });
 
-  it("lets the agent's own words arrive before the Job's deadline, and that before Pulumi's", async () => {
+  it("has a Job deadline that is later than the agent's timeout and earlier than Pulumi's", async () => {
     const job = (await preflight()).one("Job");
     assert.equal(inputAt(job, "spec.activeDeadlineSeconds"), 4200);
     assert.equal(job.options.customTimeouts.create, "4260s");
@@ -94,7 +94,7 @@ describe("KafkaPreflight", () => {
     assert.equal(job.options.deleteBeforeReplace, true);
   });
 
-  it("runs when nodes are to change, and only then", async () => {
+  it("runs again only if the nodes are about to change", async () => {
     const name = async (change?: Partial<KafkaPreflightArgs>) => nameOf((await preflight(change)).one("Job"));
     const before = await name();
     assert.equal(await name(), before);
@@ -102,24 +102,24 @@ describe("KafkaPreflight", () => {
     assert.notEqual(await name({ cluster: testCluster({ kafka: { replicas: 2 } }) }), before);
   });
 
-  it("tells the Job how many brokers there were, where some go", async () => {
+  it("passes the previous number of brokers to the Job on a scale-down", async () => {
     assert.equal(readCommandInput(preflightCommand, (await preflight({ formerBrokers: 5 })).one("Job")).former, 5);
   });
 
-  it("ends soon where nothing can be there yet: it shows whether any pod can start here", async () => {
+  it("has a shorter deadline for a new stack, where it only shows that a pod can start", async () => {
     const longest = async (isNew?: true) =>
       inputAt((await preflight({ isNew })).one("Job"), "spec.activeDeadlineSeconds");
     assert.equal(await longest(true), 900);
     assert.ok(Number(await longest()) > 900);
   });
 
-  it("checks nothing where the stack lets that pass, and still empties brokers that go", async () => {
+  it("passes `checks: false` to the Job if the checks are disabled", async () => {
     assert.equal(readCommandInput(preflightCommand, (await preflight({ checks: false })).one("Job")).checks, false);
   });
 });
 
 describe("KafkaSettle", () => {
-  it("waits, spreads, elects and forgets, once for each change of the nodes", async () => {
+  it("creates one Job that spreads partitions, and runs again for each change of the nodes", async () => {
     const { inventory, one } = await settle();
     assert.deepEqual(inventory(), ["Job settle-run", "KafkaSettle settle"]);
     assert.match(nameOf(one("Job")), /^kafka-settle-[0-9a-f]{8}$/);
@@ -128,12 +128,12 @@ describe("KafkaSettle", () => {
     assert.notEqual(nameOf((await settle({ roll: "ffffffff" })).one("Job")), nameOf(one("Job")));
   });
 
-  it("leaves partitions where they are where the stack says so", async () => {
+  it("does not spread partitions if onScaleUp is `leave`", async () => {
     const leave = { ...rebalance, onScaleUp: "leave" } as const;
     assert.equal(readCommandInput(postRolloutCommand, (await settle({ rebalance: leave })).one("Job")).spread, false);
   });
 
-  it("tells the Job every listener of each voter", async () => {
+  it("passes every listener of each voter to the Job", async () => {
     const job = (await settle({ voters: "7=A://c-0:1,7=B://c-0:2,8=A://c-1:1" })).one("Job");
     const listener = (name: string, host: string, port: number) => ({ name, host, port });
     assert.deepEqual(readCommandInput(postRolloutCommand, job).voters, [
@@ -162,7 +162,7 @@ describe("KafkaVolumes", () => {
     );
   const CLAIMS = ["data-kafka-0", "logs-kafka-0", "data-kafka-1", "logs-kafka-1", "data-kafka-controller-0"];
 
-  it("names every claim with its size", async () => {
+  it("passes every claim and its size to the Job", async () => {
     const { inventory, one } = await volumes();
     assert.deepEqual(inventory(), [
       "Job volumes-grow",
@@ -176,7 +176,7 @@ describe("KafkaVolumes", () => {
     assert.deepEqual(readCommandInput(expandVolumesCommand, one("Job")), { claims, isNew: false });
   });
 
-  it("may read and patch these claims and nothing else, with a token that its pod alone has and no login", async () => {
+  it("may only read and patch the nodes' claims, mounts its API token explicitly, and has no Kafka credentials", async () => {
     const { one } = await volumes({ agent: { ...testAgentRuntime, login: "kafka-admin" } });
     assert.deepEqual(inputAt(one("Role"), "rules"), [
       { apiGroups: [""], resources: ["persistentvolumeclaims"], resourceNames: CLAIMS, verbs: ["get", "patch"] },
@@ -192,7 +192,7 @@ describe("KafkaVolumes", () => {
     assert.doesNotMatch(volumesOf((await settle()).one("Job")), /serviceAccountToken/);
   });
 
-  it("runs again for another size or more nodes, and only then", async () => {
+  it("runs again only if a size or the number of nodes changes", async () => {
     const name = async (change?: Partial<KafkaVolumesArgs>) => nameOf((await volumes(change)).one("Job"));
     const set = { name: "kafka", replicas: 2, storage: { class: null, data: "10Gi" } };
     const before = await name({ sets: [set] });
@@ -202,13 +202,13 @@ describe("KafkaVolumes", () => {
   });
 });
 
-describe("the order of a change", () => {
+describe("the rollout of a change", () => {
   const made = (change: SettingsInput = {}, steps?: RolloutRecord) => {
     const { settings } = loadTestSettings({ preset: "none", ...change });
     return runWithMocks(() => registerPlatform(settings, createProviders(settings), STUB_PROGRAMS, steps));
   };
 
-  it("R-OPS-02 is preflight, controllers, brokers, settle, topics, verify; those of a new stack wait for no settle", async () => {
+  it("R-OPS-02 runs preflight, nodes, settle, topics and verify in order, but a new stack's topics do not wait for settle", async () => {
     const { resources } = await made();
     const find = (name: string) => {
       const found = resources.find((resource) => resource.name === name);
@@ -230,7 +230,7 @@ describe("the order of a change", () => {
     assert.ok(later.one("KafkaTopics").options.dependsOn.includes(later.one("Job", "settle-run").urn));
   });
 
-  it("R-TLS-06 certifies brokers that go for their hosts outside as well, as they serve clients until they are empty", async () => {
+  it("R-TLS-06 keeps the external hosts of removed brokers in the certificate, because they serve clients until drained", async () => {
     const change: SettingsInput = {
       kafka: { replicas: 3 },
       security: { mode: "scram-tls" },
@@ -249,7 +249,7 @@ describe("the order of a change", () => {
     assert.deepEqual(await outside(fewer), [...three, "b3.corp.test", "b4.corp.test"]);
   });
 
-  it("R-OPS-02 moves copies only in an up that allows it, after settle, with time for it, and never by the scheduled run", async () => {
+  it("R-OPS-02 changes replication factors only if allowed, after settle, with a longer timeout, and never in the drift check", async () => {
     const rule = "replication-factor-changed";
     const kafka = { replicas: 5, replicationFactor: 3, rebalance: { throttle: "20Mi", timeout: "2h" } } as const;
     const moving = await made({ kafka, allowUnsafe: [{ rule, reason: "more copies", until: "2027-01-01" }] });
@@ -269,14 +269,14 @@ describe("the order of a change", () => {
     assert.equal(readCommandInput(reconcileCommand, still.one("Job", "topics-reconcile")).replication, undefined);
   });
 
-  it("tells the Jobs that move replicas how much of a volume the disk guard needs", async () => {
+  it("passes the free space that the disk guard needs to the Jobs that move replicas", async () => {
     const allowUnsafe = [{ rule: "replication-factor-changed", reason: "more copies", until: "2027-01-01" }];
     const { one } = await made({ kafka: { diskGuard: { free: 15 } }, allowUnsafe });
     assert.equal(readCommandInput(postRolloutCommand, one("Job", "settle-run")).keepFree, 0.225);
     assert.equal(readCommandInput(reconcileCommand, one("Job", "topics-reconcile")).replication?.keepFree, 0.225);
   });
 
-  it("ends the compaction of topics only in an up that allows it, and never by the scheduled run", async () => {
+  it("turns off the compaction of topics only in a deployment that allows it, and never in the drift check", async () => {
     const allowed = await made({
       allowUnsafe: [{ rule: "compaction-ended", reason: "events now", until: "2027-01-01" }],
     });
@@ -285,7 +285,7 @@ describe("the order of a change", () => {
     for (const other of others) assert.ok(!readCommandInput(reconcileCommand, other).endOfCompaction);
   });
 
-  it("leaves the checks out for a stack that allows it, by name and with a reason", async () => {
+  it("skips the preflight checks only if allowUnsafe lists the rule `preflight`", async () => {
     const allowed = { allowUnsafe: [{ rule: "preflight", reason: "broker 2 is lost for good", until: "2027-01-01" }] };
     assert.equal(readCommandInput(preflightCommand, (await made(allowed)).one("Job", "preflight-check")).checks, false);
     const moves = { rule: "replication-factor-changed", reason: "more copies", until: "2027-01-01" };

@@ -20,7 +20,7 @@ const make = (input: SettingsInput) => {
 };
 
 describe("KafkaTeamRequests", () => {
-  it("may read requests in declared namespaces, write its own two objects there, and nothing else", async () => {
+  it("may only list ConfigMaps, update its two objects and create events in a team's namespaces", async () => {
     const { all, one } = await make(BOTH);
     const rights = all("Role").flatMap((role) => {
       const place = `${String(inputAt(role, "metadata.namespace"))}/${String(inputAt(role, "metadata.name"))}`;
@@ -54,7 +54,7 @@ describe("KafkaTeamRequests", () => {
     assert.ok(container && !("ports" in container), "nobody asks it");
   });
 
-  it("makes the objects that the program fills, empty", async () => {
+  it("creates the objects that the request server fills without any data", async () => {
     const { one, all } = await make(BOTH);
     for (const [kind, name] of [
       ["ConfigMap", "team-requests-shop-answer"],
@@ -74,7 +74,7 @@ describe("KafkaTeamRequests", () => {
     );
   });
 
-  it("decides alone about ServiceAccounts in the team's namespaces", async () => {
+  it("manages the ServiceAccount principals of a team's namespaces, which the reconcile Job leaves alone", async () => {
     const { one } = await make({
       ...BOTH,
       security: { mode: "scram-tls", tokens: { client: { issuer: "kubernetes" } } },
@@ -88,7 +88,7 @@ describe("KafkaTeamRequests", () => {
     assert.match(rules["platform.json"] ?? "", /"acceptsTokens":true/);
   });
 
-  it("is not there where no team asks", async () => {
+  it("is not deployed if no team has requests enabled", async () => {
     const { all } = await make({ ...BOTH, teams: { items: { billing: {} } } });
     assert.deepEqual(
       all("Deployment").filter(({ name }) => name.startsWith("team-")),

@@ -45,8 +45,8 @@ const made = (users: Readonly<Record<string, UserArgs>>) =>
     });
   });
 
-describe("logins of teams", () => {
-  it("are keys of one Secret in each of the team's namespaces, beside the Secrets of other users", async () => {
+describe("the credentials of teams", () => {
+  it("are keys of one Secret in each of the team's namespaces, separate from other users' Secrets", async () => {
     const { one, all } = await made({
       "shop.checkout": { ...USER, team: "shop" },
       "shop.stock": { ...USER, team: "shop", credential: { generation: 2, keepPrevious: true } },
@@ -75,7 +75,7 @@ describe("logins of teams", () => {
     assert.equal(inputAt(one("ConfigMap", "clients-shop-config"), "data.KAFKA_TOPICS"), "shop.orders");
   });
 
-  it("have properties for the tokens of pods where the user has a ServiceAccount", async () => {
+  it("include properties for token authentication if the user has a ServiceAccount", async () => {
     const { one } = await made({ "shop.checkout": { ...USER, team: "shop", serviceAccounts: ["shop/checkout"] } });
     const keys = inputAt(one("Secret", "clients-shop-logins"), "stringData") as Record<string, string>;
     assert.match(
@@ -84,7 +84,7 @@ describe("logins of teams", () => {
     );
   });
 
-  it("have passwords that follow from one key, each another", async () => {
+  it("have distinct passwords that are derived from one key", async () => {
     const { all } = await made({ "shop.checkout": { ...USER, team: "shop" } });
     assert.deepEqual(
       all("RandomPassword").map(({ name }) => name),
@@ -109,7 +109,7 @@ users: { checkout: { writes: [shop.orders] } }`,
     billing: "users: { books: { reads: [shop.orders] } }",
   };
 
-  it("has their topics and users beside its own, and lists what they say of them", async () => {
+  it("deploys the teams' topics and users in addition to its own, and publishes their catalogues", async () => {
     const { settings } = loadSettings(
       {
         security: { mode: "scram" },

@@ -38,7 +38,7 @@ interface Pod {
 const podOf = (resource: RecordedResource, path = "spec.template.spec") => inputAt(resource, path) as Pod;
 
 describe("KafkaTopics", () => {
-  it("R-TOP-05 creates topics by a one-shot Job that knows the brokers from KAFKA_BROKERS", async () => {
+  it("R-TOP-05 creates topics with a one-shot Job that gets the brokers from KAFKA_BROKERS", async () => {
     const { inventory, one, result } = await make();
     assert.deepEqual(inventory(), [
       "ConfigMap topics-broker-config",
@@ -64,7 +64,7 @@ describe("KafkaTopics", () => {
     assert.equal(await resolveOutput(result.job, "job"), inputAt(job, "metadata.name"));
   });
 
-  it("R-TOP-08 keeps one key a topic, so that a review shows which one changes", async () => {
+  it("R-TOP-08 stores one ConfigMap key per topic, so that a review shows which topic changes", async () => {
     const { one } = await make();
     const data = inputAt(one("ConfigMap", "topics-files"), "data") as Record<string, string>;
     assert.deepEqual(Object.keys(data), ["audit.events", "user.events"]);
@@ -74,7 +74,7 @@ describe("KafkaTopics", () => {
     });
   });
 
-  it("R-TOP-06 runs again when a topic changes, and only then", async () => {
+  it("R-TOP-06 runs again only if a topic, the broker configuration or the agent changes", async () => {
     const before = await jobName();
     assert.equal(await jobName(), before);
     assert.equal(await jobName({ topics: [...args().topics].reverse() }), before, "order is no change");
@@ -125,7 +125,7 @@ describe("KafkaTopics", () => {
     }
   });
 
-  it("repairs drift, or only reports it, or does not look, as the stack says", async () => {
+  it("repairs drift, only reports it, or has no drift check, depending on the settings", async () => {
     const repair = (await make()).one("CronJob");
     assert.equal(inputAt(repair, "spec.schedule"), "17 * * * *");
     assert.equal(inputAt(repair, "spec.concurrencyPolicy"), "Forbid");
@@ -136,7 +136,7 @@ describe("KafkaTopics", () => {
     assert.deepEqual((await make({ drift: { schedule: null, action: "repair" } })).all("CronJob"), []);
   });
 
-  it("brings the configuration that brokers take while they run, a line a key", async () => {
+  it("passes the dynamic broker configuration to the Job in a ConfigMap, with one key per line", async () => {
     const { one } = await make({ brokerConfig: { "num.io.threads": "16", "compression.type": "lz4" } });
     const config = one("ConfigMap", "topics-broker-config");
     const text = String(inputAt(config, "data[broker-config.json]"));
@@ -147,12 +147,12 @@ describe("KafkaTopics", () => {
     assert.match(one("Job").options.dependsOn.join(), /topics-broker-config/);
   });
 
-  it("finalises a metadata version on KRaft alone", async () => {
+  it("passes no metadata version to the Job if the stack has none, as on ZooKeeper", async () => {
     const without = (await make({ metadataVersion: null })).one("Job");
     assert.equal(readCommandInput(reconcileCommand, without).metadataVersion, undefined);
   });
 
-  it("has no object whose removal would delete a topic", async () => {
+  it("does not mark a topic as absent when it is removed from the settings", async () => {
     const files = (await make({ topics: [testTopic("audit.events")] })).one("ConfigMap", "topics-files");
     assert.deepEqual(Object.keys(inputAt(files, "data") as object), ["audit.events"]);
     assert.ok(!String(inputAt(files, "data[audit.events]")).includes("absent"));
@@ -161,14 +161,14 @@ describe("KafkaTopics", () => {
   describe("shards", () => {
     const files = (count: number) => Array.from({ length: count }, (_, n) => [`topic-${n}`, "x".repeat(300)] as const);
 
-    it("hold every topic exactly once, each shard below the limit of a ConfigMap", () => {
+    it("contain every topic exactly once, and each stays below the size limit of a ConfigMap", () => {
       const shards = shardConfigMapFiles(files(10_000));
       assert.ok(shards.length > 1);
       assert.equal(shards.flatMap((shard) => Object.keys(shard)).length, 10_000);
       for (const shard of shards) assert.ok(JSON.stringify(shard).length < 2 ** 20);
     });
 
-    it("do not move a topic when another one joins", () => {
+    it("keep every topic in its shard when a topic is added", () => {
       const before = shardConfigMapFiles(files(9000));
       const after = shardConfigMapFiles(files(9001));
       assert.equal(before.length, after.length);
@@ -177,7 +177,7 @@ describe("KafkaTopics", () => {
       }
     });
 
-    it("all reach the Job's folder", async () => {
+    it("are all mounted into the Job's topics folder", async () => {
       const many = Array.from({ length: 9000 }, (_, n) =>
         testTopic(`topic-${n}`, { config: { "x.y": "z".repeat(200) } }),
       );

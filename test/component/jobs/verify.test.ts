@@ -32,7 +32,7 @@ const make = (change: Partial<KafkaVerifyArgs> = {}) =>
 const jobName = async (change?: Partial<KafkaVerifyArgs>) => inputAt((await make(change)).one("Job"), "metadata.name");
 
 describe("KafkaVerify", () => {
-  it("runs the agent's verify over the spec and the declared topics", async () => {
+  it("runs the agent's verify command with the spec and the declared topics", async () => {
     const { inventory, one } = await make();
     assert.deepEqual(inventory(), ["ConfigMap verify-spec", "Job verify-check", "KafkaVerify verify"]);
     const [container] = inputAt(one("Job"), "spec.template.spec.containers") as [{ command: string[] }];
@@ -46,7 +46,7 @@ describe("KafkaVerify", () => {
     assert.deepEqual(spec.controllers, [0]);
   });
 
-  it("runs again when what it proves has changed, and only then", async () => {
+  it("runs again only if the verified settings or the brokers change", async () => {
     const before = await jobName();
     assert.match(String(before), /^kafka-verify-[0-9a-f]{8}$/);
     assert.equal(await jobName(), before);

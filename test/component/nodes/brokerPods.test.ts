@@ -13,7 +13,7 @@ const checksum = (set: RecordedResource) => inputAt(set, "spec.template.metadata
 
 describe("KafkaBrokers", () => {
   describe("pods", () => {
-    it("R-BRK-21 run without root, without rights and with a read-only root", async () => {
+    it("R-BRK-21 run as non-root, without capabilities and with a read-only root filesystem", async () => {
       const set = (await make()).one("StatefulSet");
       const spec = nodePodSpec(set);
       assert.deepEqual(spec["securityContext"], {
@@ -35,7 +35,7 @@ describe("KafkaBrokers", () => {
       }
     });
 
-    it("use a ServiceAccount without token", async () => {
+    it("use a ServiceAccount that does not automount a token", async () => {
       const { one } = await make();
       assert.equal(inputAt(one("ServiceAccount"), "automountServiceAccountToken"), false);
       assert.equal(
@@ -44,7 +44,7 @@ describe("KafkaBrokers", () => {
       );
     });
 
-    it("R-BRK-19 keep apart by host and zone as the stack says", async () => {
+    it("R-BRK-19 are spread across Kubernetes nodes and zones according to the scheduling settings", async () => {
       const soft = await make({
         scheduling: {
           antiAffinity: "preferred",
@@ -82,7 +82,7 @@ describe("KafkaBrokers", () => {
       assert.equal(nodePodSpec((await make()).one("StatefulSet"))["affinity"], undefined);
     });
 
-    it("R-BRK-22 live by their own port and are ready by what the sidecar says: no probe starts a JVM", async () => {
+    it("R-BRK-22 use a TCP probe for liveness and the sidecar for readiness, so that no probe starts a JVM", async () => {
       const kafka = serverContainer(
         (await make({ cluster: testCluster({ kafka: { startupBudget: 600_000 } }) })).one("StatefulSet"),
       );
@@ -102,7 +102,7 @@ describe("KafkaBrokers", () => {
       assert.equal((ready["periodSeconds"] ?? 0) * (ready["failureThreshold"] ?? 0), 20);
     });
 
-    it("R-BRK-28 get the stated time to stop, half of it to wait until the cluster can spare them", async () => {
+    it("R-BRK-28 get the configured grace period, and may spend half of it waiting until it is safe to stop", async () => {
       const { one } = await make({ cluster: testCluster({ kafka: { terminationGrace: 900_000 } }) });
       const set = one("StatefulSet");
       assert.equal(nodePodSpec(set)["terminationGracePeriodSeconds"], 900);
@@ -111,7 +111,7 @@ describe("KafkaBrokers", () => {
       assert.deepEqual(findSidecarContainer(set).env, [{ name: "GATE_SECONDS", value: "450" }]);
     });
 
-    it("have a sidecar that starts with the server, stays until it has gone and reads the server's own properties", async () => {
+    it("have a sidecar container that reads the broker's server.properties", async () => {
       const set = (await make()).one("StatefulSet");
       assert.deepEqual(
         nodeContainers(set).map(({ name }) => name),
@@ -129,7 +129,7 @@ describe("KafkaBrokers", () => {
       assert.deepEqual(volumes.find(({ name }) => name === "sidecar")?.configMap, { name: "kafka-sidecar" });
     });
 
-    it("R-NS-05 take the sidecar's port out of a mesh, whose proxy may have left while peers still ask", async () => {
+    it("R-NS-05 exclude the sidecar's port from the mesh, whose proxy may exit while peers still call it", async () => {
       const set = (await make()).one("StatefulSet");
       for (const way of ["Inbound", "Outbound"]) {
         const annotation = `traffic.sidecar.istio.io/exclude${way}Ports`;
@@ -147,14 +147,14 @@ describe("KafkaBrokers", () => {
   });
 
   describe("changes", () => {
-    it("come up in parallel and roll one by one", async () => {
+    it("start pods in parallel and roll them one at a time", async () => {
       const set = (await make()).one("StatefulSet");
       assert.equal(inputAt(set, "spec.podManagementPolicy"), "Parallel");
       assert.deepEqual(inputAt(set, "spec.updateStrategy"), { type: "RollingUpdate", rollingUpdate: { partition: 0 } });
       assert.equal(inputAt(set, "spec.minReadySeconds"), undefined);
     });
 
-    it("R-BRK-23 a property that is read at the start rolls the pods; a live one and equal settings do not", async () => {
+    it("R-BRK-23 roll the pods for a static property, but not for a dynamic property or unchanged settings", async () => {
       const before = checksum((await make()).one("StatefulSet"));
       assert.match(String(before), /^[0-9a-f]{8}$/);
       assert.equal(checksum((await make()).one("StatefulSet")), before);
@@ -164,7 +164,7 @@ describe("KafkaBrokers", () => {
       assert.equal(await after({ ioThreads: 16 }), before);
     });
 
-    it("R-BRK-20 allow one node away at a time", async () => {
+    it("R-BRK-20 are limited to one unavailable node by a PodDisruptionBudget", async () => {
       const budget = (await make()).one("PodDisruptionBudget");
       assert.equal(inputAt(budget, "spec.maxUnavailable"), 1);
       assert.deepEqual(inputAt(budget, "spec.selector"), { matchLabels: platformPodSelector({ app: "kafka" }) });
@@ -175,7 +175,7 @@ describe("KafkaBrokers", () => {
       assert.deepEqual(customTimeouts, { create: "600s", update: "2700s", delete: "900s" });
     });
 
-    it("protect the set and leave its pods running when it is remade, iff the stack says so", async () => {
+    it("protect the StatefulSet and orphan its pods on replacement only with deletionProtection", async () => {
       const kept = (await make({ deletionProtection: true })).one("StatefulSet");
       const free = (await make()).one("StatefulSet");
       const policy = "metadata.annotations[pulumi.com/deletionPropagationPolicy]";
@@ -183,7 +183,7 @@ describe("KafkaBrokers", () => {
       assert.deepEqual([free.options.protect, inputAt(free, policy)], [false, "background"]);
     });
 
-    it("start pods only after what they mount, run as and are found by", async () => {
+    it("start pods only after their ConfigMap, ServiceAccount, Services and PodDisruptionBudget exist", async () => {
       const { one, resources: registered } = await make();
       const before = one("StatefulSet").options.dependsOn.join();
       for (const { type, name } of registered) {

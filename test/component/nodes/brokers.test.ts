@@ -14,7 +14,7 @@ const make = (change: Partial<KafkaBrokersArgs> = {}) =>
   runWithMocks(() => new KafkaBrokers("brokers", brokersArgs(change)));
 
 describe("KafkaBrokers", () => {
-  it("formats at another metadata version than that of its Kafka only where the stack says so", async () => {
+  it("formats storage with --release-version only if the metadata version is not the release's default", async () => {
     const script = async (metadataVersion: string) =>
       String(
         inputAt(
@@ -26,7 +26,7 @@ describe("KafkaBrokers", () => {
     assert.match(await script("4.2-IV1"), /--release-version=4.2-IV1/);
   });
 
-  it("R-BRK-33 makes exactly these children, each named after its parent", async () => {
+  it("R-BRK-33 creates exactly the expected children, each named after its parent", async () => {
     const { inventory } = await make();
     assert.deepEqual(inventory(), [
       "ConfigMap brokers-config",
@@ -42,7 +42,7 @@ describe("KafkaBrokers", () => {
     ]);
   });
 
-  it("R-BRK-01 R-CRD-21 runs as many combined nodes as stated, under the stated name", async () => {
+  it("R-BRK-01 R-CRD-21 runs the configured number of combined nodes under the configured name", async () => {
     const named = testCluster({ names: { brokers: "kafka-kraft", headless: "kafka-kraft-headless" } });
     const { one } = await make({ cluster: named });
     const set = one("StatefulSet");
@@ -51,7 +51,7 @@ describe("KafkaBrokers", () => {
     assert.ok(serverPropertyLines(one("ConfigMap")).includes("process.roles=broker,controller"));
   });
 
-  it("R-CRD-22 R-CRD-23 names every node as a voter, by its pod's name behind the headless Service", async () => {
+  it("R-CRD-22 R-CRD-23 lists every node as a voter, with its pod's DNS name in the headless Service", async () => {
     const { one } = await make({ cluster: testCluster({ kafka: { replicas: 3 } }) });
     const host = (n: number) => `${n}@kafka-${n}.kafka-headless.kafka.svc.cluster.local:9093`;
     assert.ok(
@@ -71,14 +71,14 @@ describe("KafkaBrokers", () => {
     assert.match(String(inputAt(one("ConfigMap"), "data[init.sh]")), /format --ignore-formatted/);
   });
 
-  it("R-BRK-02 R-PRG-04 runs the stated image", async () => {
+  it("R-BRK-02 R-PRG-04 runs the configured image", async () => {
     const { one } = await make({ cluster: testCluster({ kafka: { image: "registry.example/kafka@sha256:0123" } }) });
     for (const container of kafkaContainers(one("StatefulSet"))) {
       assert.equal(container["image"], "registry.example/kafka@sha256:0123", container.name);
     }
   });
 
-  it("R-BRK-03 R-BRK-04 R-NS-09 gives every container the stated requests and limits", async () => {
+  it("R-BRK-03 R-BRK-04 R-NS-09 gives every Kafka container the configured requests and limits", async () => {
     const stated = containerResources({ requests: { cpu: "2", memory: "16Gi" }, limits: { cpu: "4", memory: "16Gi" } });
     const { one } = await make({ resources: stated });
     for (const container of kafkaContainers(one("StatefulSet"))) assert.deepEqual(container["resources"], stated);
@@ -124,7 +124,7 @@ describe("KafkaBrokers", () => {
         inputAt(set, "spec.volumeClaimTemplates") as { metadata: { name: string }; spec: Record<string, unknown> }[]
       ).map(({ metadata, spec }) => [metadata.name, spec]);
 
-    it("R-BRK-07 R-BRK-08 R-BRK-31 claims a data volume and, where stated, one for logs, of the stated class", async () => {
+    it("R-BRK-07 R-BRK-08 R-BRK-31 are claimed for data and optionally for logs, with the configured StorageClass", async () => {
       const storage = { class: "fast-ssd", data: "500Gi", logs: "100Gi" };
       const { one } = await make({ cluster: testCluster({ kafka: { storage } }) });
       const spec = (size: string) => ({
@@ -142,7 +142,7 @@ describe("KafkaBrokers", () => {
       assert.ok(!path("logs").startsWith(path("data")), "logs are not inside the data volume");
     });
 
-    it("leaves the class to the cluster and logs to scratch space where nothing is stated", async () => {
+    it("use the default StorageClass, and an emptyDir for logs, unless configured otherwise", async () => {
       const { one } = await make({
         cluster: testCluster({ kafka: { storage: { class: null, data: "10Gi", logs: null } } }),
       });
@@ -153,7 +153,7 @@ describe("KafkaBrokers", () => {
       assert.ok(volumes.find(({ name }) => name === "logs")?.emptyDir);
     });
 
-    it("shows an edit of a size on the set, whose claim templates are left alone", async () => {
+    it("have their sizes in an annotation of the StatefulSet, so that a resize shows in the preview", async () => {
       const sizes = async (storage: KafkaBrokersArgs["cluster"]["kafka"]["storage"]) => {
         const { one } = await make({ cluster: testCluster({ kafka: { storage } }) });
         return inputAt(one("StatefulSet"), "metadata.annotations[kafka-platform/volumes]");
@@ -162,7 +162,7 @@ describe("KafkaBrokers", () => {
       assert.equal(await sizes({ class: null, data: "20Gi", logs: "5Gi" }), "data=20Gi,logs=5Gi");
     });
 
-    it("keeps claims when the set is deleted or scaled, and never plans a change of their templates", async () => {
+    it("are retained when the StatefulSet is deleted or scaled, and changes to their templates are ignored", async () => {
       const set = (await make()).one("StatefulSet");
       assert.deepEqual(inputAt(set, "spec.persistentVolumeClaimRetentionPolicy"), {
         whenDeleted: "Retain",
@@ -173,7 +173,7 @@ describe("KafkaBrokers", () => {
   });
 
   describe("Services", () => {
-    it("R-LSN-04 R-LSN-11 names pods behind a headless Service, ready or not, and advertises those names", async () => {
+    it("R-LSN-04 R-LSN-11 include a headless Service that publishes unready pods too, whose DNS names brokers advertise", async () => {
       const { one } = await make();
       const headless = one("Service", "brokers-headless");
       assert.equal(inputAt(headless, "metadata.name"), "kafka-headless");
@@ -184,7 +184,7 @@ describe("KafkaBrokers", () => {
       assert.match(advertised ?? "", /CLIENT:\/\/@POD@\.kafka-headless\.kafka\.svc\.cluster\.local:9092/);
     });
 
-    it("R-LSN-01 R-LSN-05 gives clients one Service on 9092 that only ready brokers answer", async () => {
+    it("R-LSN-01 R-LSN-05 include one bootstrap Service on port 9092 that routes only to ready brokers", async () => {
       const { one } = await make({ cluster: testCluster({ names: { bootstrap: "kafka" } }) });
       const bootstrap = one("Service", "brokers-bootstrap");
       assert.equal(inputAt(bootstrap, "metadata.name"), "kafka");
@@ -198,7 +198,7 @@ describe("KafkaBrokers", () => {
       });
     });
 
-    it("gives each broker a Service of its pod's name that answers before it is ready", async () => {
+    it("include one per broker, which is named after the pod and routes to it before it is ready", async () => {
       const { all } = await make();
       const own = all("Service").filter(({ name }) => name.startsWith("brokers-broker-"));
       assert.deepEqual(own.map((service) => inputAt(service, "metadata.name")).sort(), [
@@ -213,14 +213,14 @@ describe("KafkaBrokers", () => {
       }
     });
 
-    it("adds the stated aliases of the client Service", async () => {
+    it("include the configured aliases of the bootstrap Service", async () => {
       const { one } = await make({ cluster: testCluster({ names: { aliases: ["kafka-service"] } }) });
       const alias = one("Service", "brokers-alias-kafka-service");
       assert.equal(inputAt(alias, "metadata.name"), "kafka-service");
       assert.deepEqual(inputAt(alias, "spec"), inputAt(one("Service", "brokers-bootstrap"), "spec"));
     });
 
-    it("R-CRD-24 R-LSN-13 shows the controller port to peers only, and no port twice", async () => {
+    it("R-CRD-24 R-LSN-13 expose the controller port only on the headless Service, and no port twice", async () => {
       const { all } = await make();
       const ports = (service: RecordedResource) =>
         (inputAt(service, "spec.ports") as { port: number }[]).map(({ port }) => port);
@@ -231,14 +231,14 @@ describe("KafkaBrokers", () => {
       }
     });
 
-    it("does not wait behind Services for pods that are made after them", async () => {
+    it("do not make Pulumi wait for pods that are created after them", async () => {
       for (const service of (await make()).all("Service")) {
         if (inputAt(service, "spec.clusterIP") === "None") continue;
         assert.equal(inputAt(service, "metadata.annotations[pulumi.com/skipAwait]"), "true", service.name);
       }
     });
 
-    it("R-LSN-12 hands out the full list of brokers beside the single address", async () => {
+    it("R-LSN-12 are returned both as the full broker list and as a single bootstrap address", async () => {
       const { result } = await make({ cluster: testCluster({ names: { bootstrap: "kafka" } }) });
       assert.equal(
         result.brokers,
@@ -247,7 +247,7 @@ describe("KafkaBrokers", () => {
       assert.equal(result.bootstrap, "kafka.kafka.svc.cluster.local:9092");
     });
 
-    it("R-LSN-03 lets brokers talk on a listener of their own", async () => {
+    it("R-LSN-03 have a dedicated listener for inter-broker traffic", async () => {
       const lines = serverPropertyLines((await make()).one("ConfigMap"));
       assert.ok(lines.includes("inter.broker.listener.name=REPLICATION"));
       assert.ok(lines.includes("listeners=CLIENT://:9092,REPLICATION://:9091,CONTROLLER://:9093"));
@@ -258,7 +258,7 @@ describe("KafkaBrokers", () => {
     expectPlain((await make()).one("ConfigMap"));
   });
 
-  it("R-USR-12 keeps what the authorizer decides as soon as everybody logs in", async () => {
+  it("R-USR-12 logs the authorizer's decisions in the modes with authentication", async () => {
     const log = async (mode: "plaintext" | "scram" | "scram-tls") =>
       String(
         inputAt(
@@ -270,7 +270,7 @@ describe("KafkaBrokers", () => {
     for (const mode of ["scram", "scram-tls"] as const) assert.match(await log(mode), /=kafka\.authorizer\.logger$/m);
   });
 
-  it("leaves quorum and controller port to dedicated controllers where the stack has them", async () => {
+  it("has no controller role and no controller port if the stack has dedicated controllers", async () => {
     const { one } = await make({ cluster: testCluster({ controllers: { mode: "dedicated" } }) });
     const lines = serverPropertyLines(one("ConfigMap"));
     assert.ok(lines.includes("process.roles=broker"));
@@ -281,7 +281,7 @@ describe("KafkaBrokers", () => {
     );
   });
 
-  it("is the same in a preview, but for the cluster id", async () => {
+  it("registers the same resources in a preview as in an update", async () => {
     const preview = await runWithMocks(() => new KafkaBrokers("brokers", brokersArgs({ resources: testResources })), {
       preview: true,
     });

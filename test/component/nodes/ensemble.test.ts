@@ -44,7 +44,7 @@ const make = (
 const template = (set: Parameters<typeof inputAt>[0]) => inputAt(set, "spec.template") as object;
 
 describe("ZooKeeperEnsemble", () => {
-  it("R-CRD-10 makes exactly these children, each named after its parent", async () => {
+  it("R-CRD-10 creates exactly the expected children, each named after its parent", async () => {
     assert.deepEqual((await make()).inventory(), [
       "ConfigMap zookeeper-config",
       "PodDisruptionBudget zookeeper-budget",
@@ -57,7 +57,7 @@ describe("ZooKeeperEnsemble", () => {
     ]);
   });
 
-  it("R-CRD-04 is StatefulSet zookeeper with as many pods as stated, which need no one to be ready first", async () => {
+  it("R-CRD-04 runs the StatefulSet zookeeper with the configured number of pods, which start in parallel", async () => {
     const set = (await make()).one("StatefulSet");
     assert.equal(inputAt(set, "metadata.name"), "zookeeper");
     assert.equal(inputAt(set, "spec.replicas"), 3);
@@ -65,7 +65,7 @@ describe("ZooKeeperEnsemble", () => {
     assert.equal(inputAt((await make({ replicas: 1 })).one("StatefulSet"), "spec.replicas"), 1);
   });
 
-  it("R-CRD-06 R-CRD-20 claims a data volume and, where stated, one for the transaction log, and keeps both", async () => {
+  it("R-CRD-06 R-CRD-20 claims a data volume and an optional transaction log volume, and retains both", async () => {
     const claims = async (storage: Zookeeper["storage"]) => {
       const set = (await make({ storage })).one("StatefulSet");
       assert.deepEqual(inputAt(set, "spec.persistentVolumeClaimRetentionPolicy"), {
@@ -92,7 +92,7 @@ describe("ZooKeeperEnsemble", () => {
     assert.deepEqual(await claims({ class: null, data: "10Gi", logs: null }), [["data", "10Gi", undefined, "/data"]]);
   });
 
-  it("R-CRD-07 gives every container the stated requests and limits", async () => {
+  it("R-CRD-07 gives every container the configured requests and limits", async () => {
     const stated = containerResources({
       requests: { cpu: "500m", memory: "4Gi" },
       limits: { cpu: "1", memory: "4Gi" },
@@ -128,7 +128,7 @@ describe("ZooKeeperEnsemble", () => {
     assert.equal(inputAt(one("StatefulSet"), "spec.serviceName"), "zookeeper");
   });
 
-  it("R-TLS-02 R-TLS-03 mounts a certificate with whom to trust as one folder, and opens 2281, where connections are encrypted", async () => {
+  it("R-TLS-02 R-TLS-03 mounts the certificate and the trusted CAs in one folder, and opens port 2281, if TLS is enabled", async () => {
     const encrypted = (rotation: CaRotationPhase) => {
       const security = { mode: "scram-tls", betweenNodes: "tls" } as const;
       return make({}, {}, { security, certificates: { issuer: null, authority: { generation: 2, rotation } } });
@@ -167,7 +167,7 @@ describe("ZooKeeperEnsemble", () => {
     assert.equal(certificates((await make()).one("StatefulSet")), undefined);
   });
 
-  it("R-CRD-13 asks a member whether it lives by ruok, and whether it serves by srvr", async () => {
+  it("R-CRD-13 probes liveness with ruok and readiness with srvr", async () => {
     const [server] = nodePodSpec((await make()).one("StatefulSet"))["containers"] as Record<
       "livenessProbe" | "readinessProbe" | "startupProbe",
       { exec: { command: string[] }; failureThreshold: number; periodSeconds: number }
@@ -179,13 +179,13 @@ describe("ZooKeeperEnsemble", () => {
     assert.ok(server.startupProbe.failureThreshold * server.startupProbe.periodSeconds >= 600);
   });
 
-  it("R-CRD-15 keeps a majority up: two of three, three of five; one node has nothing to keep", async () => {
+  it("R-CRD-15 keeps a majority available (2 of 3, 3 of 5), but lets a single member be evicted", async () => {
     const least = async (replicas: number) =>
       inputAt((await make({ replicas })).one("PodDisruptionBudget"), "spec.minAvailable");
     assert.deepEqual([await least(3), await least(5), await least(1)], [2, 3, 0]);
   });
 
-  it("R-CRD-16 keeps members off each other's hosts, and prefers to spread them over zones", async () => {
+  it("R-CRD-16 puts members on different Kubernetes nodes, and prefers to spread them across zones", async () => {
     const spread = { ...testScheduling, antiAffinity: "required", zoneSpread: "preferred" } as const;
     const spec = nodePodSpec((await make({}, { scheduling: spread })).one("StatefulSet")) as {
       affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: object[] } };
@@ -198,7 +198,7 @@ describe("ZooKeeperEnsemble", () => {
     assert.deepEqual([zone?.topologyKey, zone?.whenUnsatisfiable], ["topology.kubernetes.io/zone", "ScheduleAnyway"]);
   });
 
-  it("R-CRD-18 runs the stated image", async () => {
+  it("R-CRD-18 runs the configured image", async () => {
     for (const { image } of nodeContainers((await make()).one("StatefulSet")))
       assert.equal(image, "docker.io/library/zookeeper:3.8.3");
   });
@@ -215,12 +215,12 @@ describe("ZooKeeperEnsemble", () => {
     );
   });
 
-  it("is protected iff the stack says so", async () => {
+  it("is protected only with deletionProtection", async () => {
     assert.equal((await make({}, { deletionProtection: true })).one("StatefulSet").options.protect, true);
     assert.equal((await make()).one("StatefulSet").options.protect, false);
   });
 
-  it("gives brokers every member's address and the path", async () => {
+  it("returns a connect string with every member's address and the chroot", async () => {
     const { result } = await make({ chroot: "/kafka" });
     assert.match(result.connect, /^zookeeper-0\..*:2181,zookeeper-1\..*:2181,zookeeper-2\..*:2181\/kafka$/);
   });

@@ -22,10 +22,10 @@ const run = (coordination: SettingsInput["coordination"], change: SettingsInput 
 };
 const phase = (at: MigrationPhase) => run({ mode: "zookeeper", phase: at });
 
-describe("the way from ZooKeeper to KRaft", function () {
+describe("the migration from ZooKeeper to KRaft", function () {
   this.timeout(240_000);
 
-  it("R-CRD-30 R-CRD-31 has ensemble, controllers and steps as each phase needs them", async () => {
+  it("R-CRD-30 R-CRD-31 deploys the StatefulSets and the migration Job that each phase needs", async () => {
     const sets = async (made: ReturnType<typeof run>) => {
       const { all } = await made;
       const nodes = all("StatefulSet").map(
@@ -48,14 +48,14 @@ describe("the way from ZooKeeper to KRaft", function () {
     assert.deepEqual(await sets(phase("rollback")), [brokers, "controllers 0", zookeeper, "migration-step"]);
   });
 
-  it("R-CRD-31 has the brokers asked whether they are where the phase begins, before anything is touched", async () => {
+  it("R-CRD-31 passes the phase to the preflight Job, which checks that the brokers are ready for it", async () => {
     const asked = async (made: ReturnType<typeof run>) =>
       readCommandInput(preflightCommand, (await made).one("Job", "preflight-check")).phase;
     for (const name of MIGRATION_PHASES) assert.equal(await asked(phase(name)), name);
     assert.equal(await asked(run({ mode: "kraft" })), null);
   });
 
-  it("rolls brokers, or controllers, only where a phase is about them", async () => {
+  it("changes only the StatefulSet that a phase concerns", async () => {
     const made = new Map<string, string[]>();
     for (const at of ["zookeeper", "controllers", "dual-write", "brokers-kraft", "kraft"] as const) {
       made.set(at, await templates(phase(at)));
@@ -75,7 +75,7 @@ describe("the way from ZooKeeper to KRaft", function () {
     ]);
   });
 
-  it("R-CRD-33 stops the controllers, gives ZooKeeper the cluster back, then rolls the brokers", async () => {
+  it("R-CRD-33 rolls back by stopping the controllers, returning control to ZooKeeper, then rolling the brokers", async () => {
     const { one, resources } = await phase("rollback");
     const step = one("Job", "migration-step");
     // A component and its children are registered only after all of the component's dependencies.
@@ -92,13 +92,13 @@ describe("the way from ZooKeeper to KRaft", function () {
     );
   });
 
-  it("waits for the copy after the brokers have rolled, and before anything is asked of the cluster", async () => {
+  it("waits for the metadata copy after the brokers have rolled and before the topics are reconciled", async () => {
     const { one } = await phase("dual-write");
     assert.ok(one("KafkaMigrationStep").options.dependsOn.includes(one("StatefulSet", "brokers-nodes").urn));
     assert.ok(one("KafkaTopics").options.dependsOn.includes(one("Job", "migration-step").urn));
   });
 
-  it("lets go of what the next step deletes, and of nothing else", async () => {
+  it("unprotects only the StatefulSet that the next phase may delete", async () => {
     const free = async (made: ReturnType<typeof run>) =>
       (await made)
         .all("StatefulSet")
@@ -118,7 +118,7 @@ describe("the way from ZooKeeper to KRaft", function () {
     }
   });
 
-  it("R-TLS-02 shows ZooKeeper the brokers' certificate in a step, where connections are encrypted", async () => {
+  it("R-TLS-02 mounts the brokers' certificate into the migration Job if TLS is enabled", async () => {
     for (const phase of ["dual-write", "rollback"] as const) {
       const { one } = await run({ mode: "zookeeper", phase }, { security: { mode: "scram-tls" } });
       const job = one("Job", "migration-step");
@@ -133,7 +133,7 @@ describe("the way from ZooKeeper to KRaft", function () {
     assert.doesNotMatch(JSON.stringify(inputAt(one("Job", "migration-step"), "spec")), /certificates/);
   });
 
-  it("R-TLS-06 issues members a certificate before they come up, for the names that brokers and members call", async () => {
+  it("R-TLS-06 issues ZooKeeper a certificate before it starts, for the names that brokers and members connect to", async () => {
     const { one, all } = await run({ mode: "zookeeper" }, { security: { mode: "scram-tls" } });
     const certificate = one("Certificate", "certificates-zookeeper");
     const names = inputAt(certificate, "spec.dnsNames") as string[];
@@ -148,7 +148,7 @@ describe("the way from ZooKeeper to KRaft", function () {
     );
   });
 
-  it("R-CRD-31 names the next step and the point of no return among the outputs", async () => {
+  it("R-CRD-31 reports the next phase and the point of no return in the outputs", async () => {
     const { result } = await phase("brokers-kraft");
     assert.match(result.migration ?? "", /next coordination\.phase=kraft, the point of no return/);
     assert.equal((await run({ mode: "kraft" })).result.migration, undefined);

@@ -30,7 +30,7 @@ const make = (change: Partial<KafkaControllersArgs> = {}) =>
   );
 
 describe("KafkaControllers", () => {
-  it("R-CRD-28 runs dedicated voters with ids of their own, and nothing that clients could use", async () => {
+  it("R-CRD-28 runs dedicated voters with a separate id range, and no Service for clients", async () => {
     const { inventory, one } = await make();
     assert.deepEqual(inventory(), [
       "ConfigMap controllers-config",
@@ -51,7 +51,7 @@ describe("KafkaControllers", () => {
     assert.match(String(inputAt(one("ConfigMap"), "data[init.sh]")), /node_id=\$\(\(100 \+ ordinal\)\)/);
   });
 
-  it("R-CRD-24 listens on the controller port alone, found by peers before it is ready", async () => {
+  it("R-CRD-24 exposes only the controller port, on a headless Service that publishes unready pods too", async () => {
     const headless = (await make()).one("Service");
     assert.deepEqual(inputAt(headless, "spec.ports"), [
       { name: "tcp-controller", port: 9093, targetPort: 9093, protocol: "TCP" },
@@ -60,7 +60,7 @@ describe("KafkaControllers", () => {
     assert.equal(inputAt(headless, "spec.clusterIP"), "None");
   });
 
-  it("have a budget apart from the brokers', so that neither role blocks the other", async () => {
+  it("has a separate PodDisruptionBudget from the brokers, so that neither role blocks the other", async () => {
     assert.deepEqual(inputAt((await make()).one("PodDisruptionBudget"), "spec"), {
       maxUnavailable: 1,
       unhealthyPodEvictionPolicy: "IfHealthyBudget",
@@ -68,14 +68,14 @@ describe("KafkaControllers", () => {
     });
   });
 
-  it("ask before they stop, and have as long to wait as to stop", async () => {
+  it("has a preStop hook that may spend half of the grace period waiting until it is safe to stop", async () => {
     const set = (await make()).one("StatefulSet");
     assert.deepEqual(serverContainer(set)["lifecycle"], stopGateLifecycle(120_000));
     assert.deepEqual(findSidecarContainer(set).env, [{ name: "GATE_SECONDS", value: "60" }]);
     assert.equal(nodePodSpec(set)["terminationGracePeriodSeconds"], 120);
   });
 
-  it("are protected iff the stack says so", async () => {
+  it("is protected only with deletionProtection", async () => {
     assert.equal((await make({ deletionProtection: true })).one("StatefulSet").options.protect, true);
     assert.equal((await make()).one("StatefulSet").options.protect, false);
   });
@@ -85,7 +85,7 @@ describe("KafkaClusterId", () => {
   const id = (preview = false, deletionProtection = true) =>
     runWithMocks(() => new KafkaClusterId("cluster", { deletionProtection }), { preview });
 
-  it("R-CRD-26 draws 16 bytes once, in the form that Kafka reads, and protects them", async () => {
+  it("R-CRD-26 generates 16 random bytes once, encodes them as Kafka expects, and protects them", async () => {
     const { one, result } = await id();
     assert.equal(one("RandomId").options.protect, true);
     assert.equal(inputAt(one("RandomId"), "byteLength"), 16);
@@ -94,7 +94,7 @@ describe("KafkaClusterId", () => {
     assert.equal((await id(false, false)).one("RandomId").options.protect, false);
   });
 
-  it("is unknown until it is drawn", async () => {
+  it("is unknown in the first preview", async () => {
     assert.equal(await hasKnownValue((await id(true)).result.clusterId), false);
   });
 });

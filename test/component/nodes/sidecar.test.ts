@@ -16,7 +16,7 @@ const make = (code = "console.log(1)") =>
   );
 
 describe("KafkaSidecar", () => {
-  it("carries the program in a ConfigMap of a fixed name that may change: no new one rolls a pod", async () => {
+  it("stores the program in a mutable ConfigMap with a fixed name, so that a new program rolls no pod", async () => {
     const [old, next] = [await make(), await make("console.log(2)")];
     assert.deepEqual(old.inventory(), ["ConfigMap sidecar-program", "KafkaSidecar sidecar"]);
     for (const { one } of [old, next]) {

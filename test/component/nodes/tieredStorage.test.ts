@@ -39,7 +39,7 @@ const topicConfig = (orders: Topic) =>
 const FETCHED = { ...STORE, plugin: { archives: ARCHIVES } };
 
 describe("tiered storage", () => {
-  it("takes the example of its page without a warning, and gives the brokers' account its role", () => {
+  it("accepts the documented example without a warning, and annotates the brokers' ServiceAccount", () => {
     const page = readFileSync(projectPath("docs/tiered-storage.md"), "utf8");
     const [, example = ""] = /```yaml\n([\s\S]*?)```/.exec(page) ?? [];
     const { config } = parse(example.replaceAll("kafka-platform:", "")) as { config: SettingsInput };
@@ -54,7 +54,7 @@ describe("tiered storage", () => {
     );
   });
 
-  it("names a bucket on AWS, one of another server, or a folder, by the plugin's keys", () => {
+  it("sets the plugin's properties for an AWS bucket, another S3 server or a folder", () => {
     const s3 = {
       "backend.class": "io.aiven.kafka.tieredstorage.storage.s3.S3Storage",
       "s3.bucket.name": "tiers",
@@ -76,7 +76,7 @@ describe("tiered storage", () => {
     });
   });
 
-  it("logs in for its metadata topic, and lets kafka.config tune the plugin", () => {
+  it("authenticates the client of its metadata topic, and lets kafka.config tune the plugin", () => {
     const found = properties(STORE, {
       security: { mode: "scram-tls" },
       kafka: { config: { "remote.fetch.max.wait.ms": 9000 } },
@@ -88,7 +88,7 @@ describe("tiered storage", () => {
     );
   });
 
-  it("mounts every folder that its properties name, in brokers alone", () => {
+  it("mounts every folder that its properties refer to, into brokers only", () => {
     const store = { claim: "nfs", plugin: STORE.plugin };
     const folders = Object.entries(properties(store))
       .filter(([key, value]) => /^(?:rsm|remote)\./.test(key) && value.startsWith("/"))
@@ -98,13 +98,13 @@ describe("tiered storage", () => {
     assert.doesNotMatch(podText(store, "kafka-controller"), /tiered-/);
   });
 
-  it("has keys by reference alone, and requests room for its cache", () => {
+  it("reads the access keys from a Secret reference, and requests ephemeral storage for its cache", () => {
     const text = podText({ ...STORE, secret: "keys", cache: "1Gi" });
     assert.ok(text.includes('"valueFrom":{"secretKeyRef":{"name":"keys","key":"AWS_SECRET_ACCESS_KEY"}}'));
     assert.ok(text.includes('"ephemeral-storage":"1152Mi"'));
   });
 
-  it("registers the fetcher before the brokers, which restart for another archive", async () => {
+  it("registers the plugin fetcher before the brokers, which restart if the archive changes", async () => {
     const settings = () => settingsOf(FETCHED);
     const { resources } = await recordedStack({ title: "", settings });
     const fetcher = resources.find(({ name }) => name === "tiered-plugin-fetcher");
@@ -130,7 +130,7 @@ describe("a tiered topic", () => {
     return ["local.retention.ms", "segment.ms"].map((key) => Number(config[key]) / HOUR);
   };
 
-  it("keeps a day on the brokers, in segments of half that time", () => {
+  it("has a local retention of one day by default, and segments of half the local retention, at most a day", () => {
     assert.deepEqual(times({ tiered: true, retention: "unlimited" }), [24, 12]);
     assert.deepEqual(times({ tiered: true, localRetention: "6h" }), [6, 3]);
     assert.deepEqual(times({ tiered: true, retention: "30d", localRetention: "7d" }), [168, 24]);
@@ -138,7 +138,7 @@ describe("a tiered topic", () => {
     assert.deepEqual(times({ tiered: true, config: { "segment.ms": 2 * HOUR } }), [24, 2]);
   });
 
-  it("has no local retention once it is stopped, as Kafka asks", () => {
+  it("has no separate local retention once tiering is stopped, as Kafka requires", () => {
     const config = topicConfig({ tiered: "stopped" });
     const keys = ["remote.storage.enable", "remote.log.copy.disable", "local.retention.ms", "local.retention.bytes"];
     assert.deepEqual(
@@ -148,7 +148,7 @@ describe("a tiered topic", () => {
     assert.deepEqual(topicConfig({ tiered: false }), topicConfig({}));
   });
 
-  it("is refused by its own key without a store, or compacted", () => {
+  it("is refused at its `tiered` setting if the stack has no remote store or the topic is compacted", () => {
     const refusals = (input: SettingsInput) =>
       settingsProblems(input).flatMap(({ rule, path, remedy }) =>
         rule === "tiered-storage-missing" ? [path, remedy] : [],
@@ -164,7 +164,7 @@ describe("a tiered topic", () => {
     ]);
   });
 
-  it("counts against the brokers' disks for its local retention and an outage of the store", () => {
+  it("needs broker disk space only for its local retention plus an outage of the remote store", () => {
     const isTooSmall = (tiered: boolean, data: string) =>
       violatedRules({
         tieredStorage: STORE,

@@ -23,7 +23,7 @@ const holdsToken = ({ projected }: Pod["volumes"][number]) =>
 const names = (containers: readonly Container[]) => containers.map(({ name }) => name);
 
 describe("zones of brokers", () => {
-  it("R-BRK-18 are read with the right to get nodes and no other, bound to the brokers' ServiceAccount", async () => {
+  it("R-BRK-18 are read with a ClusterRole that may only get nodes, bound to the brokers' ServiceAccount", async () => {
     const { one } = await make({ enabled: true });
     const [role, binding, set] = [one("ClusterRole"), one("ClusterRoleBinding"), one("StatefulSet")];
     assert.deepEqual(inputAt(role, "rules"), [{ apiGroups: [""], resources: ["nodes"], verbs: ["get"] }]);
@@ -35,7 +35,7 @@ describe("zones of brokers", () => {
     assert.match(set.options.dependsOn.join(), /zone-binding/, "a pod that starts first could not read its node");
   });
 
-  it("R-BRK-18 are asked for with a token that lives minutes and that one container alone has", async () => {
+  it("R-BRK-18 are read with a 10-minute token that only one init container mounts", async () => {
     const { one } = await make({ enabled: true });
     const pod = podOf(one("StatefulSet"));
     assert.equal(pod.automountServiceAccountToken, false);
@@ -48,7 +48,7 @@ describe("zones of brokers", () => {
     assert.deepEqual(names(having), ["zone"]);
   });
 
-  it("R-BRK-18 of the settings need no right at all", async () => {
+  it("R-BRK-18 need no API permissions if the settings list them", async () => {
     const { all, one } = await make({ enabled: true, zones: ["a", "b"] });
     assert.deepEqual([...all("ClusterRole"), ...all("ClusterRoleBinding")], []);
     const pod = podOf(one("StatefulSet"));
@@ -57,7 +57,7 @@ describe("zones of brokers", () => {
     assert.match(String(inputAt(one("ConfigMap"), "data[init.sh]")), /0\) zone='a' ;;\n {2}1\) zone='b' ;;/);
   });
 
-  it("leave no trace where they are switched off", async () => {
+  it("add no ClusterRole, init container or broker.rack if rack awareness is disabled", async () => {
     const { all, one } = await make({ enabled: false });
     assert.deepEqual(all("ClusterRole"), []);
     assert.ok(!names(podOf(one("StatefulSet")).initContainers).includes("zone"));

@@ -15,8 +15,8 @@ const [forBrokers, forBackups] = [...PAGE.matchAll(/```yaml\n([\s\S]*?)```/g)].m
 );
 const additions = { ...forBrokers, ...forBackups };
 
-describe("a stack with the additions of their page", () => {
-  it("has the same resources with the same options, of which only those pods differ", async () => {
+describe("a stack with the examples of docs/additions.md", () => {
+  it("has the same resources and options, and the additions appear only in the targeted workloads", async () => {
     const settings = () => loadTestSettings({ ...ALL_COMPONENTS_ENABLED, additions }).settings;
     const before = await recordedStack(ALL_COMPONENTS_STACK);
     const after = await recordedStack({ title: "", settings });

@@ -13,15 +13,15 @@ function make(input: SettingsInput) {
 }
 const names = (groups: unknown) => (groups as { name: string }[]).map(({ name }) => name);
 
-describe("rules of Prometheus", () => {
-  it("R-MON-06 are an object of its operator, picked by the stack's labels", async () => {
+describe("Prometheus rules", () => {
+  it("R-MON-06 are a PrometheusRule with the labels from monitoring.labels", async () => {
     const { one } = await make({ monitoring: { enabled: true, labels: { release: "prometheus" } } });
     const rule = one("PrometheusRule");
     assert.equal(inputAt(rule, "metadata.labels.release"), "prometheus");
     assert.deepEqual(names(inputAt(rule, "spec.groups")), ["kafka-kafka-recorded", "kafka-kafka-alerts"]);
   });
 
-  it("R-MON-15 R-DOC-07 say whom to ask, and go to the receivers that the stack names", async () => {
+  it("R-MON-15 R-DOC-07 include the contact, and send alerts to the configured receivers", async () => {
     const notify = {
       contact: "team streaming, #kafka-support",
       slack: { channel: "#kafka-support", secret: "slack" },
@@ -60,7 +60,7 @@ describe("rules of Prometheus", () => {
     assert.deepEqual(all("AlertmanagerConfig"), []);
   });
 
-  it("are a file in a ConfigMap where there is no operator", async () => {
+  it("are a file in a ConfigMap if there is no Prometheus Operator", async () => {
     const { one, all } = await make({ monitoring: { enabled: true, operator: false } });
     assert.deepEqual(all("PrometheusRule"), []);
     const text = inputAt(one("ConfigMap", "monitoring-rules"), "data.[kafka-rules.yaml]") as string;

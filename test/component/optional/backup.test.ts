@@ -39,7 +39,7 @@ const secretsOf = (pod: Pod) => pod.volumes.flatMap(({ secret }) => secret?.secr
 const variablesOf = ({ containers: [{ env }] }: Pod) => Object.fromEntries(env.map(({ name, value }) => [name, value]));
 
 describe("backups of a stack", () => {
-  it("R-BKP-01 R-BKP-02 has a nightly run, one before each change, and a restore that waits to be asked", async () => {
+  it("R-BKP-01 R-BKP-02 consist of a nightly CronJob, a Job before each change, and a suspended restore CronJob", async () => {
     const made = await stack(SERVER);
     assert.deepEqual(ofBackups(made), [
       "CronJob backup-restore",
@@ -72,7 +72,7 @@ describe("backups of a stack", () => {
     );
   });
 
-  it("R-TOP-17 runs before every change of the stack, and before nodes are touched", async () => {
+  it("R-TOP-17 run again for a change of the stack, and are registered before the brokers", async () => {
     const nameOf = async (others: SettingsInput) =>
       inputAt((await stack(SERVER, others)).one("Job", "backup-ahead-job"), "metadata.name");
     const first = await nameOf({});
@@ -83,7 +83,7 @@ describe("backups of a stack", () => {
     assert.ok(order.indexOf("backup-ahead-job") < order.indexOf("brokers-nodes"), order.join(" "));
   });
 
-  it("logs in as a user of its own that may change nothing, and restores as the admin", async () => {
+  it("authenticate as a dedicated read-only user, whereas restores authenticate as the admin", async () => {
     const made = await stack(SERVER, { security: { mode: "scram" } });
     assert.deepEqual(secretsOf(podOf(made.one("CronJob", "backup-schedule"))), [
       "kafka-platform-backup-login",
@@ -99,7 +99,7 @@ describe("backups of a stack", () => {
     assert.match(users, /^login kafka-platform-backup$/m);
   });
 
-  it("archives the records of chosen topics by a login that reads these alone", async () => {
+  it("archive the records of selected topics as a user that may read only those topics", async () => {
     const topics = { items: { "user.events": {}, orders: {} } };
     const made = await stack({ ...SERVER, topics: ["user.events"] }, { security: { mode: "scram" }, topics });
     const archive = made.one("CronJob", "backup-archive");
@@ -121,7 +121,7 @@ describe("backups of a stack", () => {
       assert.ok(!(await without).inventory().includes("CronJob backup-archive"));
   });
 
-  it("R-DR-05 restores samples of archived topics by a login that writes to topics of its own alone", async () => {
+  it("R-DR-05 include a drill that restores samples of archived topics, as a user that may write only to drill topics", async () => {
     const topics = { items: { "user.events": {}, orders: {} } };
     const security = { mode: "scram" } as const;
     const others = { security, topics, monitoring: { enabled: true } };
@@ -166,7 +166,7 @@ describe("backups of a stack", () => {
     assert.equal(fileOf(await stack(SERVER, others)), undefined);
   });
 
-  it("R-BKP-03 makes a private bucket on AWS, and a role for its own backups alone", async () => {
+  it("R-BKP-03 create a private bucket on AWS, and an IAM role that is limited to the stack's prefix", async () => {
     const made = await stack(AWS);
     const bucket = String(inputAt(made.one("Bucket"), "bucket"));
     assert.match(bucket, /^kafka-backups-[0-9a-f]{16}$/);
@@ -196,7 +196,7 @@ describe("backups of a stack", () => {
     );
   });
 
-  it("tells pods the region of another S3 server", async () => {
+  it("pass the region of another S3 server to their pods", async () => {
     const made = await stack({ ...SERVER, region: "fr-par" });
     const pods = ["backup-schedule", "backup-restore"].map((name) => podOf(made.one("CronJob", name)));
     assert.deepEqual(
@@ -205,13 +205,13 @@ describe("backups of a stack", () => {
     );
   });
 
-  it("uses a bucket that exists as it is", async () => {
+  it("use an existing bucket without creating one", async () => {
     const made = await stack({ ...AWS, bucket: "ours" });
     assert.deepEqual(made.all("Bucket"), []);
     assert.equal(made.all("RolePolicy").length, 1);
   });
 
-  it("needs a login to AWS only where a bucket or a role is made there", async () => {
+  it("need an AWS provider only if they create a bucket or an IAM role", async () => {
     const providersOf = async (backup: SettingsInput["backup"]) =>
       (await stack(backup)).resources.filter(({ type }) => type === "pulumi:providers:aws").length;
     const own = { enabled: true, region: "eu-central-1", secret: "backup-keys" };
@@ -222,7 +222,7 @@ describe("backups of a stack", () => {
     assert.equal(await providersOf({ ...AWS, bucket: "ours" }), 1);
   });
 
-  it("creates no role and no annotation for EKS Pod Identity", async () => {
+  it("create no IAM role and no annotation with EKS Pod Identity", async () => {
     const backup = { enabled: true, region: "eu-central-1", bucket: "ours", podIdentity: true };
     assert.deepEqual(violatedRules({ backup }), []);
     const made = await stack(backup);
@@ -237,7 +237,7 @@ describe("backups of a stack", () => {
     assert.equal(variablesOf(podOf(made.one("CronJob", "backup-schedule")))["BACKUP_KEYS"], undefined);
   });
 
-  it("lets the role use the KMS key that encrypts the bucket, and encrypts one of its own by it", async () => {
+  it("let the IAM role use the bucket's KMS key, and encrypt a new bucket with that key", async () => {
     const kmsKey = "arn:aws:kms:eu-central-1:123456789012:key/0f1e2d3c-aaaa-bbbb-cccc-001122334455";
     const made = await stack({ ...AWS, bucket: "ours", kmsKey });
     const { Statement: rights } = JSON.parse(String(inputAt(made.one("RolePolicy"), "policy"))) as {
@@ -256,7 +256,7 @@ describe("backups of a stack", () => {
     ]);
   });
 
-  it("makes bucket and role in the part of AWS that the region belongs to", async () => {
+  it("use the AWS partition of the region in the bucket policy", async () => {
     for (const [region, partition] of [
       ["eu-central-1", "aws"],
       ["cn-north-1", "aws-cn"],
@@ -271,7 +271,7 @@ describe("backups of a stack", () => {
     }
   });
 
-  it("comes up without backups where a key is missing, and says which", async () => {
+  it("are skipped with a warning that shows which setting is missing", async () => {
     const waiting: readonly (readonly [SettingsInput["backup"], string])[] = [
       [{}, "backup.region"],
       [{ region: "eu-central-1" }, "backup.oidcProvider"],
@@ -287,7 +287,7 @@ describe("backups of a stack", () => {
     assert.deepEqual(violatedRules({ backup: SERVER }), []);
   });
 
-  it("leaves nothing where they are off, and takes its login and rights from brokers", async () => {
+  it("create no resources if they are disabled, and mark their user as absent", async () => {
     const made = await stack({ ...SERVER, enabled: false }, { security: { mode: "scram" } });
     assert.deepEqual(ofBackups(made), []);
     assert.equal(inputAt(made.one("ConfigMap", "users-files"), "data.kafka-platform-backup"), "absent\n");

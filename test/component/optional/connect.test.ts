@@ -30,7 +30,7 @@ const connectors = (made: World) =>
   );
 
 describe("KafkaConnect", () => {
-  it("R-CON-01 R-CON-02 R-CON-03 R-CON-06 R-CON-10 runs two workers that write exactly once from the start", async () => {
+  it("R-CON-01 R-CON-02 R-CON-03 R-CON-06 R-CON-10 runs two workers with exactly-once source support enabled", async () => {
     const made = await make({ aliases: ["kafka-connect-service"] });
     const workers = made.one("Deployment", "connect-group-workers");
     assert.equal(inputAt(workers, "metadata.name"), "kafka-connect");
@@ -46,7 +46,7 @@ describe("KafkaConnect", () => {
     assert.match(files(made, CONFIG)["worker.properties"] ?? "", /^exactly\.once\.source\.support=enabled$/m);
   });
 
-  it("writes records as large as topics take, or as the stack file says", async () => {
+  it("raises max.request.size to fit the topics' largest records, unless the stack file sets it", async () => {
     const scans = { topics: { items: { scans: { config: { "max.message.bytes": 67108864 } } } } };
     const size = async (connect: SettingsInput["connect"], more?: SettingsInput) => {
       const properties = files(await make(connect, more), CONFIG)["worker.properties"] ?? "";
@@ -58,7 +58,7 @@ describe("KafkaConnect", () => {
     assert.ok(Number.isNaN(await size({})));
   });
 
-  it("R-MON-05 tells Prometheus how connectors do, by the brokers' reporter, whatever the brokers use", async () => {
+  it("R-MON-05 exposes metrics through the metrics reporter, even if the brokers use the JMX exporter", async () => {
     const nodes = { exporter: "jmx" as const, jmx: { image: "example.com/jmx:1" } };
     const made = await make({}, { monitoring: { enabled: true, nodes } });
     const option = "-javaagent:/opt/metrics/reporter.jar";
@@ -73,7 +73,7 @@ describe("KafkaConnect", () => {
     assert.doesNotMatch(files(await make({}), CONFIG)["worker.properties"] ?? "", /reporter/);
   });
 
-  it("R-CON-09 tells Connect what is declared, with references in the place of passwords", async () => {
+  it("R-CON-09 writes the declared connector configs with references to Secrets instead of passwords", async () => {
     const made = await make(
       {
         connectors: {
@@ -99,7 +99,7 @@ describe("KafkaConnect", () => {
     assert.equal(mounts.find(({ name }) => name === own)?.mountPath, folder);
   });
 
-  it("gives its own user the rights that follow from the connectors, and no more", async () => {
+  it("grants its user only the ACLs that the connectors need", async () => {
     const made = await make(
       {
         connectors: {
@@ -122,7 +122,7 @@ describe("KafkaConnect", () => {
     ]);
   });
 
-  it("R-BKP-06 gives an Iceberg sink the topic that its tasks agree on, and rights to it", async () => {
+  it("R-BKP-06 creates the control topic of an Iceberg sink, and grants access to it", async () => {
     const sink = { class: "org.apache.iceberg.connect.IcebergSinkConnector", topics: ["orders"] };
     const made = await make({ connectors: { lake: sink } }, { security: { mode: "scram" } });
     const topic = connectors(made)["lake"]?.["iceberg.control.topic"] ?? "";
@@ -149,7 +149,7 @@ describe("KafkaConnect", () => {
       );
     const rights = (made: World) => Object.values(files(made, "users-files")).join("\n");
 
-    it("makes the topics that it keeps something in, and gives rights to them", async () => {
+    it("creates the schema history, heartbeat and transaction topics, and grants access to them", async () => {
       const made = await source({
         "heartbeat.interval.ms": "10000",
         "provide.transaction.metadata": "true",
@@ -175,7 +175,7 @@ describe("KafkaConnect", () => {
       }
     });
 
-    it("gives its own clients the workers' login, by whatever name of the brokers it was told", async () => {
+    it("gives the schema history clients the workers' credentials, whichever address of the brokers is configured", async () => {
       for (const host of [undefined, "kafka:9092", "kafka.kafka.svc.cluster.local:9092"]) {
         const made = await source(host === undefined ? {} : { [`${HISTORY}.kafka.bootstrap.servers`]: host });
         const config = connectors(made)["shop"] ?? {};
@@ -189,7 +189,7 @@ describe("KafkaConnect", () => {
       }
     });
 
-    it("leaves alone a connection that somebody gave them, another cluster, and topics that are declared", async () => {
+    it("does not change explicit client settings, connections to another cluster, or declared topics", async () => {
       const stated = { [`${HISTORY}.producer.security.protocol`]: "SASL_SSL" };
       const theirs = connectors(await source(stated))["shop"] ?? {};
       assert.deepEqual(
@@ -207,7 +207,7 @@ describe("KafkaConnect", () => {
       assert.ok(rights(declared).includes('allow Read on topic "orders" from "*"'));
     });
 
-    it("leaves topics to Connect and Debezium where nobody logs in, and no connection changes", async () => {
+    it("lets Connect and Debezium create the topics, and changes no connection settings, in plaintext mode", async () => {
       const config = {
         [`${HISTORY}.kafka.bootstrap.servers`]: "kafka:9092",
         [`${HISTORY}.kafka.topic`]: "history",
@@ -246,7 +246,7 @@ describe("KafkaConnect", () => {
     assert.match(files(made, CONFIG)["worker.properties"] ?? "", /^plugin\.path=\/opt\/kafka-platform\/plugins$/m);
   });
 
-  it("lets the agent and those parts to its REST port that use it", async () => {
+  it("allows only the workers and the agent to reach its REST port by default", async () => {
     const made = await make({});
     const rule = inputAt(made.one("NetworkPolicy", "connect-group-rest"), "spec.ingress.0");
     const { from } = rule as { from: { podSelector: { matchLabels: Record<string, string> } }[] };
@@ -256,7 +256,7 @@ describe("KafkaConnect", () => {
     );
   });
 
-  it("R-CON-07 R-CON-08 R-CON-11 has SelfMonitor's connector wait for its plugin, and complete once there is one", async () => {
+  it("R-CON-07 R-CON-08 R-CON-11 declares SelfMonitor's connector, with a complete config, only once it has a plugin", async () => {
     const waiting = await run({ preset: "selfmonitor", environment: "prod" });
     assert.deepEqual(connectors(waiting), {});
     const role = { "eks.amazonaws.com/role-arn": "arn:aws:iam::123456789012:role/kafka-connect" };
@@ -283,7 +283,7 @@ describe("KafkaConnect", () => {
     assert.deepEqual(inputAt(made.one("ServiceAccount", "connect-group-account"), "metadata.annotations"), role);
   });
 
-  it("leaves nothing where it is off", async () => {
+  it("creates no resources if it is disabled", async () => {
     const { inventory } = await make({ enabled: false });
     assert.deepEqual(
       inventory().filter((line) => line.includes("connect")),

@@ -51,14 +51,14 @@ describe("the objects for automatic restarts of connectors", () => {
     ["connect", "kafka-connect"],
     ["mirrorMaker", "kafka-mirror-maker"],
   ] as const) {
-    it(`${section}.autoRestart adds a Deployment and admits it, and changes no worker or Job`, async () => {
+    it(`${section}.autoRestart adds a Deployment and allows it in the network policy, but changes no worker or Job`, async () => {
       assert.deepEqual(await differences({}, { [section]: { autoRestart: true } }), [
         `Deployment ${workers}-restarts`,
         `NetworkPolicy ${workers}-rest`,
       ]);
     });
 
-    it(`${section}.autoRestart: false keeps the Deployment without a pod, and does not admit it`, async () => {
+    it(`${section}.autoRestart: false scales the Deployment to zero, and does not allow it in the network policy`, async () => {
       const off = { [section]: { autoRestart: false } };
       assert.deepEqual(await differences({}, off), [`Deployment ${workers}-restarts`]);
       const deployment = (await objectsWith(off)).get(`Deployment ${workers}-restarts`);
@@ -128,7 +128,7 @@ describe("the objects for automatic restarts of connectors", () => {
     assert.deepEqual(await differences(BOTH, withConnector({ autoRestart: true })), []);
   });
 
-  it("keeps the restart pod and its waits if only a connector's config changes", async () => {
+  it("keeps the restart pod, and therefore its backoff, if only a connector's config changes", async () => {
     const changed = await differences(BOTH, withConnector({ config: { "tasks.max": 2 } }));
     assert.ok(changed.includes("ConfigMap kafka-connect-connectors"));
     assert.ok(!changed.includes("Deployment kafka-connect-restarts"));

@@ -18,7 +18,7 @@ function make(input: SettingsInput) {
 const ksqldb = { enabled: true };
 
 describe("KafkaKsqldb", () => {
-  it("R-KSQ-01 R-KSQ-02 runs one server of Confluent Platform 7.4's time on port 8088, told of the brokers", async () => {
+  it("R-KSQ-01 R-KSQ-02 runs one ksqlDB 0.29 server on port 8088 that connects to the brokers", async () => {
     const { one, outputs } = await make({ ksqldb });
     const servers = one("StatefulSet", "ksqldb-servers");
     assert.equal(inputAt(servers, "spec.replicas"), 1);
@@ -57,7 +57,7 @@ describe("KafkaKsqldb", () => {
     assert.equal(await planFor({ nodeSelector: { "kubernetes.io/arch": "amd64" } }), undefined);
   });
 
-  it("keeps its statements with all replicas, and the state of queries on a volume that stays", async () => {
+  it("replicates its command topic three times, and keeps the state of queries on a retained volume", async () => {
     const { one } = await make({ ksqldb });
     const topics = inputAt(one("ConfigMap", "topics-files"), "data") as Record<string, string>;
     const command = topics["_confluent-ksql-ksql__command_topic"] ?? "";
@@ -75,7 +75,7 @@ describe("KafkaKsqldb", () => {
     assert.deepEqual(claims[0], { name: "data-ksqldb-0", size: "10Gi" });
   });
 
-  it("writes results as large as topics take", async () => {
+  it("raises max.request.size to fit the topics' largest records", async () => {
     const alerts = { config: { "max.message.bytes": 5242880 } };
     const { one } = await make({ ksqldb, topics: { items: { alerts } } });
     const properties = String(inputAt(one("ConfigMap", "ksqldb-config"), "data[server.properties]"));
@@ -83,7 +83,7 @@ describe("KafkaKsqldb", () => {
     assert.ok(Number(size) > 5242880, size);
   });
 
-  it("logs in as a user of its own, and writes to declared topics that are named", async () => {
+  it("has a dedicated user that may write to the topics in ksqldb.writes, but not to all topics", async () => {
     const { one } = await make({ ksqldb: { ...ksqldb, writes: ["orders"] }, security: { mode: "scram-tls" } });
     const users = inputAt(one("ConfigMap", "users-files"), "data") as Record<string, string>;
     const rights = users["kafka-platform-ksqldb"] ?? "";
@@ -93,7 +93,7 @@ describe("KafkaKsqldb", () => {
     assert.doesNotMatch(String(inputAt(one("ConfigMap", "ksqldb-config"), "data[server.properties]")), /password|jaas/);
   });
 
-  it("lets in the web UI and named namespaces, as whoever reaches it runs statements", async () => {
+  it("admits only itself, the web UI and the listed namespaces, because any client can run statements", async () => {
     const { one } = await make({ ksqldb: { ...ksqldb, namespaces: ["reports"] } });
     const [{ from } = { from: [] }] = inputAt(one("NetworkPolicy", "ksqldb-fence"), "spec.ingress") as {
       from: object[];
@@ -105,7 +105,7 @@ describe("KafkaKsqldb", () => {
     );
   });
 
-  it("leaves nothing where it is off", async () => {
+  it("creates no resources if it is disabled", async () => {
     const { inventory } = await make({});
     assert.deepEqual(
       inventory().filter((line) => line.includes("ksql")),

@@ -23,7 +23,7 @@ function copyOf(one: World["one"], copy: string, kind = "Source"): Record<string
 }
 
 describe("KafkaMirrorMaker", () => {
-  it("R-DR-01 R-DR-03 runs workers that log in at both clusters, each by a Secret of its own", async () => {
+  it("R-DR-01 R-DR-03 runs workers that authenticate to both clusters, with a separate Secret for each", async () => {
     const { one, outputs } = await make({ security: { mode: "scram-tls" }, mirrorMaker: { enabled: true, clusters } });
     const workers = one("Deployment", "mirror-maker-connect-workers");
     const volumes = inputAt(workers, "spec.template.spec.volumes") as { secret?: { secretName: string } }[];
@@ -32,7 +32,7 @@ describe("KafkaMirrorMaker", () => {
     assert.equal(outputs["mirrorMaker"], "http://kafka-mirror-maker.kafka.svc.cluster.local:8083");
   });
 
-  it("keeps passwords out of what Connect is told", async () => {
+  it("keeps passwords out of the connector configs", async () => {
     const { one } = await make({ security: { mode: "scram-tls" }, mirrorMaker: { enabled: true, clusters } });
     const files = inputAt(one("ConfigMap", "mirror-maker-connectors"), "data") as Record<string, string>;
     assert.deepEqual(Object.keys(files).sort(), [
@@ -49,7 +49,7 @@ describe("KafkaMirrorMaker", () => {
     assert.equal(config["replication.factor"], "3");
   });
 
-  it("R-TOP-16 has its topics made with all replicas before its first start", async () => {
+  it("R-TOP-16 declares its internal topics with a replication factor of 3", async () => {
     const { one } = await make({ mirrorMaker: { enabled: true, clusters } });
     const topics = inputAt(one("ConfigMap", "topics-files"), "data") as Record<string, string>;
     const own = Object.keys(topics).filter((name) => /^(kafka-mirror-maker-|mm2-)/.test(name));
@@ -62,7 +62,7 @@ describe("KafkaMirrorMaker", () => {
     for (const name of own) assert.match(topics[name] ?? "", /replication\.factor=3\n/);
   });
 
-  it("R-DR-01 copies records of any date, and topics whose configs Kafka 4 has dropped", async () => {
+  it("R-DR-01 replicates records with any timestamp, and excludes topic configs that Kafka 4 has removed", async () => {
     const from = { old: { brokers: "old:9092", protocol: "PLAINTEXT", direction: "from" } } as const;
     const { one } = await make({ mirrorMaker: { enabled: true, clusters: from } });
     const left = copyOf(one, "old-to-source")["config.properties.exclude"]?.split(",") ?? [];
@@ -81,7 +81,7 @@ describe("KafkaMirrorMaker", () => {
     assert.equal(limits({ kafka: stated, mirrorMaker: { enabled: true, clusters: from } }), "60000");
   });
 
-  it("R-DR-06 copies to more than one cluster, and from one", async () => {
+  it("R-DR-06 replicates to several clusters, and from another cluster", async () => {
     const more = { ...clusters, eu: { brokers: "kafka.eu:9092", protocol: "PLAINTEXT", direction: "both" } } as const;
     const { one } = await make({ mirrorMaker: { enabled: true, clusters: more } });
     const files = inputAt(one("ConfigMap", "mirror-maker-connectors"), "data") as Record<string, string>;
@@ -93,7 +93,7 @@ describe("KafkaMirrorMaker", () => {
     ]);
   });
 
-  it("trusts what Java does where another cluster's certificates are of a public CA", async () => {
+  it("uses Java's default trust store if the other cluster's certificates come from a public CA", async () => {
     const msk = {
       brokers: "b-1.acme.kafka.eu-west-1.amazonaws.com:9096",
       secret: "msk-login",
@@ -120,7 +120,7 @@ describe("KafkaMirrorMaker", () => {
     assert.doesNotMatch(properties["worker.properties"] ?? "", /^producer\./m);
   });
 
-  it("logs in by the mechanism that the other cluster has", async () => {
+  it("authenticates with the SASL mechanism of each remote cluster", async () => {
     const others = {
       ...clusters,
       hub: { brokers: "acme-hub.servicebus.windows.net:9093", secret: "hub-login" },
@@ -136,7 +136,7 @@ describe("KafkaMirrorMaker", () => {
     assert.deepEqual(mechanisms, ["SCRAM-SHA-512", "PLAIN", "SCRAM-SHA-256"]);
   });
 
-  it("copies records of any size that topics allow, both ways", async () => {
+  it("replicates records of any size that the topics allow, in both directions", async () => {
     const topics = { items: { scans: { config: { "max.message.bytes": 67108864 } } } };
     const eu = {
       ...clusters.dr,
@@ -172,7 +172,7 @@ describe("KafkaMirrorMaker", () => {
     );
   });
 
-  it("tells positions of Connect's sinks only where a pattern asks for them", async () => {
+  it("replicates the offsets of Connect's sink groups only if a pattern asks for them", async () => {
     const eu = { ...clusters.dr, groups: [".*", "connect-orders"] };
     const { one } = await make({ mirrorMaker: { enabled: true, clusters: { ...clusters, eu } } });
     const excluded = ["dr", "eu"].map((alias) => copyOf(one, `source-to-${alias}`, "Checkpoint")["groups.exclude"]);
@@ -182,7 +182,7 @@ describe("KafkaMirrorMaker", () => {
     ]);
   });
 
-  it("adds what a stack excludes to what no copy may have", async () => {
+  it("adds the stack's exclusions of topics and groups to the built-in ones", async () => {
     const config = { "topics.exclude": "payments-.*", "groups.exclude": "test-.*" };
     const { one } = await make({ mirrorMaker: { enabled: true, clusters, config } });
     for (const kind of ["Source", "Checkpoint"]) {
@@ -199,7 +199,7 @@ describe("KafkaMirrorMaker", () => {
     assert.ok(groups.includes("test-.*") && groups.includes("connect-.*"), groups.join(" "));
   });
 
-  it("R-DR-02 has pods by which clients change over, with the logins of the workers", async () => {
+  it("R-DR-02 has status and switchover CronJobs that mount the workers' credentials", async () => {
     const old = { ...clusters.dr, direction: "from", names: "same" } as const;
     const mirrorMaker = { enabled: true, alias: "eu", clusters: { ...clusters, old } };
     const { one } = await make({ security: { mode: "scram-tls" }, mirrorMaker });
@@ -223,7 +223,7 @@ describe("KafkaMirrorMaker", () => {
     assert.ok(!("eu-to-old.Source.json" in declared));
   });
 
-  it("leaves configs of topics to the stack that declares them, where copies have the same names", async () => {
+  it("does not sync topic configs if replicated topics keep their names and the stack declares topics", async () => {
     const old = { ...clusters.dr, direction: "from", names: "same" } as const;
     const mirrorMaker = { enabled: true, alias: "eu", clusters: { old } };
     const synced = async (input: SettingsInput) =>
@@ -232,7 +232,7 @@ describe("KafkaMirrorMaker", () => {
     assert.equal(await synced({}), "true");
   });
 
-  it("leaves nothing where it is off, or waits for a cluster", async () => {
+  it("creates no resources if it is disabled or has no remote cluster", async () => {
     for (const mirrorMaker of [{ enabled: false, clusters }, { enabled: true }]) {
       const { inventory } = await make({ mirrorMaker });
       assert.deepEqual(

@@ -19,7 +19,7 @@ function make(input: SettingsInput) {
 const monitoring = { enabled: true };
 
 describe("KafkaMonitoring", () => {
-  it("R-MON-03 R-MON-18 runs one exporter that logs in as a user of its own, which may only look", async () => {
+  it("R-MON-03 R-MON-18 runs one exporter, which authenticates as a dedicated user that may only describe", async () => {
     const { one, outputs } = await make({ monitoring, security: { mode: "scram-tls" } });
     const exporter = one("Deployment", "monitoring-exporter");
     assert.equal(inputAt(exporter, "spec.replicas"), 1);
@@ -35,14 +35,14 @@ describe("KafkaMonitoring", () => {
     assert.equal(outputs["exporter"], "http://kafka-exporter.kafka.svc.cluster.local:9308/metrics");
   });
 
-  it("leaves out the consumer groups that the stack names", async () => {
+  it("excludes the consumer groups in exporter.groupExclude", async () => {
     const { one } = await make({ monitoring: { ...monitoring, exporter: { groupExclude: ["console-consumer-.*"] } } });
     assert.deepEqual(readCommandInput(exportMetricsCommand, one("Deployment", "monitoring-exporter")).excludeGroup, [
       "console-consumer-.*",
     ]);
   });
 
-  it("R-MON-05 has Prometheus Operator scrape every target, picked by the stack's labels", async () => {
+  it("R-MON-05 creates a PodMonitor for every target, with the labels from monitoring.labels", async () => {
     const { all } = await make({ monitoring: { ...monitoring, labels: { release: "prometheus" } } });
     const monitors = all("PodMonitor");
     assert.deepEqual(monitors.map((one) => inputAt(one, "spec.selector.matchLabels.app")).sort(), [
@@ -53,7 +53,7 @@ describe("KafkaMonitoring", () => {
     for (const one of monitors) assert.equal(inputAt(one, "metadata.labels.release"), "prometheus");
   });
 
-  it("R-MON-19 writes the same into a ConfigMap where there is no operator", async () => {
+  it("R-MON-19 writes scrape configs to a ConfigMap if there is no Prometheus Operator", async () => {
     const { all, one } = await make({ monitoring: { ...monitoring, operator: false } });
     assert.deepEqual(all("PodMonitor"), []);
     const text = inputAt(one("ConfigMap", "monitoring-scrape"), "data.[kafka.yaml]") as string;
@@ -65,7 +65,7 @@ describe("KafkaMonitoring", () => {
     ]);
   });
 
-  it("R-MON-01 has nodes tell their metrics by the JMX exporter in place of the reporter, never by both", async () => {
+  it("R-MON-01 can expose the nodes' metrics through the JMX exporter instead of the reporter, but not through both", async () => {
     const image = "registry.example.com/jmx-exporter:1.5.0";
     const { one } = await make({ monitoring: { ...monitoring, nodes: { exporter: "jmx", jmx: { image } } } });
     const pod = inputAt(one("StatefulSet", "brokers-nodes"), "spec.template.spec");
@@ -82,7 +82,7 @@ describe("KafkaMonitoring", () => {
     );
   });
 
-  it("leaves nothing behind where it is off, and takes its user away", async () => {
+  it("creates no resources if it is disabled, and marks its user as absent", async () => {
     const { one, resources } = await make({ security: { mode: "scram", networkPolicies: true } });
     const users = one("ConfigMap", "users-files");
     assert.equal(inputAt(users, "data.kafka-platform-exporter"), "absent\n");
@@ -93,7 +93,7 @@ describe("KafkaMonitoring", () => {
     );
   });
 
-  it("restarts nodes when it is switched on, as the plan says; a longer list of names is taken over live", () => {
+  it("plans a restart of the nodes when it is enabled, but none for additional metric names", () => {
     const [off, on, wider] = [
       {},
       { monitoring },

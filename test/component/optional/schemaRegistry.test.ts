@@ -29,7 +29,7 @@ const environment = (made: Pick<MockedRun<unknown>, "one">): Record<string, unkn
   );
 
 describe("KafkaSchemaRegistry", () => {
-  it("R-SR-01 R-SR-02 R-SR-05 R-SR-10 runs two replicas behind schema-registry:8081, under further names too", async () => {
+  it("R-SR-01 R-SR-02 R-SR-05 R-SR-10 runs two replicas behind schema-registry:8081 and its aliases", async () => {
     const made = await make({ schemaRegistry: { ...on, aliases: ["schema-registry-service"] } });
     const deployment = made.one("Deployment", "schema-registry-pods");
     assert.equal(inputAt(deployment, "metadata.name"), "schema-registry");
@@ -48,7 +48,7 @@ describe("KafkaSchemaRegistry", () => {
     assert.equal(environment(made)["APICURIO_RULES_GLOBAL_COMPATIBILITY"], "BACKWARD");
   });
 
-  it("logs in over TLS as a user of its own, whose password stands in no manifest", async () => {
+  it("authenticates over TLS as a dedicated user, whose password comes from a Secret reference", async () => {
     const made = await make({ schemaRegistry: on, security: { mode: "scram-tls" } });
     const found = environment(made);
     assert.equal(found["APICURIO_KAFKA_COMMON_SECURITY_PROTOCOL"], "SASL_SSL");
@@ -58,7 +58,7 @@ describe("KafkaSchemaRegistry", () => {
     });
   });
 
-  it("R-TOP-16 has its topics made with all replicas before its first start", async () => {
+  it("R-TOP-16 declares its topics with a replication factor of 3 and unlimited retention", async () => {
     const { one } = await make({ schemaRegistry: on });
     const topics = inputAt(one("ConfigMap", "topics-files"), "data") as Record<string, string>;
     for (const name of ["kafkasql-journal", "kafkasql-snapshots", "registry-events"]) {
@@ -67,7 +67,7 @@ describe("KafkaSchemaRegistry", () => {
     }
   });
 
-  it("lets applications register by one setting, else those alone who know its key", async () => {
+  it("requires a key to register schemas, unless applicationsRegister is set", async () => {
     const closed = await make({ schemaRegistry: on });
     assert.ok(readCommandInput(registryProxyCommand, closed.one("Deployment", "schema-registry-pods")).key);
     assert.equal(closed.all("Secret").filter(({ name }) => name === "schema-registry-key").length, 1);
@@ -76,7 +76,7 @@ describe("KafkaSchemaRegistry", () => {
     assert.equal(open.all("Secret").filter(({ name }) => name === "schema-registry-key").length, 0);
   });
 
-  it("R-SR-09 has a Job register the declared schemas, and another look for those of others", async () => {
+  it("R-SR-09 registers the declared schemas with a Job, and checks for drift with a CronJob", async () => {
     const { one, outputs } = await make({
       topics: { items: { orders: {} } },
       schemaRegistry: { ...on, schemas: { "orders-value": { type: "record", name: "Order", fields: [] } } },
@@ -95,7 +95,7 @@ describe("KafkaSchemaRegistry", () => {
     );
   });
 
-  it("begins with the schemas of the newest backup, and lets restores bring them back", async () => {
+  it("gives the schema Job access to the backups, and the restore CronJob access to the registry", async () => {
     const { one } = await make({
       schemaRegistry: on,
       backup: { enabled: true, endpoint: "https://s3", bucket: "kafka-backups", secret: "keys" },
@@ -113,7 +113,7 @@ describe("KafkaSchemaRegistry", () => {
     );
   });
 
-  it("R-SR-06 R-SR-07 brings the schemas of VoiceCore's nine topics and SelfMonitor's event", () => {
+  it("R-SR-06 R-SR-07 gets schemas from the presets for VoiceCore's nine topics and SelfMonitor's event", () => {
     const schemas = (preset: "voicecore" | "selfmonitor") =>
       loadSettings({ preset }, { today: "2026-11-21" }).settings.schemaRegistry.schemas;
     const topics = Object.keys(PRESETS_BY_NAME.voicecore.base.always.topics?.items ?? {});
@@ -129,7 +129,7 @@ describe("KafkaSchemaRegistry", () => {
     );
   });
 
-  it("runs Confluent's registry by one setting, at the same names and ports", async () => {
+  it("runs Confluent's registry behind the same Service and port if `distribution` selects it", async () => {
     const made = await make({ schemaRegistry: { ...on, distribution: "confluent" } });
     assert.match(containers(made)[0]?.image ?? "", /confluentinc\/cp-schema-registry:/);
     assert.equal(inputAt(made.one("Service", "schema-registry-service"), "spec.ports.0.port"), 8081);
@@ -145,7 +145,7 @@ describe("KafkaSchemaRegistry", () => {
     assert.match(topics["_schemas"] ?? "", /cleanup\.policy=compact\n/);
   });
 
-  it("leaves nothing where it is off", async () => {
+  it("creates no resources if it is disabled", async () => {
     const { inventory } = await make({});
     assert.deepEqual(
       inventory().filter((line) => line.includes("registry")),

@@ -30,7 +30,7 @@ function variables(deployment: RecordedResource): Record<string, string | undefi
 const CLUSTER = "KAFKA_CLUSTERS_0_";
 
 describe("KafkaUi", () => {
-  it("R-UI-01 answers as kafka-ui-service on port 8080, and tells its address", async () => {
+  it("R-UI-01 is served on port 8080 under its name and the alias kafka-ui-service, and exports its address", async () => {
     const { one, outputs } = await make({ ui: { enabled: true, aliases: ["kafka-ui-service"] } });
     for (const [child, name] of [
       ["ui-service", "kafka-ui"] as const,
@@ -43,7 +43,7 @@ describe("KafkaUi", () => {
     assert.equal(outputs["ui"], "http://kafka-ui.kafka.svc.cluster.local:8080");
   });
 
-  it("is served below a path, with its address and its probes, whichever product it is", async () => {
+  it("applies contextPath to its address and probes, with both Kafbat and AKHQ", async () => {
     const at8080 = "http://kafka-ui.kafka.svc.cluster.local:8080";
     const probe = (deployment: RecordedResource) =>
       inputAt(deployment, "spec.template.spec.containers.0.readinessProbe.httpGet.path");
@@ -61,7 +61,7 @@ describe("KafkaUi", () => {
     assert.throws(() => loadTestSettings({ ui: { contextPath: "kafka-ui/" } }), /without a slash at its end/);
   });
 
-  it("R-UI-03 logs in over TLS as a user of its own, which may read and do nothing else", async () => {
+  it("R-UI-03 authenticates over TLS as a dedicated read-only user", async () => {
     const { one } = await make({ ui: { enabled: true }, security: { mode: "scram-tls" } });
     const env = variables(one("Deployment", "ui-pod"));
     assert.equal(env[`${CLUSTER}PROPERTIES_SECURITY_PROTOCOL`], "SASL_SSL");
@@ -85,7 +85,7 @@ describe("KafkaUi", () => {
     ]);
   });
 
-  it("R-UI-03 knows registry, Connect and ksqlDB where they are on, and nothing that is off", async () => {
+  it("R-UI-03 connects to Schema Registry, Connect and ksqlDB only if they are enabled", async () => {
     const on = { enabled: true };
     const found = async (input: SettingsInput) => {
       const env = variables((await make({ ui: on, ...input })).one("Deployment", "ui-pod"));
@@ -99,7 +99,7 @@ describe("KafkaUi", () => {
     ]);
   });
 
-  it("R-LOC-03 lets nobody in but by a port-forward, whatever the stack's other policies", async () => {
+  it("R-LOC-03 is reachable only through a port-forward by default, even if security.networkPolicies is off", async () => {
     const { one, all } = await make({ ui: { enabled: true }, security: { networkPolicies: false } });
     const policy = one("NetworkPolicy", "ui-fence");
     assert.deepEqual(inputAt(policy, "spec.ingress"), []);
@@ -107,7 +107,7 @@ describe("KafkaUi", () => {
     assert.deepEqual(all("Ingress"), []);
   });
 
-  it("opens to named namespaces with a login that a person made", async () => {
+  it("admits the listed namespaces, and requires a login with the password from an existing Secret", async () => {
     const { one } = await make({ ui: { enabled: true, login: "people", namespaces: ["ingress-nginx"] } });
     const env = variables(one("Deployment", "ui-pod"));
     assert.equal(env["AUTH_TYPE"], "LOGIN_FORM");
@@ -120,7 +120,7 @@ describe("KafkaUi", () => {
     ]);
   });
 
-  it("R-UI-02 runs AKHQ by setting, which shows nothing before somebody has logged in", async () => {
+  it("R-UI-02 runs AKHQ if `product` selects it, and gives anonymous users no roles", async () => {
     const ui = { enabled: true, product: "akhq", login: "people" } as const;
     const { one } = await make({ ui, security: { mode: "scram-tls" } });
     const deployment = one("Deployment", "ui-pod");
@@ -134,7 +134,7 @@ describe("KafkaUi", () => {
     assert.equal(akhq.security["default-group"], "no-roles");
   });
 
-  it("leaves nothing where it is off", async () => {
+  it("creates no resources if it is disabled", async () => {
     const { inventory } = await make({});
     assert.deepEqual(
       inventory().filter((line) => / ui\b/.test(line)),

@@ -22,10 +22,10 @@ const make = (input: SettingsInput) => {
 const components = (resources: readonly RecordedResource[]): string[] =>
   [...new Set(resources.map(({ type }) => type).filter((type) => type.startsWith("kafka:index:")))].sort();
 
-describe("a stack with all parts", function () {
+describe("a stack with all components", function () {
   this.timeout(60_000);
 
-  it("R-PRG-03 has a component for each thing that it stands up", async () => {
+  it("R-PRG-03 has a separate Pulumi component for each feature that it deploys", async () => {
     const { resources } = await make(ALL_COMPONENTS_ENABLED);
     const found = components(resources).join(" ");
     for (const name of [
@@ -45,7 +45,7 @@ describe("a stack with all parts", function () {
     }
   });
 
-  it("takes in every component that has a switch, with whatever it needs to be there", () => {
+  it("has objects for every component that can be disabled", () => {
     const objects = (input: SettingsInput) =>
       listKubernetesObjects(componentSpecsForSettings(loadTestSettings(input).settings)).map(
         ({ kind, name }) => `${kind} ${name}`,
@@ -57,7 +57,7 @@ describe("a stack with all parts", function () {
     }
   });
 
-  it("R-NET-08 gives the pods of each part a policy", async () => {
+  it("R-NET-08 selects the pods of every Deployment and StatefulSet with a network policy", async () => {
     const { resources } = await make(ALL_COMPONENTS_ENABLED);
     const selectors = resourcesOfKinds(resources, "NetworkPolicy").map(
       (one) => inputAt(one, "spec.podSelector") as PolicySelector,
@@ -84,7 +84,7 @@ describe("a stack with all parts", function () {
     );
   });
 
-  it("has names that Kubernetes takes under the longest that settings let pass", async () => {
+  it("stays within Kubernetes' name limits with the longest names that the settings allow", async () => {
     // Kubernetes appends 11 characters to a CronJob's name for its Jobs, and to a StatefulSet's name for the revision
     // of its pods.
     const most: Readonly<Record<string, number>> = {
@@ -113,7 +113,7 @@ describe("a stack with all parts", function () {
     }
   });
 
-  it("R-DR-07 copies to other clusters and backs up by switches of their own", async () => {
+  it("R-DR-07 enables MirrorMaker and backups independently of each other", async () => {
     const of = async (input: SettingsInput) => components((await make(input)).resources);
     const { topics, mirrorMaker, backup } = ALL_COMPONENTS_ENABLED;
     const [copies, backups] = [await of({ mirrorMaker }), await of({ topics, backup })];
@@ -127,7 +127,7 @@ describe("a stack with all parts", function () {
     );
   });
 
-  it("R-MON-08 R-MON-14 has monitoring where its system says so, within the budget that one of them names", () => {
+  it("R-MON-08 R-MON-14 enables monitoring as SelfMonitor's preset specifies, and keeps the exporter within VoiceCore's budget", () => {
     const monitored = (["dev", "staging", "prod"] as const).map(
       (environment) => loadTestSettings({ preset: "selfmonitor", environment }).settings.monitoring.enabled,
     );

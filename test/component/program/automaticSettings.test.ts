@@ -101,7 +101,7 @@ describe("automatic settings", () => {
     assert.deepEqual(automaticValues(await load({ applied: await appliedByEarlierRelease() })), UNSET);
   });
 
-  it("a component that a running stack gets later uses the brokers' StorageClass", async () => {
+  it("a component that is added to a running stack uses the brokers' StorageClass", async () => {
     const settings = await load({ applied: await appliedByEarlierRelease(), change: { ksqldb: { enabled: true } } });
     assert.equal(settings.ksqldb.storage.class, "gp3");
   });
@@ -153,7 +153,7 @@ describe("automatic settings", () => {
     assert.equal(chosen["controllers.storage.class"], "gp3");
   });
 
-  it("the check of the cluster does not ask again for a decision about zones that the volumes record", async () => {
+  it("the cluster check does not ask again for a decision about zones that is recorded with the volumes", async () => {
     for (const volumes of [volumesOf(await load()), { claims: CLAIMS, drawn: {} }])
       assert.equal((await loadDeployment({ volumes })).chosen["rackAwareness.strict"], undefined);
   });

@@ -123,7 +123,7 @@ const newSeed = (): number => Math.floor(Math.random() * 2 ** 31);
 describe("changes of settings", function () {
   this.timeout(240_000);
 
-  it("begin at settings that are valid", () => {
+  it("start from valid settings", () => {
     for (const { set } of CHANGE_STARTING_POINTS)
       assert.doesNotThrow(() => loadTestSettings({}, set), JSON.stringify(set));
   });
@@ -164,7 +164,7 @@ describe("changes of settings", function () {
     );
   });
 
-  it("restart pods exactly where the plan says so", async () => {
+  it("restart exactly the pods that the restart plan lists", async () => {
     const seed = newSeed();
     const seen = new Set<boolean>();
     await fc.assert(
@@ -192,7 +192,7 @@ describe("changes of settings", function () {
     assert.ok(!IN_CI || seen.size === 2, `seed ${seed}`);
   });
 
-  it("are planned for the very pods that the platform makes, in every stack", async () => {
+  it("are planned with the same pod templates that the platform deploys, in every stack", async () => {
     for (const stack of ALL_STACKS) {
       const { resources, outputs } = await recordedStack(stack);
       // The restart plan covers only the StatefulSets of nodes.

@@ -34,7 +34,7 @@ describe("the test harness", () => {
   });
 
   describe("false green 2: an exception in an apply that feeds a resource", () => {
-    it("fails the run and names the resource that was never registered", async () => {
+    it("fails the run and reports the resource that was never registered", async () => {
       await assert.rejects(
         runWithMocks(() => {
           const broken = configMap("first", { key: "value" }).data.apply((): Record<string, string> => {
@@ -46,7 +46,7 @@ describe("the test harness", () => {
       );
     });
 
-    it("names what depends on the lost resource too, instead of waiting for its URN", async () => {
+    it("also lists the dependants of the unregistered resource, instead of waiting for its URN", async () => {
       await assert.rejects(
         runWithMocks(() => {
           const broken = pulumi.output("x").apply((): Record<string, string> => {
@@ -63,23 +63,23 @@ describe("the test harness", () => {
   describe("false green 3: an output that never resolves in a preview", () => {
     const randomId = () => new random.RandomId("id", { byteLength: 16 });
 
-    it("fails valueOf with the output's name within its time", async () => {
+    it("makes resolveOutput time out with the output's name", async () => {
       const { result } = await runWithMocks(randomId, { preview: true });
       await assert.rejects(resolveOutput(result.b64Url, "id.b64Url", 50), /output id\.b64Url has no value after 50 ms/);
       assert.equal(await hasKnownValue(result.b64Url), false);
     });
 
-    it("shows inputs made from such an output as unknown", async () => {
+    it("shows inputs that depend on such an output as unknown", async () => {
       const { one } = await runWithMocks(() => configMap("settings", { id: randomId().b64Url }), { preview: true });
       assert.equal(inputAt(one("ConfigMap"), "data.id"), UNKNOWN_VALUE);
     });
 
-    it("knows the same output outside a preview, in the shape that the provider gives it", async () => {
+    it("resolves the same output outside a preview, in the format that the provider returns", async () => {
       const { result } = await runWithMocks(randomId);
       assert.match(await resolveOutput(result.b64Url, "id.b64Url"), /^[\w-]{22}$/);
     });
 
-    it("rejects valueOf when the output itself was rejected", async () => {
+    it("rejects resolveOutput if the output itself was rejected", async () => {
       const { result } = await runWithMocks(() => ({ later: "x" }));
       const failed = pulumi.output(Promise.reject<string>(new Error(`${result.later} broke`)));
       await assert.rejects(resolveOutput(failed, "failed"), /x broke/);
@@ -87,7 +87,7 @@ describe("the test harness", () => {
   });
 
   describe("false green 4: mocks do not do the engine's work", () => {
-    it("keeps a random password secret, and the Secret made of it", async () => {
+    it("marks a random password as secret, and also the Secret that contains it", async () => {
       const { result, one } = await runWithMocks(() => {
         const password = new random.RandomPassword("password", { length: 32 });
         new k8s.core.v1.Secret("credentials", { stringData: { password: password.result } });
@@ -98,14 +98,14 @@ describe("the test harness", () => {
       expectSecret(one("Secret"), "stringData.password");
     });
 
-    it("sees a secret that leaks into a ConfigMap", async () => {
+    it("detects a secret that leaks into a ConfigMap", async () => {
       const { one } = await runWithMocks(() => configMap("settings", { password: pulumi.secret("hunter2") }));
       assert.throws(() => {
         expectPlain(one("ConfigMap"));
       }, /holds secret inputs/);
     });
 
-    it("refuses provider functions and random resources that it has no answer for", async () => {
+    it("rejects provider functions and random resources that it cannot mock", async () => {
       await assert.rejects(
         runWithMocks(async () => {
           await pulumi.runtime.invoke("aws:index/getRegion:getRegion", {});
@@ -172,7 +172,7 @@ describe("the test harness", () => {
     );
   });
 
-  it("records two worlds at once without mixing them", async () => {
+  it("records two concurrent programs without mixing their resources", async () => {
     const [first, second] = await Promise.all([
       runWithMocks(() => configMap("one", {}), { stack: "a" }),
       runWithMocks(() => configMap("two", {}), { stack: "b" }),

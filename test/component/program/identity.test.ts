@@ -71,11 +71,11 @@ const stateAfter = (found: MockedRun<unknown>, without: readonly string[] = []):
       .map(({ urn, inputs }) => [urn, { outputs: inputs }]),
   );
 
-describe("what was drawn for a stack", function () {
+describe("a stack's generated identity (cluster id and passwords)", function () {
   // The first run bundles the agent.
   this.timeout(240_000);
 
-  it("lies beside the volumes as well, and stays there", async () => {
+  it("is also stored in the Secret kafka-identity, which is retained on destroy", async () => {
     const first = await run();
     const secret = secretOf(first);
     assert.equal(inputAt(secret, "metadata.name"), "kafka-identity");
@@ -100,7 +100,7 @@ describe("what was drawn for a stack", function () {
     assert.equal(forces(retry), false);
   });
 
-  it("is in use again where volumes stayed, by every object, and the preview says so", async () => {
+  it("is reused by every object if volumes survived a destroy, and the preview reports that", async () => {
     const before = await afterDestroy();
     const fresh = Object.values(drawnIn(await run()));
     const again = await run({ look: () => Promise.resolve(before) });
@@ -115,7 +115,7 @@ describe("what was drawn for a stack", function () {
     ]);
   });
 
-  it("stays in use afterwards, when nobody looks any more, and the Secret is gone", async () => {
+  it("is kept by later deployments without another lookup, even if the Secret is gone", async () => {
     const before = await afterDestroy();
     const again = await run({ look: () => Promise.resolve(before) });
     for (const [state, look] of [
@@ -127,7 +127,7 @@ describe("what was drawn for a stack", function () {
     }
   });
 
-  it("begins with all voters after the loss of the cluster, also where others had begun the quorum", async () => {
+  it("formats a dynamic quorum with all voters after the loss of the cluster, even if it began with other voters", async () => {
     const stack = { ...STACK, coordination: { mode: "kraft" as const, quorum: "dynamic" as const } };
     const first = await run({ stack });
     const grown = (state: StateResources) =>
@@ -142,7 +142,7 @@ describe("what was drawn for a stack", function () {
     assert.ok(begins(await run({ stack, last, state: gone })));
   });
 
-  it("is in use again after a destroy that was cut short", async () => {
+  it("is reused after an interrupted destroy", async () => {
     const first = await run();
     const drawn = { ...drawnIn(first), "logins-admin-password": "former" };
     const state = stateAfter(first, ["identity", "logins-admin-password", "cluster-id"]);
@@ -158,7 +158,7 @@ describe("what was drawn for a stack", function () {
     assert.equal(alone.outputs["clusterId"], ID);
   });
 
-  it("is what the state says where the Secret is of another cluster", async () => {
+  it("comes from the state if the Secret belongs to another cluster", async () => {
     const first = await run();
     const stale = await afterDestroy();
     const next = await run({
@@ -172,11 +172,11 @@ describe("what was drawn for a stack", function () {
   });
 });
 
-describe("volumes of a cluster that nothing is known of", function () {
+describe("existing volumes that the state does not know", function () {
   this.timeout(240_000);
   const left: VolumeLookup = () => Promise.resolve({ claims: CLAIMS });
 
-  it("are named, with the setting that takes their cluster id", async () => {
+  it("cause a warning that lists them and points to coordination.clusterId", async () => {
     const { findClusterIdentity } = await import("../../../stacks/state/identity.ts");
     const { loadSettings } = await import("../../../stacks/settings/load.ts");
     const { settings } = loadSettings(STACK, { today: "2026-12-01" });
@@ -191,7 +191,7 @@ describe("volumes of a cluster that nothing is known of", function () {
     assert.match(silent.warnings[0]?.found ?? "", /ECONNREFUSED/);
   });
 
-  it("are not enough where those of most voters are gone", async () => {
+  it("cause a warning if most voters have lost their volumes", async () => {
     const { findClusterIdentity } = await import("../../../stacks/state/identity.ts");
     const { loadSettings } = await import("../../../stacks/settings/load.ts");
     const { settings } = loadSettings({ preset: "none", environment: "prod" }, { today: "2026-12-01" });
@@ -209,7 +209,7 @@ describe("volumes of a cluster that nothing is known of", function () {
     assert.match(warnings.map(({ message }) => message).join(), /no leader can be elected/);
   });
 
-  it("go on in a quorum of the kind that they are of", async () => {
+  it("keep their kind of quorum, static or dynamic, and the other kind is refused", async () => {
     const stack = { ...STACK, coordination: { mode: "kraft" as const } };
     const dynamic = { ...stack, coordination: { mode: "kraft" as const, quorum: "dynamic" as const } };
     const first = await run({ stack: dynamic });
@@ -229,7 +229,7 @@ describe("volumes of a cluster that nothing is known of", function () {
     await assert.rejects(run({ stack: dynamic, look: fixed }), /quorum-of-volumes.*set coordination\.quorum=static/s);
   });
 
-  it("are opened by coordination.clusterId, which may go afterwards and may not change", async () => {
+  it("are adopted with coordination.clusterId, which may be removed afterwards but not changed", async () => {
     const stated = { ...STACK, coordination: { clusterId: ID } };
     const up = await run({ stack: stated, look: left });
     assert.equal(up.outputs["clusterId"], ID);
@@ -247,7 +247,7 @@ describe("volumes of a cluster that nothing is known of", function () {
   });
 });
 
-describe("the look into the namespace", () => {
+describe("the lookup of volumes in the namespace", () => {
   const serve = async (answers: Readonly<Record<string, readonly [number, unknown]>>) => {
     const asked: string[] = [];
     const server = createServer(({ url = "" }, response) => {
@@ -283,7 +283,7 @@ describe("the look into the namespace", () => {
     }
   });
 
-  it("takes the same files as the provider, of which some may not be there", async () => {
+  it("reads the files in KUBECONFIG as the provider does, and skips missing ones", async () => {
     const { kubeconfig, stop } = await serve({ [claims]: [200, { items: [{ metadata: { name: "data-kafka-0" } }] }] });
     const folder = mkdtempSync(join(tmpdir(), "kafka-platform-look-"));
     const former = process.env["KUBECONFIG"];
@@ -300,7 +300,7 @@ describe("the look into the namespace", () => {
     }
   });
 
-  it("takes what is not there, and what may not be seen, for nothing, and a failure for none of it", async () => {
+  it("treats 404 and 403 as no volumes, but fails on a server error", async () => {
     for (const code of [404, 403]) {
       const { look, stop } = await serve({ [secret]: [code, {}], [claims]: [code, {}] });
       assert.deepEqual(await look(), { claims: [] });
@@ -312,7 +312,7 @@ describe("the look into the namespace", () => {
   });
 });
 
-describe("a first up where brokers run", function () {
+describe("a first deployment into a namespace with running brokers", function () {
   this.timeout(240_000);
   const stack: SettingsInput = { preset: "none" };
   const beside = async (name: string, options: Parameters<typeof runWithMocks>[1] = {}) => {
@@ -322,7 +322,7 @@ describe("a first up where brokers run", function () {
   };
   afterEach(() => Reflect.deleteProperty(process.env, "PULUMI_K8S_UPSERT_EXISTING_OBJECTS"));
 
-  it("is refused with the ways on, also where they have another name", async () => {
+  it("is refused with a suggested fix, even if the brokers have another name", async () => {
     await assert.rejects(beside("kafka"), /\[platform-runs-already\].*StatefulSet kafka runs.*The state is gone/s);
     await assert.rejects(
       beside("other", { preview: true }),
@@ -330,7 +330,7 @@ describe("a first up where brokers run", function () {
     );
   });
 
-  it("goes on where it is told to take them over; a later up doesn't ask", async () => {
+  it("continues if it is set to adopt existing objects, and later deployments skip the check", async () => {
     await beside("kafka", { lastOutputs: (await run({ stack })).outputs });
     process.env["PULUMI_K8S_UPSERT_EXISTING_OBJECTS"] = "true";
     await beside("kafka");

@@ -20,7 +20,7 @@ describe("every stack", function () {
 
   const systems = new Set<string>();
   itHoldsForEveryStack(
-    "R-PRG-01 comes out of the one program, whichever the system and environment",
+    "R-PRG-01 is deployed by the same program, for every preset and environment",
     (resources, stack, { outputs }) => {
       const { preset, environment, namespace } = stack.settings();
       if (preset !== "none") systems.add(`${preset} ${environment}`);
@@ -30,7 +30,7 @@ describe("every stack", function () {
     },
   );
 
-  itHoldsForEveryStack("gives each resource a provider of its own, never the default one", (resources) => {
+  itHoldsForEveryStack("gives each resource an explicit provider, never the default one", (resources) => {
     for (const { custom, type, options, urn } of resources) {
       // A Stash needs no provider, because the Pulumi engine manages it.
       if (!custom || type.startsWith("pulumi:")) continue;
@@ -60,20 +60,20 @@ describe("every stack", function () {
   });
 
   itHoldsForEveryStack(
-    "waits for no Service, of which the provider would keep what its watch knew before a change",
+    "awaits no Service, because the provider could store the Service as it was before the change",
     (resources) => {
       for (const service of resourcesOfKinds(resources, "Service"))
         assert.equal(inputAt(service, "metadata.annotations[pulumi.com/skipAwait]"), "true", service.name);
     },
   );
 
-  itHoldsForEveryStack("says what every component has made", (resources, _, { componentOutputs }) => {
+  itHoldsForEveryStack("registers outputs for every component", (resources, _, { componentOutputs }) => {
     for (const { custom, urn } of resources) {
       if (!custom) assert.ok(Object.keys(componentOutputs.get(urn) ?? {}).length > 0, `${urn} registered no outputs`);
     }
   });
 
-  itHoldsForEveryStack("R-PRG-18 labels every object by app, system and environment", (resources, stack) => {
+  itHoldsForEveryStack("R-PRG-18 labels every object with its app, system and environment", (resources, stack) => {
     const { environment } = stack.settings();
     const ofParts = enabledComponentPods(stack.settings()).map(({ app }) => app);
     for (const resource of resources) {
@@ -95,7 +95,7 @@ describe("every stack", function () {
   });
 
   itHoldsForEveryStack(
-    "has one StatefulSet for each role or pool, each with the headless Service and the budget that belong to it",
+    "has one StatefulSet for each role or pool, each with its headless Service and PodDisruptionBudget",
     (resources) => {
       const sets = resourcesOfKinds(resources, "StatefulSet");
       assert.equal(new Set(sets.map((set) => JSON.stringify(inputAt(set, "spec.selector")))).size, sets.length);
@@ -125,7 +125,7 @@ describe("every stack", function () {
     },
   );
 
-  itHoldsForEveryStack("finds the pods that it has made, and nobody else's with the same `app`", (resources) => {
+  itHoldsForEveryStack("has selectors that match its own pods, but no others with the same `app`", (resources) => {
     const templates = resourcesOfKinds(resources, "StatefulSet", "Deployment").map(
       (set) => inputAt(set, "spec.template.metadata.labels") as Labels,
     );
@@ -167,7 +167,7 @@ describe("every stack", function () {
     assert.ok(checked > 0);
   });
 
-  itHoldsForEveryStack("keeps secrets out of ConfigMaps, and Secrets secret", (resources) => {
+  itHoldsForEveryStack("keeps secrets out of ConfigMaps, and marks the data of Secrets as secret", (resources) => {
     for (const map of resourcesOfKinds(resources, "ConfigMap")) expectPlain(map);
     for (const secret of resourcesOfKinds(resources, "Secret").filter(({ read }) => !read)) {
       // A Secret that a program in the cluster fills has neither field.
@@ -177,12 +177,12 @@ describe("every stack", function () {
     }
   });
 
-  itHoldsForEveryStack("fits every ConfigMap into what Kubernetes takes", (resources) => {
+  itHoldsForEveryStack("keeps every ConfigMap within Kubernetes' size limit", (resources) => {
     for (const map of resourcesOfKinds(resources, "ConfigMap"))
       assert.ok(JSON.stringify([inputAt(map, "data"), inputAt(map, "binaryData")]).length < 1_000_000, map.urn);
   });
 
-  itHoldsForEveryStack("protects what holds data iff the stack says so, and nothing else", (resources, stack) => {
+  itHoldsForEveryStack("protects only stateful resources, and only with deletionProtection", (resources, stack) => {
     const { deletionProtection } = stack.settings();
     for (const resource of resources) {
       // The CA is protected because all clients trust it. ksqlDB is not, because it rebuilds its state from topics.
@@ -206,7 +206,7 @@ describe("every stack", function () {
   });
 
   itHoldsForEveryStack(
-    "R-PRG-07 makes namespace, ensemble, controllers, brokers, topics, verification and client settings in this order",
+    "R-PRG-07 creates namespace, ZooKeeper, controllers, brokers and topics in order, then verification and clients",
     (all) => {
       const component = (name: string) => all.find((resource) => !resource.custom && resource.name === name);
       const order = ["namespace", "zookeeper", "controllers", "brokers", "topics"]
@@ -228,7 +228,7 @@ describe("every stack", function () {
     },
   );
 
-  it("has no address that ends otherwise than the names of its Kubernetes cluster", async () => {
+  it("uses the configured cluster domain in every address", async () => {
     for (const stack of GOLDEN_STACKS) {
       const settings = stack.settings();
       const elsewhere = { ...settings, namespace: { ...settings.namespace, clusterDomain: "corp.example" } };

@@ -27,7 +27,7 @@ describe("KafkaNamespace", () => {
     assert.equal(await resolveOutput(result.namespace, "namespace"), "kafka");
   });
 
-  it("R-NS-02 limits what all pods and claims ask for", async () => {
+  it("R-NS-02 limits the total requests of pods and claims with a ResourceQuota", async () => {
     const { one } = await make({ quota: { cpu: "50", memory: "200Gi", storage: "5Ti" } });
     const quota = one("ResourceQuota");
     assert.equal(quota.name, "namespace-quota");
@@ -39,7 +39,7 @@ describe("KafkaNamespace", () => {
     });
   });
 
-  it("R-NS-03 gives containers defaults and a ceiling", async () => {
+  it("R-NS-03 sets default and maximum container resources with a LimitRange", async () => {
     const limitRange = {
       default: { cpu: "500m", memory: "512Mi" },
       defaultRequest: { cpu: "100m", memory: "128Mi" },
@@ -49,19 +49,19 @@ describe("KafkaNamespace", () => {
     assert.deepEqual(inputAt(one("LimitRange"), "spec.limits"), [{ type: "Container", ...limitRange }]);
   });
 
-  it("makes neither quota nor limits where the stack states none", async () => {
+  it("creates no ResourceQuota and no LimitRange if none is configured", async () => {
     const { all } = await make({ quota: null, limitRange: null });
     assert.deepEqual([...all("ResourceQuota"), ...all("LimitRange")], []);
   });
 
-  it("R-NS-04 R-MON-17 labels the namespace for the mesh, whose proxies trace only where the stack says so", async () => {
+  it("R-NS-04 R-MON-17 labels the namespace for Istio injection only if istioInjection is set", async () => {
     const withMesh = (await make({ istioInjection: true })).one("Namespace");
     assert.equal(inputAt(withMesh, "metadata.labels.istio-injection"), "enabled");
     const without = (await make()).one("Namespace");
     assert.equal(inputAt(without, "metadata.labels.istio-injection"), undefined);
   });
 
-  it("R-NS-06 enforces, audits and warns by the Pod Security Standard of the stack", async () => {
+  it("R-NS-06 sets the stack's Pod Security Standard for the modes enforce, audit and warn", async () => {
     for (const level of ["restricted", "baseline"] as const) {
       const found = inputAt((await make({ podSecurity: level })).one("Namespace"), "metadata.labels") as Record<
         string,
@@ -73,7 +73,7 @@ describe("KafkaNamespace", () => {
     }
   });
 
-  it("R-NS-07 adopts a namespace that exists: it is read, never registered, so never changed or deleted", async () => {
+  it("R-NS-07 only reads an existing namespace, so that it is never changed or deleted", async () => {
     const { one, all, result } = await make({ create: false, quota: { cpu: "1", memory: "1Gi", storage: "1Gi" } });
     assert.equal(all("Namespace").length, 1);
     assert.equal(one("Namespace").read, true);
@@ -81,7 +81,7 @@ describe("KafkaNamespace", () => {
     assert.equal(await resolveOutput(result.namespace, "namespace"), "kafka");
   });
 
-  it("protects and keeps a namespace that holds data, and only then", async () => {
+  it("protects and retains the namespace only with deletionProtection", async () => {
     const protectedOne = (await make({ deletionProtection: true })).one("Namespace").options;
     assert.deepEqual([protectedOne.protect, protectedOne.retainOnDelete], [true, true]);
     const free = (await make()).one("Namespace").options;

@@ -14,7 +14,7 @@ import { inputAt, resourceKind } from "../../support/mocks/world.ts";
 describe("every stack's pods", function () {
   this.timeout(240_000);
 
-  itHoldsForEveryStack("R-BRK-05 gives a JVM at most half of its memory", (resources) => {
+  itHoldsForEveryStack("R-BRK-05 give the JVM heap at most half of the memory limit", (resources) => {
     let checked = 0;
     for (const { pod, resource } of workloadsWithPods(resources)) {
       for (const { name, command, resources: sizes } of recordedContainers(pod)) {
@@ -29,7 +29,7 @@ describe("every stack's pods", function () {
     assert.ok(checked > 0);
   });
 
-  itHoldsForEveryStack("R-NS-09 states requests and limits for every container", (resources, stack) => {
+  itHoldsForEveryStack("R-NS-09 have requests and limits for every container", (resources, stack) => {
     for (const { pod, resource } of workloadsWithPods(resources)) {
       for (const { name, resources: sizes } of recordedContainers(pod)) {
         assert.ok(sizes?.requests?.["cpu"] && sizes.requests["memory"], `${resource.urn} ${name}: requests`);
@@ -42,7 +42,7 @@ describe("every stack's pods", function () {
   });
 
   itHoldsForEveryStack(
-    "R-USR-16 gives every pod an account that the stack made, with no token but where one is asked for",
+    "R-USR-16 use a ServiceAccount of the stack, and mount a token only if that account has a role",
     (resources) => {
       const named = (kind: string) =>
         resources.filter((one) => resourceKind(one) === kind).map((one) => String(inputAt(one, "metadata.name")));
@@ -66,7 +66,7 @@ describe("every stack's pods", function () {
   );
 
   itHoldsForEveryStack(
-    "R-NS-06 R-BRK-21 runs every container as Pod Security's restricted standard wants it",
+    "R-NS-06 R-BRK-21 meet the restricted Pod Security Standard in every one of their containers",
     (resources) => {
       for (const { pod, resource } of workloadsWithPods(resources)) {
         assert.equal(pod.securityContext?.["runAsNonRoot"], true, resource.urn);
@@ -81,14 +81,14 @@ describe("every stack's pods", function () {
     },
   );
 
-  itHoldsForEveryStack("runs images by tag or digest, never latest", (resources) => {
+  itHoldsForEveryStack("pin images to a tag or digest, never latest", (resources) => {
     for (const { pod } of workloadsWithPods(resources)) {
       for (const { image } of recordedContainers(pod)) assert.match(image, /(:(?!latest)[^/:]+|@sha256:.+)$/);
     }
   });
 
   itHoldsForEveryStack(
-    "R-BRK-19 keeps the nodes of a role apart by host and zone in production",
+    "R-BRK-19 have anti-affinity and zone spreading in production if they belong to a StatefulSet",
     (resources, stack) => {
       if (stack.settings().environment !== "prod") return;
       for (const set of resourcesOfKinds(resources, "StatefulSet")) {

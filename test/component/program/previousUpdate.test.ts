@@ -30,7 +30,7 @@ const stateOf = (stashes: Readonly<Record<string, unknown>>): StateResources =>
     ]),
   );
 
-describe("the state of a release", function () {
+describe("the state of an earlier release", function () {
   // The first run bundles the agent.
   this.timeout(240_000);
   const stack = (port?: number, data = "20Gi"): SettingsInput => ({
@@ -48,7 +48,7 @@ describe("the state of a release", function () {
   const lines = (values: Readonly<Record<string, string>>) =>
     Object.entries(values).map(([path, value]) => `${path} = ${value}`);
 
-  it("is read in the form of each: what was applied, and what an interrupted up has begun", async () => {
+  it("is read in each released format, including the record of an interrupted deployment", async () => {
     const whole = await run(stack());
     const finished = stashOf(whole, "applied") as FinishedUpdateRecord;
     const cutShort = await run(stack(9192), whole.outputs, stateOf({ steps: stashOf(whole, "steps") }));
@@ -75,7 +75,7 @@ describe("the state of a release", function () {
     }
   });
 
-  it("is refused where another program wrote it, and no longer once that rule is allowed", async () => {
+  it("is refused if another program wrote it, unless allowUnsafe lists that rule", async () => {
     const last = { appliedShape: "kafka: 3\n", clusterId: "q-EqHVvndwpJODR2YTw5rQ" };
     await assert.rejects(run(stack(), last), /\[applied-shape-unreadable\]/);
     const allowUnsafe = [{ rule: "applied-shape-unreadable", reason: "compared by hand", until: "2099-01-01" }];
@@ -88,7 +88,7 @@ describe("the state of a release", function () {
 describe("a plan with the same lines as the previous plan", function () {
   this.timeout(240_000);
 
-  it("is another output, because a preview only shows outputs that change", async () => {
+  it("gets an extra line, because a preview only shows outputs that change", async () => {
     const absent: SettingsInput = { preset: "none", topics: { items: { orders: { state: "absent" } } } };
     const line = "orders: deleted if it exists, with all its records";
     const { outputs } = await run({ preset: "none" });
@@ -97,7 +97,7 @@ describe("a plan with the same lines as the previous plan", function () {
   });
 });
 
-describe("an up that somebody has approved", function () {
+describe("an approved deployment", function () {
   this.timeout(240_000);
   const heap = (size: string): SettingsInput => ({ preset: "none", kafka: { heap: size } });
   const file = join(tmpdir(), `kafka-previewed-${randomUUID()}`);
@@ -106,7 +106,7 @@ describe("an up that somebody has approved", function () {
     rmSync(file, { force: true });
   });
 
-  it("goes on from what its preview had before it, and from nothing else", async () => {
+  it("is refused if the state or the settings have changed since its preview", async () => {
     const { outputs } = await run(heap("1g"));
     const other = (await run(heap("1100m"))).outputs;
     process.env[PREVIEW_DIGEST_FILE_ENV] = file;

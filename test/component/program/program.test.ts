@@ -89,7 +89,7 @@ describe("the program", function () {
     });
   });
 
-  it("registers what its stack file says", async () => {
+  it("registers the resources that its stack file describes", async () => {
     const [dev] = GOLDEN_STACKS;
     assert.ok(dev);
     const direct = await recordedStack(dev);
@@ -106,7 +106,7 @@ describe("the program", function () {
     assert.deepEqual(names(resources.filter((resource) => !own.includes(resource))), names(direct.resources));
   });
 
-  it("R-PRG-14 exports addresses, names and the applied settings, and no output of what the stack does not have", async () => {
+  it("R-PRG-14 exports addresses, names and the applied settings, but no outputs of disabled components", async () => {
     const { outputs } = await runProgram(engineConfig("dev"));
     assert.deepEqual(Object.keys(outputs).sort(), [
       "appliedShape",
@@ -152,7 +152,7 @@ describe("a change", function () {
   this.timeout(240_000);
   const smaller = { "kafka-platform:kafka": { storage: { data: "1Gi" } } };
 
-  it("R-PRG-17 is judged by what the stack's own outputs say, and refused before anything is registered", async () => {
+  it("R-PRG-17 is checked against the stack's outputs, and refused before anything is registered", async () => {
     const { outputs } = await runProgram(engineConfig("dev"));
     const constructed: string[] = [];
     await assert.rejects(runProgram(engineConfig("dev", smaller), constructed, outputs), (error: Error) => {
@@ -166,7 +166,7 @@ describe("a change", function () {
     assert.deepEqual(constructed, []);
   });
 
-  it("R-PRG-17 is judged by the record in the state, where a program of one's own returned other outputs", async () => {
+  it("R-PRG-17 is checked against the record in the state if a custom program returned other outputs", async () => {
     const input = (await runProgram(engineConfig("dev"))).one("Stash", "applied").inputs["input"];
     const state = { "urn:pulumi:dev::kafka-platform::pulumi:index:Stash::applied": { outputs: { input } } };
     await assert.rejects(
@@ -175,7 +175,7 @@ describe("a change", function () {
     );
   });
 
-  it("goes on with what the stack runs with, though a rule of a newer program refuses it elsewhere", async () => {
+  it("may keep an already applied setting that a rule of a newer release refuses", async () => {
     const override = { rule: "email-without-server", reason: "Alertmanager has the server" };
     const mailbox = (allowUnsafe: unknown[]) =>
       engineConfig("dev", {
@@ -194,7 +194,7 @@ describe("a change", function () {
     assert.ok(inventory().includes("StatefulSet brokers-nodes"));
   });
 
-  it("R-PRG-17 is judged by the steps of an up that did not finish, too", async () => {
+  it("R-PRG-17 is also checked against the steps of an interrupted deployment", async () => {
     const beside = (port: number) => ({
       "kafka-platform:security": {
         alongside: {
@@ -220,7 +220,7 @@ describe("a change", function () {
     }
   });
 
-  it("R-PRG-17 is judged by where --target took nodes, too, though it left the record of the steps as it was", async () => {
+  it("R-PRG-17 is also checked against an update with --target, which leaves the record of the steps unchanged", async () => {
     const rotated = (rotation: string) =>
       engineConfig("dev", {
         "kafka-platform:security": { mode: "scram", platformPasswords: { generation: 2, rotation } },
@@ -239,7 +239,7 @@ describe("a change", function () {
     assert.ok(record(whole).number > targeted.number);
   });
 
-  it("R-PRG-15 has the Jobs around it run again after an up that did not finish, and once", async () => {
+  it("R-PRG-15 runs the preflight and settle Jobs once more after an interrupted deployment", async () => {
     const change = engineConfig("dev", { "kafka-platform:kafka": { heap: "264m" } });
     const { outputs } = await runProgram(engineConfig("dev"));
     const jobs = (run: Awaited<ReturnType<typeof runProgram>>) =>
@@ -268,7 +268,7 @@ describe("a change", function () {
     assert.deepEqual(waits, [undefined, 1, undefined]);
   });
 
-  it("has every pod run where nodes are kept for Kafka, and those of Jobs wherever their images do", async () => {
+  it("applies the tolerations to every pod, but only the OS and architecture selectors to the pods of Jobs", async () => {
     const tolerations = [{ key: "dedicated", operator: "Equal", value: "kafka", effect: "NoSchedule" }];
     const nodeSelector = { pool: "kafka", "kubernetes.io/arch": "arm64" };
     const ofJobs = { "kubernetes.io/os": "linux", "kubernetes.io/arch": "arm64" };
@@ -283,7 +283,7 @@ describe("a change", function () {
     }
   });
 
-  it("R-PRG-17 is remembered before anything of Kubernetes is touched", async () => {
+  it("R-PRG-17 is recorded before any Kubernetes object is touched", async () => {
     for (const stack of GOLDEN_STACKS) {
       const { resources } = await recordedStack(stack);
       const byUrn = new Map(resources.map((resource) => [resource.urn, resource]));
@@ -301,7 +301,7 @@ describe("a change", function () {
     }
   });
 
-  it("passes where the stack has no outputs yet, none of that name, or the same ones", async () => {
+  it("passes if the stack has no outputs yet, no applied settings, or the same settings", async () => {
     const { outputs } = await runProgram(engineConfig("dev"));
     for (const last of [{}, { brokers: "kafka-0:9092" }, outputs]) {
       const { inventory } = await runProgram(engineConfig("dev"), [], last);
@@ -314,7 +314,7 @@ describe("the restart plan", function () {
   this.timeout(240_000);
   const larger = { "kafka-platform:kafka": { ioThreads: 9, terminationGrace: "301s" } };
 
-  it("is an output of a change that touches pods, the same in its preview, and stays until another one does", async () => {
+  it("is an output of a change that affects pods, is the same in its preview, and stays until the next such change", async () => {
     const { outputs: last } = await runProgram(engineConfig("dev"));
     const after = async (change: Record<string, unknown>, preview: boolean, before = last) =>
       (await runProgram(engineConfig("dev", change), [], before, preview)).outputs["restartPlan"];
@@ -336,7 +336,7 @@ describe("the restart plan", function () {
 });
 
 describe("the providers", () => {
-  it("are explicit, and keep everything in place for another context, and a changed ConfigMap or Secret", async () => {
+  it("are explicit, and replace nothing for another context or a changed ConfigMap or Secret", async () => {
     const cluster = { context: "lab", kubeconfig: null };
     const { resources } = await runWithMocks(() => createProviders({ kubernetes: cluster }));
     const inputs = Object.fromEntries(resources.map(({ type, inputs }) => [type, inputs]));
@@ -365,18 +365,18 @@ describe("the platform", () => {
     return (await runWithMocks(() => registerPlatform(settings, createProviders(settings), STUB_PROGRAMS))).inventory();
   };
 
-  it("R-CRD-28 has dedicated controllers where the stack asks for them", async () => {
+  it("R-CRD-28 has dedicated controllers if controllers.mode asks for them", async () => {
     assert.ok(!(await inventory({})).includes("KafkaControllers controllers"));
     const dedicated = await inventory({ "controllers.mode": "dedicated" });
     assert.ok(dedicated.includes("StatefulSet controllers-nodes"));
   });
 
-  it("leaves the verification out where the stack does", async () => {
+  it("omits the verify Job if verify.enabled is false", async () => {
     assert.ok((await inventory({})).includes("Job verify-check"));
     assert.ok(!(await inventory({ "verify.enabled": false })).some((resource) => resource.includes("verify")));
   });
 
-  it("R-BRK-01 R-PRG-04 has as many brokers, and Services of single brokers, as stated", async () => {
+  it("R-BRK-01 R-PRG-04 has one broker Service for each of kafka.replicas", async () => {
     const brokers = (await inventory({ "kafka.replicas": 3 })).filter((name) =>
       name.startsWith("Service brokers-broker-"),
     );

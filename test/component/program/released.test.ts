@@ -9,7 +9,7 @@ interface ReleasedProgram {
 }
 
 describe("components of released commits", () => {
-  it("are there by their paths, each with objects that begin with the name that it was given", async () => {
+  it("can be imported from their released paths, and prefix their children with the given name", async () => {
     const { components } = await importReleased<ReleasedProgram>("test/released/components.ts");
     const { result, resources } = await runWithMocks(() => components());
     const own = resources.filter(({ type }) => type !== "pulumi:pulumi:Stack");

@@ -81,7 +81,7 @@ describe("the functions of 12e4443", () => {
       assert.deepEqual(input("StatefulSet", name, "spec.template.spec.containers.0.env.0"), variable);
   });
 
-  it("start nodes after the caller's resources and their own", () => {
+  it("start nodes after the caller's resources and the nodes' own dependencies", () => {
     const dependencies = namesOf(run.one("StatefulSet", "nodes-nodes").options.dependsOn);
     for (const name of ["nodes-zone-binding", "nodes-external-broker-0", "nodes-config"])
       assert.ok(dependencies.includes(name), name);
@@ -199,7 +199,7 @@ describe("a program for 7152b08", () => {
     assert.match(inputAt(run.one("Secret", "my-greeter-secret"), "stringData.greeting") as string, /^Hello \S+/);
   });
 
-  it("registers a list of components, each after those that it names", async () => {
+  it("registers a list of components, each after its declared dependencies", async () => {
     const { registerGroups } = await importReleased<{ registerGroups: typeof Register.registerComponentSpecs }>(
       "kafka-platform/components/shared/register",
     );

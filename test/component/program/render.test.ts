@@ -34,7 +34,7 @@ describe("render", () => {
   });
 
   describe("objects", () => {
-    it("R-PRG-12 are files by kind, namespace and name, in lower case", async () => {
+    it("R-PRG-12 get lower-case file names made of kind, namespace and name", async () => {
       const { resources } = await runWithMocks(() => {
         configMap("settings");
         new k8s.core.v1.Namespace("ns", { metadata: { name: "ns" } });
@@ -45,7 +45,7 @@ describe("render", () => {
       );
     });
 
-    it("come after what they depend on, whatever their kind", async () => {
+    it("come after their dependencies, whatever their kind", async () => {
       const { resources } = await runWithMocks(() => {
         const last = configMap("a-last", {
           dependsOn: new k8s.batch.v1.Job("job", { metadata: { name: "job", namespace: "ns" } }),
@@ -59,7 +59,7 @@ describe("render", () => {
       );
     });
 
-    it("leave out what is only read, and what only Pulumi knows", async () => {
+    it("exclude resources that are only read, providers, and Pulumi's annotations", async () => {
       const { resources } = await runWithMocks(() => {
         k8s.core.v1.Namespace.get("existing", "existing");
         new k8s.Provider("cluster", {});
@@ -75,7 +75,7 @@ describe("render", () => {
       ]);
     });
 
-    it("hold no secret, but the keys that one has to fill in", async () => {
+    it("contain no secret values, only the keys that must be filled in", async () => {
       const { resources } = await runWithMocks(() => {
         new k8s.core.v1.Secret("credentials", {
           metadata: { name: "credentials", namespace: "ns" },
@@ -93,7 +93,7 @@ describe("render", () => {
       assert.match(text, new RegExp(`password: ${REDACTED_SECRET_VALUE}`));
     });
 
-    it("read as Kubernetes reads YAML: 1.1, identity first, text blocks as blocks", () => {
+    it("are written as YAML 1.1, with the identifying fields first and multi-line text as blocks", () => {
       const text = formatManifestYaml({
         spec: { b: "yes", a: "12:30:00", list: [{ value: 1, name: "x" }] },
         kind: "K",
@@ -123,7 +123,7 @@ spec:
     });
 
     itOnLinux(
-      "without a cluster id have nodes refuse to begin, and go on where they have begun under the placeholder",
+      "without a cluster id make new nodes refuse to start, but not nodes that were formatted with the placeholder",
       async () => {
         const [dev] = GOLDEN_STACKS;
         assert.ok(dev);
@@ -174,7 +174,7 @@ spec:
       return writeManifests(path, await renderedManifests(dev), "The dev stack.");
     };
 
-    it("holds a file each and a kustomization that lists all but the Secrets, and who has voted before any node has", async () => {
+    it("contains one file per object, and a kustomization that lists all but the Secrets and the voters' ConfigMap", async () => {
       const path = folder();
       const files = await write(path);
       assert.deepEqual([...files, ".rendered"].sort(), readdirSync(path).sort());
@@ -191,7 +191,7 @@ spec:
       for (const secret of secrets) assert.ok(text.includes(`#   ${secret}`), secret);
     });
 
-    it("leaves out of that list what only a cluster can tell, such as the authority of its certificates", async () => {
+    it("omits objects that need values from the cluster, such as the trusted CA, from the kustomization", async () => {
       const stack = GOLDEN_STACKS.find(({ file }) => file === "llm-analytics-hub-prod.yaml");
       assert.ok(stack);
       const path = folder();
@@ -215,14 +215,14 @@ spec:
       );
     });
 
-    it("is refused when it holds files that no rendering wrote, and left as it is", async () => {
+    it("is refused and left unchanged if it contains only files that were not rendered", async () => {
       const path = folder();
       writeFileSync(join(path, "mine.txt"), "mine");
       await assert.rejects(write(path), /found a folder with other files/);
       assert.deepEqual(readdirSync(path), ["mine.txt"]);
     });
 
-    it("keeps other files that were put into it later, and what lies outside of it", async () => {
+    it("keeps files that were added later, and deletes nothing outside of it", async () => {
       const outer = folder();
       const path = join(outer, "out");
       mkdirSync(path);
@@ -253,7 +253,7 @@ spec:
       assert.match(readFileSync(join(path, "configmap-kafka-kafka-config.yaml"), "utf8"), /is a placeholder/);
     });
 
-    it("takes settings and a cluster id on the command line", async () => {
+    it("accepts settings and a cluster id on the command line", async () => {
       const path = join(folder(), "out");
       const id = "MkU3OEVBNTcwNTJENDM2Qk";
       const { status } = await command(
@@ -293,7 +293,7 @@ spec:
       assert.doesNotMatch(await render("podDefaults=2", "namespace.podUser=1000"), /The pods are rendered/);
     });
 
-    it("refuses wrong settings by rule, and to guess which stack is meant", async () => {
+    it("refuses invalid settings with the rule's name, and does not guess which stack is meant", async () => {
       const path = join(folder(), "out");
       const fails = async (expected: RegExp, ...args: string[]) => {
         const { status, stderr } = await command(...args, "--out", path);

@@ -35,7 +35,7 @@ const stateOf = (run: MockedRun<unknown>): StateResources =>
   Object.fromEntries(run.resources.map((one) => [one.urn, { outputs: run.outputsOf(one) ?? one.inputs }]));
 const urnsOf = ({ resources }: MockedRun<unknown>): string[] => resources.map(({ urn }) => urn).sort();
 
-describe("platforms in a program of one's own", function () {
+describe("platforms in a custom Pulumi program", function () {
   // The first run bundles the agent.
   this.timeout(240_000);
   const both = { a: inNamespace("a", volume("10Gi")), b: inNamespace("b", volume("20Gi")) };
@@ -44,7 +44,7 @@ describe("platforms in a program of one's own", function () {
     first = await runWithMocks(platforms(both));
   });
 
-  it("have no URN in common, with TLS and a bucket in two clusters, and name their drawn values alike", async () => {
+  it("share no URN, even with TLS and a bucket in two clusters, and store generated values under unprefixed keys", async () => {
     const settings = inNamespace("kafka", {
       security: { mode: "scram-tls" },
       certificates: { certManager: "install" },
@@ -60,7 +60,7 @@ describe("platforms in a program of one's own", function () {
     assert.ok(Object.hasOwn(inputAt(run.one("SecretPatch", "b-identity"), "data") as object, "cluster-id"));
   });
 
-  it("are each held to their own last up, though the program returns nothing", async () => {
+  it("are each checked against their own last deployment, even if the program returns no outputs", async () => {
     const state = stateOf(first);
     const next = await runWithMocks(platforms({ ...both, a: inNamespace("a", volume("15Gi")) }), { state });
     assert.equal(inputAt(next.one("Stash", "b-steps"), "input.number"), 1);
@@ -70,7 +70,7 @@ describe("platforms in a program of one's own", function () {
     );
   });
 
-  it("resume only the one whose up was interrupted, and nothing of the program's own", async () => {
+  it("resume only the platform whose deployment was interrupted, and no other resource of the program", async () => {
     const { urn, inputs } = first.one("Stash", "a-steps");
     const input = { ...(inputs["input"] as RolloutRecord), number: 2 };
     const program = async () => {
@@ -86,7 +86,7 @@ describe("platforms in a program of one's own", function () {
     );
   });
 
-  it("are refused with one name, or where both would create the same in one cluster", async () => {
+  it("are refused if they have the same name, or would create the same object in one cluster", async () => {
     const twice = () => ["a", "a"].map((name) => new KafkaPlatform(name, both.a, { provider: offline("cluster") }));
     await assert.rejects(runWithMocks(twice), /\[platform-twice\] name\n +Found: +platform "a" twice/);
     await assert.rejects(runWithMocks(platforms({ "a::b": both.a })), /\[platform-name\]/);
@@ -103,7 +103,7 @@ describe("platforms in a program of one's own", function () {
     }
   });
 
-  it("are refused where a running one gets, loses or changes its name or parent", async () => {
+  it("are refused if a running platform gains, loses or changes its name or parent", async () => {
     const run = (options: () => object, last?: MockedRun<unknown>) =>
       runWithMocks(() => kafkaPlatform(both.a, { provider: offline("cluster"), ...options() }), {
         state: last ? stateOf(last) : {},
@@ -121,7 +121,7 @@ describe("platforms in a program of one's own", function () {
     await run(() => ({ name: "b", provider: offline("other") }), named);
   });
 
-  it("keep their URNs and their memory where one without a name is given a provider", async () => {
+  it("keep their URNs and applied settings if an unnamed platform is given a provider", async () => {
     const before = await runWithMocks(() => kafkaPlatform(both.b, () => Promise.resolve({ claims: [] })));
     const next = (settings: SettingsInput) =>
       runWithMocks(() => kafkaPlatform(settings, { providers: [offline("given")] }), {
@@ -137,7 +137,7 @@ describe("platforms in a program of one's own", function () {
     await assert.rejects(next(inNamespace("b", volume("15Gi"))), /\[volume-shrunk\]/);
   });
 
-  it("ask the cluster of the parent's provider, and keep its kubeconfig secret", async () => {
+  it("query the cluster of the parent's provider, and keep its kubeconfig secret", async () => {
     const asked: string[] = [];
     const api = createServer(({ url = "" }, response) => {
       asked.push(url);
@@ -164,7 +164,7 @@ describe("platforms in a program of one's own", function () {
     assert.ok(run.one("StatefulSet", "a-brokers-nodes").options.provider.startsWith(made.urn));
   });
 
-  it("protect what holds data and no Job, and have what depends on them wait for all of it", async () => {
+  it("protect the brokers but no Job, and make their dependants wait for the whole deployment", async () => {
     const run = await runWithMocks(() => {
       const options = { provider: offline("cluster"), parent: region({ protect: true }) };
       const dependsOn = new KafkaPlatform("a", { ...both.a, deletionProtection: true }, options);
@@ -175,7 +175,7 @@ describe("platforms in a program of one's own", function () {
     assert.ok(run.one("ConfigMap", "own").options.dependsOn.includes(run.one("Stash", "a-applied").urn));
   });
 
-  it("are deleted before what their provider and their settings come from", async () => {
+  it("depend on their provider and on the sources of their settings, so that they are deleted first", async () => {
     const run = await runWithMocks(() => {
       const { id } = new k8s.core.v1.ConfigMap("source", {});
       const settings = { ...both.a, namespace: { name: id.apply(() => "a") } };
@@ -185,7 +185,7 @@ describe("platforms in a program of one's own", function () {
     assert.deepEqual(dependencies.map((urn) => urn.split("::").at(-1)).sort(), ["cluster", "source"]);
   });
 
-  it("do not begin where a setting of another one is refused, and Node.js adds no warning to the refusal", async () => {
+  it("do not start if another platform's setting is refused, and Node.js adds no warning to the refusal", async () => {
     const warnings: string[] = [];
     const note = ({ name }: Error) => warnings.push(name);
     process.on("warning", note);
@@ -226,7 +226,7 @@ describe("platforms in a program of one's own", function () {
     }
   });
 
-  it("take Outputs as settings, but none that is secret or that a preview does not know", async () => {
+  it("accept Outputs as settings, unless they are secret or unknown in a preview", async () => {
     const run = (name: () => pulumi.Input<string>) =>
       runWithMocks(() => kafkaPlatform({ ...both.a, namespace: { name: name() } }, { provider: offline("own") }), {
         preview: true,

@@ -14,17 +14,17 @@ describe("agent bundle", () => {
     bundle = await bundleAgent();
   });
 
-  it("is packed to less than half of what a ConfigMap holds", () => {
+  it("is packed to less than half of a ConfigMap's size limit", () => {
     const bytes = Buffer.byteLength(packSelfExtracting(bundle.code));
     assert.ok(bytes < 500_000, `${bytes} bytes`);
   });
 
-  it("is the same each time, and its digest is of its code", async () => {
+  it("is reproducible, and its digest is the SHA-256 of its code", async () => {
     assert.deepEqual(await bundleAgent(), bundle);
     assert.equal(bundle.digest, createHash("sha256").update(bundle.code).digest("hex"));
   });
 
-  it("holds nothing of the machine that made it", () => {
+  it("contains no paths of the machine that built it", () => {
     assert.ok(!bundle.code.includes(process.cwd()));
     assert.ok(!bundle.code.includes("node_modules/"));
   });
@@ -34,7 +34,7 @@ describe("agent bundle", () => {
     assert.ok(!bundle.code.includes("--end-compaction"));
   });
 
-  it("runs from an empty folder, without packages, and has the roles of all components", async () => {
+  it("runs from an empty folder, without packages, and has the commands of all components", async () => {
     const roles = await loadAgentCommands();
     assert.ok(roles.some(({ name }) => name === "reconcile"));
     const folder = mkdtempSync(join(tmpdir(), "bundle-"));
@@ -58,7 +58,7 @@ describe("agent bundle", () => {
 });
 
 describe("sidecar bundle", () => {
-  it("is small, as it does without the client library: every Kafka pod holds it in memory", async () => {
+  it("is small and has no client library, because every Kafka pod keeps it in memory", async () => {
     const { code } = await bundleSidecar();
     // The only hard limit is the 1 MiB of a ConfigMap. This one leaves room for our own code, and fails if a library is
     // bundled by accident.

@@ -6,7 +6,7 @@ import { setTimeout as after } from "node:timers/promises";
 import { commandSearchFolders } from "../../../agent/bundle.ts";
 import { bundleCacheDir, cachedBuild } from "../../../agent/bundleCache.ts";
 
-describe("what was bundled", () => {
+describe("a cached bundle", () => {
   let folder: string;
   let source: string;
   let times: number;
@@ -41,7 +41,7 @@ describe("what was bundled", () => {
     }
   });
 
-  it("is made once, and again after a change that leaves the size as it was", async () => {
+  it("is built once, and again after a change that keeps the source's size", async () => {
     assert.deepEqual([await made(), await made()], [{ code: "bundle 1" }, { code: "bundle 1" }]);
     writeFileSync(source, "two");
     await after(20);
@@ -59,13 +59,13 @@ describe("what was bundled", () => {
     assert.deepEqual(codes, ["bundle 1", "bundle 2", "bundle 1", "bundle 2"]);
   });
 
-  it("is made again where what was kept is cut short", async () => {
+  it("is rebuilt if the cache file is truncated", async () => {
     await made();
     writeFileSync(join(folder, "cache", "bundle.json"), '{"stamps":');
     assert.deepEqual(await made(), { code: "bundle 2" });
   });
 
-  it("is not kept where a source was saved while it was made", async () => {
+  it("is not kept if a source file was saved during the build", async () => {
     const file = join(folder, "cache", "bundle.json");
     const make = async () => {
       await after(5);
@@ -78,7 +78,7 @@ describe("what was bundled", () => {
     );
   });
 
-  it("is made each time where nobody can write", async () => {
+  it("is built every time if the cache is not writable", async () => {
     const file = join(source, "bundle.json");
     assert.deepEqual([await made(file), await made(file)], [{ code: "bundle 1" }, { code: "bundle 2" }]);
   });

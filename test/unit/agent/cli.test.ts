@@ -45,7 +45,7 @@ describe("agent command line", () => {
     return join(folder, name);
   };
 
-  it("names its roles, and every role its exit codes", async () => {
+  it("lists its commands in the help, and each command lists its exit codes", async () => {
     const top = await agent(["--help"]);
     assert.equal(top.code, 0);
     for (const role of ["reconcile", "verify", "renew"]) {
@@ -70,14 +70,14 @@ describe("agent command line", () => {
     ["a folder that is not there", [...RECONCILE, "--brokers", "k:1"], /ENOENT.*nowhere/],
     ["a spec that is not there", [...VERIFY, "--brokers", "k:1"], /ENOENT.*nowhere/],
   ] as const) {
-    it(`ends with 64 for ${problem}`, async () => {
+    it(`exits with 64 for ${problem}`, async () => {
       const { code, stdout, stderr } = await agent(args);
       assert.equal(code, 64);
       assert.match(stdout + stderr, message);
     });
   }
 
-  it("ends with 64 for a security protocol that it does not speak, named", async () => {
+  it("exits with 64 for an unsupported security protocol, and reports which one it found", async () => {
     const config = file("client.properties", "security.protocol=KERBEROS\n");
     const topics = mkdtempSync(join(folder, "topics-"));
     const args = [...agentArgv(reconcileCommand.withInput({ topics })), "--brokers", "k:1", "--client-config", config];
@@ -86,7 +86,7 @@ describe("agent command line", () => {
     assert.match(stdout, /client.properties: found security.protocol=KERBEROS, expected PLAINTEXT or SSL or/);
   });
 
-  it("fails where it is to ask the API server and its pod was given no token", async () => {
+  it("fails if a command needs the API server and the pod has no token", async () => {
     const { code, stdout } = await agent(
       agentArgv(certificateRestartCommand.withInput({ sets: [], grace: 0, settle: 0 })),
       {
@@ -97,7 +97,7 @@ describe("agent command line", () => {
     assert.match(stdout, /^failed: ENOENT: .*\/api\/namespace/);
   });
 
-  it("gives up at its time-out, and leaves its last words in JSON and in the termination file", async () => {
+  it("gives up at its timeout, and writes the error as JSON and to the termination log", async () => {
     const topics = mkdtempSync(join(folder, "topics-"));
     const termination = file("termination", "");
     const brokers = `127.0.0.1:${await closedPort()}`;
@@ -125,7 +125,7 @@ describe("termination message", () => {
     assert.equal(lastLinesWithinBytes([], 10), "");
   });
 
-  it("is not written where the kubelet made no file for it", () => {
+  it("is skipped without an error if the termination log does not exist", () => {
     assert.doesNotThrow(() => {
       writeTerminationMessage("/nowhere/termination-log", ["failed"]);
     });

@@ -107,7 +107,7 @@ describe("a generated module", () => {
     assert.match(render("from x.ts", "  type Old"), /^export type \{[^}]*Old \} from "\.\.\/\.\.\/\.\.\/x\.ts";$/m);
   });
 
-  it("is not written from a line that the table cannot have", () => {
+  it("is not generated from a table with an invalid line", () => {
     assert.throws(() => render("from x.ts", "  const old"), /table\.txt:3: found " {2}const old"/);
     assert.throws(() => render("from x.ts", "[c]", "  value old"), /table\.txt:4/);
   });

@@ -62,7 +62,7 @@ describe("the deploy service", () => {
   });
 
   describe("approvals", () => {
-    it("applies the plan that somebody else approved, with the stack's own credentials", async () => {
+    it("let a plan be applied only after somebody else approved it, with the stack's own credentials", async () => {
       const one = await service.propose("alice", { text: stackFileWithHeap("3g") });
       await refused(
         service.post("alice", "/proposals/1/apply"),
@@ -81,7 +81,7 @@ describe("the deploy service", () => {
       assert.match(await (await fetch(`${service.url}/metrics`)).text(), /{stack="prod",state="applied"} 1\n/);
     });
 
-    it("takes none from who proposed it, wrote any of its commits, or is no approver", async () => {
+    it("are rejected from the proposer, from the author of any of its commits, and from non-approvers", async () => {
       const { repository } = service;
       repository.git("switch", "--quiet", "--detach");
       repository.commit({ "teams/shop.yaml": "" }, "Dana");
@@ -93,7 +93,7 @@ describe("the deploy service", () => {
       assert.match(await service.page("bob", "/proposals/1"), /\/approve/);
     });
 
-    it("takes none from who wrote settings that were merged earlier and are not applied yet", async () => {
+    it("are rejected from the author of settings that were merged earlier but are not applied yet", async () => {
       (await service.apply(await service.propose("alice"))).end();
       await service.settled(1);
       service.repository.commit({ "Pulumi.prod.yaml": stackFileWithHeap("3g") }, "dana");
@@ -104,7 +104,7 @@ describe("the deploy service", () => {
       assert.equal((await service.approve("bob", one)).status, 303);
     });
 
-    it("takes none for a plan that the approver has not seen", async () => {
+    it("are rejected for a plan that has changed since the approver saw it", async () => {
       const [first, second] = [
         await service.propose("alice"),
         await service.propose("alice", { text: stackFileWithHeap("3g") }),
@@ -115,7 +115,7 @@ describe("the deploy service", () => {
       await refused(service.approve("bob", second), 409, /The plan has changed/);
     });
 
-    it("asks for the stack's name where data is lost", async () => {
+    it("require typing the stack's name if the plan loses data", async () => {
       service.review = { losesData: true };
       const one = await service.propose("alice");
       await refused(service.approve("bob", one, { confirmed: "dev" }), 400, /Type prod/);
@@ -151,14 +151,14 @@ describe("the deploy service", () => {
       await refused(service.post("alice", "/proposals/1/approve", form, folded), 401, /found several addresses/);
     });
 
-    it("end after their hours", async () => {
+    it("expire after 8 hours", async () => {
       await service.approve("bob", await service.propose("alice"));
       const later = Date.now() + 8.01 * 3_600_000;
       mock.method(Date, "now", () => later);
       await refused(service.post("bob", "/proposals/1/apply"), 409, /is waiting/);
     });
 
-    it("pass from a pull request to its merged commit where the plan is the same, and to no other", async () => {
+    it("carry over from a pull request to its merged commit only if the plan is the same", async () => {
       const commit = service.repository.pullRequest(7, { "Pulumi.prod.yaml": stackFileWithHeap("3g") });
       await service.approve("bob", await service.propose("alice", { pullRequest: "7" }));
       assert.equal((await service.propose("alice", { text: stackFileWithHeap("4g") })).state, "waiting");
@@ -174,7 +174,7 @@ describe("the deploy service", () => {
   });
 
   describe("updates", () => {
-    it("run one a stack, and stacks side by side; other plans of the stack lose their approval", async () => {
+    it("run one at a time per stack but concurrently across stacks, and reset the stack's other approvals", async () => {
       const [first, second] = [
         await service.propose("alice"),
         await service.propose("alice", { text: stackFileWithHeap("3g") }),
@@ -188,7 +188,7 @@ describe("the deploy service", () => {
       assert.equal((await service.settled(2)).state, "waiting");
     });
 
-    it("show their progress to who comes late, and can be stopped", async () => {
+    it("show their progress to somebody who opens the page later, and can be stopped", async () => {
       const up = await service.apply(await service.propose("alice"));
       up.onEvent?.({ kind: "done", step: { ...STEP, name: "first" }, seconds: 1 });
       up.onEvent?.({ kind: "started", step: STEP });
@@ -203,13 +203,13 @@ describe("the deploy service", () => {
       assert.match((await service.settled(1)).error ?? "", /was stopped/);
     });
 
-    it("are stopped with the service, which waits for that", async () => {
+    it("are stopped when the service shuts down, and the service waits for them", async () => {
       const up = await service.apply(await service.propose("alice"));
       await service.end();
       assert.deepEqual([up.signal?.reason, (await service.get(1)).state], ["SIGTERM", "failed"]);
     });
 
-    it("that were interrupted are said to be at the next start, and need a new approval", async () => {
+    it("that were interrupted are reported at the next start, and need a new approval", async () => {
       (await service.apply(await service.propose("alice", { text: stackFileWithHeap("3g") }))).onEvent?.({
         kind: "started",
         step: STEP,
@@ -240,8 +240,8 @@ describe("the deploy service", () => {
     });
   });
 
-  describe("of a commit", () => {
-    it("only settings reach the preview, beside the reviewed program", async () => {
+  describe("proposed commits", () => {
+    it("contribute only settings to the preview, which runs the reviewed program", async () => {
       const schemas = "  kafka-platform:schemaRegistry: { schemas: { a: schemas/a.avsc } }\n";
       const others = ["index.mjs", "Pulumi.yaml", "package.json", "node_modules/a/index.js", "teams/a.js", "b.avsc"];
       service.repository.pullRequest(7, {
@@ -256,7 +256,7 @@ describe("the deploy service", () => {
       assert.equal(read("index.mjs"), PROGRAM_ENTRY_SOURCE);
     });
 
-    it("an abbreviated hash or a branch's name is enough", async () => {
+    it("can be specified by an abbreviated hash or a branch name", async () => {
       const commit = service.repository.pullRequest(7, { "Pulumi.prod.yaml": stackFileWithHeap("3g") });
       service.repository.git("branch", "topics/refunds", commit);
       for (const form of [{ commit: commit.slice(0, 7) }, { branch: "topics/refunds" }])
@@ -264,7 +264,7 @@ describe("the deploy service", () => {
       assert.match((await service.propose("bob", { commit: "0000000" })).error ?? "", /Use the full hash/);
     });
 
-    it("a link, or another kubeconfig, is refused before any preview", async () => {
+    it("are refused before any preview if they contain a symlink or another kubeconfig", async () => {
       mkdirSync(join(service.repository.folder, "teams"));
       symlinkSync("../Pulumi.yaml", join(service.repository.folder, "teams", "shop.yaml"));
       const commit = service.repository.pullRequest(7, {});
@@ -276,7 +276,7 @@ describe("the deploy service", () => {
       assert.deepEqual(service.previews, []);
     });
 
-    it("one beyond the limits of size is refused before its preview", async () => {
+    it("are refused before any preview if they exceed the size limits", async () => {
       const doubling = Array.from({ length: 40 }, (_, i) => `l${i + 1}: &l${i + 1} [*l${i}, *l${i}]\n`).join("");
       const typed = await service.propose("alice", { text: `l0: &l0 []\n${doubling}` });
       service.repository.pullRequest(7, { "Pulumi.prod.yaml": "#".repeat(17 * 2 ** 20) });
@@ -286,7 +286,7 @@ describe("the deploy service", () => {
       assert.match(JSON.stringify(pulled.review), /a file of 17 MiB/);
     });
 
-    it("one that can't be fetched is reported without the repository's token", async () => {
+    it("that cannot be fetched are reported without the repository's token", async () => {
       await service.start({ REPOSITORY: `${service.url.replace("//", "//git:repository-token@")}/project.git` });
       const { error = "" } = await service.propose("alice");
       assert.match(error, /^git fetch failed: /);
@@ -395,7 +395,7 @@ describe("the deploy service", () => {
       }
     });
 
-    it("are believed only beside the proxy's password", async () => {
+    it("are authenticated only together with the proxy's password", async () => {
       const { authorization = "", ...claimed } = proxyHeaders("bob");
       const token = { ...claimed, authorization: `Bearer ${CI_TOKEN}` };
       for (const headers of [
@@ -416,7 +416,7 @@ describe("the deploy service", () => {
         await refused(service.post("alice", "/proposals", form, { origin }), 403, /only from pages at/);
     });
 
-    it("with the token propose and read, and never approve", async () => {
+    it("with the CI token can propose and read, but cannot approve", async () => {
       service.repository.pullRequest(7, { "Pulumi.prod.yaml": stackFileWithHeap("3g") });
       const change = { stack: "prod", title: "Pull request 7", pullRequest: 7 };
       for (const authorization of ["", `Bearer ${PROXY_SECRET}`, proxyHeaders("bob")["authorization"]])

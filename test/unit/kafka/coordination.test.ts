@@ -36,7 +36,7 @@ const input = (phase: MigrationPhase | "done") =>
 const broker = (phase: MigrationPhase | "done") => new Map(flattenProperties(brokerProperties(input(phase))));
 const controller = (phase: MigrationPhase | "done") => new Map(flattenProperties(controllerProperties(input(phase))));
 
-describe("the way from ZooKeeper to KRaft", () => {
+describe("the migration from ZooKeeper to KRaft", () => {
   it("R-CRD-30 R-CRD-31 is a sequence of phases, each a setting, that ends without ZooKeeper", () => {
     const way: MigrationStage[] = [];
     for (let at: MigrationStage | undefined = "zookeeper"; at !== undefined; at = MIGRATION_TRANSITIONS[at].forward)
@@ -48,7 +48,7 @@ describe("the way from ZooKeeper to KRaft", () => {
       assert.equal(migrationPhaseLayout({ mode: "zookeeper", phase }).ensemble, true, phase);
   });
 
-  it("R-CRD-33 leads back to ZooKeeper from every phase before the last but one, and says where that ends", () => {
+  it("R-CRD-33 can return to ZooKeeper from every phase before `kraft`, and reports the point of no return", () => {
     const home = (from: MigrationStage): boolean => {
       const seen = new Set<MigrationStage>();
       for (let at: MigrationStage | undefined = from; at !== undefined && !seen.has(at); ) {
@@ -76,12 +76,12 @@ describe("the way from ZooKeeper to KRaft", () => {
     assert.equal(describeMigrationStage("kraft"), "kraft; next coordination.mode=kraft");
   });
 
-  it("counts a stack of before the phases as one at the start", () => {
+  it("treats a stack without a phase as not started on ZooKeeper, and as done on KRaft", () => {
     assert.equal(currentMigrationStage({ mode: "zookeeper" }), "zookeeper");
     assert.equal(currentMigrationStage({ mode: "kraft" }), "done");
   });
 
-  it("starts controllers that know ZooKeeper and the brokers' listener, while brokers stay as they are", () => {
+  it("configures controllers with ZooKeeper and the inter-broker listener, and leaves the brokers unchanged", () => {
     assert.deepEqual(broker("controllers"), broker("zookeeper"));
     const found = controller("controllers");
     assert.equal(found.get("zookeeper.metadata.migration.enable"), "true");
@@ -91,7 +91,7 @@ describe("the way from ZooKeeper to KRaft", () => {
     assert.match(found.get("listener.security.protocol.map") ?? "", /REPLICATION:PLAINTEXT/);
   });
 
-  it("tells brokers of both in dual write, and leaves the controllers alone", () => {
+  it("configures brokers for migration to the quorum in dual-write, and leaves the controllers unchanged", () => {
     assert.deepEqual(controller("dual-write"), controller("controllers"));
     const found = broker("dual-write");
     assert.equal(found.get("broker.id"), "@NODE_ID@");
@@ -102,7 +102,7 @@ describe("the way from ZooKeeper to KRaft", () => {
     assert.ok(found.has("metadata.log.dir"));
   });
 
-  it("takes ZooKeeper from the brokers, then from the controllers, and nothing more when it goes", () => {
+  it("removes the ZooKeeper settings from brokers, then from controllers, and changes neither in the last step", () => {
     assert.deepEqual(controller("brokers-kraft"), controller("dual-write"));
     const onQuorum = broker("brokers-kraft");
     assert.equal(onQuorum.get("process.roles"), "broker");
@@ -120,7 +120,7 @@ describe("the way from ZooKeeper to KRaft", () => {
     assert.deepEqual(controller("done"), controller("kraft"));
   });
 
-  it("puts brokers back to what they were when it is given up", () => {
+  it("restores the brokers' original configuration and stops the controllers on a rollback", () => {
     assert.deepEqual(broker("rollback"), broker("zookeeper"));
     assert.equal(migrationPhaseLayout({ mode: "zookeeper", phase: "rollback" }).controllers, "stopped");
   });
@@ -153,7 +153,7 @@ describeOnLinux("the scripts between two phases", () => {
   const migration = (offset: number) => `{"version":0,"kraft_metadata_offset":${offset},"kraft_controller_id":100}`;
   const gone = { getent: "#!/bin/sh\nexit 2\n" };
 
-  it("R-CRD-30 wait until the quorum holds a copy of the metadata", () => {
+  it("R-CRD-30 wait until the metadata has been copied to the quorum", () => {
     const copied = run(waitForMetadataCopyScript, `cat > /dev/null; echo '${migration(238)}'`);
     assert.equal(copied.status, 0, copied.stderr);
     assert.equal(copied.stdout, "metadata is copied, up to offset 238 of the quorum's log\n");
@@ -167,7 +167,7 @@ describeOnLinux("the scripts between two phases", () => {
     );
   });
 
-  it("R-CRD-33 give ZooKeeper the cluster back once no controller is left", () => {
+  it("R-CRD-33 return control to ZooKeeper only when no controller is left", () => {
     const claim = `cat > /dev/null; echo '{"version":2,"brokerid":1,"timestamp":"17952","kraftControllerEpoch":-1}'`;
     const back = run(rollbackToZooKeeperScript, claim, gone);
     assert.equal(back.status, 0, back.stderr);
@@ -182,7 +182,7 @@ describeOnLinux("the scripts between two phases", () => {
     assert.equal(early.commands, "", "nothing was touched");
   });
 
-  it("take what controllers left in ZooKeeper for no broker, and delete it again where its client gave up", () => {
+  it("do not mistake a KRaft controller's leftover znode for a broker's, and retry its deletion", () => {
     const left = `{"version":2,"brokerid":100,"timestamp":"17952","kraftControllerEpoch":4}`;
     const taken = `{"version":2,"brokerid":1,"timestamp":"17953","kraftControllerEpoch":-1}`;
     const shell = `cat > /dev/null; [ "$(grep -c 'deleteall.*controller' ${root}/commands)" -gt 1 ] && echo '${taken}' || echo '${left}'`;
@@ -191,7 +191,7 @@ describeOnLinux("the scripts between two phases", () => {
     assert.match(back.stdout, /broker 1 is the controller\n$/);
   });
 
-  it("say so when no broker takes over", () => {
+  it("fail with a message if no broker becomes the controller", () => {
     const nobody = run(
       rollbackToZooKeeperScript,
       "cat > /dev/null; echo 'Node does not exist: /kafka/controller'",

@@ -11,13 +11,13 @@ import { DEDICATED, INPUT, withKafka } from "../../support/nodes/serverInput.ts"
 const broker = new Map(flattenProperties(brokerProperties(INPUT)));
 
 describe("listeners", () => {
-  it("R-LSN-11 advertises the pod's own name behind the headless Service on every listener", () => {
+  it("R-LSN-11 all advertise the pod's DNS name in the headless Service", () => {
     const host = "@POD@.kafka-headless.kafka.svc.cluster.local";
     const expected = `CLIENT://${host}:9092,REPLICATION://${host}:9091,CONTROLLER://${host}:9093`;
     assert.equal(broker.get("advertised.listeners"), expected);
   });
 
-  it("closes the listener of clients outside, and keeps that of a standby's MirrorMaker open on the same host", () => {
+  it("can be closed to external clients while the MirrorMaker listener stays open on the same host", () => {
     const access = { enabled: true, hostTemplate: "b{id}.corp.test", advertisedPort: 443, mirrorPort: 9095 };
     const of = (closed: boolean) =>
       new Map(
@@ -33,24 +33,24 @@ describe("listeners", () => {
     ]);
   });
 
-  it("keeps traffic between brokers on a listener of its own", () => {
+  it("include a dedicated listener for inter-broker traffic", () => {
     assert.equal(broker.get("inter.broker.listener.name"), "REPLICATION");
     assert.match(broker.get("listeners") ?? "", /^CLIENT:\/\/:9092,REPLICATION:\/\/:9091,/);
   });
 
-  it("lets a broker dial controllers that it does not listen for", () => {
+  it("of a broker-only node exclude CONTROLLER, but its protocol is still mapped", () => {
     const beside = new Map(listenerProperties("broker", "h", buildListenerSets(INPUT)));
     assert.doesNotMatch(beside.get("listeners") ?? "", /CONTROLLER/);
     assert.match(beside.get("listener.security.protocol.map") ?? "", /CONTROLLER:PLAINTEXT/);
   });
 
-  it("has controllers advertise, and offer clients nothing", () => {
+  it("of a controller advertise only CONTROLLER, with no inter-broker listener", () => {
     const controller = new Map(listenerProperties("controller", "h", buildListenerSets(INPUT)));
     assert.equal(controller.get("advertised.listeners"), "CONTROLLER://h:9093");
     assert.equal(controller.get("inter.broker.listener.name"), undefined);
   });
 
-  it("takes ports and protocols from outside", () => {
+  it("get their ports and protocols from the settings", () => {
     const ports = { client: { port: 1 }, replication: { port: 2 }, controller: { port: 3 } };
     const secured = { ...INPUT, listeners: ports, security: { mode: "scram-tls", betweenNodes: "tls" } } as const;
     assert.deepEqual(
@@ -63,7 +63,7 @@ describe("listeners", () => {
 });
 
 describe("quorum", () => {
-  it("R-CRD-22 R-CRD-23 makes the voters from the replica count, by headless pod name", () => {
+  it("R-CRD-22 R-CRD-23 lists one voter per replica, with its pod's DNS name in the headless Service", () => {
     assert.equal(
       formatQuorumVoters(INPUT),
       [0, 1, 2].map((id) => `${id}@kafka-${id}.kafka-headless.kafka.svc.cluster.local:9093`).join(","),
@@ -71,26 +71,26 @@ describe("quorum", () => {
     assert.equal(listQuorumVoters(withKafka({ replicas: 5 })).length, 5);
   });
 
-  it("R-CRD-28 gives dedicated controllers ids of their own range", () => {
+  it("R-CRD-28 gives dedicated controllers a separate id range", () => {
     const ids = listQuorumVoters(DEDICATED).map(({ id }) => id);
     assert.deepEqual(ids, [100, 101, 102]);
     assert.equal(firstNodeId("controllers"), 100);
     assert.match(formatQuorumVoters(DEDICATED), /^100@kafka-controller-0\.kafka-controller-headless\.kafka\.svc/);
   });
 
-  it("knows a majority", () => {
+  it("computes the size of a majority", () => {
     assert.deepEqual([1, 2, 3, 5, 7].map(majoritySize), [1, 2, 2, 3, 4]);
   });
 });
 
 describe("properties file", () => {
-  it("says above each group why it is there", () => {
+  it("has an explanatory comment above each group", () => {
     const text = renderProperties(brokerProperties(INPUT));
     for (const block of text.trimEnd().split("\n\n")) assert.match(block, /^# [A-Z].*\.\n[a-z.]+=/);
     assert.ok(text.endsWith("\n"));
   });
 
-  it("escapes what java.util.Properties would read otherwise, and stays ASCII", () => {
+  it("escapes characters that java.util.Properties would misread, and stays ASCII", () => {
     const text = renderProperties([{ why: "w", entries: [["a b:c", " x\\y\nz é=#"]] }]);
     assert.equal(text, "# w\na\\ b\\:c=\\ x\\\\y\\nz \\u00e9=#\n");
     fc.assert(
@@ -102,7 +102,7 @@ describe("properties file", () => {
     );
   });
 
-  it("lets a later group take a key over, and drops a group left empty", () => {
+  it("lets a later group override a key, and drops a group that becomes empty", () => {
     const last = { why: "l", entries: [["a", "2"]] as const };
     assert.deepEqual(overrideProperties([{ why: "f", entries: [["a", "1"]] }], last), [last]);
   });

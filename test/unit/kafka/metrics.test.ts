@@ -22,7 +22,7 @@ const on = { monitoring: { ...INPUT.monitoring, enabled: true } };
 const map = (properties: Parameters<typeof flattenProperties>[0]) => new Map(flattenProperties(properties));
 
 describe("metrics of nodes", () => {
-  it("R-BRK-24 R-MON-01 are told on 7071 by brokers and controllers, where monitoring is on", () => {
+  it("R-BRK-24 R-MON-01 are served on port 7071 by brokers and controllers if monitoring is enabled", () => {
     for (const properties of [brokerProperties({ ...INPUT, ...on }), controllerProperties({ ...DEDICATED, ...on })]) {
       assert.equal(map(properties).get("prometheus.metrics.reporter.listener"), "http://:7071");
       assert.match(map(properties).get("metric.reporters") ?? "", /ServerKafkaMetricsReporter,.*JmxReporter$/);
@@ -34,7 +34,7 @@ describe("metrics of nodes", () => {
     );
   });
 
-  it("follow a new list of names while nodes run; the reporter itself needs a start", () => {
+  it("have an allow list that changes dynamically, whereas the reporter itself needs a restart", () => {
     const wider = {
       monitoring: { ...on.monitoring, nodes: { ...INPUT.monitoring.nodes, include: ["kafka_log_log_size"] } },
     };
@@ -46,7 +46,7 @@ describe("metrics of nodes", () => {
     assert.match(clusterWideBrokerConfig({ ...INPUT, ...wider })[ALLOW_LIST] ?? "", /,kafka_log_log_size$/);
   });
 
-  it("stand beside a stack's own reporters", () => {
+  it("are reported in addition to the stack's custom reporters", () => {
     const own = withKafka({ config: { "metric.reporters": "com.example.Mine" } }, on);
     assert.match(
       map(brokerProperties(own)).get("metric.reporters") ?? "",
@@ -56,7 +56,7 @@ describe("metrics of nodes", () => {
     assert.equal(map(brokerProperties(alone)).get("metric.reporters"), "com.example.Mine");
   });
 
-  it("feed what is asked of them, and leave out what there is one of for each partition", () => {
+  it("include the required broker metrics, and exclude per-partition metrics", () => {
     const [, list = ""] = metricsReporterProperties(on).entries.find(([key]) => key === ALLOW_LIST) ?? [];
     const allowed = list.split(",").map((text) => new RegExp(`^(?:${text})$`));
     const isTold = (name: string) => allowed.some((pattern) => pattern.test(name));
@@ -80,14 +80,14 @@ describe("metrics of nodes", () => {
       assert.ok(!isTold(name), name);
   });
 
-  it("come by a reporter that fits into a ConfigMap, whose digest rolls the nodes", () => {
+  it("come from a reporter JAR that fits into a ConfigMap and matches the digest that rolls the nodes", () => {
     const jar = readFileSync(projectPath("components/monitoring/reporter/reporter.jar"));
     assert.ok(jar.toString("base64").length < 600_000);
     assert.equal(createHash("sha256").update(jar).digest("hex").slice(0, 8), REPORTER_JAR_DIGEST);
   });
 });
 
-describe("what Prometheus scrapes", () => {
+describe("the Prometheus scrape configuration", () => {
   const exporter = {
     app: "kafka-exporter",
     ports: [{ port: 9308, from: ["prometheus"], why: "" }],
@@ -96,7 +96,7 @@ describe("what Prometheus scrapes", () => {
   const apps = (input: Parameters<typeof prometheusScrapeTargets>[0]) =>
     prometheusScrapeTargets(input, [exporter]).map(({ app }) => app);
 
-  it("R-MON-05 is every pod that it is let into: nodes, ZooKeeper and parts", () => {
+  it("R-MON-05 covers Kafka nodes, ZooKeeper and the components that admit Prometheus", () => {
     assert.deepEqual(apps({ ...DEDICATED, ...on, coordination: { mode: "kraft", phase: "kraft" } }).sort(), [
       "kafka",
       "kafka-controller",
@@ -119,7 +119,7 @@ describe("what Prometheus scrapes", () => {
     assert.deepEqual(renamed?.[0], ["(.+)", "zookeeper_$1"]);
   });
 
-  it("leaves out how long brokers take for requests that no alert is about", () => {
+  it("drops the local request times that no alert uses", () => {
     const target = prometheusScrapeTargets(zookeeper, []).find(({ app }) => app === "kafka");
     assert.ok(target);
     const [job] = prometheusScrapeConfig([target], "kafka", 30_000).scrape_configs;

@@ -36,7 +36,7 @@ describe("memory", () => {
     for (const [memory, heap] of rows) assert.equal(defaultHeapSize(memory), heap);
   });
 
-  it("leaves room beside the default heap on every size from 512Mi up", () => {
+  it("leaves room in addition to the default heap for every limit from 512Mi up", () => {
     fc.assert(
       fc.property(fc.integer({ min: GI / 2, max: 256 * GI }), (limit) => {
         const budget = brokerMemoryBudget(limit, parseHeapBytes(defaultHeapSize(limit)) ?? 0);
@@ -46,7 +46,7 @@ describe("memory", () => {
     );
   });
 
-  it("asks for 30 s of writes in the page cache", () => {
+  it("requires page cache for 30 s of writes", () => {
     const rate = brokerWriteBytesPerSecond({ messagesPerSecond: 100_000, recordBytes: 1000 }, 3, 3);
     assert.equal(rate, 100e6);
     assert.equal(brokerMemoryBudget(16 * GI, 8 * GI, rate).cacheNeeded, 3e9);
@@ -54,7 +54,7 @@ describe("memory", () => {
     assert.ok(!brokerMemoryBudget(8 * GI, 6 * GI, rate).fits);
   });
 
-  it("takes what was asked for as the limit where none is stated", () => {
+  it("uses the request as the limit if no limit is set", () => {
     assert.equal(effectiveMemoryLimit({ requests: { memory: "2Gi" }, limits: {} }), "2Gi");
     assert.equal(effectiveMemoryLimit({ requests: { memory: "2Gi" }, limits: { memory: "3Gi" } }), "3Gi");
   });
@@ -63,7 +63,7 @@ describe("memory", () => {
 describe("disk", () => {
   const lah = { load: { messagesPerSecond: 100_000, recordBytes: 1000 }, replicationFactor: 3, brokers: 3 };
 
-  it("R-BRK-30 counts rate by retention by replicas, or the size bound where that is reached first", () => {
+  it("R-BRK-30 needs rate times retention times replicas, or the size limit if that is smaller", () => {
     assert.equal(requiredDiskBytes({ ...lah, retention: 7 * DAY }), 60.48e12);
     assert.equal(requiredDiskBytes({ ...lah, retention: 7 * DAY, sizeBound: 1e12 }), 1e12);
     assert.equal(requiredDiskBytes({ ...lah, retention: -1 }), Number.POSITIVE_INFINITY);
@@ -71,8 +71,8 @@ describe("disk", () => {
   });
 });
 
-describe("time to wait for nodes", () => {
-  it("waits at least 180 s for an ensemble and 300 s for brokers", () => {
+describe("timeouts for nodes", () => {
+  it("are at least 180 s for an ensemble and 300 s for brokers", () => {
     assert.deepEqual(READY_TIMEOUT_MS, { ensemble: 180_000, broker: 300_000 });
     fc.assert(
       fc.property(
@@ -89,13 +89,13 @@ describe("time to wait for nodes", () => {
     );
   });
 
-  it("gives a roll the time of one node after the other", () => {
+  it("allow a roll to restart the nodes one after the other", () => {
     const times = nodeSetTimeouts({ kind: "broker", replicas: 3, terminationGrace: 300_000, startupBudget: 600_000 });
     assert.deepEqual(times, { create: 600_000, update: 2_700_000, delete: 900_000 });
     assert.equal(toSecondsRoundedUp(1500), 2);
   });
 
-  it("gives starting the whole budget before liveness counts", () => {
+  it("give the startup probe the whole startup budget before liveness applies", () => {
     const { startupProbe, livenessProbe } = kafkaProbes("client", 3_600_000);
     assert.equal(startupProbe.periodSeconds * startupProbe.failureThreshold, 3600);
     assert.ok(livenessProbe.failureThreshold >= 6);
@@ -118,11 +118,11 @@ describe("disruption budget", () => {
     );
   });
 
-  it("lets the only pod go though it is not Ready, and no other", () => {
+  it("allows evicting an unready pod only if it is the only replica", () => {
     assert.deepEqual([1, 2, 3].map(unhealthyPodEvictionPolicy), ["AlwaysAllow", "IfHealthyBudget", "IfHealthyBudget"]);
   });
 
-  it("never blocks a drain for ever and never lets a quorum go", () => {
+  it("never blocks a drain permanently, and always keeps a quorum", () => {
     fc.assert(
       fc.property(replicas, (n) => {
         for (const kind of ["broker", "ensemble"] as const) assert.ok(minAvailablePods(kind, n) < n);
@@ -133,7 +133,7 @@ describe("disruption budget", () => {
 });
 
 describe("labels", () => {
-  it("carries app, system and environment, which a stack's own labels never replace", () => {
+  it("include app, system and environment, and a stack's custom labels cannot replace app", () => {
     const own = platformLabels("kafka", { system: "selfmonitor", environment: "dev" }, { app: "other", team: "data" });
     assert.equal(own["app"], "kafka");
     assert.equal(own["team"], "data");

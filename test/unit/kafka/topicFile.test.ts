@@ -17,14 +17,14 @@ const SPEC: TopicSpec = {
 };
 
 describe("topic file", () => {
-  it("is sorted, one setting a line", () => {
+  it("is sorted, with one setting per line", () => {
     assert.equal(
       renderTopicFile(SPEC),
       "partitions=12\nreplication.factor=3\ncleanup.policy=delete\nretention.ms=604800000\n",
     );
   });
 
-  it("writes state and recreate only where they say something", () => {
+  it("includes state and recreate only if they differ from the defaults", () => {
     assert.match(renderTopicFile({ ...SPEC, state: "absent", recreate: true }), /^state=absent\nrecreate=true$/m);
     assert.doesNotMatch(renderTopicFile(SPEC), /state|recreate/);
   });
@@ -81,7 +81,7 @@ describe("topic folder", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("reads a mounted ConfigMap past the kubelet's own entries", () => {
+  it("reads a mounted ConfigMap and ignores the kubelet's own entries", () => {
     mkdirSync(join(folder, "..2026_01_01"));
     writeFileSync(join(folder, "..2026_01_01", "user.events"), renderTopicFile(SPEC));
     symlinkSync("..2026_01_01", join(folder, "..data"));

@@ -11,7 +11,7 @@ import {
 } from "../../../kafka/versions.ts";
 
 describe("kafka versions", () => {
-  it("offers ZooKeeper on 3.9 only, and KRaft on every line of the table", () => {
+  it("support ZooKeeper on 3.9 only, and KRaft on every release line of the table", () => {
     const modes = KAFKA_VERSION_LINES.map((line) => [line, ...requireKafkaVersionInfo(`${line}.0`).coordination]);
     assert.deepEqual(modes, [
       ["3.9", "kraft", "zookeeper"],
@@ -23,7 +23,7 @@ describe("kafka versions", () => {
     ]);
   });
 
-  it("agrees with the keys that the releases have: ZooKeeper's, and share groups' internal topic", () => {
+  it("agree with the key catalogue on ZooKeeper and share groups", () => {
     for (const line of KAFKA_VERSION_LINES) {
       const { newest, coordination, shareGroups } = requireKafkaVersionInfo(`${line}.0`);
       assert.equal(
@@ -35,7 +35,7 @@ describe("kafka versions", () => {
     }
   });
 
-  it("takes any patch of a known line and nothing else", () => {
+  it("include any patch of a known release line, and nothing else", () => {
     fc.assert(
       fc.property(fc.constantFrom(...KAFKA_VERSION_LINES), fc.nat(), (line, patch) => {
         assert.equal(findKafkaVersionInfo(`${line}.${patch}`)?.line, line);
@@ -45,17 +45,17 @@ describe("kafka versions", () => {
       assert.equal(findKafkaVersionInfo(other), undefined, other);
   });
 
-  it("names what it found and what it knows where a version is not in the table", () => {
+  it("that are unknown are refused with the version found and the supported versions", () => {
     assert.throws(() => requireKafkaVersionInfo("3.6.1"), /kafka\.version: found "3\.6\.1".*3\.9\.2.*4\.3\.2/);
   });
 
-  it("defaults to the newest release that runs in the mode and that an upgrade was run to", () => {
+  it("default to the newest release that supports the mode and has a tested upgrade", () => {
     assert.equal(defaultKafkaVersion("kraft"), "4.3.2");
     assert.ok(requireKafkaVersionInfo("4.4.0").untried);
     assert.equal(defaultKafkaVersion("zookeeper"), "3.9.2");
   });
 
-  it("R-BRK-02 knows images and paths of both distributions", () => {
+  it("R-BRK-02 have default images and paths for both distributions", () => {
     assert.equal(defaultKafkaImage("apache", "3.9.2"), "docker.io/apache/kafka:3.9.2");
     assert.equal(defaultKafkaImage("confluent", "3.9.2"), "docker.io/confluentinc/cp-kafka:7.9.0");
     assert.equal(kafkaImagePaths("apache").storage, "/opt/kafka/bin/kafka-storage.sh");

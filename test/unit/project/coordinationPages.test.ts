@@ -59,7 +59,7 @@ describe("pages on ZooKeeper and KRaft", () => {
     );
   });
 
-  it("name only rules that there are", () => {
+  it("refer only to rules that exist", () => {
     const known = new Set([...SETTINGS_RULES, ...CHANGE_RULES].map(({ id }) => id));
     for (const text of [guide, runbook]) {
       const named = [...text.matchAll(/rules? `([a-z-]+)`|`((?:migration|quota|limit|even|ensemble)-[a-z-]+)`/g)];

@@ -46,13 +46,13 @@ const mayImport = (from: string, to: string): boolean =>
 const componentOf = (file: string): string => /^components\/(\w+)\//.exec(file)?.[1] ?? "";
 
 describe("imports", () => {
-  it("lead from no file back to itself, types included", () => {
+  it("have no cycles between files, including type imports", () => {
     const imports = new Map(FILES.map((file) => [file, imported(file)]));
     assert.ok(imports.get("index.ts")?.includes("stacks/platform.ts"));
     assert.equal(circleIn(imports)?.join(" → "), undefined);
   });
 
-  it("run one way: kafka ← components/shared ← components ← agent, stacks ← deploy", () => {
+  it("point only to lower layers, in the order deploy, agent and stacks, components, components/shared, kafka", () => {
     const upwards = EDGES.filter(([from, to]) => !mayImport(from, to));
     assert.deepEqual(
       upwards.map((edge) => edge.join(" → ")),
@@ -60,7 +60,7 @@ describe("imports", () => {
     );
   });
 
-  it("lead from no component back to itself", () => {
+  it("have no cycles between components", () => {
     const between = EDGES.map((edge) => edge.map(componentOf)).filter(([from, to]) => from && to && from !== to);
     const imports = new Map(
       [...groupBy(between, ([from = ""]) => from)].map(([from, edges]) => [from, edges.map(([, to = ""]) => to)]),
@@ -69,7 +69,7 @@ describe("imports", () => {
     assert.equal(circleIn(imports)?.join(" → "), undefined);
   });
 
-  it("lead from what checks and describes a stack to no file that creates Pulumi resources, which needs an engine", () => {
+  it("keep files that create Pulumi resources, which needs an engine, out of the code that checks and describes a stack", () => {
     const found = new Set(["stacks/settings/load.ts", "stacks/contents.ts"]);
     for (const file of found) for (const next of imported(file)) found.add(next);
     assert.ok(found.has("components/ui/objects.ts"));
@@ -86,7 +86,7 @@ describe("imports", () => {
 });
 
 describe("a folder of source, of unit or component tests, or of test helpers", () => {
-  it("has at most 25 files at its top", () => {
+  it("has at most 25 files, not counting subfolders", () => {
     const tests = globSync("test/{unit,component,support}/**/*.*", { cwd: PROJECT_ROOT });
     const counts = groupBy([...FILES, ...tests], dirname);
     const full = [...counts]
@@ -96,16 +96,16 @@ describe("a folder of source, of unit or component tests, or of test helpers", (
   });
 });
 
-describe("one place alone", () => {
+describe("only one file", () => {
   // bench/ is exempt, because the benchmark includes a plain Pulumi program for comparison.
   const having = (text: RegExp) => FILES.filter((file) => !file.startsWith("bench/") && text.test(textOf(file))).sort();
 
-  it("hands objects of Kubernetes to Pulumi, but for the provider", () => {
+  it("creates Kubernetes resources in Pulumi, and only one creates the provider", () => {
     assert.deepEqual(having(/\bnew (?:k8s|kubernetes)\.(?!Provider\b)/), ["components/shared/register.ts"]);
     assert.deepEqual(having(/\bnew (?:k8s|kubernetes)\.Provider\b/), ["stacks/provider.ts"]);
   });
 
-  it("writes what the next `up` reads, and one reads it", () => {
+  it("writes the record for the next deployment, and only one reads it", () => {
     assert.deepEqual(having(/\bnew pulumi\.Stash\b/), ["stacks/state/write.ts"]);
     assert.deepEqual(having(/\bawait (?:fetchStackOutputs|fetchStateResources)\(/), ["stacks/state/read.ts"]);
     assert.deepEqual(having(/\bawait readPreviousUpdate\(/), ["stacks/checkDeployment.ts"]);

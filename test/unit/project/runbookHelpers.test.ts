@@ -8,7 +8,7 @@ import { readRecipes } from "../../support/pages/recipes.ts";
 
 describe("the functions of runbooks", () => {
   for (const tool of ["zookeeper-shell.sh", "zookeeper-shell"]) {
-    it(`ask ZooKeeper in an image that has ${tool}`, () => {
+    it(`query ZooKeeper in an image that has ${tool}`, () => {
       const image = mkdtempSync(join(tmpdir(), "runbooks-"));
       // The stand-in for kubectl runs the command locally instead of in a pod.
       const programs = { kubectl: 'while [ "$1" != -- ]; do shift; done; shift; exec "$@"', [tool]: 'echo "$*"' };

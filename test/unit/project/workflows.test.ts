@@ -57,7 +57,7 @@ describe("workflows", () => {
     assert.equal(jobs["preview"].uses, "./.github/workflows/preview-stack.yml");
   });
 
-  it("do nothing with a stack until their switch is set", () => {
+  it("do nothing with a stack until their repository variable is set", () => {
     const switches = {
       preview: "PREVIEW_PULL_REQUESTS",
       teams: "PREVIEW_PULL_REQUESTS",
@@ -97,7 +97,7 @@ describe("workflows", () => {
       assert.match(workflow(name).jobs["preview"]?.if ?? "", /head\.repo\.full_name == github\.repository/);
   });
 
-  it("look for drift by night: a refreshed preview of every stack that expects no changes", () => {
+  it("check for drift on a schedule, with a refreshed preview of every stack that expects no changes", () => {
     const { on, jobs } = workflow("drift.yml");
     assert.ok("schedule" in on);
     assert.deepEqual(jobs["drift"]?.strategy?.matrix.stack, STACKS);
@@ -115,13 +115,13 @@ describe("workflows", () => {
     );
   });
 
-  it("publish a tag by a job that runs none of the project's code, and let no other one write", () => {
+  it("publish a tag in a job that runs none of the project's code, and give the build job no write access", () => {
     const { permissions, jobs } = workflow("release.yml");
     assert.deepEqual([permissions, jobs["build"]?.permissions], [{ contents: "read" }, undefined]);
     assert.doesNotMatch(JSON.stringify(jobs["publish"]), /npm|actions\/checkout/);
   });
 
-  it("apply nothing but a fingerprint, in an environment of its own", () => {
+  it("apply only an approved fingerprint, in a dedicated environment", () => {
     assert.deepEqual(Object.keys(workflow("apply.yml").jobs), STACKS);
     const { apply } = workflow("apply-stack.yml").jobs;
     assert.match(apply?.environment ?? "", /^apply-/);
@@ -143,7 +143,7 @@ describe("publishing a release", () => {
     return stdout.match(/(?<=^gh ).*/gm) ?? [];
   }
 
-  it("can be run again: it replaces a draft, and never what is published", () => {
+  it("can be run again, and replaces a draft but never a published release", () => {
     assert.deepEqual(["", "true", "false"].map(published), [["create"], ["delete", "create"], []]);
   });
 });

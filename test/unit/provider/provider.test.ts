@@ -33,7 +33,7 @@ import { ALL_COMPONENTS_ENABLED } from "../../support/settings/allComponents.ts"
 import { loadTestSettings } from "../../support/settings/load.ts";
 
 describe("the plugin", () => {
-  it("starts by `main` of package.json as Pulumi starts it, says its port and answers with its schema", async () => {
+  it("starts from `main` of package.json as Pulumi starts it, prints its port and serves its schema", async () => {
     const folder = mkdtempSync(join(tmpdir(), "plugin-"));
     const plugin = spawn(writePluginLauncher(folder), { cwd: folder, stdio: ["ignore", "pipe", "inherit"] });
     try {
@@ -79,7 +79,7 @@ describe("the schema of the Pulumi package", () => {
     );
   });
 
-  it("has types for all that defaults, presets and a stack with every component say", () => {
+  it("has types for every value in the defaults, the presets and a stack with every component", () => {
     const defaults = Object.fromEntries(SETTINGS_SECTIONS.map(({ key, defaults: own }) => [key, own]));
     const presets = Object.values(PRESETS_BY_NAME).flatMap(({ base, environments }) => [
       base,
@@ -104,7 +104,7 @@ describe("the schema of the Pulumi package", () => {
     assert.equal(named("Kafka")["storage"]?.$ref, "#/types/kafka-platform:index:KafkaStorage");
   });
 
-  it("takes a size as text or as a number, has no type for null, and lists choices", () => {
+  it("accepts a size as a string or a number, has no type for null, and lists choices", () => {
     assert.deepEqual(named("KafkaStorage")["logs"]?.oneOf, [{ type: "string" }, { type: "number" }]);
     assert.equal(named("TopicsDrift")["schedule"]?.type, "string");
     assert.match(named("Settings")["environment"]?.description ?? "", /One of: dev, staging, prod$/);
@@ -145,7 +145,7 @@ describe("the inputs of the component in other languages", () => {
     assert.deepEqual(await parseProviderInputs({ settings: pulumi.output(settings) }), plain);
   });
 
-  it("set to null what `nulls` names, beside what settings say", async () => {
+  it("set the paths in `nulls` to null, in addition to the settings", async () => {
     const nulls = pulumi.output(["topics.drift.schedule", 'topics.items["user.events"]']);
     assert.deepEqual(await parseProviderInputs({ settings: { topics: { items: { orders: {} } } }, nulls }), {
       topics: { items: { orders: {}, "user.events": null }, drift: { schedule: null } },
@@ -198,15 +198,15 @@ describe("the organization of a component in another language", () => {
       return pulumi.getOrganization();
     });
 
-  it("is the one that the engine tells", async () => {
+  it("is the one that the engine reports", async () => {
     assert.equal(await organizationIn("acme", "acme/shop/dev"), "acme");
   });
 
-  it("is that of a backend of one's own, where the engine tells none", async () => {
+  it("is that of a self-managed backend if the engine reports none", async () => {
     assert.equal(await organizationIn("", "organization/shop/dev"), "organization");
   });
 
-  it("is never guessed in Pulumi Cloud: the message names the release that tells it", async () => {
+  it("is never guessed in Pulumi Cloud, and the error shows which CLI version reports it", async () => {
     await assert.rejects(organizationIn("", "acme/shop/dev"), /Pulumi CLI 3\.233\.0 or later/);
   });
 });

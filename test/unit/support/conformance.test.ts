@@ -25,7 +25,7 @@ const REGISTER: RequirementRegister = {
 const passed = (title: string, file = "test/unit/a.test.ts"): TestResult => ({ title, file, state: "passed" });
 
 describe("conformance page", () => {
-  it("takes a row for proved by a passing test only", () => {
+  it("counts a requirement as proved only if its test passed", () => {
     const failed: TestResult = { ...passed("R-BRK-02 version"), state: "failed" };
     const page = renderConformance(REGISTER, collectProofs([passed("brokers R-BRK-01 named"), failed]));
     assert.match(
@@ -64,7 +64,7 @@ describe("conformance page", () => {
     );
   });
 
-  it("proves a row that was put off as soon as a test does", () => {
+  it("shows a postponed requirement as proved as soon as a test proves it", () => {
     assert.match(renderConformance(REGISTER, collectProofs([passed("R-UI-01 ui")])), /\*\*R-UI-01\*\* proved/);
   });
 
@@ -76,7 +76,7 @@ describe("conformance page", () => {
     );
   });
 
-  it("keeps what files that did not run proved, and drops what files that ran no longer prove", () => {
+  it("keeps the proofs of files that did not run, and drops those that a rerun file no longer provides", () => {
     const before = renderConformance(
       REGISTER,
       collectProofs([passed("R-BRK-01 unit"), passed("R-BRK-02 cluster", "test/cluster/c.test.ts")]),
@@ -97,7 +97,7 @@ describe("conformance page", () => {
     assert.equal(withoutProofSummary(kept), withoutProofSummary(before));
   });
 
-  it("counts apart what a test runs, what tests only read, and what an earlier run proved", () => {
+  it("counts proofs separately for tests that run code, tests that only read files, and earlier runs", () => {
     const ways = (ran: readonly TestResult[], earlier: readonly TestResult[] = []) => {
       const before = renderConformance(REGISTER, collectProofs(earlier));
       const page = renderConformance(
@@ -115,7 +115,7 @@ describe("conformance page", () => {
     assert.deepEqual(ways([passed("brokers R-BRK-01 run")], [cluster("R-BRK-01 R-BRK-02 pods")]), [1, 0, 1]);
   });
 
-  it("claims a row by a file, whatever the titles in it", () => {
+  it("records a claim by requirement and file, regardless of the test titles", () => {
     const [before, after] = ["R-BRK-01 old title", "R-BRK-01 new title"].map((title) =>
       parseClaims(renderConformance(REGISTER, collectProofs([passed(title)]))),
     );
@@ -123,7 +123,7 @@ describe("conformance page", () => {
     assert.deepEqual(after, before);
   });
 
-  it("finds a row that does not exist", () => {
+  it("reports a requirement id that is not in the register", () => {
     assert.deepEqual(unknownRequirementIds(REGISTER, [passed("R-BRK-01 x"), passed("R-BRK-99 y")]), ["R-BRK-99"]);
   });
 });

@@ -16,7 +16,7 @@ const pod = (app: string, namespace = "kafka", ip = "10.0.0.1"): PolicyPod => ({
   ip,
 });
 
-describe("the reading of network policies that the tests go by", () => {
+describe("the tests' evaluator of network policies", () => {
   const policy = (spec: PolicyManifest["spec"]): PolicyManifest => ({
     metadata: { namespace: "kafka", name: "p" },
     spec,
@@ -25,7 +25,7 @@ describe("the reading of network policies that the tests go by", () => {
     isConnectionAllowed([policy(spec)], from, to, port);
   const web = { podSelector: { matchLabels: { app: "web" } } };
 
-  it("takes everything into a pod that no policy selects, and nothing into one that is selected by an empty one", () => {
+  it("allows all ingress to a pod that no policy selects, and none to a pod that an empty policy selects", () => {
     assert.ok(isConnectionAllowed([], pod("a"), pod("web"), 80));
     assert.ok(reach({ podSelector: { matchLabels: { app: "db" } } }, pod("a")));
     assert.ok(!reach(web, pod("a")));
@@ -33,7 +33,7 @@ describe("the reading of network policies that the tests go by", () => {
     assert.ok(reach({ podSelector: {} }, pod("a"), 80, pod("web", "elsewhere")), "policies hold in their namespace");
   });
 
-  it("reads an empty rule as anybody at any port, and peers as alternatives", () => {
+  it("treats an empty rule as any source on any port, and peers as alternatives", () => {
     assert.ok(reach({ ...web, ingress: [{}] }, { ip: "192.0.2.1" }));
     assert.ok(reach({ ...web, ingress: [{ from: [] }] }, { ip: "192.0.2.1" }));
     const either: PolicyPeer[] = [{ podSelector: { matchLabels: { app: "a" } } }, { namespaceSelector: {} }];
@@ -44,7 +44,7 @@ describe("the reading of network policies that the tests go by", () => {
     assert.ok(reach({ ...web, ingress: [{ from: both }] }, pod("a", "elsewhere")));
   });
 
-  it("reads ports, ranges of ports and protocols", () => {
+  it("evaluates ports, port ranges and protocols", () => {
     const ports = (...list: NonNullable<NonNullable<PolicyManifest["spec"]["ingress"]>[number]["ports"]>) => ({
       ...web,
       ingress: [{ ports: list }],
@@ -57,7 +57,7 @@ describe("the reading of network policies that the tests go by", () => {
     assert.throws(() => reach(ports({ port: "http" }), pod("a")), /named port http/);
   });
 
-  it("reads blocks of addresses and what they leave out", () => {
+  it("evaluates IP blocks and their exceptions", () => {
     const block = (cidr: string, ...except: string[]) => ({
       ...web,
       ingress: [{ from: [{ ipBlock: { cidr, except } }] }],
@@ -73,7 +73,7 @@ describe("the reading of network policies that the tests go by", () => {
     assert.ok(!reach(block("0.0.0.0/0"), { ip: "2001:db8::1" }));
   });
 
-  it("judges what goes out of a selected pod as well", () => {
+  it("also evaluates the egress of a selected pod", () => {
     const out = policy({ podSelector: {}, policyTypes: ["Egress"], egress: [{ ports: [{ port: 53 }] }] });
     assert.ok(isConnectionAllowed([out], pod("a"), pod("b"), 53));
     assert.ok(!isConnectionAllowed([out], pod("a"), pod("b"), 80));

@@ -25,7 +25,7 @@ describe("results of tests", () => {
     rmSync(folder, { recursive: true });
   });
 
-  it("take the place of what the same files said before, and of no others", () => {
+  it("replace the earlier results of the same files only", () => {
     const [first, second] = ["test/unit/support/judge.test.ts", "test/unit/tools/docTables.test.ts"];
     const result = (file: string, title: string): StoredTestResult => ({ file, title, state: "passed", ms: 1 });
     saveTestResults(
@@ -59,7 +59,7 @@ describe("results of tests", () => {
     });
   }
 
-  it("are counted by file where files run side by side, and one that does not load is a failure", () => {
+  it("are recorded per file in a parallel run, and a file that does not load counts as a failure", () => {
     const files = {
       a: 'describe("a", () => { it("passes", () => {}); it("fails", () => { throw new Error("because"); }); });',
       b: 'describe("b", () => { it("passes", () => {}); });',

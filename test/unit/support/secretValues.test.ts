@@ -27,12 +27,12 @@ describe("the search for secrets", () => {
     secret({ "app.2": PASSWORD }, "kafka-user-passwords"),
   ];
 
-  it("knows a password wherever a Secret keeps it, and what is no secret it does not look for", () => {
+  it("finds a password in every form that a Secret stores it in, and ignores values that are not secret", () => {
     for (const one of holders) assert.ok(finds(one, `x ${PASSWORD} y`), JSON.stringify(one));
     assert.deepEqual(secretForms(secret({ username: "somebody-or-other", "bootstrap.servers": "kafka-0:9092" })), []);
   });
 
-  it("finds a password within the base64 of something, wherever it begins there", () => {
+  it("finds a password inside base64-encoded data, at any offset", () => {
     for (const before of ["", "a", "ab", "abc"]) {
       assert.ok(finds(secret({ password: PASSWORD }), base64(`${before}${PASSWORD}, and so on`)), before);
     }
@@ -40,7 +40,7 @@ describe("the search for secrets", () => {
     assert.deepEqual(base64Forms(Buffer.from("abc")), ["YWJj", "FiY", "hYm"]);
   });
 
-  it("finds a private key as a file, in base64, in JSON and written as another kind of file", () => {
+  it("finds a private key as PEM, in base64, in JSON and in another key format", () => {
     const held = secret({ "tls.key": pem("pkcs8") });
     const der = privateKey.export({ type: "sec1", format: "der" }).toString("base64");
     const shown = [pem("pkcs8"), base64(pem("pkcs8")), JSON.stringify(pem("pkcs8")), `x${base64(`x${pem("pkcs8")}`)}`];

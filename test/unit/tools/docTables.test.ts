@@ -32,7 +32,7 @@ const event: ReliabilityEvent = {
 };
 
 describe("tables that measurements write", () => {
-  it("replace the rows that were measured and keep the others, text around them too", () => {
+  it("replace the measured rows, and keep the other rows and the surrounding text", () => {
     const text = upsertMarkedTableRows(PAGE, "events", HEAD, [
       ["b", "3"],
       ["c", "$&"],
@@ -44,11 +44,11 @@ describe("tables that measurements write", () => {
     assert.equal(upsertMarkedTableRows(text, "events", HEAD, []), text);
   });
 
-  it("refuse a page without a place for them", () => {
+  it("refuse a page without their markers", () => {
     assert.throws(() => upsertMarkedTableRows("# Page\n", "events", HEAD, []), /<!-- events -->/);
   });
 
-  it("say of an event what was acknowledged, lost, doubled, and how long the longest gap was", () => {
+  it("show an event's acknowledged, lost and duplicated records and its longest gap", () => {
     assert.match(pageWithEvents(PAGE, [event]), /^\| b \| 5 \| 0 \| 0 \| 0 \| 1\.2 s \|$/m);
   });
 });

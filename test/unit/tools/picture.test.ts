@@ -41,7 +41,7 @@ describe("the picture of the overview dashboard", () => {
   });
   after(() => server.close());
 
-  it("has what each panel's queries find, for the stack's own namespace", async () => {
+  it("contains the results of each panel's queries, for the stack's namespace", async () => {
     const { panels, rows } = await queryDashboardData(url, dashboard, FROM, TO);
     assert.deepEqual(
       rows.map(({ title }) => title),
@@ -57,7 +57,7 @@ describe("the picture of the overview dashboard", () => {
     assert.deepEqual(bars?.series, [{ name: "orders", times: [TO], values: [12] }]);
   });
 
-  it("is not drawn where a query fails or finds nothing", async () => {
+  it("is not drawn if a query fails or returns no data", async () => {
     found = { error: "parse error" };
     await assert.rejects(queryDashboardData(url, dashboard, FROM, TO), /parse error/);
     found = { data: { result: [] } };

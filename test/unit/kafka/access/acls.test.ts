@@ -50,13 +50,13 @@ const lines = (grants: readonly Partial<RoleGrant>[]): string[] =>
   deriveAcls(grants.map((one) => ({ ...NO_GRANT, ...one }))).map(formatAcl);
 
 describe("access control entries", () => {
-  it("writes addresses as Kafka compares them", () => {
+  it("normalize addresses to the form that Kafka compares", () => {
     const texts = ["*", "10.0.0.7", "2001:DB8::7", "::1", "fe80::", "1:2:3:4:5:6:7:8"].map(normalizeAclHost);
     const full = ["*", "10.0.0.7", "2001:db8:0:0:0:0:0:7", "0:0:0:0:0:0:0:1", "fe80:0:0:0:0:0:0:0", "1:2:3:4:5:6:7:8"];
     assert.deepEqual(texts, full);
   });
 
-  it("are read back from their line, whatever their names hold", () => {
+  it("survive formatting and parsing, whatever characters their names contain", () => {
     fc.assert(
       fc.property(acl, (entry) => {
         const line = formatAcl(entry);
@@ -66,7 +66,7 @@ describe("access control entries", () => {
     );
   });
 
-  it("are no other lines", () => {
+  it("are not parsed from malformed lines", () => {
     for (const line of ["", "allow", 'allow Read on topic "a"', 'may Read on topic "a" from "*"', "quota x 1"]) {
       assert.equal(parseAcl(line), undefined, line);
     }
@@ -74,22 +74,22 @@ describe("access control entries", () => {
   });
 });
 
-describe("what roles may do", () => {
-  it("R-USR-06 a producer writes to its topics, and nothing else", () => {
+describe("the ACLs of roles", () => {
+  it("R-USR-06 let a producer write to its topics, and nothing else", () => {
     assert.deepEqual(lines([{ topics: ["orders"], prefixes: ["llm-"] }]), [
       'allow Write on prefixed topic "llm-" from "*"',
       'allow Write on topic "orders" from "*"',
     ]);
   });
 
-  it("R-USR-06 a consumer reads its topics in its groups", () => {
+  it("R-USR-06 let a consumer read its topics in its groups", () => {
     assert.deepEqual(lines([{ role: "consumer", topics: ["orders"], groups: ["billing"] }]), [
       'allow Read on group "billing" from "*"',
       'allow Read on topic "orders" from "*"',
     ]);
   });
 
-  it("R-USR-06 a stream processor reads, writes, and has what its application makes for itself", () => {
+  it("R-USR-06 let a stream processor read, write, and manage its application's internal topics and group", () => {
     assert.deepEqual(
       lines([{ role: "streamProcessor", topics: ["orders"], outputs: ["totals"], applicationId: "sums" }]),
       [
@@ -107,14 +107,14 @@ describe("what roles may do", () => {
     );
   });
 
-  it("R-USR-15 a producer with transactional ids may use those", () => {
+  it("R-USR-15 let a producer use its transactional ids", () => {
     assert.deepEqual(lines([{ transactionalIds: ["pay-1"], transactionalIdPrefixes: ["tx-"] }]), [
       'allow Write on prefixed transactionalId "tx-" from "*"',
       'allow Write on transactionalId "pay-1" from "*"',
     ]);
   });
 
-  it("follows from the roles alone: the same twice, in any order, each once", () => {
+  it("do not depend on the order or repetition of roles, and contain no duplicates", () => {
     fc.assert(
       fc.property(fc.array(grant, { maxLength: 4 }), (grants) => {
         const first = deriveAcls(grants);
@@ -125,7 +125,7 @@ describe("what roles may do", () => {
     );
   });
 
-  it("never gives rights on everything: no wildcard name, no cluster, no All", () => {
+  it("never include a wildcard name, the cluster resource or the operation All", () => {
     fc.assert(
       fc.property(fc.array(grant, { maxLength: 4 }), (grants) => {
         const given = new Set(grants.flatMap((one) => Object.values(one).flat()));
@@ -139,8 +139,8 @@ describe("what roles may do", () => {
   });
 });
 
-describe("what the platform's own users may do", () => {
-  it("R-USR-14 the verification sees topics and the quorum, and writes to its own topic alone", () => {
+describe("the ACLs of the platform's users", () => {
+  it("R-USR-14 let the verify Job describe topics and the cluster, and write only to its own topic", () => {
     assert.deepEqual(platformUserAcls(PLATFORM_USERS.verify).map(formatAcl), [
       'allow Create on topic "_kafka-platform-verify" from "*"',
       'allow Describe on cluster "kafka-cluster" from "*"',
@@ -154,7 +154,7 @@ describe("what the platform's own users may do", () => {
     ]);
   });
 
-  it("R-USR-05 no entry says what super users may do", () => {
+  it("R-USR-05 are empty for super users", () => {
     for (const user of [PLATFORM_USERS.broker, PLATFORM_USERS.admin]) assert.deepEqual(platformUserAcls(user), []);
   });
 });
@@ -184,7 +184,7 @@ describe("a user's file", () => {
     );
   });
 
-  it("shows in a review what a user may do", () => {
+  it("lists the user's ACLs, quotas and usernames in readable lines", () => {
     const acls = deriveAcls([{ ...NO_GRANT, role: "consumer", topics: ["user.events"], groups: ["analytics"] }]);
     const text = renderUserFile({
       name: "analytics",
@@ -205,7 +205,7 @@ describe("a user's file", () => {
     );
   });
 
-  it("names file, line, and what was expected where a line is none of its own", () => {
+  it("is rejected with the file name and the line number if a line is invalid", () => {
     assert.throws(
       () => parseUserFile("orders", "login orders\nallow everything\n"),
       /orders:2: found "allow everything"/,

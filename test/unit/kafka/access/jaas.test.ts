@@ -5,13 +5,13 @@ import { parseJaasOptions, parseJavaProperties } from "../../../../kafka/access/
 import { formatPropertyLine } from "../../../../kafka/properties.ts";
 import { anyCharacter } from "../../../support/generators/anyCharacter.ts";
 
-describe("logins as Java reads them", () => {
+describe("credentials in Java's formats", () => {
   const anything = fc.oneof(
     fc.string({ unit: anyCharacter }),
     fc.constantFrom('a"b', "a\\b", "${env:HOME}", " blank ", "ü§😀", "a\nb", "x;y", "0\u00001"),
   );
 
-  it("a JAAS line gives back whatever name and password went in", () => {
+  it("keep any username and password through formatting and parsing of a JAAS line", () => {
     fc.assert(
       fc.property(anything, anything, (username, password) => {
         const line = formatJaasConfig("SCRAM-SHA-512", { username, password });
@@ -21,7 +21,7 @@ describe("logins as Java reads them", () => {
     );
   });
 
-  it("properties give back keys and values, and are plain ASCII", () => {
+  it("keep any key and value through formatting and parsing of properties, which are plain ASCII", () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.string({ unit: anyCharacter, minLength: 1 }), anything)), (entries) => {
         const text = entries.map((entry) => `${formatPropertyLine(entry)}\n`).join("");
@@ -31,7 +31,7 @@ describe("logins as Java reads them", () => {
     );
   });
 
-  it("is the line that Kafka's documentation shows", () => {
+  it("match the JAAS line in Kafka's documentation", () => {
     assert.equal(
       formatJaasConfig("SCRAM-SHA-512", { username: "orders", password: "secret" }),
       'org.apache.kafka.common.security.scram.ScramLoginModule required username="orders" password="secret";',

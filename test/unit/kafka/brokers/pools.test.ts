@@ -41,7 +41,7 @@ describe("the brokers of a stack with pools", () => {
     });
   });
 
-  it("reach a Job as a list, whereas a stack without pools passes only their number", () => {
+  it("are passed to a Job as a list, whereas a stack without pools passes only their number", () => {
     assert.deepEqual(declaredBrokerIds({ replicas: 5, brokers: listDeclaredBrokers(load()) }), [0, 1, 10, 11, 30]);
     const { settings } = loadTestSettings({ ...STACK, kafka: { replicas: 3, pools: {} } });
     assert.equal(hasPools(settings), false);

@@ -39,7 +39,7 @@ describe("catalogue of configuration keys", () => {
       assert.equal(findBrokerConfigKey(version, key)?.dynamic, mode);
     });
 
-  it("takes confluent.* keys on that distribution only", () => {
+  it("knows confluent.* keys for the Confluent distribution", () => {
     assert.ok(findBrokerConfigKey("4.3.1", "confluent.telemetry.enabled", "confluent"));
   });
 
@@ -52,7 +52,7 @@ describe("catalogue of configuration keys", () => {
     assert.deepEqual(versionsSupportingKey("broker", "no.such.key"), []);
   });
 
-  it("holds hundreds of broker keys and dozens of topic keys for every line", () => {
+  it("contains hundreds of broker keys and dozens of topic keys for every release line", () => {
     for (const line of KAFKA_VERSION_LINES) {
       assert.ok(knownConfigKeys(newest(line), "broker").length > 300, line);
       assert.ok(knownConfigKeys(newest(line), "topic").length > 30, line);
@@ -66,7 +66,7 @@ describe("catalogue of configuration keys", () => {
     assert.deepEqual(suggestConfigKeys("4.3.1", "completely.different.thing"), []);
   });
 
-  it("suggests a known key for every key with one slip in it", () => {
+  it("suggests a known key for any key that lacks one character", () => {
     const keys = knownConfigKeys("4.3.1", "broker");
     fc.assert(
       fc.property(fc.constantFrom(...keys), fc.nat(), (key, at) => {
@@ -130,8 +130,8 @@ describe("values of configuration keys", () => {
     });
 });
 
-describe("words that settings offer", () => {
-  it("are Kafka's own in every version", () => {
+describe("the choices of kafka.compression", () => {
+  it("are valid values of compression.type in every Kafka version", () => {
     for (const line of KAFKA_VERSION_LINES)
       for (const word of kafkaSchema.shape.compression.options)
         assert.equal(validateConfigValue(newest(line), "compression.type", word), undefined, word);
@@ -151,13 +151,13 @@ describe("edit distance", () => {
     );
   });
 
-  it("prefers the nearest and never suggests a stranger", () => {
+  it("suggests the nearest word, and nothing if no word is similar", () => {
     assert.deepEqual(suggestSimilarWords("replica", ["replicas", "heap", "replicate"], 1), ["replicas"]);
     assert.deepEqual(suggestSimilarWords("x", ["replicas"]), []);
   });
 });
 
-describe("owned keys", () => {
+describe("keys that the platform manages", () => {
   const owned: [key: string, use: RegExp][] = [
     ["listeners", /security\.mode/],
     ["advertised.listeners", /security\.mode/],
@@ -175,11 +175,11 @@ describe("owned keys", () => {
     ["log.retention.hours", /kafka\.retention/],
   ];
   for (const [key, use] of owned)
-    it(`owns ${key} and says what to use`, () => {
+    it(`include ${key}, with a hint at what to use instead`, () => {
       assert.match(managedBrokerKeyReason(key) ?? "", use);
     });
 
-  it("leaves the rest to the user", () => {
+  it("do not include the keys that users may set", () => {
     for (const key of ["message.max.bytes", "log.segment.bytes", "log.dirs.x", "replica.lag.time.max.ms"])
       assert.equal(managedBrokerKeyReason(key), undefined, key);
     assert.match(managedTopicKeyReason("retention.ms") ?? "", /retention/);

@@ -11,7 +11,7 @@ const found = (rule: string, clients: SettingsInput["clients"]): string[] =>
     .map(({ path }) => path)
     .sort();
 
-describe("values of clients' properties", () => {
+describe("validation of client properties", () => {
   const values: [client: JavaClientKind, key: string, value: string, expected: string | undefined][] = [
     ["producer", "linger.ms", "20ms", "a whole number"],
     ["producer", "linger.ms", "20", undefined],
@@ -34,7 +34,7 @@ describe("values of clients' properties", () => {
       assert.equal(validateClientConfigValue(client, key, value), expected);
     });
 
-  it("has the keys of both clients, each its own", () => {
+  it("knows separate sets of keys for producers and consumers", () => {
     assert.ok(
       knownClientConfigKeys("producer").includes("linger.ms") &&
         !knownClientConfigKeys("consumer").includes("linger.ms"),
@@ -44,7 +44,7 @@ describe("values of clients' properties", () => {
     );
   });
 
-  it("are refused in a stack, but for references that an application fills in", () => {
+  it("refuses invalid values in a stack file, except for references that an application resolves", () => {
     const clients = {
       producer: { "linger.ms": "20ms", "batch.size": "${env:BATCH}" },
       consumer: { "auto.offset.reset": "first", "my.interceptor.interval": "10s" },
@@ -56,11 +56,11 @@ describe("values of clients' properties", () => {
   });
 });
 
-describe("secrets in what clients are recommended", () => {
+describe("secrets in the recommended client settings", () => {
   const jaas = (password: string) =>
     `org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="${password}";`;
 
-  it("are refused wherever they would stand in a ConfigMap", () => {
+  it("are refused wherever they would end up in a ConfigMap", () => {
     const clients = {
       namespaces: { shop: { env: { DB_PASSWORD: "x", KAFKA_JAAS: jaas("x") } } },
       producer: { "sasl.jaas.config": jaas("x"), "ssl.keystore.key": "-----BEGIN PRIVATE KEY-----\nx" },
@@ -77,7 +77,7 @@ describe("secrets in what clients are recommended", () => {
     ]);
   });
 
-  it("are none where they are referred to, public, or the name of a Secret", () => {
+  it("do not include references, public certificates, file paths or the name of a Secret", () => {
     const clients = {
       namespaces: { shop: { env: { KAFKA_SECRET: "kafka-client", DB_PASSWORD_FILE: "/run/db" } } },
       producer: { "sasl.jaas.config": jaas("${env:KAFKA_PASSWORD}"), "ssl.keystore.location": "/run/keys.p12" },

@@ -18,24 +18,24 @@ const scram = (protocol: string) =>
   ]);
 
 describe("client config", () => {
-  it("takes PLAINTEXT, also by default", () => {
+  it("accepts PLAINTEXT, which is also the default", () => {
     assert.deepEqual(parse(""), { protocol: "PLAINTEXT" });
     assert.deepEqual(parse("security.protocol=PLAINTEXT"), { protocol: "PLAINTEXT" });
   });
 
-  it("reads a login, as Kafka's own tools do", () => {
+  it("reads SASL credentials in the format of Kafka's tools", () => {
     const sasl = { mechanism: "SCRAM-SHA-512", username: "orders", password: 'a"b\\c' };
     assert.deepEqual(parse(scram("SASL_PLAINTEXT")), { protocol: "SASL_PLAINTEXT", sasl });
     assert.deepEqual(parse(scram("SASL_SSL")), { protocol: "SASL_SSL", sasl, tls: { ca: "the authority" } });
   });
 
-  it("reads a certificate of its own", () => {
+  it("reads a client certificate from a PEM key store", () => {
     const text = "security.protocol=SSL\nssl.keystore.type=PEM\nssl.keystore.location=/tls.pem\n";
     const pem = FILES["/tls.pem"];
     assert.deepEqual(parse(text), { protocol: "SSL", tls: { cert: pem, key: pem } });
   });
 
-  it("refuses other values and keys by name", () => {
+  it("refuses unsupported values and keys, and reports which one it found", () => {
     assert.throws(() => parse("security.protocol=TLS"), {
       message: /^f: found security.protocol=TLS, expected PLAINTEXT or/,
     });
@@ -46,7 +46,7 @@ describe("client config", () => {
     assert.throws(() => parse("ssl.endpoint.identification.algorithm="), { message: /expected https$/ });
   });
 
-  it("says what a login lacks, and never what it found of it", () => {
+  it("reports missing or invalid SASL settings without printing the password", () => {
     assert.throws(() => parse("security.protocol=SASL_SSL"), { message: /^f: key sasl.mechanism is missing/ });
     const broken =
       "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nsasl.jaas.config=Module required password=hidden;";

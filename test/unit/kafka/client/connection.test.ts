@@ -41,7 +41,7 @@ describe("connection", () => {
     for (const server of servers.splice(0)) server.close();
   });
 
-  it("goes on to the next broker after one that takes connections and answers nothing", async () => {
+  it("moves to the next broker if one accepts the connection but never responds", async () => {
     const silent = await listen(() => undefined);
     const healthy = await listen(answer);
     const client = open(silent.address, healthy.address);
@@ -55,7 +55,7 @@ describe("connection", () => {
     assert.equal((await fetchApiVersions(client)).errorCode, 0);
   });
 
-  it("goes on after a broker that ends a login by a reset, as one does that dies", async () => {
+  it("reports a transient error, and does not crash, if a broker resets the connection during authentication", async () => {
     const dying = await listen((socket) => {
       socket.on("data", () => socket.resetAndDestroy());
     });
@@ -66,7 +66,7 @@ describe("connection", () => {
     await setImmediate();
   });
 
-  it("stays with the broker that answers, and does not dial one that is down again for every request", async () => {
+  it("keeps using the broker that responds, instead of retrying an unreachable broker for every request", async () => {
     const down = await listen(() => undefined);
     down.server.close();
     const healthy = await listen(answer);

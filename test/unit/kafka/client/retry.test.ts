@@ -45,7 +45,7 @@ describe("retry", () => {
     });
   }
 
-  it("doubles its pauses up to a limit, each half to one and a half of that", () => {
+  it("doubles its delay up to a limit, with a jitter of plus or minus 50 %", () => {
     const pace = { first: 100, longest: 1_000 };
     assert.deepEqual(
       [0, 1, 2, 3, 4, 40].map((round) => backoffDelayMs(round, pace, () => 0.5)),
@@ -57,14 +57,14 @@ describe("retry", () => {
     );
   });
 
-  it("goes on until it succeeds", async () => {
+  it("repeats an attempt until it succeeds", async () => {
     let left = 2;
     const attempt = () => (left-- > 0 ? Promise.reject(new TransientError("not yet")) : Promise.resolve("done"));
     const retry = { deadline: Date.now() + 5_000, say: () => undefined };
     assert.equal(await retryUntilDeadline("it", retry, attempt, { first: 1, longest: 1 }), "done");
   });
 
-  it("says what it waits for and since when, after a second, and not at every attempt", async () => {
+  it("logs the reason and duration of the wait after a second, but not at every attempt", async () => {
     const said: string[] = [];
     const retry = { deadline: Date.now() + 2_500, say: (line: string) => said.push(line) };
     const attempt = () => Promise.reject(new NetworkError("connect ECONNREFUSED"));
@@ -74,7 +74,7 @@ describe("retry", () => {
     assert.deepEqual(said, ["waiting for brokers at k:1 (1 s): connect ECONNREFUSED"]);
   });
 
-  it("does not repeat what cannot pass", async () => {
+  it("does not retry a permanent error", async () => {
     let calls = 0;
     const attempt = () => {
       calls += 1;
@@ -86,7 +86,7 @@ describe("retry", () => {
     assert.equal(calls, 1);
   });
 
-  it("tells of the innermost cause once", () => {
+  it("reports the innermost cause only once", () => {
     const refused = new Error("connect ECONNREFUSED 10.0.0.1:9092");
     const layers = new MultipleErrors("Cannot connect to any broker.", [
       new NetworkError("Connection failed", { cause: refused }),
@@ -96,14 +96,14 @@ describe("retry", () => {
     assert.equal(describeError("text"), "text");
   });
 
-  it("knows errors that are newer than the client library, which would lose the broker's message", () => {
+  it("knows error codes that are newer than the client library, so that the broker's message is kept", () => {
     registerNewerErrorCodes();
     assert.equal(describeErrorCode(136, "no 103"), "CONTROLLER_ID_NOT_REGISTERED: no 103");
     const response = { errorCode: 136 };
     assert.equal(new ResponseError(94, 0, { "/": [136, "no 103"] }, response)["response"], response);
   });
 
-  it("names a protocol error by id with the broker's message", () => {
+  it("describes a protocol error by its name and the broker's message", () => {
     assert.equal(
       describeErrorCode(40, "Unknown topic config name: foo"),
       "INVALID_CONFIG: Unknown topic config name: foo",

@@ -74,14 +74,14 @@ const retry = (ms = 10_000) => ({ deadline: Date.now() + ms, say: () => undefine
 const idsOf = (fake: FakeQuorum) => fake.voters.map(({ id }) => id);
 
 describe("voters of a dynamic quorum", () => {
-  it("join once all of them have the log, by the directory that they have it in", async () => {
+  it("are added with their directory ids once all of them have caught up", async () => {
     const fake = new FakeQuorum([100], [0, 101, 102]);
     assert.deepEqual(await addQuorumVoters(fake.cluster, wanted(100, 101, 102), retry()), [101, 102]);
     assert.deepEqual(fake.calls, ["AddRaftVoter 101 directory-101", "AddRaftVoter 102 directory-102"]);
     assert.deepEqual(await addQuorumVoters(fake.cluster, wanted(100, 101, 102), retry()), []);
   });
 
-  it("don't join one by one while another still copies: of two voters both must run", async () => {
+  it("are not added while another new voter still lags, because a quorum of two needs both", async () => {
     const fake = new FakeQuorum([100], [101, 102]);
     for (const one of fake.observers) one.lag = one.id === 102 ? 60_000 : 0;
     await assert.rejects(addQuorumVoters(fake.cluster, wanted(100, 101, 102), retry(500)), /102 has not copied/);
@@ -90,7 +90,7 @@ describe("voters of a dynamic quorum", () => {
     await assert.rejects(addQuorumVoters(fake.cluster, wanted(100, 101), retry(500)), /101 has not started fetching/);
   });
 
-  it("join and leave once, though answers are lost", async () => {
+  it("are added and removed once, even if responses are lost", async () => {
     const fake = new FakeQuorum([100], [101, 102]);
     fake.lost = 1;
     await addQuorumVoters(fake.cluster, wanted(100, 101, 102), retry());
@@ -100,7 +100,7 @@ describe("voters of a dynamic quorum", () => {
     assert.deepEqual(idsOf(fake), [100]);
   });
 
-  it("are given up at once where no wait helps", async () => {
+  it("are not retried if adding or removing them fails with a permanent error", async () => {
     const fake = new FakeQuorum([100, 101], [102]);
     fake.refusal = 31;
     await assert.rejects(
@@ -114,13 +114,13 @@ describe("voters of a dynamic quorum", () => {
     assert.equal(fake.calls.length, 2);
   });
 
-  it("leave with the leader last", async () => {
+  it("are removed with the leader last", async () => {
     const fake = new FakeQuorum([104, 100, 101, 102, 103]);
     assert.deepEqual(await removeQuorumVoters(fake.cluster, { stay: [100, 101, 102] }, retry()), [103, 104]);
     assert.deepEqual(idsOf(fake), [100, 101, 102]);
   });
 
-  it("don't leave where would be left that keep up that keep up", async () => {
+  it("are not removed if too few of the remaining voters are caught up", async () => {
     const fake = new FakeQuorum([103, 100, 101, 102, 104]);
     for (const one of fake.voters) one.lag = one.id === 100 || one.id === 101 ? 60_000 : 0;
     await assert.rejects(

@@ -81,9 +81,9 @@ function votersAreReached(by: Found, at: Found, message: string) {
   assert.equal(shown(at).get(port), protocolOf(by, name), `${message}: ${name}`);
 }
 
-describe("from one security mode to another", () => {
+describe("a change of the security mode", () => {
   for (const [from, to] of pairs) {
-    it(`${from} → ${to} is three steps, each of them one that is let through, and no two at once`, () => {
+    it(`from ${from} to ${to} takes three steps, which are allowed only one at a time`, () => {
       const states = way(INPUT, from, to).map(listenerModeState);
       assert.equal(states.length, 4);
       states.forEach((state, index) => {
@@ -95,7 +95,7 @@ describe("from one security mode to another", () => {
     });
 
     for (const [name, cluster] of Object.entries(CLUSTERS)) {
-      it(`${from} → ${to}, ${name}: nodes that have rolled and nodes that have not reach each other, both ways`, () => {
+      it(`from ${from} to ${to}, ${name}, keeps rolled and unrolled nodes reachable in both directions`, () => {
         const states = way(cluster, from, to);
         const nodes = states.map((state) => ({
           broker: found(brokerProperties(state)),
@@ -116,7 +116,7 @@ describe("from one security mode to another", () => {
       });
     }
 
-    it(`${from} → ${to}: who connects without a login may do everything until nobody can any more`, () => {
+    it(`from ${from} to ${to} makes ANONYMOUS a super user only while a plaintext listener is open`, () => {
       for (const state of way(DEDICATED, from, to)) {
         const { used, alongside } = listenerModeState(state);
         const open = [used.mode, alongside?.mode];
@@ -127,7 +127,7 @@ describe("from one security mode to another", () => {
       }
     });
 
-    it(`${from} → ${to}: the sidecar goes in where its node is dialled`, () => {
+    it(`from ${from} to ${to} keeps the sidecar on the ports that other nodes connect to`, () => {
       for (const state of way(INPUT, from, to)) {
         const text = renderProperties(brokerProperties(state)).replaceAll(POD_CONFIG_PLACEHOLDERS.nodeId, "1");
         const node = parseLocalKafkaNode("f", text, () => "text");
@@ -138,7 +138,7 @@ describe("from one security mode to another", () => {
     });
   }
 
-  it("applications log in at the listeners in use where these ask for it, else at those alongside", () => {
+  it("has applications authenticate on the main listeners if these use SASL, or else on the `alongside` ones", () => {
     const listeners = way(INPUT, "plaintext", "scram-tls").map((state) => {
       const endpoint = findSaslEndpoint(state);
       return endpoint && [endpoint.protocol, endpoint.port, endpoint.used];
@@ -151,7 +151,7 @@ describe("from one security mode to another", () => {
     ]);
   });
 
-  it("has no step to a third mode but by way of what is in use", () => {
+  it("must close the `alongside` listeners before it moves to a third mode", () => {
     const listeners = (mode: SecurityMode, client: number): ListenerModeState["used"] => ({
       mode,
       listeners: { client: { port: client }, replication: { port: client - 1 }, controller: { port: client + 1 } },
