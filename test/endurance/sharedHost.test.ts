@@ -25,6 +25,11 @@ import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
 type Site = "main" | "standby";
 const TOPIC = "orders";
+/**
+ * The brokers restart before clients move, so the leader epochs of the two clusters differ. A single broker would also
+ * leave its partitions without a leader, after which librdkafka cannot move (see the page).
+ */
+const BROKER_IDS = [0, 1, 2];
 const [PORT, MIRROR_PORT] = [19_443, 19_095];
 /** The standby's pods connect to the main cluster's gateway, so that gateway cannot be on loopback. */
 const ADDRESS = { main: EMBEDDED_NETWORK.node, standby: "127.0.0.47" } as const;
@@ -34,7 +39,7 @@ const SHARED = hostOf("shared", "standby");
 
 /** The most records that can be in flight from both applications, which each write five records per second. */
 const IN_FLIGHT = 50;
-/** The most records that MirrorMaker can replicate twice when the standby's only broker restarts, with a margin. */
+/** The most records that MirrorMaker can replicate twice when the standby's brokers restart, with a margin. */
 const REPEATED = 200;
 
 /** The number of records in each partition that the main cluster has deleted before the standby replicates it. */
@@ -50,7 +55,7 @@ const SHOP = {
 const common = (site: Site): SettingsInput => ({
   preset: "none",
   controllers: { mode: "combined" },
-  kafka: { replicas: 1 },
+  kafka: { replicas: BROKER_IDS.length },
   verify: { enabled: false },
   security: { mode: "scram-tls" },
   topics: { items: { [TOPIC]: { partitions: 2 } } },
@@ -217,7 +222,7 @@ describe("external clients that fail over by name", function () {
         heap: "256m",
         tasks: 1,
         resources: { requests: { cpu: "100m", memory: "640Mi" }, limits: { memory: "1Gi" } },
-        clusters: { main: { brokers, secret: "main-login", direction: "from", names: "same", replicationFactor: 1 } },
+        clusters: { main: { brokers, secret: "main-login", direction: "from", names: "same" } },
       },
     });
     for (const site of ["main", "standby"] as const) {
@@ -232,7 +237,7 @@ describe("external clients that fail over by name", function () {
       });
       // The cluster's DNS resolves such a name to the address in it.
       const gateway = `${ADDRESS[site].replaceAll(".", "-")}.default.pod.cluster.local`;
-      for (const name of ["kafka", "b0"]) await setRecord(site, name, gateway);
+      for (const name of ["kafka", ...BROKER_IDS.map((id) => `b${id}`)]) await setRecord(site, name, gateway);
     }
     await pointSharedHostTo(hostOf("kafka", "main"));
     const resolver = new Resolver();

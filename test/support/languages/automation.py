@@ -1,4 +1,7 @@
-"""Runs one operation on the Python example by the Automation API, which needs no host for Python. See test/support/engine/languages.ts."""
+"""Runs one operation on the Python example for test/support/engine/languages.ts.
+
+It uses the Automation API, which does not need Pulumi's language host for Python.
+"""
 
 import runpy
 import sys

@@ -1,4 +1,7 @@
-"""As java/MovingApp.java, by librdkafka: moving_app.py SETTINGS_JSON TOPIC NAME. Each line of input makes it create a new producer."""
+"""The librdkafka counterpart of java/MovingApp.java. It creates a new producer for each line on standard input.
+
+Usage: moving_app.py SETTINGS_JSON TOPIC NAME
+"""
 
 import itertools
 import json

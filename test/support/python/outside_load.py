@@ -1,4 +1,7 @@
-"""librdkafka's side of externalClients.ts. Arguments: the folder of a user's Secret, topic, its own name, the most records to write."""
+"""The librdkafka client that externalClients.ts runs.
+
+Its arguments are the folder with a user's Secret, the topic, the client's name and the maximum number of records.
+"""
 
 import sys
 import threading
