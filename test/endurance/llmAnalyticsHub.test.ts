@@ -4,6 +4,7 @@
  */
 
 import assert from "node:assert/strict";
+import { inspect } from "node:util";
 import { certificateRestartCommand } from "../../components/rollout/job/index.ts";
 import { LLM_ANALYTICS_HUB_PRESET } from "../../stacks/presets/llmAnalyticsHub.ts";
 import { amendCommandInput } from "../support/agent/commandInputs.ts";
@@ -76,6 +77,7 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
   it("R-USR-05 a user cannot create a topic outside its roles, and a client without credentials is rejected", async () => {
     await assert.rejects(
       withAdmin(await ingest(), (one) => one.createTopics({ topics: ["mine"], partitions: 1, replicas: 1 })),
+      (error) => inspect(error, { depth: 12 }).includes("TOPIC_AUTHORIZATION_FAILED"),
     );
     const { brokers, tls } = await admin();
     const nobody = { brokers, ...(tls ? { tls, tlsServerName: true } : {}), retries: 0 } as KafkaTestClient;
