@@ -130,9 +130,16 @@ describe("KafkaUsers", () => {
     for (const one of data) assert.ok(Object.values(one).join("").length < 2 ** 20);
   });
 
-  it("generates no password for an absent user, and marks the user as absent for the agent", async () => {
+  it("creates no password and no login Secret for an absent user, and marks the user as absent for the agent", async () => {
     const { all, one } = await users({ state: "absent" });
     assert.deepEqual(all("RandomPassword"), []);
+    assert.deepEqual(
+      all("Secret")
+        .map(({ name }) => name)
+        .sort(),
+      ["clients-office-secret", "clients-shop-secret", "users-passwords"],
+    );
+    assert.deepEqual(inputAt(one("Secret", "users-passwords"), "stringData"), {});
     assert.match(String(inputAt(one("ConfigMap", "users-files"), "data.reader")), /^absent\n/);
   });
 });

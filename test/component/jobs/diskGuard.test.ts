@@ -45,10 +45,11 @@ describe("the disk guard's objects", () => {
     assert.deepEqual(claimsIn(inputAt(object("Role", "kafka-balance"), "rules")), claims);
   });
 
-  it("size the burst for the largest record, and have a readiness probe that no deployment waits for", async () => {
+  it("size the burst for the largest record and the producers per client id, and have a readiness probe that no deployment waits for", async () => {
     const kafka = { config: { "message.max.bytes": "8000000" }, diskGuard: { free: 5, producersPerClientId: 2 } };
     const guard = (await objectsOf({ kafka }))("Deployment", "kafka-disk-guard");
     const { pacing, port } = readCommandInput(diskGuardCommand, guard);
+    // One producer sends the largest record, and the second sends a record of Kafka's default maximum size.
     assert.equal(pacing?.burstBytes, 8_000_000 + 1_048_588);
     const [container] = inputAt(guard, "spec.template.spec.containers") as {
       readinessProbe: { httpGet: { port: number } };

@@ -152,8 +152,11 @@ describe("KafkaTopics", () => {
     assert.equal(readCommandInput(reconcileCommand, without).metadataVersion, undefined);
   });
 
-  it("does not mark a topic as absent when it is removed from the settings", async () => {
-    const files = (await make({ topics: [testTopic("audit.events")] })).one("ConfigMap", "topics-files");
+  it("deletes no resource and marks no topic as absent when a topic is removed from the settings", async () => {
+    const before = await make();
+    const after = await make({ topics: [testTopic("audit.events")] });
+    assert.deepEqual(after.inventory(), before.inventory());
+    const files = after.one("ConfigMap", "topics-files");
     assert.deepEqual(Object.keys(inputAt(files, "data") as object), ["audit.events"]);
     assert.ok(!String(inputAt(files, "data[audit.events]")).includes("absent"));
   });

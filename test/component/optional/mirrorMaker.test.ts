@@ -49,6 +49,20 @@ describe("KafkaMirrorMaker", () => {
     assert.equal(config["replication.factor"], "3");
   });
 
+  it("R-TOP-16 starts its workers only after the topics Job has created its topics", async () => {
+    const { one, resources } = await make({ mirrorMaker: { enabled: true, clusters } });
+    // A resource is registered only after the dependencies of all its ancestors.
+    const dependenciesOf = (urn: string): string[] => {
+      const options = resources.find((resource) => resource.urn === urn)?.options;
+      return options ? [...options.dependsOn, ...dependenciesOf(options.parent)] : [];
+    };
+    assert.ok(
+      dependenciesOf(one("Deployment", "mirror-maker-connect-workers").urn).includes(
+        one("Job", "topics-reconcile").urn,
+      ),
+    );
+  });
+
   it("R-TOP-16 declares its internal topics with a replication factor of 3", async () => {
     const { one } = await make({ mirrorMaker: { enabled: true, clusters } });
     const topics = inputAt(one("ConfigMap", "topics-files"), "data") as Record<string, string>;

@@ -58,6 +58,18 @@ describe("KafkaSchemaRegistry", () => {
     });
   });
 
+  it("R-TOP-16 starts its pods only after the topics Job has created its topics", async () => {
+    const { one, resources } = await make({ schemaRegistry: on });
+    // A resource is registered only after the dependencies of all its ancestors.
+    const dependenciesOf = (urn: string): string[] => {
+      const options = resources.find((resource) => resource.urn === urn)?.options;
+      return options ? [...options.dependsOn, ...dependenciesOf(options.parent)] : [];
+    };
+    assert.ok(
+      dependenciesOf(one("Deployment", "schema-registry-pods").urn).includes(one("Job", "topics-reconcile").urn),
+    );
+  });
+
   it("R-TOP-16 declares its topics with a replication factor of 3 and unlimited retention", async () => {
     const { one } = await make({ schemaRegistry: on });
     const topics = inputAt(one("ConfigMap", "topics-files"), "data") as Record<string, string>;

@@ -60,15 +60,15 @@ describe("agent command line", () => {
   for (const [problem, args, message] of [
     ["an unknown role", ["reconsile"], /unknown command 'reconsile'.*\n.*Did you mean reconcile/],
     ["an unknown option", [...RECONCILE, "--brokers", "k:1", "--chekc"], /unknown option '--chekc'/],
-    ["no brokers", RECONCILE, /'--brokers <list>' not specified/],
+    ["a missing --brokers option", RECONCILE, /'--brokers <list>' not specified/],
     ["a broker without a port", [...RECONCILE, "--brokers", "kafka"], /found broker "kafka", expected host:port/],
-    ["a time-out that is none", [...RECONCILE, "--brokers", "k:1", "--timeout", "soon"], /such as 300s/],
-    ["no records", [...VERIFY, "--brokers", "k:1", "--records", "0"], /integer of at least 1/],
-    ["no order", ["renew", "--brokers", "k:1"], /missing required argument 'input'/],
-    ["an order that is cut off", ["renew", '{"sets":[', "--brokers", "k:1"], /expected a JSON object/],
-    ["an order that is no object", ["renew", "null", "--brokers", "k:1"], /expected a JSON object/],
-    ["a folder that is not there", [...RECONCILE, "--brokers", "k:1"], /ENOENT.*nowhere/],
-    ["a spec that is not there", [...VERIFY, "--brokers", "k:1"], /ENOENT.*nowhere/],
+    ["an invalid timeout", [...RECONCILE, "--brokers", "k:1", "--timeout", "soon"], /such as 300s/],
+    ["a record count of 0", [...VERIFY, "--brokers", "k:1", "--records", "0"], /integer of at least 1/],
+    ["a missing JSON input", ["renew", "--brokers", "k:1"], /missing required argument 'input'/],
+    ["a truncated JSON input", ["renew", '{"sets":[', "--brokers", "k:1"], /expected a JSON object/],
+    ["a JSON input that is not an object", ["renew", "null", "--brokers", "k:1"], /expected a JSON object/],
+    ["a folder that does not exist", [...RECONCILE, "--brokers", "k:1"], /ENOENT.*nowhere/],
+    ["a spec file that does not exist", [...VERIFY, "--brokers", "k:1"], /ENOENT.*nowhere/],
   ] as const) {
     it(`exits with 64 for ${problem}`, async () => {
       const { code, stdout, stderr } = await agent(args);

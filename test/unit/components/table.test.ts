@@ -86,9 +86,9 @@ describe("an unknown dependency", () => {
 
   for (const [id, what] of [
     ["topcs", "a misspelt id"],
-    ["verify", "a later row"],
+    ["verify", "a component further down the table"],
   ] as const) {
-    it(`of a component is an error: ${what}`, () => {
+    it(`of a component, such as ${what}, is an error`, () => {
       mock.method(ui, "dependsOn", () => ["namespace", id]);
       assert.throws(loadWithUi, new RegExp(`"ui" has "${id}" in dependsOn.*Use one of: steps, namespace`));
     });

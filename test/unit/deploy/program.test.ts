@@ -9,8 +9,8 @@ const LOAD =
 describe("the Pulumi program's entry point", function () {
   this.timeout(240_000);
   for (const [node, flags] of [
-    ["a Node that takes TypeScript", []],
-    ["an older one", ["--no-experimental-strip-types"]],
+    ["a Node.js that runs TypeScript natively", []],
+    ["a Node.js without type stripping", ["--no-experimental-strip-types"]],
   ] as const) {
     it(`loads the program on ${node}, without a warning`, () => {
       const args = [...flags, "--throw-deprecation", "--input-type=module", "--eval", LOAD];

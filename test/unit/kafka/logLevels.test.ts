@@ -6,10 +6,20 @@ describe("the level of a logger", () => {
     ["is info by default", "kafka.log.LogManager", {}, "info"],
     ["follows root", "kafka.log.LogManager", { root: "warn" }, "warn"],
     ["follows a package with a shorter name than root", "io.Netty", { root: "warn", io: "error" }, "error"],
-    ["follows the longest name", "kafka.log.LogManager", { kafka: "error", "kafka.log": "debug" }, "debug"],
+    ["follows the longest matching name", "kafka.log.LogManager", { kafka: "error", "kafka.log": "debug" }, "debug"],
     ["follows its own name", "kafka.log.LogManager", { "kafka.log.LogManager": "trace", kafka: "warn" }, "trace"],
-    ["ignores a part of a word", "kafka.log.LogManager", { "kafka.log.Log": "debug" }, "info"],
-    ["ignores the class of a Scala object", "kafka.log.LogManager$", { "kafka.log.LogManager": "debug" }, "info"],
+    [
+      "ignores a name that matches only part of a segment",
+      "kafka.log.LogManager",
+      { "kafka.log.Log": "debug" },
+      "info",
+    ],
+    [
+      "of a Scala object ignores the level of its companion class",
+      "kafka.log.LogManager$",
+      { "kafka.log.LogManager": "debug" },
+      "info",
+    ],
     ["stays at warn for a noisy logger in a package", "kafka.request.logger", { kafka: "trace" }, "warn"],
     ["follows the exact name of a noisy logger", "state.change.logger", { "state.change.logger": "info" }, "info"],
   ];

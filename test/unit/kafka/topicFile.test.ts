@@ -44,15 +44,20 @@ describe("topic file", () => {
 
   const minimal = "partitions=1\nreplication.factor=1\n";
   for (const [problem, name, text, message] of [
-    ["no partitions", "t", "replication.factor=1\n", /^t: key partitions is missing/],
-    ["partitions 0", "t", "partitions=0\nreplication.factor=1", /^t:1: found partitions=0, expected an integer from 1/],
-    ["partitions as text", "t", "partitions=many\n", /^t:1: found partitions=many, expected an integer/],
-    ["a factor over int16", "t", "partitions=1\nreplication.factor=40000", /^t:2: .* to 32767$/],
-    ["a line that is no setting", "t", `${minimal}retention`, /^t:3: found "retention", expected key=value/],
-    ["a key twice", "t", `${minimal}partitions=2`, /^t:3: key partitions was already set in line 1/],
+    ["a file without partitions", "t", "replication.factor=1\n", /^t: key partitions is missing/],
+    ["partitions=0", "t", "partitions=0\nreplication.factor=1", /^t:1: found partitions=0, expected an integer from 1/],
+    [
+      "a non-numeric number of partitions",
+      "t",
+      "partitions=many\n",
+      /^t:1: found partitions=many, expected an integer/,
+    ],
+    ["a replication factor above 32767", "t", "partitions=1\nreplication.factor=40000", /^t:2: .* to 32767$/],
+    ["a line that is not key=value", "t", `${minimal}retention`, /^t:3: found "retention", expected key=value/],
+    ["a duplicate key", "t", `${minimal}partitions=2`, /^t:3: key partitions was already set in line 1/],
     ["an unknown state", "t", `${minimal}state=gone`, /^t:3: found state=gone, expected present or absent/],
-    ["recreate yes", "t", `${minimal}recreate=yes`, /^t:3: found recreate=yes, expected true or false/],
-    ["a key with a blank", "t", `${minimal}retention ms=1`, /^t:3: found key "retention ms"/],
+    ["recreate=yes", "t", `${minimal}recreate=yes`, /^t:3: found recreate=yes, expected true or false/],
+    ["a key with a space", "t", `${minimal}retention ms=1`, /^t:3: found key "retention ms"/],
     ["a name with a slash", "a/b", minimal, /^a\/b: not a topic name/],
     ["the name ..", "..", minimal, /not a topic name/],
     ["a name of 250 letters", "a".repeat(250), minimal, /not a topic name/],
@@ -64,7 +69,7 @@ describe("topic file", () => {
 
   for (const [problem, config, message] of [
     ["a reserved key", { partitions: "3" }, /config key "partitions"/],
-    ["a value of two lines", { "cleanup.policy": "a\nb" }, /expected one line/],
+    ["a value with a line break", { "cleanup.policy": "a\nb" }, /expected one line/],
   ] as const) {
     it(`does not write ${problem} as a config`, () => {
       assert.throws(() => renderTopicFile({ ...SPEC, config }), { message });

@@ -100,8 +100,10 @@ describe("the local build cache", () => {
       /Cannot lock/,
     );
   });
+});
 
-  it("pins Kubernetes' staging modules to their published versions", () => {
+describe("the go.mod directives for building Kubernetes", () => {
+  it("pin the staging modules to their published versions", () => {
     const goMod =
       "replace (\n\tk8s.io/api => ./staging/src/k8s.io/api\n\tk8s.io/cri-api => ./staging/src/k8s.io/cri-api\n)\n";
     assert.deepEqual(stagingModuleDirectives(goMod, "1.34.2"), [

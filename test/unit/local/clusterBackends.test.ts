@@ -293,10 +293,6 @@ describe("the local cluster on a laptop", () => {
       laptop.failures.readyz = 1;
       assert.deepEqual(componentsOmittedLocally("dev", await laptop.start()), []);
     });
-
-    it("defers the optional components, such as ksqlDB and the web UI, to a later deployment", () => {
-      assert.deepEqual(componentsToDeployLater("dev"), ["schemaRegistry", "connect", "ksqldb", "ui"]);
-    });
   });
 
   for (const tool of TOOLS) {
@@ -495,5 +491,11 @@ chmod +x ${to}/pulumi && cp ${to}/pulumi ${to}/pulumi-language-nodejs`,
       );
       assert.deepEqual(laptop.takeCalls(), [`cmd.exe /d /c npx ${NPX_ARGUMENTS}`]);
     });
+  });
+});
+
+describe("the first deployment to the local cluster", () => {
+  it("defers the optional components, such as ksqlDB and the web UI, to a later deployment", () => {
+    assert.deepEqual(componentsToDeployLater("dev"), ["schemaRegistry", "connect", "ksqldb", "ui"]);
   });
 });

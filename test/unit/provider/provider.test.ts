@@ -154,15 +154,18 @@ describe("the inputs of the component in other languages", () => {
 
   const refused: Readonly<Record<string, readonly [pulumi.Inputs, RegExp]>> = {
     "a misspelt input": [{ setings: {} }, /^\[unknown-key\] setings: .* did you mean settings\?$/],
-    "a setting beside `settings`": [{ environment: "dev" }, /^\[unknown-key\] environment: .* move it under settings$/],
-    "settings that are no mapping": [{ settings: "dev" }, /^\[invalid-value\] settings: found "dev"/],
-    "nulls that are no list": [{ nulls: "topics" }, /^\[invalid-value\] nulls: found "topics", expected a list/],
-    "a null without a path": [{ nulls: ["a", ""] }, /^\[invalid-value\] nulls\[1\]: found ""/],
-    "a null for a setting with a value": [
+    "a setting outside `settings`": [
+      { environment: "dev" },
+      /^\[unknown-key\] environment: .* move it under settings$/,
+    ],
+    "`settings` that is not a mapping": [{ settings: "dev" }, /^\[invalid-value\] settings: found "dev"/],
+    "`nulls` that is not a list": [{ nulls: "topics" }, /^\[invalid-value\] nulls: found "topics", expected a list/],
+    "an empty path in `nulls`": [{ nulls: ["a", ""] }, /^\[invalid-value\] nulls\[1\]: found ""/],
+    "a path in `nulls` that also has a value in `settings`": [
       { settings: { topics: { deadLetter: "dead" } }, nulls: ["topics.deadLetter"] },
       /nulls\[0\]: .* no value in settings/,
     ],
-    "a null inside a list": [
+    "a path in `nulls` that points into a list": [
       { settings: { allowUnsafe: [{ rule: "a" }] }, nulls: ["allowUnsafe[0].until"] },
       /nulls\[0\]: .* no value in settings/,
     ],

@@ -47,7 +47,7 @@ const MISTAKES: readonly (readonly [additions: object, finding: string])[] = [
 
 describe("the fields of additions", () => {
   for (const [additions, finding] of MISTAKES)
-    it(`reports ${finding}`, () => {
+    it(`are checked, and a mistake gets the remedy "${finding}"`, () => {
       assert.deepEqual(findings(additions), [finding]);
     });
 

@@ -34,7 +34,8 @@ const PLATFORM_RULES: Readonly<Record<string, (template: PodTemplate) => boolean
       0.5,
   "a Windows node may get a pod without an OS selector": ({ spec }) =>
     spec.nodeSelector?.["kubernetes.io/os"] !== "linux",
-  "OpenShift rejects fixed ids": ({ spec }) => /"(?:runAsUser|runAsGroup|fsGroup)"/.test(JSON.stringify(spec)),
+  "OpenShift rejects fixed user and group ids": ({ spec }) =>
+    /"(?:runAsUser|runAsGroup|fsGroup)"/.test(JSON.stringify(spec)),
 };
 
 describe("the admission rules of managed clusters", () => {
@@ -46,7 +47,7 @@ describe("the admission rules of managed clusters", () => {
   };
   for (const [title, [input, set]] of Object.entries(stacks)) {
     for (const [rule, objects] of Object.entries(PLATFORM_RULES)) {
-      it(`are met by a new stack with ${title}: ${rule}`, () => {
+      it(`are met by a new stack with ${title}, although ${rule}`, () => {
         assert.notDeepEqual(appsWhere(input, set, objects), []);
         assert.deepEqual(appsWhere(input, { ...set, ...NEW, "namespace.podUser": "assigned" }, objects), []);
       });
@@ -212,7 +213,7 @@ describe("a Job that is renamed because its pod template changes", () => {
     additions: { additions: { "kafka-backup": { labels: { team: "storage" } } } },
   };
   for (const [title, set] of Object.entries(changes)) {
-    it(`may still patch itself after ${title}, which it needs to report a failed backup`, () => {
+    it(`may still patch itself after a change of its ${title}, which it needs to report a failed backup`, () => {
       const objects = specs(ALL_COMPONENTS_ENABLED, set);
       const jobs = filterByKind(objects, "Job").map(({ name }) => name);
       const role = filterByKind(objects, "Role").find(({ name }) => name === "kafka-backup");

@@ -21,7 +21,7 @@ describe("imageRegistry", () => {
   };
   for (const [title, input] of Object.entries({
     "all components": ALL_COMPONENTS_ENABLED,
-    "the other products": others,
+    "the alternative products": others,
   })) {
     it(`replaces the host of every default image of ${title}`, () => {
       const before = images(input, {});

@@ -186,8 +186,11 @@ describe("the backup store", () => {
     }
   });
 
-  it("writes a backup to an encrypting bucket, whose ETags are not checksums", async () => {
+  it("verifies a write by reading it back only if the ETag is not a checksum, as in an encrypting bucket", async () => {
+    await store.bucket.put("plain", "text");
     s3.encrypts = true;
+    await store.bucket.put("encrypted", "text");
+    assert.deepEqual(s3.calls, ["PUT plain", "PUT encrypted", "GET encrypted"]);
     const id = await make(0);
     assert.deepEqual((await readBackup(store, id)).snapshot, SNAPSHOT);
   });

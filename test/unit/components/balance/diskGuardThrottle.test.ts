@@ -136,6 +136,24 @@ describe("the disk guard's throttle", () => {
     assert.ok(currentDiskGuardProducerRate(fake.quotas));
   });
 
+  it("does not stop at a rejected login, because the guard connects again", async () => {
+    const fake = new DiskGuardCluster();
+    fake.volumes.set(0, { total: GIB, free: GIB });
+    fake.volumes.set(1, new AuthenticationError("revoked"));
+    const [guard, stop] = [newGuard(), new AbortController()];
+    const limit = setTimeout(() => {
+      stop.abort();
+    }, 20_000);
+    let connections = 0;
+    await guard.run((body) => {
+      connections += 1;
+      if (connections === 2) stop.abort();
+      return body(fake.cluster);
+    }, stop.signal);
+    clearTimeout(limit);
+    assert.equal(connections, 2);
+  }).timeout(30_000);
+
   it("has a minimum rate at which the largest record and the other producers' requests take 30 s", () => {
     const topics = { items: [{ name: "video", state: "present", config: { "max.message.bytes": String(20 * MIB) } }] };
     const cases = [

@@ -18,10 +18,10 @@ import {
 
 const GOALS = createBalanceGoals(10, false);
 const SHAPES: Readonly<Record<string, UnevenClusterShape>> = {
-  "3 brokers, replication factor 2": { brokers: 3, racks: 0, replicationFactor: 2, partitions: 200 },
+  "3 brokers with replication factor 2": { brokers: 3, racks: 0, replicationFactor: 2, partitions: 200 },
   "12 brokers in 3 racks": { brokers: 12, racks: 3, replicationFactor: 3, partitions: 600 },
   "volumes of two sizes": { brokers: 12, racks: 3, replicationFactor: 3, partitions: 600, volumes: [1, 1.5] },
-  "3 of 12 brokers have just joined": { brokers: 12, racks: 3, replicationFactor: 3, partitions: 600, joined: 3 },
+  "12 brokers, 3 of which are new,": { brokers: 12, racks: 3, replicationFactor: 3, partitions: 600, joined: 3 },
 };
 
 const after = (partitions: readonly PartitionLoad[], moves: readonly PartitionMove[]): PartitionLoad[] => {

@@ -137,7 +137,7 @@ describe("moving clients between clusters", () => {
   });
 
   for (const side of ["old", "here"] as const)
-    it(`R-DR-02 fails the switchover if a recreated topic (${side}) is behind, despite earlier replication offsets`, async () => {
+    it(`R-DR-02 fails the switchover if replication is behind after a topic was recreated in the ${side === "old" ? "source" : "target"} cluster, despite earlier offsets`, async () => {
       const { scene, said, workers, ...kafkas } = await mirroredClusters();
       kafkas.old.write("orders", "a", "b", "c");
       workers.copy();

@@ -92,7 +92,7 @@ describe("the Job that replaces the brokers' volumes", () => {
   });
   const HINDRANCES: Readonly<Record<string, readonly [(cluster: VolumeReplacementCluster) => object, RegExp]>> = {
     "another broker is out of sync": [(one) => change(one, 1, { lags: true }), /under-replicated/],
-    "only one broker's metadata says that all are in sync": [
+    "a replica is out of sync, although one broker's stale metadata shows it in sync": [
       (one) => [change(one, 1, { lags: true }), Object.assign(one, { staleBroker: 0 })],
       /under-replicated/,
     ],
@@ -100,9 +100,15 @@ describe("the Job that replaces the brokers' volumes", () => {
     "replicas are being reassigned": [(one) => Object.assign(one, { isMoving: true }), /being reassigned/],
     "the last broker has a topic with one replica": [(one) => Object.assign(one, topic([0], 1)), /factor 1 .*: own/],
     "a topic needs all its replicas for writes": [(one) => Object.assign(one, topic([0, 1], 2)), /acks=all.*: own/],
-    "the data doesn't fit": [(one) => Object.assign(one, topic([0, 1], 1, 0.9 * 2 ** 30)), /broker 1 holds .* 1Gi/],
-    "the disruption budget holds the pod": [(one) => Object.assign(one, { budgetAllows: false }), /budget/],
-    "the StatefulSet would make the old claims": [(one) => Object.assign(one.template, { size: "2Gi" }), /templates/],
+    "a broker's data would not fit on the new volume": [
+      (one) => Object.assign(one, topic([0, 1], 1, 0.9 * 2 ** 30)),
+      /broker 1 holds .* 1Gi/,
+    ],
+    "the disruption budget forbids evicting the pod": [(one) => Object.assign(one, { budgetAllows: false }), /budget/],
+    "the StatefulSet still has the old claim templates": [
+      (one) => Object.assign(one.template, { size: "2Gi" }),
+      /templates/,
+    ],
     "a rolling restart is under way": [(one) => Object.assign(one, { updatedReplicas: 2 }), /rolling restart/],
   };
   for (const [what, [arrange, reason]] of Object.entries(HINDRANCES))

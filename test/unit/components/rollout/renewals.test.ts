@@ -284,6 +284,19 @@ describe("the Job that restarts nodes for renewed certificates", () => {
     assert.equal(evicted.length, 3);
   });
 
+  it("R-TLS-03 only reads the Certificates and the pods, and evicts the pods, if restarts are due", async () => {
+    cluster(three(Date.now() - 60 * DAY));
+    assert.equal((await run()).code, 0);
+    const pods = ["kafka-0", "kafka-1", "kafka-controller-0"].map((name) => `/api/v1/namespaces/kafka/pods/${name}`);
+    assert.deepEqual(
+      new Set(asked.map(({ method, url }) => `${method} ${url}`)),
+      new Set([
+        ...SETS.map((one) => `GET /apis/cert-manager.io/v1/namespaces/kafka/certificates/${one.certificate}`),
+        ...pods.flatMap((url) => [`GET ${url}`, `POST ${url}/eviction`]),
+      ]),
+    );
+  });
+
   it("R-TLS-03 only reads the Certificates and the pods if no restart is due", async () => {
     const renewed = Date.now() - DAY;
     cluster(three(renewed - DAY), certificate({ notBefore: at(renewed) }));

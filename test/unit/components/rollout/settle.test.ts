@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { UnsupportedApiError } from "@platformatic/kafka";
 import { readClusterState } from "../../../../components/rollout/job/reassign/state.ts";
+import { electPreferredLeaders } from "../../../../components/rollout/job/settle/leaders.ts";
 import {
   findBrokersWithFewReplicas,
   type PostRolloutOptions,
@@ -80,7 +81,7 @@ describe("settle", () => {
     [5_000_000, "5000000"],
     [null, undefined],
   ] as const) {
-    it(`applies its throttle to moves that an earlier run started: ${holds ?? "none"}`, async () => {
+    it(`applies ${holds ? `its throttle of ${holds}` : "an unlimited throttle"} to moves that an earlier run started`, async () => {
       const fake = fakeBrokers(2, { "a-0": [0, 1] });
       const rate = "follower.replication.throttled.rate";
       fake.configs.set("broker:1", new Map([[rate, "1"]]));
@@ -112,6 +113,15 @@ describe("settle", () => {
     const { report } = await settling(fake);
     assert.equal(report["elected"], 1);
     assert.equal(fake.partitions.get("a-0")?.leader, 0);
+  });
+
+  it("does not move leadership to a preferred leader that is out of sync", async () => {
+    const fake = fakeBrokers(3, { "a-0": [0, 1], "a-1": [1, 2] });
+    Object.assign(fake.partitions.get("a-0") ?? {}, { leader: 1, isr: [1] });
+    Object.assign(fake.partitions.get("a-1") ?? {}, { leader: 2 });
+    // The election is called directly, because `settle` first waits until all replicas are in sync.
+    const elected = await electPreferredLeaders(fake.cluster, { deadline: Date.now() + 10_000, say: () => undefined });
+    assert.deepEqual([elected, fake.partitions.get("a-0")?.leader, fake.partitions.get("a-1")?.leader], [1, 1, 1]);
   });
 
   it("R-OPS-02 unregisters removed brokers after moving away the replicas that are still assigned to them", async () => {

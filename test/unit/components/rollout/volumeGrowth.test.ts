@@ -18,13 +18,17 @@ const claim = (asked: string, capacity = asked, change: ClaimStatus = {}): Volum
 });
 const want = { name: "data-kafka-0", size: "2Gi" };
 
-/** Fakes claims by name. An expanded claim has its new capacity at the next poll, unless `stuck` gives a reason. */
-function fakeClaims(claims: Record<string, VolumeClaim | undefined>, stuck?: ClaimStatus, refuses?: string) {
+/**
+ * Fakes claims by name. An expanded claim has its new capacity at the next poll, unless `stuck` gives a reason. The
+ * claim named `rejected` cannot be expanded.
+ */
+function fakeClaims(claims: Record<string, VolumeClaim | undefined>, stuck?: ClaimStatus, rejected?: string) {
   const patched: string[] = [];
   const fake: VolumeClaimClient = {
     read: (name) => Promise.resolve(claims[name]),
     grow: (name, size) => {
-      if (refuses !== undefined) return Promise.reject(new Error(refuses));
+      if (name === rejected)
+        return Promise.reject(new Error(`claim ${name}: the API server answered 403 no expansion`));
       patched.push(`${name}=${size}`);
       claims[name] = claim(size, stuck ? "1Gi" : size, stuck);
       return Promise.resolve();
@@ -111,14 +115,10 @@ describe("the expansion of claims", () => {
     assert.equal((await run(fake, 10_000, "data-kafka-0=2Gi")).report["outcome"], "unchanged");
   });
 
-  it("fails with the API server's message, and counts only the rejected claim as failed", async () => {
-    const { fake } = fakeClaims(
-      { a: claim("1Gi"), b: claim("2Gi") },
-      undefined,
-      "claim a: the API server answered 403 no expansion",
-    );
-    const { code, text } = await run(fake, 10_000, "a=2Gi", "b=2Gi");
-    assert.equal(code, 1);
+  it("fails with the API server's message if one claim is rejected, but still grows the other claim", async () => {
+    const { fake, patched } = fakeClaims({ a: claim("1Gi"), b: claim("1Gi") }, undefined, "a");
+    const { code, text, report } = await run(fake, 10_000, "a=2Gi", "b=2Gi");
+    assert.deepEqual([code, patched, report["grown"]], [1, ["b=2Gi"], ["b"]]);
     assert.match(text, /^x claim a: the API server answered 403 no expansion$/m);
     assert.match(text, /^failed: 1 of 2 claims did not reach the declared size$/m);
   });

@@ -53,6 +53,17 @@ describe("the agent's Kubernetes API client", () => {
     ]);
   });
 
+  it("rejects a server certificate that the cluster's CA has not signed, before it sends the token", async () => {
+    const otherCluster = await startTlsApi(() => answer);
+    try {
+      const { send } = createInClusterApiClient(api.env, otherCluster.access);
+      await assert.rejects(send("GET", CLAIM), /^Error: the API server: .*certificate/);
+      assert.deepEqual(asked, []);
+    } finally {
+      await otherCluster.stop();
+    }
+  });
+
   it("rejects a server certificate that does not match the API server's host name", async () => {
     const { send } = createInClusterApiClient({ ...api.env, KUBERNETES_SERVICE_HOST: "localhost" }, api.access);
     await assert.rejects(send("GET", CLAIM), /^Error: the API server: .*altnames/);

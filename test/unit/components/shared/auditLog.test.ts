@@ -44,7 +44,7 @@ describe("audit log", () => {
   for (const version of VERSIONS) {
     const keeps = (line: string) => KEEPS[version]?.(config(version, true), line);
 
-    it(`R-USR-12 goes to a dedicated, size-limited file on the log volume, or else to the console: ${version}`, () => {
+    it(`R-USR-12 goes to a dedicated, size-limited file on the log volume, or else to the console (Kafka ${version})`, () => {
       const target = (logVolume: boolean) => setTo(config(version, true, logVolume), /^(log4j\.)?appender\.audit\./);
       assert.ok(target(true).includes("/var/log/kafka/audit.log"));
       assert.ok(target(true).includes("100MB") && target(true).includes("10"));
@@ -52,7 +52,7 @@ describe("audit log", () => {
       assert.match(config(version, true, false), /appender\.audit(\.type)?=(org\.apache\.log4j\.)?Console/);
     });
 
-    it(`R-USR-12 records denials, and allowed operations that change something: ${version}`, () => {
+    it(`R-USR-12 records denials, and allowed operations that change something (Kafka ${version})`, () => {
       for (const [operation, kept] of Object.entries(OPERATIONS)) {
         assert.equal(keeps(said("Allowed", "operation", operation)), kept, operation);
         assert.equal(keeps(said("Denied", "operation", operation)), true, operation);
@@ -61,11 +61,11 @@ describe("audit log", () => {
       assert.equal(keeps("principal = User:ann is a super user, allowing operation without checking acls."), false);
     });
 
-    it(`is not copied to any other log: ${version}`, () => {
+    it(`is not copied to any other log (Kafka ${version})`, () => {
       assert.deepEqual(setTo(config(version, true), /additivity/), ["false"]);
     });
 
-    it(`is appended to the logging configuration only if authentication is enabled: ${version}`, () => {
+    it(`is appended to the logging configuration only if authentication is enabled (Kafka ${version})`, () => {
       for (const logVolume of [true, false]) {
         const plain = config(version, false, logVolume);
         assert.equal(plain, nodeLoggingConfig({ version, logVolume }).text);
@@ -74,7 +74,7 @@ describe("audit log", () => {
       }
     });
 
-    it(`sets each key once: ${version}`, () => {
+    it(`sets each key once (Kafka ${version})`, () => {
       const keys = config(version, true)
         .trimEnd()
         .split("\n")

@@ -80,7 +80,7 @@ describe("the topics and users of many teams", function () {
   });
 
   for (const way of ["byRequests", "byJob"] as const)
-    it(`are created with fewer requests than teams, and with traffic that grows linearly (${way})`, async () => {
+    it(`are created ${way === "byJob" ? "by the reconcile Job" : "from team requests"} with fewer Kafka requests than teams, and with traffic that grows linearly`, async () => {
       const [few, many] = [world(39), world(117)];
       for (const one of [few, many]) await one[way]();
       assert.deepEqual([many.kafka.topics.size, many.kafka.credentials.size], [117 * TOPICS, 117]);

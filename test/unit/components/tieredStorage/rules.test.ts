@@ -45,7 +45,7 @@ describe("checks of tiered storage", () => {
     "a topic with its own local retention and segment size": stack(
       clicks({ config: { ...BY_CONFIG, "local.retention.ms": 3_600_000, "segment.bytes": 2 ** 27 } }),
     ),
-    "classes and storage classes of the plugin": stack(
+    "the plugin's keys for a Java class and an S3 storage class": stack(
       brokers({
         "rsm.config.storage.s3.storage.class": "INTELLIGENT_TIERING",
         "rsm.config.storage.aws.credentials.provider.class": "org.example.Credentials",
@@ -64,7 +64,7 @@ describe("checks of tiered storage", () => {
       tieredStorage: { ...STORE, plugin: { archives: archivesOf("core-1.1.1", "our-backend") } },
     },
     "encryption with mounted keys": stack(brokers(ENCRYPTED), KEY_MOUNT),
-    "a server whose keys are added variables": stack(MINIO, {
+    "an S3 server whose access keys come from added environment variables": stack(MINIO, {
       additions: {
         kafka: { env: [{ name: "AWS_ACCESS_KEY_ID", valueFrom: { secretKeyRef: { name: "s3", key: "id" } } }] },
       },

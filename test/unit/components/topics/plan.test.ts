@@ -35,10 +35,15 @@ const lines = (spec: TopicSpec, ...topics: ActualTopic[]) =>
 
 describe("topic plan", () => {
   for (const [what, spec, actual, expected] of [
-    ["nothing for a topic as declared", {}, {}, []],
-    ["a topic grown", { partitions: 24 }, {}, ["~ grow user.events  12 → 24 partitions"]],
+    ["nothing for a topic that matches its declaration", {}, {}, []],
     [
-      "changed, new and stray configs in one alter",
+      "a grow action for a topic that needs more partitions",
+      { partitions: 24 },
+      {},
+      ["~ grow user.events  12 → 24 partitions"],
+    ],
+    [
+      "one alter action for changed, new and undeclared configs",
       { config: { ...OWN, "retention.ms": "86400000", "compression.type": "snappy" } },
       { config: { ...OWN, "retention.ms": "604800000", "max.message.bytes": "1000" } },
       [
@@ -46,7 +51,7 @@ describe("topic plan", () => {
       ],
     ],
     [
-      "no shorter retention for a topic that somebody else made",
+      "a refusal to shorten the retention of a topic that was created outside the stack",
       { config: { ...OWN, "retention.ms": "604800000" } },
       { config: { "retention.ms": "-1", "retention.bytes": "1048576", "min.insync.replicas": "2" } },
       [
@@ -54,7 +59,7 @@ describe("topic plan", () => {
       ],
     ],
     [
-      "no shorter retention for a topic that somebody else made and that follows the brokers' default",
+      "a refusal to shorten the inherited retention of a topic that was created outside the stack",
       { config: { ...OWN, "retention.ms": "3600000" } },
       { config: {}, defaults: { "retention.ms": "604800000" } },
       [
@@ -62,7 +67,7 @@ describe("topic plan", () => {
       ],
     ],
     [
-      "the configs of a topic that somebody else made, where it keeps as much",
+      "an alter action for a topic that was created outside the stack, if no records are lost",
       { config: { ...OWN, "retention.ms": "-1" } },
       { config: { "retention.ms": "604800000" } },
       [
@@ -76,19 +81,19 @@ describe("topic plan", () => {
       [],
     ],
     [
-      "a delete where absent is declared",
+      "a delete action for a topic that is declared absent",
       { state: "absent" },
       {},
       ["- delete user.events  12 partitions and their records"],
     ],
     [
-      "the end of compaction where records are deleted by age already",
+      "an alter action that ends compaction if records are already deleted by age",
       {},
       { config: { "retention.ms": "604800000", "cleanup.policy": "compact,delete" } },
       ["~ alter user.events  cleanup.policy compact,delete → default"],
     ],
     [
-      "no end of a compaction that the topic has from the brokers",
+      "a refusal to end compaction that the topic inherits from the brokers",
       { config: { "cleanup.policy": "delete" } },
       { config: {}, defaults: { "cleanup.policy": "compact" } },
       [
@@ -96,7 +101,7 @@ describe("topic plan", () => {
       ],
     ],
     [
-      "no deletion by a size that the topic has from the brokers",
+      "a refusal to expose a compacted topic to the size limit that it inherits from the brokers",
       { config: { "cleanup.policy": "compact,delete", "retention.ms": "-1" } },
       { config: { "cleanup.policy": "compact" }, defaults: { "retention.bytes": "1048576" } },
       [
@@ -104,13 +109,13 @@ describe("topic plan", () => {
       ],
     ],
     [
-      "a recreate where partitions shrink with the opt-in",
+      "a recreate action for fewer partitions if recreate is set",
       { partitions: 6, recreate: true },
       {},
       ["± recreate user.events  12 partitions and their records → 6 partitions × 3  retention.ms=604800000"],
     ],
     [
-      "a grow, not a recreate, with the opt-in",
+      "a grow action for more partitions even if recreate is set",
       { partitions: 24, recreate: true },
       {},
       ["~ grow user.events  12 → 24 partitions"],

@@ -116,16 +116,28 @@ describe("reconcile", () => {
     assert.ok(!looked.calls.includes("AlterUserScramCredentials"));
   });
 
-  it("refuses to run against a cluster with a different cluster id", async () => {
-    const { cluster, up } = fakeBrokers(3, {});
-    assert.equal(up.size, 3);
+  it("refuses to run against a cluster with a different cluster id, and only reads its metadata", async () => {
+    const { cluster, calls } = fakeBrokers(3, {});
     const kafka = { ...fakeKafka(), cluster };
     const { code, lines } = await run(kafka, [topic("a")], { clusterId: "another" });
     assert.equal(code, 3);
+    assert.deepEqual(calls, ["Metadata"]);
     assert.match(
       lines.at(-1) ?? "",
       /^refused: Kafka cluster MkU3OEVBNTcwNTJENDM2Qg is running here.*for the stack that owns the running cluster/,
     );
+  });
+
+  it("refuses to expose an existing topic to the brokers' size limit, and an unattended run skips only that change", async () => {
+    const kafka = fakeKafka({ a: existing({ config: { "retention.bytes": "-1" } }) });
+    const desired = [topic("a", { config: { "cleanup.policy": "delete", "min.insync.replicas": "2" } }), topic("new")];
+    const brokerConfig = { "log.retention.bytes": "1048576" };
+    const { code, lines } = await run(kafka, desired, { brokerConfig });
+    assert.equal(code, 3);
+    assert.match(lines.join("\n"), /^! refuse a {2}retention\.bytes -1 → 1048576: /m);
+    const unattended = await run(kafka, desired, { brokerConfig, unattended: true });
+    assert.deepEqual([unattended.code, [...kafka.topics.keys()]], [2, ["a", "new"]]);
+    assert.equal(kafka.topics.get("a")?.config["retention.bytes"], "-1");
   });
 
   it("keeps an existing topic compacted until ending compaction is allowed", async () => {

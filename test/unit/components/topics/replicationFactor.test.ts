@@ -145,12 +145,12 @@ describe("reconcile with a changed replication factor", () => {
 
   for (const [what, change, says] of [
     [
-      "where nobody asked for it",
+      "unless the change was explicitly allowed",
       { replication: undefined },
       /^! refuse orders {2}replication\.factor 1 → 3: .*allow the rule/m,
     ],
     [
-      "with fewer brokers than copies",
+      "if there are fewer brokers than replicas",
       { deadline: Date.now() },
       /^refused: .* than the 2 usable brokers: orders-0 × 3/m,
     ],

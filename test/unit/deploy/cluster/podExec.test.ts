@@ -76,17 +76,6 @@ describe("a pod that a command runs", () => {
     assert.deepEqual([result.succeeded, result.tooLong], [false, undefined]);
   });
 
-  it("is not needed to check for a key in a Secret, and the key is assumed to exist if access is forbidden", async () => {
-    const has = (secret: string, key: string) => hasSecretKey(api, { namespace: "kafka", secret, key });
-    api.secrets.set("hook", { url: "aHR0cDov" });
-    assert.deepEqual(
-      [await has("hook", "url"), await has("hook", "key"), await has("gone", "url")],
-      [true, false, false],
-    );
-    api.disturb = () => 403;
-    assert.equal(await has("gone", "url"), true);
-  });
-
   it("has an exec request retried if the API server is busy", async () => {
     const calls: string[] = [];
     api.disturb = (call) => (calls.push(call) > 2 ? 403 : 503);
@@ -143,5 +132,26 @@ describe("a pod that a command runs", () => {
       api.log = `2027-01-31T02-17-04Z-3f9a  by schedule: 1 topic\n${api.log}`;
       assert.equal((await show()).stderr, "Context fake, namespace kafka.\n");
     });
+  });
+});
+
+describe("the check for a key in a Secret", () => {
+  let api: FakeJobs;
+  beforeEach(async () => {
+    api = await startFakeJobs();
+  });
+  afterEach(() => {
+    api.close();
+  });
+
+  it("finds only existing keys, and assumes that the key exists if access is forbidden", async () => {
+    const has = (secret: string, key: string) => hasSecretKey(api, { namespace: "kafka", secret, key });
+    api.secrets.set("hook", { url: "aHR0cDov" });
+    assert.deepEqual(
+      [await has("hook", "url"), await has("hook", "key"), await has("gone", "url")],
+      [true, false, false],
+    );
+    api.disturb = () => 403;
+    assert.equal(await has("gone", "url"), true);
   });
 });

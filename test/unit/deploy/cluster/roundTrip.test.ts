@@ -4,8 +4,8 @@ import { addRoundTripToPod } from "../../../../deploy/cluster/roundTrip.ts";
 
 describe("deploy: the records of a round trip", () => {
   for (const [what, found, expected] of [
-    ["with the admin's login in place of the verification's", ["kafka-verify"], ["kafka-admin"]],
-    ["without a login where nobody logs in", [], []],
+    ["with the admin's credentials in place of the verify Job's", ["kafka-verify"], ["kafka-admin"]],
+    ["without credentials if the stack has no authentication", [], []],
   ] as const) {
     it(`can be written to any topic, ${what}`, () => {
       const volumes = [{ name: "tmp" }, ...found.map((secretName) => ({ name: "login", secret: { secretName } }))];

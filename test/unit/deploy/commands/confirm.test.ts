@@ -22,7 +22,7 @@ async function outcomeOf(ask: () => Promise<void>, answer?: string): Promise<str
 describe("confirmations", () => {
   type Case = readonly [flags: ConfirmationFlags, answer: string | undefined, expected: string];
   const describeCase = ([flags, answer, expected]: Case) =>
-    `${JSON.stringify(flags)} and ${answer === undefined ? "no terminal" : JSON.stringify(answer)}: ${expected}`;
+    `${expected === "confirmed" ? "succeed" : `throw ${expected}`} with the flags ${JSON.stringify(flags)} and ${answer === undefined ? "no terminal" : `the answer ${JSON.stringify(answer)}`}`;
 
   describe("of an ordinary change", () => {
     const cases: Case[] = [

@@ -59,11 +59,11 @@ describe("a rejection of pods at admission", () => {
     ["the ServiceAccount is missing", [event(forbidden("error looking up service account kafka/kafka"))], []],
     ["the quota has no status yet", [event(forbidden("status unknown for quota: kafka"))], []],
     [
-      "a terminating pod frees the quota",
+      "a terminating pod will free the quota",
       [event(QUOTA)],
       [pod("ReplicaSet", "ui", -60, { deletionTimestamp: at(30) })],
     ],
-    ["a running Job frees the quota", [event(QUOTA)], [pod("Job", "kafka-verify", -60)]],
+    ["a running Job will free the quota", [event(QUOTA)], [pod("Job", "kafka-verify", -60)]],
   ] as const) {
     it(`counts as temporary if ${what}`, () => {
       assert.equal(findLastingRefusal(BROKERS, events, pods), undefined);

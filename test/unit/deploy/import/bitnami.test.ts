@@ -244,7 +244,11 @@ describe("import --bitnami: access", () => {
     ["securityProtocolMap", { listeners: { securityProtocolMap: "INTERNAL:SSL,CLIENT:SASL_SSL" } }, "scram-tls"],
     ["overrideListeners", { listeners: { client, overrideListeners: "SASL_PLAINTEXT://:9092" } }, "scram"],
     ["config", { config: "listeners=INTERNAL://:9092\nlistener.security.protocol.map=INTERNAL:SSL" }, "scram-tls"],
-    ["an old chart's map", { listeners: ["A://:9092"], listenerSecurityProtocolMap: "A:SASL_PLAINTEXT" }, "scram"],
+    [
+      "an old chart's listenerSecurityProtocolMap",
+      { listeners: ["A://:9092"], listenerSecurityProtocolMap: "A:SASL_PLAINTEXT" },
+      "scram",
+    ],
     [
       "an old chart's external listener",
       { auth: { externalClientProtocol: "sasl" }, externalAccess: { enabled: true } },
@@ -455,11 +459,15 @@ describe("import --bitnami: files", () => {
   const five = { controller: { replicaCount: 5 } };
   const release = (kind: string, spec: object) => ({ apiVersion: "example.com/v1", kind, spec });
   const forms: Readonly<Record<string, Values | readonly Values[]>> = {
-    "several files, of which the later wins": [{ controller: { replicaCount: 7 } }, five, { controller: { minId: 0 } }],
+    "several files, where a later file overrides an earlier file": [
+      { controller: { replicaCount: 7 } },
+      five,
+      { controller: { minId: 0 } },
+    ],
     "the output of helm get values": "USER-SUPPLIED VALUES:\ncontroller:\n  replicaCount: 5\n",
     "a key that appears twice": "controller:\n  replicaCount: 1\n  replicaCount: 5\n",
     "an umbrella chart": { replicaCount: 2, image: { tag: "1.0" }, kafka: { enabled: true, ...five } },
-    "a stray key named kafka": { ...five, sasl: {}, kafka: { heapOpts: "" } },
+    "values with a stray key named kafka": { ...five, sasl: {}, kafka: { heapOpts: "" } },
     "a HelmRelease": release("HelmRelease", {
       chart: { spec: { chart: "kafka", version: "20.x" } },
       values: { replicaCount: 5 },

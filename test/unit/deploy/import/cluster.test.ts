@@ -64,10 +64,10 @@ describe("import: sizes", () => {
   });
 
   const controllers: readonly [string, string[], object | undefined, object][] = [
-    ["are dedicated where brokers are no voters", ["broker"], undefined, { mode: "dedicated" }],
-    ["are the brokers where these are voters", ["broker", "controller"], undefined, { mode: "combined" }],
+    ["lead to dedicated mode if the brokers are not voters", ["broker"], undefined, { mode: "dedicated" }],
+    ["lead to combined mode if the brokers are voters", ["broker", "controller"], undefined, { mode: "combined" }],
     [
-      "have their own sizes",
+      "are taken from the controllers' own node pool",
       ["broker"],
       {
         replicas: 5,
@@ -217,8 +217,11 @@ describe("import: broker properties", () => {
 
 describe("import: client properties", () => {
   const forms: readonly [string, string][] = [
-    ["lines that go on", 'sasl.jaas.config=some.Module required \\\n    username="a" \\\r\n  password="b";'],
-    ["a colon, a blank and escapes", 'sasl.jaas.config : some.Module required username\\="a" password="\\u0062";'],
+    ["continuation lines", 'sasl.jaas.config=some.Module required \\\n    username="a" \\\r\n  password="b";'],
+    [
+      "a colon and spaces as the separator, and escape sequences",
+      'sasl.jaas.config : some.Module required username\\="a" password="\\u0062";',
+    ],
     [
       "a comment that ends in a backslash",
       '# none \\\nsasl.jaas.config some.Module required username="a" password="b";',

@@ -25,7 +25,7 @@ const READERS = {
 for (const [flag, read] of Object.entries(READERS))
   describe(`import ${flag} rejects`, () => {
     const texts: readonly (readonly [string, string, RegExp])[] = [
-      ["aliases that multiply", aliases(20), /once all anchors are written out/],
+      ["aliases that expand exponentially", aliases(20), /once all anchors are written out/],
       ["a mapping that merges itself", "a: &a { <<: *a }", /\*a within &a itself/],
       ["deep nesting", `a: ${"[".repeat(500)}${"]".repeat(500)}`, /nested too deeply/],
     ];

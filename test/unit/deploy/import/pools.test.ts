@@ -111,10 +111,10 @@ describe("import --strimzi: node pools", () => {
   const inexpressible: Record<string, Tree> = {
     "several values": onNodes({ matchExpressions: [isIn(ZONE, "eu-1a", "eu-1b")] }),
     "several terms": onNodes({ matchExpressions: [isIn(ZONE, "eu-1a")] }, { matchExpressions: [isIn(ZONE, "eu-1b")] }),
-    "another operator": onNodes({
+    "an operator other than In": onNodes({
       matchExpressions: [isIn(ZONE, "eu-1a"), { ...isIn("disk", "slow"), operator: "NotIn" }],
     }),
-    "fields of nodes": onNodes({ matchExpressions: [isIn(ZONE, "eu-1a")], matchFields: [isIn("metadata.name", "n1")] }),
+    matchFields: onNodes({ matchExpressions: [isIn(ZONE, "eu-1a")], matchFields: [isIn("metadata.name", "n1")] }),
   };
   for (const [what, affinity] of Object.entries(inexpressible))
     it(`report an affinity with ${what}, and import no part of it`, () => {

@@ -11,13 +11,13 @@ describe("import: files", () => {
   const utf16 = (text: string, mark = "\uFEFF") => Buffer.from(`${mark}${text}`, "utf16le");
 
   const readable: readonly [string, Readonly<Record<string, string | Uint8Array>>, string?][] = [
-    ["one in place of a folder", { "all.yaml": cluster() }, "all.yaml"],
-    ["without an ending", { events: cluster() }, "events"],
+    ["if the path is a single file instead of a folder", { "all.yaml": cluster() }, "all.yaml"],
+    ["without a file extension", { events: cluster() }, "events"],
     ["in UTF-16", { "all.yaml": utf16(cluster()) }],
     ["with a byte-order mark", { "all.yaml": `\uFEFF${cluster()}` }],
-    ["with the line ends of Windows", { "all.yaml": cluster().replaceAll("\n", "\r\n") }],
+    ["with Windows line endings", { "all.yaml": cluster().replaceAll("\n", "\r\n") }],
     [
-      "that kubectl writes as JSON",
+      "in the JSON format that kubectl writes",
       {
         "all.json": JSON.stringify({
           kind: "List",
@@ -27,9 +27,12 @@ describe("import: files", () => {
         }),
       },
     ],
-    ["beside a template of others", { "all.yaml": cluster(), "chart/deployment.yaml": "name: {{ .Values.name }}\n" }],
     [
-      "beside an alert with braces in its text",
+      "next to an unrelated Helm template",
+      { "all.yaml": cluster(), "chart/deployment.yaml": "name: {{ .Values.name }}\n" },
+    ],
+    [
+      "if they also contain an alert with braces in its text",
       { "all.yaml": documents(cluster(), 'kind: PrometheusRule\nspec: { text: "{{ $value }} is high" }') },
     ],
   ];
@@ -42,13 +45,17 @@ describe("import: files", () => {
   const refused: readonly [string, string, RegExp][] = [
     ["a tab", `${broken}\tpartitions: 3\n`, /b\.yaml, line 5: found a tab, expected spaces/],
     [
-      "no YAML",
+      "invalid YAML",
       `${broken}  partitions: 3\n  partitions: 4\n`,
       /b\.yaml, line 6: found invalid YAML: Map keys must be unique/,
     ],
-    ["a template", `${broken}  partitions: {{ .Values.n }}\n`, /line 5: found \{\{ \.Values\.n \}\}, .*helm template/],
-    ["a quoted template", `${broken}  topicName: "{{ .Values.n }}"\n`, /line 5: found \{\{.*helm template/],
-    ["steps of a template", `{{- if .Values.on }}\n${broken}  partitions: 3\n{{- end }}\n`, /line 1: found \{\{- if/],
+    [
+      "a template expression",
+      `${broken}  partitions: {{ .Values.n }}\n`,
+      /line 5: found \{\{ \.Values\.n \}\}, .*helm template/,
+    ],
+    ["a quoted template expression", `${broken}  topicName: "{{ .Values.n }}"\n`, /line 5: found \{\{.*helm template/],
+    ["a template's if block", `{{- if .Values.on }}\n${broken}  partitions: 3\n{{- end }}\n`, /line 1: found \{\{- if/],
     [
       "a placeholder",
       `${broken.replace("name: a", "name: a, labels: { strimzi.io/cluster: events }")}  partitions: \${n}\n`,

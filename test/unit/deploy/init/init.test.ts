@@ -27,16 +27,16 @@ describe("init", () => {
     runCommandInProcess("init", words.split(" "), join(folder, subfolder));
 
   const refused: Readonly<Record<string, readonly [Record<string, string>, cause: RegExp, subfolder?: string]>> = {
-    "a project of another name": [{ "Pulumi.yaml": "name: infra\nruntime: nodejs" }, /name: infra[^]*KafkaPlatform/],
-    "a project of another runtime": [{ "Pulumi.yaml": "name: kafka-platform\nruntime: { name: python }" }, /python/],
-    "another program of the same name": [
+    "a project with another name": [{ "Pulumi.yaml": "name: infra\nruntime: nodejs" }, /name: infra[^]*KafkaPlatform/],
+    "a project with another runtime": [{ "Pulumi.yaml": "name: kafka-platform\nruntime: { name: python }" }, /python/],
+    "another program with the same project name": [
       { "Pulumi.yaml": "name: kafka-platform\nruntime: nodejs", "index.ts": "" },
       /another Pulumi/,
     ],
     "a Pulumi.yml": [{ "Pulumi.yml": "name: infra\nruntime: go" }, /Pulumi\.yml belongs/],
     "a Pulumi.json": [{ "Pulumi.json": '{ "name": "infra", "runtime": "go" }' }, /Pulumi\.json belongs/],
-    "an index.mjs of the user": [{ "index.mjs": "console.log(1);" }, /index\.mjs exists/],
-    "the program of a project above": [
+    "the user's own index.mjs": [{ "index.mjs": "console.log(1);" }, /index\.mjs exists/],
+    "the program of a project in the parent folder": [
       { "Pulumi.yaml": "name: infra\nruntime: nodejs\nmain: src/", "src/index.js": "" },
       /main in \.\.\/Pulumi\.yaml/,
       "src",

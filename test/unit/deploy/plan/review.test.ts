@@ -149,11 +149,10 @@ describe("deploy: in a project's folder", () => {
     }
   });
 
-  describe("ESC environments", () => {
-    /** Creates a fake CLI that records its calls, and responds to `env open` as Pulumi's CLI does. */
-    function cli(): deploy.EngineOptions {
-      mkdirSync(join(dir, "bin"));
-      const script = `#!/bin/sh
+  /** Creates a fake CLI that records its calls, and responds to `env open` as Pulumi's CLI does. */
+  function cli(): deploy.EngineOptions {
+    mkdirSync(join(dir, "bin"));
+    const script = `#!/bin/sh
 echo "$*" >> "${dir}/calls"
 case "$*" in
   version*) echo v3.230.0 ;;
@@ -162,11 +161,12 @@ case "$*" in
   env*) echo "no such environment" >&2; exit 1 ;;
   preview*) exit 1 ;;
 esac\n`;
-      writeFileSync(join(dir, "bin", "pulumi"), script, { mode: 0o755 });
-      const PATH = [join(dir, "bin"), process.env["PATH"]].join(delimiter);
-      return { workDir: dir, env: { PATH, PULUMI_BACKEND_URL: `file://${dir}`, KUBECONFIG: join(dir, "none") } };
-    }
+    writeFileSync(join(dir, "bin", "pulumi"), script, { mode: 0o755 });
+    const PATH = [join(dir, "bin"), process.env["PATH"]].join(delimiter);
+    return { workDir: dir, env: { PATH, PULUMI_BACKEND_URL: `file://${dir}`, KUBECONFIG: join(dir, "none") } };
+  }
 
+  describe("ESC environments", () => {
     it("provide their variables and files, and a later environment overrides an earlier one", async () => {
       write("environment:\n  imports: [kafka/base, prod]\n  values: { environmentVariables: { C: own, D: '${a}' } }\n");
       const { KUBECONFIG = "", ...others } = await deploy.escVariables("shop/kafka-platform/prod", cli());
@@ -191,8 +191,10 @@ esac\n`;
       assert.equal(await connects("config: {}\n"), true);
       assert.equal(await connects("environment: [kafka/base]\n"), false);
     });
+  });
 
-    it("are not the only reason to skip the shared program process: an approved deployment skips it too", async () => {
+  describe("an approved deployment", () => {
+    it("does not use the shared program process", async () => {
       write("config: {}\n");
       const program = { address: Promise.resolve("127.0.0.1:1"), stop: () => undefined };
       await assert.rejects(deploy.up("prod", { ...cli(), program, approved: "1.a" }), deploy.EngineError);

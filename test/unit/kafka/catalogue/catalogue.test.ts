@@ -35,7 +35,7 @@ describe("catalogue of configuration keys", () => {
     ["no.such.key", "4.3.1", undefined],
   ];
   for (const [key, version, mode] of known)
-    it(`${mode === undefined ? "does not know" : "knows"} ${key} on ${version}`, () => {
+    it(`${mode === undefined ? "does not know" : "knows"} ${key} on Kafka ${version}`, () => {
       assert.equal(findBrokerConfigKey(version, key)?.dynamic, mode);
     });
 
@@ -125,7 +125,7 @@ describe("values of configuration keys", () => {
     ["remote.log.manager.copier.thread.pool.size", "-1", "3.9.2", undefined],
   ];
   for (const [key, value, version, expected] of values)
-    it(`${expected === undefined ? "takes" : "refuses"} ${key}=${value} on ${version}`, () => {
+    it(`${expected === undefined ? "may" : "must not"} include ${key}=${value} on Kafka ${version}`, () => {
       assert.equal(validateConfigValue(version, key, value), expected);
     });
 });

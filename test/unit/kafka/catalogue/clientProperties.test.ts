@@ -30,7 +30,7 @@ describe("validation of client properties", () => {
     ["consumer", "queued.min.messages", "any", undefined],
   ];
   for (const [client, key, value, expected] of values)
-    it(`${expected === undefined ? "takes" : "refuses"} ${key}=${value} of a ${client}`, () => {
+    it(`${expected === undefined ? "accepts" : "rejects"} ${key}=${value} for a ${client}`, () => {
       assert.equal(validateClientConfigValue(client, key, value), expected);
     });
 

@@ -95,7 +95,7 @@ describe("a change of the security mode", () => {
     });
 
     for (const [name, cluster] of Object.entries(CLUSTERS)) {
-      it(`from ${from} to ${to}, ${name}, keeps rolled and unrolled nodes reachable in both directions`, () => {
+      it(`from ${from} to ${to} lets restarted and not yet restarted nodes reach each other (${name})`, () => {
         const states = way(cluster, from, to);
         const nodes = states.map((state) => ({
           broker: found(brokerProperties(state)),

@@ -24,7 +24,7 @@ describe("the longest time between two runs of a schedule", () => {
     "@every 1h30m": 1.5 * HOUR,
   };
   for (const [schedule, hours] of Object.entries(CASES)) {
-    it(`"${schedule}": ${Number(hours.toFixed(2))} hours`, () => {
+    it(`is ${Number(hours.toFixed(2))} h for "${schedule}"`, () => {
       assert.ok(isValidCronSchedule(schedule));
       assert.equal(longestScheduleGapMs(schedule), Math.round(hours * 3_600_000));
     });

@@ -42,7 +42,7 @@ const PASSED_ON: Readonly<Record<string, (config: JsonObject) => JsonObject>> = 
   "Kafka Connect": (config) => ({ connect: { enabled: true, config } }),
   "a connector": (config) => ({ connect: { enabled: true, connectors: { c: { ...CONNECTOR, config } } } }),
   MirrorMaker: (config) => ({ mirrorMaker: { enabled: true, config } }),
-  "another cluster": (config) => ({
+  "a MirrorMaker cluster": (config) => ({
     mirrorMaker: { enabled: true, clusters: { dr: { brokers: "dr:9092", protocol: "PLAINTEXT", config } } },
   }),
 };
@@ -51,11 +51,11 @@ const WRONG: Readonly<Record<string, (config: JsonObject) => JsonObject>> = {
   controllers: (config) => ({ controllers: { config } }),
   ksqlDB: (config) => ({ ksqldb: { enabled: true, config } }),
   "the web UI": (ui) => ({ ui: { enabled: true, ...ui } }),
-  "its issuer": (oidc) => ({ ui: { enabled: true, oidc } }),
-  "a receiver of alerts": (slack) => ({ monitoring: { enabled: true, notify: { slack } } }),
+  "the web UI's OIDC issuer": (oidc) => ({ ui: { enabled: true, oidc } }),
+  "an alert receiver": (slack) => ({ monitoring: { enabled: true, notify: { slack } } }),
   "a user": (user) => ({ users: { items: { app: user } } }),
-  labels: (labels) => ({ labels }),
-  "an unsplit path": (config) =>
+  "the stack's labels": (labels) => ({ labels }),
+  "the brokers, written as one dotted key,": (config) =>
     Object.fromEntries(Object.entries(config).map(([key, value]) => [`kafka.config.${key}`, value])),
 };
 /** The overrides that allow a plain-text secret in the stack. Even then, no message may contain the secret. */
@@ -116,7 +116,7 @@ const assertHidden = (texts: readonly string[]): void => {
 
 describe("a plain-text secret", () => {
   for (const [place, make] of Object.entries({ ...PASSED_ON, ...WRONG }))
-    it(`does not appear in any message, explanation or plan: ${place}`, () => {
+    it(`in the settings of ${place} does not appear in any message, explanation or plan`, () => {
       for (const key of KEYS)
         for (const value of VALUES) {
           const found = attempt(make({ [key]: value }));
@@ -134,8 +134,16 @@ describe("a plain-text secret", () => {
   });
 
   for (const [place, make] of Object.entries(PASSED_ON))
-    it(`is refused, so that it cannot reach a ConfigMap: ${place}`, () => {
-      for (const key of CERTAIN) assert.ok(!("settings" in attempt(make({ [key]: MARKER }))), key);
+    it(`in the settings of ${place} is refused with an error at its key, so that it cannot reach a ConfigMap`, () => {
+      for (const key of CERTAIN) {
+        const found = attempt(make({ [key]: MARKER }));
+        assert.ok(!("settings" in found), key);
+        // The rule varies, because some mappings already refuse the key as unknown or as set by the platform.
+        assert.ok(
+          found.some(({ severity, path }) => severity === "error" && path.includes(key)),
+          `${key}: ${found.map(({ rule }) => rule).join(", ")}`,
+        );
+      }
     });
 
   it("is hidden in the plan when its value changes", () => {
@@ -211,17 +219,17 @@ describe("a likely secret", () => {
     problems.filter(({ rule }) => rule === "secret-in-plain-text");
 
   const PLACES: Readonly<Record<string, readonly [input: (secret: string) => JsonObject, remedy: RegExp]>> = {
-    "a broker's flag": [
+    "a broker's JVM flag": [
       (secret) => ({ kafka: { jvmOptions: [`-Djavax.net.ssl.trustStorePassword=${secret}`] } }),
       /additions\.kafka\.volumeMounts.*VMOptionsFile/,
     ],
-    "a worker's flag": [
+    "a Connect worker's JVM flag": [
       (secret) => ({ connect: { enabled: true, jvmOptions: [`-Dnewrelic.config.license_key=${secret}`] } }),
       /additions\.kafka-connect\.volumeMounts/,
     ],
     "a JVM variable": [(secret) => variable("JAVA_TOOL_OPTIONS", `-Da=b -Ddd.api-key=${secret}`), /VMOptionsFile/],
-    "an argument": [(secret) => container({ args: [`--sasl.password=${secret}`] }), /\$\(NAME\)/],
-    "the next argument": [(secret) => container({ args: ["--password", secret] }), /\$\(NAME\)/],
+    "a container's argument": [(secret) => container({ args: [`--sasl.password=${secret}`] }), /\$\(NAME\)/],
+    "the argument after --password": [(secret) => container({ args: ["--password", secret] }), /\$\(NAME\)/],
     "an init container's script": [
       (secret) => container({ command: ["sh", "-c", `fetch --api-key ${secret} jars`] }, "initContainers"),
       /\$\(NAME\)/,
@@ -230,7 +238,7 @@ describe("a likely secret", () => {
     "an Oracle URL": [(secret) => variable("DB_URL", `jdbc:oracle:thin:me/${secret}@db:1521`), /secretKeyRef/],
     "a signed URL": [(secret) => variable("JAR_URL", `https://example.com/a.jar?sig=${secret}`), /secretKeyRef/],
     "a Slack webhook": [(secret) => variable("NOTIFY", `https://hooks.slack.com/services/${secret}`), /secretKeyRef/],
-    "an annotation's key": [(secret) => added({ annotations: { "example.com/api-key": secret } }), /Datadog/],
+    "an annotation named api-key": [(secret) => added({ annotations: { "example.com/api-key": secret } }), /Datadog/],
     "a header in a flag": [(secret) => container({ args: [`--header=Authorization: Basic ${secret}`] }), /\$\(NAME\)/],
     "a header in a command": [
       (secret) => container({ command: ["sh", "-c", `curl -H "Authorization: Bearer ${secret}" x`] }),
@@ -242,7 +250,7 @@ describe("a likely secret", () => {
       ),
     ),
     "a proxy's URL": [(secret) => variable("HTTPS_PROXY", `http://me:${secret}@proxy:3128`), /secretKeyRef/],
-    "an annotation": [
+    "an annotation's JSON value": [
       (secret) => added({ annotations: { "ad.datadoghq.com/kafka.instances": `[{"password": "${secret}"}]` } }),
       /Datadog/,
     ],
@@ -264,7 +272,7 @@ describe("a likely secret", () => {
       },
       /imagePullSecrets/,
     ],
-    "an endpoint": [
+    "the backup endpoint": [
       (secret) => ({
         backup: {
           enabled: true,
@@ -283,7 +291,7 @@ describe("a likely secret", () => {
   };
 
   for (const [place, [input, remedy]] of Object.entries(PLACES))
-    it(`gets one warning and is not shown: ${place}`, () => {
+    it(`in ${place} gets one warning and is not shown`, () => {
       const found = attempt(input(MARKER));
       assert.ok("settings" in found, JSON.stringify(found));
       const [problem, ...others] = secretProblems(found.warnings);
@@ -315,11 +323,11 @@ describe("a likely secret", () => {
 
   const NUMBER = 20_481_632;
   const MISTAKES: Readonly<Record<string, JsonObject>> = {
-    "a misspelt value": added({ env: [{ name: "DB_PASSWORD", vaule: MARKER }] }),
-    "a misspelt value of a header": { headers: [{ name: "x-api-key", vaule: MARKER }] },
-    "another word for value": added({ env: [{ name: "DB_PASSWORD", default: MARKER }] }),
+    "a variable whose key `value` is misspelt": added({ env: [{ name: "DB_PASSWORD", vaule: MARKER }] }),
+    "a header whose key `value` is misspelt": { headers: [{ name: "x-api-key", vaule: MARKER }] },
+    "a variable with `default` in place of `value`": added({ env: [{ name: "DB_PASSWORD", default: MARKER }] }),
     "text in valueFrom": added({ env: [{ name: "DB_PASSWORD", valueFrom: MARKER }] }),
-    "a misspelt password": { ui: { pasword: MARKER } },
+    "a misspelt `password` key": { ui: { pasword: MARKER } },
     "the item after a JVM flag": { kafka: { jvmOptions: ["-Dpassword", MARKER] } },
     "the item after a flag's equals sign": { controllers: { jvmOptions: ["-Dtoken=", MARKER] } },
     "a number after a JVM flag": { kafka: { jvmOptions: ["-Dpassword", NUMBER] } },

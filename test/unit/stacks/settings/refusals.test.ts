@@ -87,12 +87,11 @@ describe("the settings check", () => {
     assert.match(problem.expected, /selfmonitor, voicecore, llm-analytics-hub, amazon-api/);
   });
 
-  it("does not crash on a list, a scalar or null in place of a mapping", () => {
+  it("refuses a list, a scalar or null in place of a mapping, and reports nothing else", () => {
+    const found = (items: unknown) =>
+      settingsProblems({ topics: { items } }).map(({ severity, rule, path }) => `${severity} ${rule} ${path}`);
     for (const value of [[], [1], 3, null, "text", true])
-      assert.deepEqual(
-        violatedRules({ topics: { items: value } }).filter((rule) => rule !== "invalid-value"),
-        [],
-      );
+      assert.deepEqual(found(value), ["error invalid-value topics.items"], JSON.stringify(value));
   });
 
   it("refuses a scalar in place of a mapping, even if another layer sets keys in that mapping", () => {

@@ -63,7 +63,7 @@ describe("the plan's notice of lost records", () => {
       orders({ partitions: 3, recreate: true }),
       /^orders: recreated with 3 instead of 6/,
     ],
-    "a topic that may have been grown by hand, and may now be recreated": [
+    "a new recreate on a topic that may have been given more partitions manually": [
       orders({ partitions: 3 }),
       orders({ partitions: 3, recreate: true }),
       /^orders: recreated if it has more than 3 partitions/,
@@ -73,19 +73,15 @@ describe("the plan's notice of lost records", () => {
       orders({ retention: "1h" }),
       /^orders: retention.ms 30d → 1h/,
     ],
-    "a first limit of time": [orders({ retention: "unlimited" }), orders({ retention: "9d" }), /unlimited → 9d/],
-    "a first limit of size": [
-      orders({}),
-      orders({ retentionBytes: "1Gi" }),
-      /^orders: retention.bytes unlimited → 1 GiB/,
-    ],
+    "a first time limit": [orders({ retention: "unlimited" }), orders({ retention: "9d" }), /unlimited → 9d/],
+    "a first size limit": [orders({}), orders({ retentionBytes: "1Gi" }), /^orders: retention.bytes unlimited → 1 GiB/],
     "a shorter default retention": [
       orders({}, { kafka: { retention: "7d" } }),
       orders({}, { kafka: { retention: "1d" } }),
       /^orders: retention.ms 7d → 1d/,
       new RegExp(`^${UNDECLARED}: retention.ms 7d → 1d`),
     ],
-    "a lower default size, which no topic's entry shows": [
+    "a lower default size limit that topics inherit": [
       orders({}, { kafka: { retentionBytes: "2Gi" } }),
       orders({}, { kafka: { retentionBytes: "1Gi" } }),
       /^orders: retention.bytes 2 GiB → 1 GiB/,
@@ -96,22 +92,22 @@ describe("the plan's notice of lost records", () => {
       orders({}, { kafka: { retentionBytes: "1Gi" } }),
       /^orders: retention.bytes 2 GiB → 1 GiB/,
     ],
-    "a compacted topic that begins to delete": [
+    "a change from compact to compact,delete": [
       orders(COMPACTED),
       orders({ cleanupPolicy: "compact,delete", retention: "9d" }),
       /^orders: cleanup.policy compact → compact,delete with retention.ms 9d/,
     ],
-    "a topic that begins to compact": [
+    "a topic that becomes compacted": [
       orders({}),
       orders(COMPACTED),
       /^orders: .* all but the last record of each key/,
     ],
-    "brokers that begin to compact": [
+    "compaction as the brokers' new default": [
       orders({}),
       orders({}, { kafka: { config: { "log.cleanup.policy": "compact" } } }),
       new RegExp(`^${UNDECLARED}: cleanup.policy delete → compact`),
     ],
-    "a shorter life of tombstones": [
+    "a shorter retention of tombstones": [
       orders(COMPACTED),
       orders({ ...COMPACTED, config: { "delete.retention.ms": "60000" } }),
       /^orders: delete.retention.ms 1d → 1m/,
@@ -136,7 +132,7 @@ describe("the plan's notice of lost records", () => {
       orders({ tiered: true }, store("colder")),
       /^orders: tiered storage leaves claim cold\//,
     ],
-    "a shorter life of backups": [
+    "a shorter retention of backups": [
       { backup: BACKUP },
       { backup: { ...BACKUP, keep: "10d" } },
       /^backups: backup.keep 30d → 10d/,
@@ -150,10 +146,10 @@ describe("the plan's notice of lost records", () => {
       orders({ tiered: true, localRetention: "1d" }, store("cold")),
       orders({ tiered: true, localRetention: "1h" }, store("cold")),
     ],
-    "nothing for a topic that is only left out": [orders({}), {}],
+    "nothing for a topic that is only removed from the stack file": [orders({}), {}],
   };
   for (const [title, [before, after, ...expected]] of Object.entries(cases)) {
-    it(`reports ${title}, and nothing in the next deployment`, () => {
+    it(`reports ${title}${expected.length > 0 ? ", but only in the first deployment" : ""}`, () => {
       const lines = lost(deployed(before), after);
       assert.equal(lines.length, expected.length, lines.join("\n"));
       for (const [index, pattern] of expected.entries()) assert.match(lines[index] ?? "", pattern);

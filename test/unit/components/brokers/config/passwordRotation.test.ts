@@ -79,7 +79,7 @@ describe("the rotation of the platform's passwords", () => {
         controller: name === "dedicated" ? controllerProperties(state) : brokerProperties(state),
       });
 
-      it(`R-USR-11 ${security.mode} (${security.betweenNodes}), ${name}: lets restarted and not yet restarted nodes log in to each other`, () => {
+      it(`R-USR-11 lets restarted and not yet restarted nodes log in to each other (${name}, ${security.mode}, betweenNodes ${security.betweenNodes})`, () => {
         for (const { before, after } of STEPS) {
           const what = `${JSON.stringify(before)} → ${JSON.stringify(after)}`;
           const known = credentials(at(before));
@@ -108,7 +108,7 @@ describe("the rotation of the platform's passwords", () => {
         }
       });
 
-      it(`R-USR-11 ${security.mode} (${security.betweenNodes}), ${name}: lets tools and Jobs log in before and after a node restarts`, () => {
+      it(`R-USR-11 lets tools and Jobs log in before and after a node restarts (${name}, ${security.mode}, betweenNodes ${security.betweenNodes})`, () => {
         for (const { before, after } of STEPS) {
           const what = `${JSON.stringify(before)} → ${JSON.stringify(after)}`;
           const tools = login(

@@ -84,11 +84,15 @@ describe("an isolated broker", () => {
 
   const three = { brokers: 3, leader: 100 };
   const cases: readonly (readonly [string, Network, readonly number[]])[] = [
-    ["leaves service, and no other does", { ...three, parts: [[0, 2, 100], [1]] }, [0, 2]],
-    ["leaves it with ZooKeeper too", { brokers: 3, kraft: false, parts: [[0, 2], [1]] }, [0, 2]],
-    ["leaves it as a combined node", { brokers: 3, combined: true, leader: 0, parts: [[0, 2], [1]] }, [0, 2]],
+    ["becomes unready, while the other brokers stay ready", { ...three, parts: [[0, 2, 100], [1]] }, [0, 2]],
+    ["becomes unready in ZooKeeper mode too", { brokers: 3, kraft: false, parts: [[0, 2], [1]] }, [0, 2]],
     [
-      "leaves it where controllers alone do not hear it, once they have fenced it",
+      "becomes unready if it is a combined node",
+      { brokers: 3, combined: true, leader: 0, parts: [[0, 2], [1]] },
+      [0, 2],
+    ],
+    [
+      "becomes unready if it is cut off only from the controllers and they have fenced it",
       {
         ...three,
         fenced: [1],
@@ -100,7 +104,7 @@ describe("an isolated broker", () => {
       [0, 2],
     ],
     [
-      "leaves it with the rest of its zone",
+      "becomes unready together with the rest of its zone",
       {
         brokers: 6,
         leader: 100,
@@ -111,11 +115,11 @@ describe("an isolated broker", () => {
       },
       [2, 3, 4, 5],
     ],
-    ["is no broker of a quorum without a leader: all go on", { brokers: 3 }, [0, 1, 2]],
-    ["is no combined node of a quorum without a leader either", { brokers: 3, combined: true }, [0, 1, 2]],
-    ["is none whose peer has died, with the leader of the quorum", { brokers: 3, dead: [1] }, [0, 2]],
-    ["is not the only one, nor the last one of two, which may be all that is left", { brokers: 2, dead: [1] }, [0]],
-    ["is none whose peers are too busy to answer", { brokers: 3, busy: [1, 2] }, [0, 1, 2]],
+    ["is not confused with a broker whose quorum has no leader", { brokers: 3 }, [0, 1, 2]],
+    ["is not confused with a combined node whose quorum has no leader", { brokers: 3, combined: true }, [0, 1, 2]],
+    ["is not confused with a broker that has lost one peer and the quorum's leader", { brokers: 3, dead: [1] }, [0, 2]],
+    ["is not confused with the survivor of two brokers", { brokers: 2, dead: [1] }, [0]],
+    ["is not confused with a broker whose peers are too busy to respond", { brokers: 3, busy: [1, 2] }, [0, 1, 2]],
   ];
   for (const [what, network, expected] of cases) {
     it(what, async () => {

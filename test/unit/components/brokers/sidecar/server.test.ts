@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { type AddressInfo, connect, type Server } from "node:net";
+import { mock } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createSidecarClusterReader } from "../../../../../components/brokers/job/sidecar/clusterView.ts";
 import { createSafeShutdownGate } from "../../../../../components/brokers/job/sidecar/gate.ts";
@@ -127,7 +128,21 @@ describe("the sidecar", () => {
       assert.equal(gate.stopping, false);
     });
 
-    it("respond to /gate once the gate has opened", async () => {
+    it("do not respond to /gate until the gate opens", async () => {
+      let open: (reason: string) => void = () => undefined;
+      const opened = new Promise<string>((resolve) => (open = resolve));
+      const enter = mock.method(gate, "enter", () => opened);
+      try {
+        const response = getInside("/gate");
+        assert.equal(await Promise.race([response, sleep(300, "pending")]), "pending");
+        open("the node may stop");
+        assert.deepEqual(await response, [200, "the node may stop\n"]);
+      } finally {
+        enter.mock.restore();
+      }
+    });
+
+    it("respond to /gate with the reason why the node may stop", async () => {
       assert.deepEqual(await getInside("/gate"), [200, "the Kafka server is already down\n"]);
       assert.equal(gate.state().passed, true);
     });

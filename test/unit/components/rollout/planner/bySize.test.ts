@@ -33,14 +33,14 @@ const topicOf = (topic: string, partitions: number, size: number): PartitionLoad
   }));
 
 const GROWTHS: Readonly<Record<string, UnevenClusterShape>> = {
-  "3 → 5": { brokers: 5, joined: 2, racks: 0, replicationFactor: 3, partitions: 200 },
-  "12 → 13": { brokers: 13, joined: 1, racks: 0, replicationFactor: 3, partitions: 600 },
-  "9 → 12 in 3 racks": { brokers: 12, joined: 3, racks: 3, replicationFactor: 3, partitions: 600 },
+  "from 3 to 5 brokers": { brokers: 5, joined: 2, racks: 0, replicationFactor: 3, partitions: 200 },
+  "from 12 to 13 brokers": { brokers: 13, joined: 1, racks: 0, replicationFactor: 3, partitions: 600 },
+  "from 9 to 12 brokers in 3 racks": { brokers: 12, joined: 3, racks: 3, replicationFactor: 3, partitions: 600 },
 };
 
 describe("R-OPS-02 plans by size", () => {
   for (const [name, shape] of Object.entries(GROWTHS)) {
-    it(`fill the new brokers of ${name} with nearly the fewest bytes, and a second plan is empty`, () => {
+    it(`move nearly the fewest bytes in a scale-up ${name}, and a second plan is empty`, () => {
       for (let seed = 1; seed <= propertyRunCount(25); seed += 1) {
         const { brokers, partitions: written } = unevenCluster(shape, seed);
         const partitions = written.map((one) => ({ ...one, write: 0, read: 0 }));

@@ -126,20 +126,26 @@ describe("plans that change the replication factor", () => {
   });
 
   const TABLE: readonly { what: string; racks: number; from: Held; copies: number; to: number[] }[] = [
-    { what: "a rack that it does not have yet", racks: 2, from: held([0]), copies: 2, to: [0, 1] },
-    { what: "the rack's only copy stays", racks: 2, from: held([0, 2, 1]), copies: 2, to: [0, 1] },
-    { what: "of equals one that lags behind goes", racks: 0, from: held([0, 1, 2], [0, 2]), copies: 2, to: [0, 2] },
     {
-      what: "a preferred leader that lags behind stays beside one that does not",
+      what: "add a replica in a rack that the partition does not use yet",
+      racks: 2,
+      from: held([0]),
+      copies: 2,
+      to: [0, 1],
+    },
+    { what: "keep a rack's only replica", racks: 2, from: held([0, 2, 1]), copies: 2, to: [0, 1] },
+    { what: "prefer to remove a lagging replica", racks: 0, from: held([0, 1, 2], [0, 2]), copies: 2, to: [0, 2] },
+    {
+      what: "keep a lagging preferred leader together with an in-sync replica",
       racks: 0,
       from: held([0, 1, 2], [2]),
       copies: 2,
       to: [0, 2],
     },
-    { what: "the last copy is one that is in sync", racks: 0, from: held([0, 1, 2], [2]), copies: 1, to: [2] },
+    { what: "keep an in-sync replica as the only replica", racks: 0, from: held([0, 1, 2], [2]), copies: 1, to: [2] },
   ];
   for (const { what, racks, from, copies, to } of TABLE) {
-    it(`change [${from.replicas.join()}] to replication factor ${copies}: ${what}`, () => {
+    it(`${what} when [${from.replicas.join()}] changes to replication factor ${copies}`, () => {
       const { moves } = planReplicationFactors(brokersInRacks(4, racks), [from], new Map([["a", copies]]));
       assert.deepEqual(
         moves.map(({ replicas }) => replicas),

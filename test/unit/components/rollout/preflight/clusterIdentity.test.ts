@@ -9,16 +9,16 @@ import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
 
 const OWN: ClusterIdentity = { clusterId: fakeBrokers(1, {}).clusterId, voters: [102, 100, 101] };
 const CASES: readonly (readonly [what: string, change: Partial<ClusterIdentity>, refused: RegExp | null])[] = [
-  ["the cluster and its voters, in any order", {}, null],
-  ["another cluster", { clusterId: "b3RoZXItY2x1c3Rlci1pZA" }, /kubernetes\.context.*namespace\.name/],
+  ["the same cluster id and the same voters, in any order", {}, null],
+  ["another cluster id", { clusterId: "b3RoZXItY2x1c3Rlci1pZA" }, /kubernetes\.context.*namespace\.name/],
   ["fewer voters", { voters: [100] }, /has voters \[100, 101, 102\], .* would give it \[100\]/],
-  ["as many voters, others", { voters: [0, 1, 2] }, /controllers\.mode/],
-  ["nothing to compare with", { clusterId: null, voters: [] }, null],
+  ["the same number of voters with other ids", { voters: [0, 1, 2] }, /controllers\.mode/],
+  ["any cluster if no id and no voters are expected", { clusterId: null, voters: [] }, null],
 ];
 
 describe("the preflight's check of the running cluster's id and voters", () => {
   for (const [what, change, refused] of CASES) {
-    it(`R-PRG-17 ${what}: ${refused ? "refused" : "may be changed"}`, async () => {
+    it(`R-PRG-17 ${refused ? "refuses" : "accepts"} ${what}`, async () => {
       const why = await findClusterMismatch(fakeBrokers(3, {}).cluster, { ...OWN, ...change });
       if (refused) assert.match(why ?? "", refused);
       else assert.equal(why, undefined);

@@ -21,7 +21,7 @@ const CASES: readonly (readonly [phase: MigrationPhase, places: string, refused:
 
 describe("the preflight's check of a KRaft migration phase against the running brokers", () => {
   for (const [phase, places, refused] of CASES) {
-    it(`R-CRD-31 ${phase} with brokers ${places}: ${refused ? "refused" : "may begin"}`, async () => {
+    it(`R-CRD-31 ${refused ? "refuses" : "allows"} the phase ${phase} if the brokers' states are ${places.replaceAll(" ", ", ")}`, async () => {
       const fake = fakeBrokers(3, {});
       places.split(" ").forEach((place, id) => {
         if (place !== "kraft") fake.onZooKeeper.set(id, { migrating: place === "migrating" });

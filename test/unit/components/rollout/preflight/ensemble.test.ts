@@ -12,15 +12,19 @@ const ALONE = "This ZooKeeper instance is not currently serving requests\n";
 const serving = (listed: number) => `zk_version\t3.8.4\nzk_server_state\tfollower\nzk_quorum_size\t${listed}\n`;
 
 const CASES: readonly (readonly [what: string, answers: readonly (string | null)[], refused: boolean])[] = [
-  ["all three serve", [serving(3), serving(3), serving(3)], false],
-  ["one of three is gone", [null, serving(3), serving(3)], true],
-  ["one of three serves nobody", [serving(3), ALONE, serving(3)], true],
-  ["the one is gone that a roll begins with", [serving(3), serving(3), null], false],
-  ["one of five is gone", [serving(5), serving(5), null, serving(5), serving(5)], false],
-  ["two of five are gone", [serving(5), null, null, serving(5), serving(5)], true],
-  ["no majority is left to lose", [ALONE, null, null], false],
-  ["the only one serves", [serving(1)], false],
-  ["two are to join three", [serving(3), serving(3), serving(3), null, null], false],
+  ["all three members are serving", [serving(3), serving(3), serving(3)], false],
+  ["one of three members is down", [null, serving(3), serving(3)], true],
+  ["one of three members is running but not serving", [serving(3), ALONE, serving(3)], true],
+  ["the only member that is down is the first to be restarted", [serving(3), serving(3), null], false],
+  ["one of five members is down", [serving(5), serving(5), null, serving(5), serving(5)], false],
+  ["two of five members are down", [serving(5), null, null, serving(5), serving(5)], true],
+  ["the ensemble has already lost its majority", [ALONE, null, null], false],
+  ["the ensemble's only member is serving", [serving(1)], false],
+  [
+    "three members are serving and two new members have not started yet",
+    [serving(3), serving(3), serving(3), null, null],
+    false,
+  ],
 ];
 
 describe("the preflight's check of a ZooKeeper ensemble", () => {
@@ -42,7 +46,7 @@ describe("the preflight's check of a ZooKeeper ensemble", () => {
   };
 
   for (const [what, answers, refused] of CASES) {
-    it(`R-CRD-12 ${refused ? "keeps a member from restarting" : "lets one restart"}: ${what}`, async () => {
+    it(`R-CRD-12 ${refused ? "blocks" : "allows"} a restart if ${what}`, async () => {
       const members = await Promise.all(answers.map(member));
       const problems = await findEnsembleProblems(members);
       if (!refused) assert.deepEqual(problems, []);

@@ -102,12 +102,12 @@ describe("the preflight while nodes are down", function () {
       { controllers: ["bad pending"], brokers: GOOD },
     ],
     [
-      "the middle broker by a revert",
+      "the middle broker by reverting a change",
       () => brokersWithout(1),
       { controllers: GOOD, brokers: ["good ready", "bad crashing", "good ready"] },
     ],
     [
-      "the outer brokers by a revert",
+      "the first and the last broker by reverting a change",
       () => brokersWithout(0, 2),
       { controllers: GOOD, brokers: ["bad crashing", "good ready", "bad crashing"] },
     ],

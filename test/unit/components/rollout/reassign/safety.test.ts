@@ -253,7 +253,7 @@ describe("a balance", () => {
   });
 
   for (const action of ["plan", "scheduled"] as const) {
-    it(`reports nearly full disks when there is nothing to move (${action})`, async () => {
+    it(`reports nearly full disks in a ${action === "plan" ? "plan" : "scheduled run"} that has nothing to move`, async () => {
       const fake = Object.assign(fakeBrokers(3, roundRobin(87, 3)), { volume: 100 * GIB });
       const { log, report } = await runBalanceCommand(fake, { action });
       assert.match(

@@ -40,37 +40,53 @@ describe("stack files", () => {
 
   describe("whose settings would all be ignored", () => {
     const cases: Readonly<Record<string, readonly [text: string, found: RegExp, remedy: RegExp]>> = {
-      "no config: line": [
+      "the line config: is missing": [
         "kafka-platform:preset: voicecore\n",
         /^kafka-platform:preset outside/,
         /add the line config: above/,
       ],
-      "no config: line, and no prefixes": [
+      "both the line config: and the prefixes are missing": [
         "preset: none\nenvironment: prod\n",
         /^preset, environment outside/,
         /add the line config:/,
       ],
-      "keys that are not indented": [GOOD.replaceAll("  ", ""), /^kafka-platform:preset, .* outside/, /indent them/],
-      "Config:": [GOOD.replace("config", "Config"), /^Config: /, /did you mean config\?/],
-      "a list below config:": ["config:\n  - kafka-platform:preset: voicecore\n", /^config: \[/, /without a dash/],
-      "text below config:": ["config: voicecore\n", /^config: "voicecore"/, /kafka-platform:<key>/],
-      "settings below the project's name": [
+      "the keys are not indented": [GOOD.replaceAll("  ", ""), /^kafka-platform:preset, .* outside/, /indent them/],
+      "config: is written with a capital letter": [
+        GOOD.replace("config", "Config"),
+        /^Config: /,
+        /did you mean config\?/,
+      ],
+      "config: contains a list": ["config:\n  - kafka-platform:preset: voicecore\n", /^config: \[/, /without a dash/],
+      "config: contains text": ["config: voicecore\n", /^config: "voicecore"/, /kafka-platform:<key>/],
+      "the settings are nested under the project's name": [
         "config:\n  kafka-platform:\n    kafka: { replicas: 5 }\n",
         /^kafka-platform: \{"kafka"/,
         /as in kafka-platform:kafka:/,
       ],
-      "a page that says what went wrong": ["<html><body>Not found</body></html>\n", /^"<html>/, /begins with config:/],
-      "a file of something else": ["apiVersion: v1\nkind: ConfigMap\n", /^only apiVersion, kind$/, /below config:/],
-      "a chart's values": ["replicaCount: 3\nheapOpts: -Xmx1g\n", /^only replicaCount, heapOpts$/, /import --bitnami/],
-      "a chart's values with a setting's name": [
+      "the file is an HTML error page": ["<html><body>Not found</body></html>\n", /^"<html>/, /begins with config:/],
+      "the file is a Kubernetes manifest": [
+        "apiVersion: v1\nkind: ConfigMap\n",
+        /^only apiVersion, kind$/,
+        /below config:/,
+      ],
+      "the file contains a Helm chart's values": [
+        "replicaCount: 3\nheapOpts: -Xmx1g\n",
+        /^only replicaCount, heapOpts$/,
+        /import --bitnami/,
+      ],
+      "the file contains a Helm chart's values, one of which is named like a setting": [
         "replicaCount: 3\nheapOpts: -Xmx1g\nlisteners: {}\n",
         /^only replicaCount, heapOpts, listeners$/,
         /import --bitnami/,
       ],
-      "another project's keys": ["config:\n  webshop:preset: large\n", /^only webshop:preset$/, /kafka-platform:<key>/],
+      "all keys belong to another project": [
+        "config:\n  webshop:preset: large\n",
+        /^only webshop:preset$/,
+        /kafka-platform:<key>/,
+      ],
     };
     for (const [name, [text, found, remedy]] of Object.entries(cases)) {
-      it(`are refused: ${name}`, () => {
+      it(`are refused if ${name}`, () => {
         const [problem, ...others] = refusal(text);
         assert.deepEqual(others, []);
         assert.match(problem?.found ?? "", found);
@@ -116,7 +132,7 @@ describe("stack files", () => {
       ["Kafka-Platform:kafka", "kafka-platform:kafka"],
       ["kafka-plattform:kafka", "kafka-platform:kafka"],
     ] as const) {
-      it(`are refused: ${wrong}`, () => {
+      it(`are refused if the key is ${wrong}`, () => {
         const problems = refusal(`${GOOD}  ${wrong}: { replicas: 5 }\n`);
         assert.deepEqual(
           problems.map(({ rule, path, remedy }) => [rule, path, remedy]),
@@ -171,18 +187,22 @@ describe("stack files", () => {
     });
 
     const cases: Readonly<Record<string, readonly [text: string, path: string, found: RegExp]>> = {
-      "one that is not there": [topics("      b: *c\n"), "Pulumi.x.yaml:5", /^\*c, and no &c above/],
-      "one within itself": ["config: &a\n  topics: *a\n", "Pulumi.x.yaml:2", /^\*a within &a/],
-      "one of no mapping, merged": [topics("      b: &b 3\n      c: { <<: *b }\n"), "Pulumi.x.yaml:6", /^<< without/],
-      "no anchor, merged": [topics("      b: { <<: 3 }\n"), "Pulumi.x.yaml:5", /^<< without/],
-      "many within each other": [
+      "an alias refers to a missing anchor": [topics("      b: *c\n"), "Pulumi.x.yaml:5", /^\*c, and no &c above/],
+      "an anchor contains its own alias": ["config: &a\n  topics: *a\n", "Pulumi.x.yaml:2", /^\*a within &a/],
+      "a merge key refers to an anchor that is not a mapping": [
+        topics("      b: &b 3\n      c: { <<: *b }\n"),
+        "Pulumi.x.yaml:6",
+        /^<< without/,
+      ],
+      "a merge key has a scalar value": [topics("      b: { <<: 3 }\n"), "Pulumi.x.yaml:5", /^<< without/],
+      "nested aliases expand to more than a million values": [
         `config:\n  labels:\n    l0: &l0 [a, a]\n${Array.from({ length: 30 }, (_, i) => `    l${i + 1}: &l${i + 1} [*l${i}, *l${i}]\n`).join("")}`,
         "Pulumi.x.yaml:20",
         /^more than 1,000,000 keys and values once all anchors/,
       ],
     };
     for (const [name, [text, path, found]] of Object.entries(cases)) {
-      it(`are refused: ${name}`, () => {
+      it(`are refused if ${name}`, () => {
         const [problem, ...others] = refusal(text);
         assert.deepEqual([problem?.rule, problem?.path, others], ["stack-file-unreadable", path, []]);
         assert.match(problem?.found ?? "", found);
@@ -192,7 +212,7 @@ describe("stack files", () => {
 
   describe("that are not a single valid YAML document", () => {
     const cases: Readonly<Record<string, readonly [text: string, line: number, remedy: RegExp]>> = {
-      "a key without a blank after its colon": [
+      "a key without a space after its colon": [
         "config:\n  preset:none\n  environment: dev\n",
         2,
         /space after the colon/,
@@ -203,10 +223,10 @@ describe("stack files", () => {
         2,
         /render (?:the template|it) first/,
       ],
-      "a tag that nothing replaces": ["config:\n  kafka: !include kafka.yaml\n", 2, /write the value itself/],
+      "an unsupported tag": ["config:\n  kafka: !include kafka.yaml\n", 2, /write the value itself/],
     };
     for (const [name, [text, line, remedy]] of Object.entries(cases)) {
-      it(`are refused with a single error: ${name}`, () => {
+      it(`are refused with a single error if they contain ${name}`, () => {
         const [problem, ...others] = refusal(text);
         assert.deepEqual([problem?.path, others], [`Pulumi.x.yaml:${line}`, []]);
         assert.match(problem?.remedy ?? "", remedy);

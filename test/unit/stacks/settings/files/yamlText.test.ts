@@ -34,9 +34,9 @@ describe("parseYamlText", () => {
   const doubling = (levels: number) =>
     `l0: &l0 [a, a]\n${repeat(levels, (i) => `l${i + 1}: &l${i + 1} [*l${i}, *l${i}]`)}`;
   const refused: Readonly<Record<string, readonly [text: () => string, found: RegExp]>> = {
-    "anchors that multiply": [() => doubling(40), /1,000,000 keys and values/],
+    "aliases that expand exponentially": [() => doubling(40), /1,000,000 keys and values/],
     "documents that are too large together": [() => repeat(10, () => `---\n${doubling(15)}`), /1,000,000 keys/],
-    "merges that multiply": [
+    "merges that expand exponentially": [
       () => `l0: &l0 { a: 1 }\n${repeat(40, (i) => `l${i + 1}: &l${i + 1} { <<: [*l${i}, *l${i}] }`)}`,
       /1,000,000 keys/,
     ],
@@ -45,17 +45,17 @@ describe("parseYamlText", () => {
       /16 MiB of text/,
     ],
     "too many values": [() => `[${"1,".repeat(1_000_001)}]`, /^more than 1,000,000 keys and values$/],
-    "101 levels": [() => `${"[".repeat(101)}${"]".repeat(101)}`, /nested too deeply/],
-    "20,000 levels": [() => `${"[".repeat(20_000)}${"]".repeat(20_000)}`, /nested too deeply/],
-    "a million levels": [() => "- ".repeat(990_000), /nested too deeply/],
-    "levels that aliases add up": [
+    "101 levels of nesting": [() => `${"[".repeat(101)}${"]".repeat(101)}`, /nested too deeply/],
+    "20,000 levels of nesting": [() => `${"[".repeat(20_000)}${"]".repeat(20_000)}`, /nested too deeply/],
+    "a million levels of nesting": [() => "- ".repeat(990_000), /nested too deeply/],
+    "deep nesting that results from aliases": [
       () => `l0: &l0 []\n${repeat(100, (i) => `l${i + 1}: &l${i + 1} [*l${i}]`)}`,
       /nested too deeply/,
     ],
     "a merge of an alias of a list": [() => "a: &list [{ p: 1 }]\nb: { <<: *list }", /<< without a mapping/],
-    "a merge of bytes": [() => "a: { <<: !!binary aGk= }", /<< without a mapping/],
+    "a merge of binary data": [() => "a: { <<: !!binary aGk= }", /<< without a mapping/],
     "a mapping in braces with too many keys": [() => `{${"a: [],".repeat(100_001)}}`, /100,000 keys in one mapping/],
-    "a merge of the mapping itself": [() => "a: &a { <<: *a }", /within &a itself/],
+    "a mapping that merges itself": [() => "a: &a { <<: *a }", /within &a itself/],
   };
   for (const [name, [text, found]] of Object.entries(refused))
     it(`refuses ${name}`, () => {

@@ -146,8 +146,10 @@ describe("JVM flags", () => {
     const CASES: Readonly<Record<string, readonly [stack: JsonObject, warning?: string]>> = {
       "a value from another variable": [inBrokers(["-XX:ConcGCThreads=$(THREADS)"])],
       "an agent's path from another variable": [inBrokers(["-javaagent:$(AGENT)"])],
-      "an agent of the JDK": [inBrokers(["-agentpath:/opt/java/openjdk/lib/libjdwp.so"])],
-      "an agent of Confluent's image": [inBrokers(["-javaagent:/usr/share/java/a.jar"], { distribution: "confluent" })],
+      "an agent that comes with the JDK": [inBrokers(["-agentpath:/opt/java/openjdk/lib/libjdwp.so"])],
+      "an agent that Confluent's image may contain": [
+        inBrokers(["-javaagent:/usr/share/java/a.jar"], { distribution: "confluent" }),
+      ],
       "a port that an added container only declares": [
         { ...inBrokers([`${JMX_PORT}=5555`]), additions: { kafka: { containers } } },
       ],

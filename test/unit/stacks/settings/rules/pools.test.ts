@@ -36,12 +36,14 @@ describe("settings rules with pools", () => {
     }
   });
 
-  it("treat a pool per zone with an empty default pool like a single set of brokers", () => {
+  it("accept a pool per zone with an empty default pool, with the same warnings as a single set of brokers", () => {
     const single = {
       controllers: { mode: "dedicated" },
       rackAwareness: { enabled: true },
       kafka: { replicas: 6 },
     } as const;
+    for (const stack of [poolsInZones(), production(poolsInZones())])
+      assert.doesNotThrow(() => loadTestSettings(stack));
     assert.deepEqual(violatedRules(poolsInZones()), violatedRules(single));
     assert.deepEqual(violatedRules(production(poolsInZones())), violatedRules(production(single)));
   });
@@ -97,16 +99,16 @@ describe("settings rules with pools", () => {
       ["disk-under-own-topics", { storage: { data: "1Gi" } }, "storage.data"],
     ];
     for (const [rule, pool, key] of cases)
-      it(rule, () => {
+      it(`for ${rule}`, () => {
         assertRemedied(rule, production(poolsInZones(pool)), `kafka.pools.c.${key}`);
       });
 
-    it("disk-too-small", () => {
+    it("for disk-too-small", () => {
       const stack = poolsInZones({ storage: { data: "10Gi" } }, { load: LOAD, retention: "1d" });
       assertRemedied("disk-too-small", { ...stack, topics: { items: { orders: {} } } }, "kafka.pools.c.storage.data");
     });
 
-    it("size-limit-over-disk", () => {
+    it("for size-limit-over-disk", () => {
       const topics = { items: { orders: { partitions: 6, retentionBytes: "10Gi" } } };
       assert.deepEqual(pathsOf("size-limit-over-disk", { ...poolsInZones(), topics }), []);
       const small = { ...poolsInZones({ storage: { data: "20Gi" } }), topics };

@@ -37,9 +37,14 @@ describe("the change rules for additional listeners", () => {
       ["the first advertised port", withOffice(), withOffice({ advertisedPort: 443 }), `${OFFICE}.advertisedPort`],
       ["other broker hosts", withOffice(), withOffice({ hostTemplate: "k{id}.corp.test" }), `${OFFICE}.hostTemplate`],
       ["another bootstrap host", withOffice(), withOffice({ bootstrapHost: "k.corp.test" }), `${OFFICE}.bootstrapHost`],
-      ["the first class", withOffice(), withOffice(CLASS), `${OFFICE}.loadBalancerClass`],
-      ["removing the class", withOffice(CLASS), withOffice(), `${OFFICE}.loadBalancerClass`],
-      ["the first class of externalAccess", external(), external(CLASS), "externalAccess.loadBalancerClass"],
+      ["a first load balancer class", withOffice(), withOffice(CLASS), `${OFFICE}.loadBalancerClass`],
+      ["removing the load balancer class", withOffice(CLASS), withOffice(), `${OFFICE}.loadBalancerClass`],
+      [
+        "a first load balancer class for externalAccess",
+        external(),
+        external(CLASS),
+        "externalAccess.loadBalancerClass",
+      ],
     ],
     "outside-authority-changed": [
       ["the first issuer", withApps(), withApps(ISSUER), `${APPS}.certificate`],
@@ -65,7 +70,7 @@ describe("the change rules for additional listeners", () => {
   };
   for (const [rule, changes] of Object.entries(refused))
     for (const [what, from, to, path] of changes)
-      it(`report ${what} with ${rule}`, () => {
+      it(`report ${what} as ${rule}`, () => {
         assert.deepEqual(
           changeProblems(from, to).map((problem) => [problem.rule, problem.path]),
           [[rule, path]],
@@ -84,8 +89,12 @@ describe("the change rules for additional listeners", () => {
     ],
     ["adding a bootstrap host", stackWithListeners({ office: withoutBootstrapHost }), withOffice()],
     ["spelling out the advertised port", withOffice(), withOffice({ advertisedPort: OFFICE_LISTENER.port })],
-    ["annotations and ranges", withOffice(SECRET), withOffice({ ...SECRET, ...RANGES, annotations: { tier: "gold" } })],
-    ["narrowing a listener alone", withOffice(RANGES, POLICIES), withOffice(LOCAL, POLICIES)],
+    [
+      "adding annotations and source ranges",
+      withOffice(SECRET),
+      withOffice({ ...SECRET, ...RANGES, annotations: { tier: "gold" } }),
+    ],
+    ["narrowing a listener if nothing else changes", withOffice(RANGES, POLICIES), withOffice(LOCAL, POLICIES)],
   ];
   for (const [what, from, to] of allowed)
     it(`allow ${what}`, () => {

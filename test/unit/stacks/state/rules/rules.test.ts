@@ -56,7 +56,7 @@ const rulesBetween = (from: SettingsInput, to: SettingsInput): string[] =>
 describe("change rules", () => {
   for (const [rule, cases] of Object.entries(CHANGE_CASES)) {
     for (const { what, from, bad, good, at, says, rows } of cases) {
-      it(`${rows ? `${rows} ` : ""}${rule} refuses ${what}`, () => {
+      it(`${rows ? `${rows} ` : ""}${rule} reports ${what}`, () => {
         const others = rulesBetween(from, good);
         assert.ok(!others.includes(rule), `the good neighbour breaks ${rule} too`);
         const found = changeProblems(from, bad);

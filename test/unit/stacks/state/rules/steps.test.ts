@@ -65,17 +65,65 @@ describe("a change after an interrupted deployment", () => {
   const AUTHORITY = /^ +\[authority-rotated-at-once\] certificates\.authority/m;
   const PASSWORDS = /^ +\[platform-passwords-at-once\] security\.platformPasswords/m;
   const FORKS: readonly (readonly [string, RegExp, SettingsInput, SettingsInput, SettingsInput])[] = [
-    ["R-LSN-02 beside those in use: listeners closed", MODE, BESIDE, IN_USE, ALONE],
-    ["R-LSN-02 beside those in use: listeners used", MODE, BESIDE, ALONE, IN_USE],
-    ["R-LSN-02 used, others beside: these closed", MODE, IN_USE, BESIDE, OVER],
-    ["R-LSN-02 used, others beside: the way back", MODE, IN_USE, OVER, BESIDE],
-    ["R-TLS-03 an authority trusted: given up", AUTHORITY, certs(2, "trust"), certs(2, "sign"), certs(1, "done")],
-    ["R-TLS-03 an authority trusted: signing", AUTHORITY, certs(2, "trust"), certs(1, "done"), certs(2, "sign")],
-    ["R-USR-11 passwords known: given up", PASSWORDS, words(2, "trust"), words(2, "use"), words(1, "done")],
-    ["R-USR-11 passwords known: used", PASSWORDS, words(2, "trust"), words(1, "done"), words(2, "use")],
+    [
+      "R-LSN-02 cannot close the new listeners until a partial switch to them is rolled back",
+      MODE,
+      BESIDE,
+      IN_USE,
+      ALONE,
+    ],
+    [
+      "R-LSN-02 cannot switch to the new listeners until their partial removal is rolled back",
+      MODE,
+      BESIDE,
+      ALONE,
+      IN_USE,
+    ],
+    [
+      "R-LSN-02 cannot close the old listeners until a partial switch back to them is undone",
+      MODE,
+      IN_USE,
+      BESIDE,
+      OVER,
+    ],
+    [
+      "R-LSN-02 cannot switch back to the old listeners until their partial removal is rolled back",
+      MODE,
+      IN_USE,
+      OVER,
+      BESIDE,
+    ],
+    [
+      "R-TLS-03 cannot abandon a new CA until a partial switch to it is rolled back",
+      AUTHORITY,
+      certs(2, "trust"),
+      certs(2, "sign"),
+      certs(1, "done"),
+    ],
+    [
+      "R-TLS-03 cannot sign with a new CA until its partial removal is rolled back",
+      AUTHORITY,
+      certs(2, "trust"),
+      certs(1, "done"),
+      certs(2, "sign"),
+    ],
+    [
+      "R-USR-11 cannot abandon new passwords until a partial switch to them is rolled back",
+      PASSWORDS,
+      words(2, "trust"),
+      words(2, "use"),
+      words(1, "done"),
+    ],
+    [
+      "R-USR-11 cannot use new passwords until their partial removal is rolled back",
+      PASSWORDS,
+      words(2, "trust"),
+      words(1, "done"),
+      words(2, "use"),
+    ],
   ];
   for (const [what, rule, from, half, other] of FORKS) {
-    it(`${what} (refused until the interrupted step in the opposite direction is rolled back)`, () => {
+    it(what, () => {
       new Ups().done(from).done(other);
       const ups = new Ups().done(from).cutShort(half);
       assert.match(ups.refused(other), rule);

@@ -31,14 +31,14 @@ export const ADDITIONAL_LISTENERS: CasesByRule = {
   ],
   "additional-listener-old-kafka": [
     {
-      what: "Kafka 3.9",
+      what: "an additional listener on Kafka 3.9",
       bad: withApps({}, { kafka: { version: "3.9.2" } }),
       good: stackWithListeners({}, { kafka: { version: "3.9.2" } }),
       at: APPS,
       says: "until you have upgraded Kafka",
     },
     {
-      what: "ZooKeeper",
+      what: "an additional listener in ZooKeeper mode",
       bad: withOffice({}, { coordination: { mode: "zookeeper" } }),
       good: stackWithListeners({}, { coordination: { mode: "zookeeper" } }),
       at: OFFICE,
@@ -56,7 +56,7 @@ export const ADDITIONAL_LISTENERS: CasesByRule = {
   ],
   "listener-host-shared": [
     {
-      what: "the hosts of externalAccess in another case",
+      what: "hosts that differ from those of externalAccess only in upper and lower case",
       bad: withOffice({ hostTemplate: "B{id}.corp.test" }, external()),
       good: withOffice({}, external()),
       at: `${OFFICE}.hostTemplate`,
@@ -65,7 +65,7 @@ export const ADDITIONAL_LISTENERS: CasesByRule = {
   ],
   "listener-address-shared": [
     {
-      what: "the bootstrap address of externalAccess",
+      what: "a bootstrap address that externalAccess also requests",
       bad: withOffice({ addresses: { bootstrap: "192.0.2.7" } }, external({ addresses: { bootstrap: "192.0.2.7" } })),
       good: withOffice({ addresses: { bootstrap: "0.0.0.0" } }, external({ addresses: { bootstrap: "0.0.0.0" } })),
       at: `${OFFICE}.addresses.bootstrap`,
@@ -90,14 +90,14 @@ export const ADDITIONAL_LISTENERS: CasesByRule = {
       says: "only to a listener of type loadBalancer",
     },
     {
-      what: "namespaces for load balancers",
+      what: "namespaces on a listener of type loadBalancer",
       bad: withOffice({ namespaces: ["shop"] }),
       good: withOffice(),
       at: `${OFFICE}.namespaces`,
       says: "only to a listener of type internal",
     },
     {
-      what: "a class for node ports",
+      what: "a loadBalancerClass with type nodePort",
       bad: stackWithListeners({}, external({ ...NODE_PORTS, loadBalancerClass: "service.k8s.aws/nlb" })),
       good: stackWithListeners({}, external({ loadBalancerClass: "service.k8s.aws/nlb" })),
       at: "externalAccess.loadBalancerClass",
@@ -113,14 +113,14 @@ export const ADDITIONAL_LISTENERS: CasesByRule = {
       says: "the issuer company and the Secret corp-tls",
     },
     {
-      what: "a certificate without a source",
+      what: "a certificate with neither an issuer nor a Secret",
       bad: stackWithListeners({}, external({ certificate: { wildcard: true } })),
       good: stackWithListeners({}, external({ certificate: { secret: "corp-tls" } })),
       at: "externalAccess.certificate",
       says: "neither issuer nor secret",
     },
     {
-      what: "a wildcard for a Secret",
+      what: "wildcard on a certificate that comes from a Secret",
       bad: withOffice({ certificate: { secret: "corp-tls", wildcard: true } }),
       good: withOffice({ certificate: { secret: "corp-tls" } }),
       at: `${OFFICE}.certificate.wildcard`,

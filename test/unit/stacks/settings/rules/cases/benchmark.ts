@@ -6,7 +6,7 @@ const target = (messagesPerSecond: number) => ({ benchmark: { target: { messages
 export const BENCHMARK: CasesByRule = {
   "target-over-volumes": [
     {
-      what: "a target that the volumes cannot take",
+      what: "a benchmark target that exceeds the volumes' throughput",
       rows: "R-PRF-02",
       bad: target(1_000_000),
       good: target(100_000),

@@ -23,7 +23,7 @@ export const CAPACITY: CasesByRule = {
       says: "requests.memory",
     },
     {
-      what: "a controller's heap over its memory",
+      what: "a controller heap as large as the controller's memory",
       bad: { controllers: { heap: "1g" } },
       good: { controllers: { heap: "1g", resources: { requests: { memory: "2Gi" }, limits: { memory: "2Gi" } } } },
       at: "controllers.heap",
@@ -32,21 +32,21 @@ export const CAPACITY: CasesByRule = {
   ],
   "heap-over-limit": [
     {
-      what: "a controller's heap that leaves no room for its JVM",
+      what: "a controller heap that leaves no room for the JVM's overhead",
       bad: { controllers: { heap: "900m" } },
       good: { controllers: { heap: "700m" } },
       at: "controllers.heap",
       says: "controllers.resources.limits.memory=1253Mi",
     },
     {
-      what: "a member of ZooKeeper that its own heap gets killed",
+      what: "a ZooKeeper heap that leaves no room for the JVM's overhead",
       bad: { coordination: { mode: "zookeeper" }, zookeeper: { heap: "1000m" } },
       good: { coordination: { mode: "zookeeper" }, zookeeper: { heap: "512m" } },
       at: "zookeeper.heap",
       says: "1.3 GiB",
     },
     {
-      what: "a broker's heap over its limit, for that alone",
+      what: "a broker heap that leaves no room for the JVM's overhead",
       bad: kafka({ heap: "1800m" }),
       good: kafka({ heap: "1200m" }),
       at: "kafka.heap",
@@ -55,14 +55,14 @@ export const CAPACITY: CasesByRule = {
   ],
   "cleaner-buffer-over-heap": [
     {
-      what: "a buffer as large as the heap",
+      what: "a log cleaner buffer as large as the heap",
       bad: kafka({ heap: "1g", config: { [BUFFER]: 2 ** 30 } }),
       good: kafka({ heap: "1g", config: { [BUFFER]: 2 ** 29 } }),
       at: `kafka.config["${BUFFER}"]`,
       says: `kafka.config["${BUFFER}"]=715128832`,
     },
     {
-      what: "a heap that follows from the memory and does not hold Kafka's own buffer",
+      what: "a derived heap that is too small for the log cleaner's default buffer",
       bad: kafka({ resources: memory("256Mi", "1Gi") }),
       good: kafka({ resources: memory("384Mi", "1Gi") }),
       at: "kafka.heap",
@@ -71,7 +71,7 @@ export const CAPACITY: CasesByRule = {
   ],
   "memory-under-peak": [
     {
-      what: "a small broker that its compiler gets killed",
+      what: "a small broker whose memory limit leaves no room for the JIT compiler",
       bad: kafka({ heap: "256m", resources: { requests: { memory: "640Mi" }, limits: { memory: "640Mi" } } }),
       good: kafka({ heap: "256m", resources: { requests: { memory: "640Mi" }, limits: { memory: "736Mi" } } }),
       at: "kafka.resources.limits.memory",
@@ -80,14 +80,14 @@ export const CAPACITY: CasesByRule = {
   ],
   "page-cache-starved": [
     {
-      what: "a heap that leaves no page cache",
+      what: "a heap that leaves too little memory for the page cache",
       bad: kafka({ heap: "1400m" }),
       good: kafka({ heap: "1200m" }),
       at: "kafka.heap",
       says: "for the page cache",
     },
     {
-      what: "less page cache than 30 s of the stated load need",
+      what: "a page cache that is too small for 30 s of the declared load",
       bad: kafka({ load: { messagesPerSecond: 50_000, recordBytes: 1024 }, retention: "1m" }),
       good: kafka({ load: { messagesPerSecond: 1000, recordBytes: 1024 }, retention: "1m" }),
       at: "kafka.heap",
@@ -122,7 +122,7 @@ export const CAPACITY: CasesByRule = {
   ],
   "prod-memory-not-guaranteed": [
     {
-      what: "a broker that may use more memory than it asks for",
+      what: "a production broker whose memory limit exceeds its request",
       bad: production(kafka({ resources: memory("2Gi", "4Gi") })),
       good: production(kafka({ resources: memory("4Gi", "4Gi") })),
       at: "kafka.resources.requests.memory",
@@ -131,7 +131,7 @@ export const CAPACITY: CasesByRule = {
   ],
   "disk-too-small": [
     {
-      what: "rate times retention over the disk, with the numbers",
+      what: "a write rate and retention that would overfill the disk, and shows the numbers",
       bad: kafkaAndTopic({ messagesPerSecond: 100, recordBytes: 1024 }),
       good: kafkaAndTopic({ messagesPerSecond: 10, recordBytes: 1024 }),
       at: "kafka.storage.data",
@@ -140,14 +140,14 @@ export const CAPACITY: CasesByRule = {
   ],
   "log-volume-too-small": [
     {
-      what: "a volume that the logs of a broker fill",
+      what: "a log volume that a broker's logs would fill",
       bad: kafka({ storage: { logs: "2Gi" } }),
       good: kafka({ storage: { logs: "3Gi" } }),
       at: "kafka.storage.logs",
       says: "kafka.storage.logs=3Gi",
     },
     {
-      what: "a volume that holds all but the audit log",
+      what: "a log volume that has no room for the audit log",
       bad: { security: { mode: "scram" }, controllers: { storage: { logs: "3Gi" } } },
       good: { security: { mode: "scram" }, controllers: { storage: { logs: "4Gi" } } },
       at: "controllers.storage.logs",
@@ -179,7 +179,7 @@ export const CAPACITY: CasesByRule = {
   ],
   "disk-under-own-topics": [
     {
-      what: "a volume that positions of groups alone can fill",
+      what: "a volume that consumer offsets alone could fill",
       bad: { kafka: { storage: { data: "2Gi" } } },
       good: { kafka: { storage: { data: "10Gi" } } },
       at: "kafka.storage.data",
@@ -188,7 +188,7 @@ export const CAPACITY: CasesByRule = {
   ],
   "quota-too-small": [
     {
-      what: "a quota below what the pods ask for",
+      what: "a quota below the pods' requests",
       bad: { namespace: { quota: { cpu: "2", memory: "200Gi", storage: "5Ti" } } },
       good: { namespace: { quota: { cpu: "3", memory: "200Gi", storage: "5Ti" } } },
       at: "namespace.quota.cpu",
@@ -219,7 +219,7 @@ export const CAPACITY: CasesByRule = {
       says: "the 2Gi of kafka.resources",
     },
     {
-      what: "a LimitRange below the agent, which every `up` runs",
+      what: "a LimitRange below the resources of the agent, which every deployment runs",
       bad: { namespace: { limitRange: limitRange("2Gi") }, agent: { resources: memory("3Gi", "3Gi") } },
       good: { namespace: { limitRange: limitRange("3Gi") }, agent: { resources: memory("3Gi", "3Gi") } },
       at: "namespace.limitRange.max.memory",
@@ -228,7 +228,7 @@ export const CAPACITY: CasesByRule = {
   ],
   "limit-range-disorder": [
     {
-      what: "a default limit above the largest one",
+      what: "a default limit above the maximum",
       bad: { namespace: { limitRange: { ...limitRange("2Gi"), default: { cpu: "1", memory: "4Gi" } } } },
       good: { namespace: { limitRange: { ...limitRange("2Gi"), default: { cpu: "1", memory: "2Gi" } } } },
       at: "namespace.limitRange.default.memory",

@@ -12,21 +12,21 @@ const outside = (input: NonNullable<SettingsInput["externalAccess"]>): SettingsI
 export const CERTIFICATES: CasesByRule = {
   "certificate-times": [
     {
-      what: "a certificate for minutes",
+      what: "a certificate that is valid for only 30 minutes",
       bad: certificates({ duration: "30m", renewBefore: "10m" }),
       good: certificates({ duration: "1h", renewBefore: "10m" }),
       at: "certificates.duration",
       says: "at least 1h",
     },
     {
-      what: "a renewal that is due as soon as the certificate is there",
+      what: "a renewBefore as long as the certificate's duration",
       bad: certificates({ duration: "30d", renewBefore: "30d" }),
       good: certificates({ duration: "30d", renewBefore: "29d" }),
       at: "certificates.renewBefore",
       says: "less than certificates.duration",
     },
     {
-      what: "a renewal at the last moment",
+      what: "a renewBefore of only one minute",
       bad: certificates({ renewBefore: "1m" }),
       good: certificates({ renewBefore: "5m" }),
       at: "certificates.renewBefore",
@@ -42,7 +42,7 @@ export const CERTIFICATES: CasesByRule = {
   })),
   "issuer-kind-unknown": [
     {
-      what: "an issuer of a kind that cert-manager does not have",
+      what: "an issuer kind that is not built into cert-manager",
       bad: certificates({ issuer: { ...company, kind: "AWSPCAClusterIssuer" } }),
       good: certificates({ issuer: { ...company, kind: "AWSPCAClusterIssuer", group: "awspca.cert-manager.io" } }),
       at: "certificates.issuer.kind",
@@ -50,7 +50,7 @@ export const CERTIFICATES: CasesByRule = {
       rows: "R-TLS-04",
     },
     {
-      what: "such an issuer for clients outside",
+      what: "an unknown issuer kind in the certificate for external clients",
       bad: outside({ certificate: { issuer: { ...company, kind: "Clusterissuer" } } }),
       good: outside({}),
       at: "externalAccess.certificate.issuer.kind",
@@ -68,7 +68,7 @@ export const CERTIFICATES: CasesByRule = {
   ],
   "outside-certificate-hosts": [
     {
-      what: "an address among its hosts",
+      what: "an IP address among the certificate's hosts",
       bad: outside({ bootstrapHost: "203.0.113.7" }),
       good: outside({ bootstrapHost: "kafka.corp.test" }),
       at: "externalAccess.certificate",
@@ -84,14 +84,14 @@ export const CERTIFICATES: CasesByRule = {
   ],
   "authority-needless": [
     {
-      what: "another authority of the stack's own where an issuer is named",
+      what: "a new generation of the stack's own CA although an issuer is set",
       bad: certificates({ issuer: company, authority: { generation: 2 } }),
       good: certificates({ issuer: company }),
       at: "certificates.authority",
       says: "remove certificates.authority",
     },
     {
-      what: "a first authority that takes over from none",
+      what: "a rotation step for the first CA, which has no predecessor",
       bad: certificates({ authority: { rotation: "trust" } }),
       good: certificates({ authority: { generation: 2, rotation: "trust" } }),
       at: "certificates.authority",

@@ -36,12 +36,12 @@ const withLongName = (generation: number) => stack({ [longName]: { certificate: 
 export const CLIENT_CERTIFICATES: CasesByRule = {
   "company-ca-invalid": [
     ["a path", "/etc/ssl/corp-ca.pem", "text without a PEM certificate"],
-    ["the base64 of a Secret", Buffer.from(CA_CERTIFICATE).toString("base64"), "not its path or base64"],
+    ["a base64-encoded certificate", Buffer.from(CA_CERTIFICATE).toString("base64"), "not its path or base64"],
     ["a certificate that lacks a line", CA_CERTIFICATE.replace(/\nHcJu.*/, ""), "damaged"],
     ["a second certificate that is cut off", CA_CERTIFICATE + otherCa.cert.slice(0, 200), "damaged"],
-    ["a request", CA_CERTIFICATE.replaceAll("CERTIFICATE", "CERTIFICATE REQUEST"), "is not a certificate"],
+    ["a certificate request", CA_CERTIFICATE.replaceAll("CERTIFICATE", "CERTIFICATE REQUEST"), "is not a certificate"],
     [
-      "a client's chain",
+      "a client's certificate chain",
       clientCertificate(otherCa, "billing", -1, 1).cert + otherCa.cert,
       '"CN=billing", which is not',
     ],
@@ -82,7 +82,7 @@ export const CLIENT_CERTIFICATES: CasesByRule = {
     const kafka = { image: "registry.corp.test/kafka:4.3.1", version: "4.3.1", config: { [key]: value } };
     const withoutClientCa = { ...listeners({}), certificates: { clients: { companyCas: {} } } };
     return {
-      what: `${key}, but only with clientCa`,
+      what: `${key}, but only if a listener has clientCa`,
       bad: stack({}, { kafka }),
       good: stack({}, { kafka, ...withoutClientCa }),
       at: `kafka.config["${key}"]`,
@@ -100,7 +100,7 @@ export const CLIENT_CERTIFICATES: CasesByRule = {
   ],
   "company-ca-of-platform": [
     {
-      what: "the nodes' CA",
+      what: "a company CA with the same name as the nodes' CA",
       bad: withCompanyCa(namesake.cert),
       good: withCompanyCa(otherCa.cert),
       at: COMPANY,
@@ -109,7 +109,7 @@ export const CLIENT_CERTIFICATES: CasesByRule = {
   ],
   "client-ca-namespace-shared": [
     {
-      what: "the platform's CA in a namespace that others use",
+      what: "the platform's client CA in a shared namespace",
       bad: stack({}, { namespace: { create: false } }),
       good: stack({}, { namespace: { create: false }, ...listeners({ partners: COMPANY_CA_LISTENER }) }),
       at: "listeners.additional.certs.clientCa",
@@ -134,21 +134,21 @@ export const CLIENT_CERTIFICATES: CasesByRule = {
   ],
   "certificate-subject-twice": [
     {
-      what: "the subject of a locked user",
+      what: "a subject that a locked user already has",
       bad: stack({ app: { ...withSubjects(SUBJECT), state: "locked" }, billing: withSubjects(SUBJECT) }),
       good: stack({ app: { ...withSubjects(SUBJECT), state: "absent" }, billing: withSubjects(SUBJECT) }),
       at: SUBJECTS,
       says: "which app also has",
     },
     {
-      what: "one subject under two names of one CA",
+      what: "the same subject under one CA that is listed under two names",
       bad: withSecondCa(otherCa.cert + CA_CERTIFICATE),
       good: withSecondCa(otherCa.cert),
       at: "users.items.billing.certificateSubjects.second",
       says: "under company",
     },
     {
-      what: "one subject under a CA and under the root above it",
+      what: "the same subject under an intermediate CA and under its root",
       bad: withSecondCa(intermediateCa(otherCa, "issuing").cert, otherCa.cert),
       good: withSecondCa(intermediateCa(otherCa, "issuing").cert, intermediateCa(otherCa, "sibling").cert),
       at: "users.items.billing.certificateSubjects.second",
@@ -168,7 +168,7 @@ export const CLIENT_CERTIFICATES: CasesByRule = {
     [String.raw`CN=billing,L=Z\FCrich`, "hexadecimal copy the subject"],
     ["CN=billing #2,OU=env=prod", String.raw`write 'CN=billing \#2,OU=env\=prod', or`],
   ].map(([subject = "", says = ""]) => ({
-    what: subject,
+    what: `the subject ${subject}`,
     bad: stack({ billing: withSubjects(subject) }),
     good: stack({
       billing: withSubjects(
@@ -183,14 +183,14 @@ export const CLIENT_CERTIFICATES: CasesByRule = {
   })),
   "certificate-name-too-long": [
     {
-      what: "a long name with a high generation",
+      what: "a long user name combined with a high generation",
       bad: withLongName(100),
       good: withLongName(99),
       at: `users.items.${longName}.certificate`,
       says: "at most 60 characters",
     },
     {
-      what: "a name of the brokers that is too long for the CA",
+      what: "a names.brokers that makes the CA's name too long",
       bad: stack({}, { names: { brokers: "b".repeat(47) } }),
       good: stack({}, { names: { brokers: "b".repeat(46) } }),
       at: "names.brokers",

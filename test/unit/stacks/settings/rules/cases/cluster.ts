@@ -11,7 +11,7 @@ const lost = (emptyVoters: string[]): SettingsInput => ({ coordination: { quorum
 export const CLUSTER: CasesByRule = {
   "zones-unused": [
     {
-      what: "zones that no broker gets",
+      what: "a list of zones while rack awareness is disabled",
       bad: { rackAwareness: { zones: ["a", "b"] } },
       good: { rackAwareness: { enabled: true, zones: ["a", "b"] } },
       at: "rackAwareness.zones",
@@ -20,7 +20,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "zone-spread-required": [
     {
-      what: "a spread that may keep a pod from its volume",
+      what: "a required zone spread, which can keep a pod away from its volume",
       bad: { scheduling: { zoneSpread: "required" }, kafka: { replicas: 5 } },
       good: { scheduling: { zoneSpread: "required" }, kafka: { replicas: 3 } },
       at: "scheduling.zoneSpread",
@@ -29,7 +29,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "zones-all-alike": [
     {
-      what: "one zone for every broker",
+      what: "a list of zones that puts all brokers into the same zone",
       bad: { rackAwareness: { enabled: true, zones: ["a", "a", "a", "b"] } },
       good: { rackAwareness: { enabled: true, zones: ["a", "a", "b"] } },
       at: "rackAwareness.zones",
@@ -38,14 +38,14 @@ export const CLUSTER: CasesByRule = {
   ],
   "kafka-version-unknown": [
     {
-      what: "a version older than the table of facts",
+      what: "a version older than the oldest supported release line",
       bad: kafka({ version: "3.8.1" }),
       good: kafka({ version: "3.9.1" }),
       at: "kafka.version",
       says: "3.9, 4.0, 4.1, 4.2, 4.3",
     },
     {
-      what: "a version that cannot leave ZooKeeper in production",
+      what: "Kafka 3.6 in ZooKeeper mode",
       rows: "R-CRD-32",
       bad: { ...kafka({ version: "3.6.1" }), coordination: { mode: "zookeeper" } },
       good: { ...kafka({ version: "3.9.2" }), coordination: { mode: "zookeeper" } },
@@ -53,7 +53,7 @@ export const CLUSTER: CasesByRule = {
       says: "3.9",
     },
     {
-      what: "a version without its patch",
+      what: "a version without a patch number",
       bad: kafka({ version: "4.2" }),
       good: kafka({ version: "4.2.0" }),
       at: "kafka.version",
@@ -62,7 +62,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "metadata-version-unknown": [
     {
-      what: "a metadata version without its level",
+      what: "a metadata version without its -IV suffix",
       bad: kafka({ metadataVersion: "4.2" }),
       good: kafka({ metadataVersion: "4.2-IV1" }),
       at: "kafka.metadataVersion",
@@ -90,7 +90,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "zookeeper-version-unknown": [
     {
-      what: "a ZooKeeper that logs by log4j",
+      what: "ZooKeeper 3.6, which still uses log4j",
       bad: { coordination: { mode: "zookeeper" }, zookeeper: { version: "3.6.4" } },
       good: { coordination: { mode: "zookeeper" }, zookeeper: { version: "3.8.3" } },
       at: "zookeeper.version",
@@ -99,7 +99,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "empty-voter-unknown": [
     {
-      what: "an empty volume for a pod that does not vote",
+      what: "a pod in emptyVoters that is not a voter",
       bad: { coordination: { emptyVoters: ["kafka-0"] } },
       good: { coordination: { emptyVoters: ["kafka-controller-0"] } },
       at: "coordination.emptyVoters",
@@ -108,35 +108,35 @@ export const CLUSTER: CasesByRule = {
   ],
   "empty-voters-elect": [
     {
-      what: "empty volumes for as many voters as elect a leader",
+      what: "a majority of the controllers in emptyVoters",
       bad: { coordination: { emptyVoters: ["kafka-controller-0", "kafka-controller-1"] } },
       good: { coordination: { emptyVoters: ["kafka-controller-0"] } },
       at: "coordination.emptyVoters",
       says: "at most 1 of 3",
     },
     {
-      what: "as many of controllers that hold all metadata, while ZooKeeper is still there",
+      what: "a majority of the controllers in emptyVoters during the migration from ZooKeeper",
       bad: leaving(["kafka-controller-0", "kafka-controller-1"]),
       good: leaving(["kafka-controller-0", "zookeeper-1"]),
       at: "coordination.emptyVoters",
       says: "at most 1 of 3",
     },
     {
-      what: "as many of an ensemble, unless all of it is lost",
+      what: "a majority of the ZooKeeper ensemble in emptyVoters",
       bad: leaving(["zookeeper-1", "zookeeper-2"]),
       good: leaving(["zookeeper-0", "zookeeper-1", "zookeeper-2"]),
       at: "coordination.emptyVoters",
       says: "at most 1 of 3",
     },
     {
-      what: "a dynamic quorum that begins anew, without a word that all of it is lost",
+      what: "all voters of a dynamic quorum in emptyVoters, and suggests an override",
       bad: lost(["kafka-controller-0", "kafka-controller-1", "kafka-controller-2"]),
       good: lost(["kafka-controller-0"]),
       at: "coordination.emptyVoters",
       says: "allow this rule and give that as the reason",
     },
     {
-      what: "most voters of one, which would not begin anew either",
+      what: "most voters of a dynamic quorum in emptyVoters, and suggests listing all of them",
       bad: lost(["kafka-controller-0", "kafka-controller-1"]),
       good: lost(["kafka-controller-0"]),
       at: "coordination.emptyVoters",
@@ -145,7 +145,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "empty-voters-allowed": [
     {
-      what: "voters that may begin empty for good",
+      what: "an entry in emptyVoters, and advises removing it in the next deployment",
       bad: { coordination: { emptyVoters: ["kafka-controller-0"] } },
       good: { coordination: { emptyVoters: [] } },
       at: "coordination.emptyVoters",
@@ -154,7 +154,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "dynamic-quorum-release": [
     {
-      what: "voters that change on a release without that",
+      what: "a dynamic quorum on Kafka 4.0",
       rows: "R-CRD-28",
       bad: { coordination: { quorum: "dynamic" }, kafka: { version: "4.0.2" } },
       good: { coordination: { quorum: "dynamic" }, kafka: { version: "4.1.2" } },
@@ -164,7 +164,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "phase-without-zookeeper": [
     {
-      what: "a phase of the migration on KRaft",
+      what: "a migration phase in KRaft mode",
       rows: "R-CRD-31",
       bad: { coordination: { mode: "kraft", phase: "dual-write" } },
       good: { coordination: { mode: "kraft", phase: "kraft" } },
@@ -174,7 +174,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "migration-needs-dedicated": [
     {
-      what: "combined nodes as the aim of a migration",
+      what: "a migration to combined nodes",
       rows: "R-CRD-28",
       bad: { coordination: { mode: "zookeeper", phase: "controllers" }, controllers: { mode: "combined" } },
       good: { coordination: { mode: "zookeeper", phase: "controllers" }, controllers: { mode: "dedicated" } },
@@ -184,7 +184,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "image-distribution-mismatch": [
     {
-      what: "a Confluent image under Apache's paths",
+      what: "a Confluent image with the Apache distribution",
       bad: kafka({ image: "registry.example/confluentinc/cp-kafka:8.3.0" }),
       good: kafka({ image: "registry.example/confluentinc/cp-kafka:8.3.0", distribution: "confluent" }),
       at: "kafka.image",
@@ -193,7 +193,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "image-without-scripts": [
     {
-      what: "an image of the same name whose scripts lie elsewhere",
+      what: "Bitnami's image, whose scripts are in another folder",
       bad: kafka({ image: "docker.io/bitnami/kafka:4.3.1" }),
       good: kafka({ image: "registry.example/mirror/kafka:4.3.1" }),
       at: "kafka.image",
@@ -207,7 +207,7 @@ export const CLUSTER: CasesByRule = {
       says: "apache/kafka",
     },
     {
-      what: "Confluent's ZooKeeper",
+      what: "Confluent's ZooKeeper image",
       bad: { coordination: { mode: "zookeeper" }, zookeeper: { image: "confluentinc/cp-zookeeper:7.9.2" } },
       good: { coordination: { mode: "zookeeper" }, zookeeper: { image: "registry.example/zookeeper:3.8.4" } },
       at: "zookeeper.image",
@@ -216,14 +216,14 @@ export const CLUSTER: CasesByRule = {
   ],
   "image-version-mismatch": [
     {
-      what: "an image of another version",
+      what: "an image whose version differs from kafka.version",
       bad: kafka({ image: "apache/kafka:4.2.0", version: "4.3.2" }),
       good: kafka({ image: "apache/kafka:4.2.0" }),
       at: "kafka.image",
       says: "kafka.version=4.2.0",
     },
     {
-      what: "a Confluent image of another version",
+      what: "a Confluent image whose version does not match kafka.version",
       rows: "R-CRD-03",
       bad: kafka({ version: "3.9.2", distribution: "confluent", image: "confluentinc/cp-kafka:8.0.0" }),
       good: kafka({ version: "3.9.2", distribution: "confluent", image: "confluentinc/cp-kafka:7.9.1" }),
@@ -240,7 +240,7 @@ export const CLUSTER: CasesByRule = {
       says: "node:<release>",
     },
     {
-      what: "an image without a tag, though its registry has a port",
+      what: "an image without a tag, even if its registry has a port",
       bad: production(kafka({ image: "registry:5000/apache/kafka" })),
       good: production(kafka({ image: `registry:5000/apache/kafka@sha256:${"0123".repeat(16)}` })),
       at: "kafka.image",
@@ -256,7 +256,7 @@ export const CLUSTER: CasesByRule = {
       says: "controllers.replicas=3",
     },
     {
-      what: "four brokers that are the voters",
+      what: "four combined nodes",
       bad: { controllers: { mode: "combined" }, kafka: { replicas: 4 } },
       good: { controllers: { mode: "dedicated" }, kafka: { replicas: 4 } },
       at: "kafka.replicas",
@@ -324,7 +324,7 @@ export const CLUSTER: CasesByRule = {
   ],
   "too-many-brokers": [
     {
-      what: "brokers whose ids would meet those of the controllers",
+      what: "so many brokers that their ids would overlap with the controllers' ids",
       bad: kafka({ replicas: 101 }),
       good: kafka({ replicas: 100 }),
       at: "kafka.replicas",
@@ -340,7 +340,7 @@ export const CLUSTER: CasesByRule = {
       says: "set controllers.replicas=3",
     },
     {
-      what: "too many workers",
+      what: "too many Connect workers",
       bad: { connect: { enabled: true, replicas: 10_001 } },
       good: { connect: { enabled: true, replicas: 2 } },
       at: "connect.replicas",
@@ -367,14 +367,14 @@ export const CLUSTER: CasesByRule = {
   ],
   "too-many-partitions": [
     {
-      what: "too many in one topic",
+      what: "too many partitions in one topic",
       bad: topics({ a: { partitions: 2_000_000_000 } }),
       good: topics({ a: { partitions: 2000 } }),
       at: "topics.items.a.partitions",
       says: "at most 1,000,000",
     },
     {
-      what: "too many in total",
+      what: "too many partitions in total",
       bad: topics(Object.fromEntries(["a", "b", "c", "d", "e", "f"].map((name) => [name, { partitions: 900_000 }]))),
       good: topics({ a: { partitions: 2000 } }),
       at: "topics.items",
@@ -383,14 +383,14 @@ export const CLUSTER: CasesByRule = {
   ],
   "partitions-per-broker": [
     {
-      what: "more replicas than the most brokers could hold",
+      what: "more replicas than the maximum number of brokers could hold",
       bad: topics({ a: { partitions: 1_000_000 } }),
       good: topics({ a: { partitions: 4000 } }),
       at: "topics.items",
       says: "split the topics over several clusters",
     },
     {
-      what: "more than 4,000 replicas a broker",
+      what: "more than 4,000 replicas per broker",
       bad: topics({ a: { partitions: 4001 } }),
       good: topics({ a: { partitions: 4000 } }),
       at: "topics.items",

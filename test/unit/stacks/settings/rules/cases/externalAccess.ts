@@ -40,7 +40,7 @@ const NODE_PORTS = { ...FIRST_PORT, type: "nodePort", gateway: null } as const;
 export const EXTERNAL_ACCESS: CasesByRule = {
   "external-annotation-placeholder": [
     {
-      what: "a placeholder of another tool",
+      what: "a placeholder in another tool's syntax",
       bad: external({ bootstrapAnnotations: { note: "for {{ hostname }}" } }),
       good: external({ bootstrapAnnotations: { note: "for {host}" } }),
       at: "externalAccess.bootstrapAnnotations.note",
@@ -58,7 +58,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-annotation-shared": [
     {
-      what: "a broker's DNS record for the bootstrap Service",
+      what: "a bootstrap Service with the same DNS name as a broker",
       bad: external({ bootstrapHost: "kafka-0.corp.test", annotations: { [HOSTNAME.current]: "{host}" } }),
       good: external({ bootstrapHost: "kafka-0.corp.test" }),
       at: `externalAccess.annotations["${HOSTNAME.current}"]`,
@@ -72,7 +72,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       says: "a different value in externalAccess.brokerAnnotations",
     },
     {
-      what: "an Elastic IP in the lists of two brokers",
+      what: "an Elastic IP that is listed for two brokers",
       bad: external({ brokerAnnotations: eips("a,b", "c,d", "e, a") }),
       good: external({ brokerAnnotations: eips("a,b", "c,d", "e, f") }),
       at: 'externalAccess.brokerAnnotations[2]["service.beta.kubernetes.io/aws-load-balancer-eip-allocations"]',
@@ -81,7 +81,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-aws-name-invalid": [
     {
-      what: "a host as the name of a load balancer",
+      what: "a host name as the name of a load balancer",
       bad: external({ annotations: { [AWS_NAME]: "{host}" } }),
       good: external({ annotations: { [AWS_NAME]: "kafka-{id}" } }),
       at: `externalAccess.annotations["${AWS_NAME}"]`,
@@ -107,21 +107,21 @@ export const EXTERNAL_ACCESS: CasesByRule = {
         ["nodePorts.bootstrap", routed({ nodePorts: { bootstrap: 30_090 } })],
       ] as const
     ).map(([key, bad]) => ({
-      what: `${key} with a type that does not read it`,
+      what: `${key} with a type that ignores it`,
       bad,
       good: routed({ trafficPolicy: "Cluster", addressTimeout: null }),
       at: `externalAccess.${key}`,
       says: `remove externalAccess.${key}`,
     })),
     {
-      what: "node ports without their type",
+      what: "nodePorts without type nodePort",
       bad: external({ ...FIRST_PORT, sourceRanges: [] }),
       good: nodePort(FIRST_PORT),
       at: "externalAccess.nodePorts.first",
       says: "set externalAccess.type=nodePort",
     },
     {
-      what: "an annotation for a load balancer on routes",
+      what: "a load balancer annotation with type gateway",
       bad: routed({ annotations: AWS_NLB }),
       good: routed({ annotations: { [HOSTNAME.current]: "{host}" } }),
       at: 'externalAccess.annotations["service.beta.kubernetes.io/aws-load-balancer-type"]',
@@ -142,7 +142,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "gateway-port-missing": [
     {
-      what: "a gateway whose port is unknown",
+      what: "a gateway without advertisedPort",
       bad: routed({ advertisedPort: null }),
       good: routed({ advertisedPort: 9094 }),
       at: "externalAccess.advertisedPort",
@@ -151,7 +151,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "gateway-missing": [
     {
-      what: "type gateway alone",
+      what: "type gateway without a gateway",
       bad: routed({ gateway: null }),
       good: routed({}),
       at: "externalAccess.gateway",
@@ -160,7 +160,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "gateway-without-tls": [
     {
-      what: "logins without encryption",
+      what: "a gateway with authentication but without TLS",
       bad: routed({}, { mode: "scram" }),
       good: routed({}),
       at: "security.mode",
@@ -176,14 +176,14 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       says: "a DNS name with a dot",
     })),
     {
-      what: "brokers at addresses",
+      what: "IP addresses as the brokers' hosts",
       bad: routed({ hostTemplate: "10.0.0.{id}" }),
       good: routed({}),
       at: "externalAccess.hostTemplate",
       says: "a DNS name with a dot",
     },
     {
-      what: "a broker's host to bootstrap from",
+      what: "a bootstrap host that is also a broker's host",
       bad: routed({ bootstrapHost: "Kafka-0.corp.test" }),
       good: routed({}),
       at: "externalAccess.bootstrapHost",
@@ -192,7 +192,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "gateway-with-node-ports": [
     {
-      what: "routes beside node ports",
+      what: "a gateway together with node ports",
       bad: routed({ type: "nodePort", nodePorts: { first: 30_092 }, advertisedPort: null }),
       good: routed({ type: "loadBalancer" }),
       at: "externalAccess.type",
@@ -200,7 +200,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
     },
   ],
   "gateway-hides-clients": (["gateway", "loadBalancer"] as const).map((type) => ({
-    what: `source ranges and routes, with type ${type}`,
+    what: `source ranges together with a gateway and type ${type}`,
     bad: routed({ type, sourceRanges: ["203.0.113.0/24"] }),
     good: routed({ type }),
     at: "externalAccess.sourceRanges",
@@ -208,7 +208,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   })),
   "gateway-kept-out": [
     {
-      what: "policies that admit the ranges alone",
+      what: "network policies that admit the source ranges but not the gateway's pods",
       bad: besideRanges({ name: "edge" }),
       good: besideRanges({ name: "edge", podNamespace: "gateways" }),
       at: "externalAccess.gateway.podNamespace",
@@ -217,7 +217,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-dns-annotation-old": [
     {
-      what: "the old key alone",
+      what: "the old ExternalDNS annotation without the current annotation",
       bad: external({ annotations: { [HOSTNAME.old]: "{host}" } }),
       good: external({ annotations: { [HOSTNAME.old]: "{host}", [HOSTNAME.current]: "{host}" } }),
       at: `externalAccess.annotations["${HOSTNAME.old}"]`,
@@ -226,7 +226,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-host-missing": [
     {
-      what: "access without hosts",
+      what: "external access without a hostTemplate",
       rows: "R-LSN-08",
       bad: external({ hostTemplate: null }),
       good: external({ hostTemplate: null, addresses: { brokers: ["198.51.100.17", "203.0.113.4", "192.0.2.99"] } }),
@@ -236,7 +236,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-host-shared": [
     {
-      what: "one host for every load balancer",
+      what: "the same host for all load balancers",
       rows: "R-LSN-08",
       bad: external({ hostTemplate: "kafka.corp.test" }),
       good: external({ hostTemplate: "b{id}.kafka.corp.test" }),
@@ -262,7 +262,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-host-example": [
     {
-      what: "a host that is kept for examples",
+      what: "a host in a domain that is reserved for examples",
       bad: external({ hostTemplate: "kafka-{id}.example.com" }),
       good: external({}),
       at: "externalAccess.hostTemplate",
@@ -271,21 +271,21 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-node-port": [
     {
-      what: "ports of the nodes that nobody knows",
+      what: "type nodePort without port numbers",
       bad: nodePort({}),
       good: nodePort({ nodePorts: { first: 30_092 } }),
       at: "externalAccess.nodePorts.first",
       says: "one port per broker",
     },
     {
-      what: "ports that end beyond the range",
+      what: "node ports that run past the end of the allowed range",
       bad: nodePort({ nodePorts: { first: 32_766 } }),
       good: nodePort({ nodePorts: { first: 32_765 } }),
       at: "externalAccess.nodePorts.first",
       says: "32766 to 32768",
     },
     {
-      what: "a bootstrap port that a broker has",
+      what: "a bootstrap port that a broker also uses",
       bad: nodePort({ nodePorts: { first: 30_092, bootstrap: 30_094 } }),
       good: nodePort({ nodePorts: { first: 30_092, bootstrap: 30_095 } }),
       at: "externalAccess.nodePorts.bootstrap",
@@ -294,7 +294,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-addresses": [
     {
-      what: "a broker's address for the bootstrap load balancer",
+      what: "a bootstrap address that is also a broker's address",
       bad: external({ addresses: { bootstrap: "192.0.2.1", brokers: ["192.0.2.1", "192.0.2.2", "192.0.2.3"] } }),
       good: external({ addresses: { bootstrap: "192.0.2.9", brokers: ["192.0.2.1", "192.0.2.2", "192.0.2.3"] } }),
       at: "externalAccess.addresses.bootstrap",
@@ -318,7 +318,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-source-range": [
     {
-      what: "an address without its bits",
+      what: "a source range without a prefix length",
       rows: "R-LSN-09",
       bad: external({ sourceRanges: ["203.0.113.7"] }),
       good: external({ sourceRanges: ["203.0.113.7/32", "2001:db8::/32"] }),
@@ -326,21 +326,21 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       says: "203.0.113.0/24",
     },
     {
-      what: "a network that no address can be in",
+      what: "a source range with an invalid IP address",
       bad: external({ sourceRanges: ["999.1.1.1/24"] }),
       good: external({ sourceRanges: ["99.1.1.1/24"] }),
       at: "externalAccess.sourceRanges",
       says: "203.0.113.0/24",
     },
     {
-      what: "networks that node ports cannot keep out",
+      what: "source ranges for node ports without network policies to enforce them",
       bad: ranged({}),
       good: external({}),
       at: "externalAccess.sourceRanges",
       says: "security.networkPolicies=true and externalAccess.trafficPolicy=Local",
     },
     {
-      what: "networks that policies do not see, as clients come by the addresses of nodes",
+      what: "source ranges for node ports if network policies cannot see the clients' addresses",
       bad: { ...ranged({}), security: { networkPolicies: true } },
       good: { ...external({ trafficPolicy: "Local" }), security: { networkPolicies: true } },
       at: "externalAccess.sourceRanges",
@@ -377,7 +377,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-node-port-local": [
     {
-      what: "node ports of which each answers on one node alone",
+      what: "node ports with trafficPolicy Local, where each port responds on only one Kubernetes node",
       bad: external({ type: "nodePort", nodePorts: { first: 30_092 }, trafficPolicy: "Local", sourceRanges: [] }),
       good: external({ type: "nodePort", nodePorts: { first: 30_092 }, sourceRanges: [] }),
       at: "externalAccess.trafficPolicy",
@@ -386,7 +386,7 @@ export const EXTERNAL_ACCESS: CasesByRule = {
   ],
   "external-access-open": [
     {
-      what: "access without authentication for everybody",
+      what: "unauthenticated external access from any address",
       bad: external({ sourceRanges: [] }),
       good: external({}),
       at: "externalAccess.sourceRanges",

@@ -50,21 +50,21 @@ export const IMAGE_CONTENT: CasesByRule = {
   "tiered-storage-missing": withPlugins(TIERED_STORAGE["tiered-storage-missing"]),
   "class-not-in-image": [
     ...CLASSES.map(([key, bad, good]) => ({
-      what: `a class of somebody else's as ${key}`,
+      what: `a third-party class in ${key}`,
       bad: classes(key, bad),
       good: classes(key, good),
       at: `kafka.config["${key}"]`,
       says: "set kafka.image to your own image",
     })),
     ...(["producer.interceptor.classes", "producer.partitioner.class"] as const).map((key) => ({
-      what: `it as ${key} of copies to another cluster`,
+      what: `a third-party class in MirrorMaker's ${key}`,
       bad: { mirrorMaker: { ...COPIES, config: { [key]: "org.example.Own" } } },
       good: { ...kafka({ image: OWN }), mirrorMaker: { ...COPIES, config: { [key]: "org.example.Own" } } },
       at: `mirrorMaker.config["${key}"]`,
       says: "org.example.Own",
     })),
     {
-      what: "it for the copies to one cluster",
+      what: "a third-party class in the config of one MirrorMaker cluster",
       bad: {
         mirrorMaker: { ...COPIES, clusters: { dr: { ...DR, config: { "consumer.interceptor.classes": "a.B" } } } },
       },
@@ -73,14 +73,14 @@ export const IMAGE_CONTENT: CasesByRule = {
       says: "a.B",
     },
     {
-      what: "a converter of all connectors that no plugin brings",
+      what: "a default converter that no Connect plugin provides",
       bad: { connect: { enabled: true, config: { "value.converter": AVRO } } },
       good: { connect: { enabled: true, config: { "value.converter": AVRO }, plugins: { avro: { image: "avro:8" } } } },
       at: 'connect.config["value.converter"]',
       says: "connect.plugins",
     },
     {
-      what: "it with the official image by another name, but not with an image of one's own",
+      what: "a third-party class if kafka.image is the official image, but not if it is a custom image",
       bad: classes("metric.reporters", CRUISE_CONTROL, "apache/kafka:4.3.2"),
       good: classes("metric.reporters", CRUISE_CONTROL, OWN),
       at: 'kafka.config["metric.reporters"]',
@@ -90,14 +90,14 @@ export const IMAGE_CONTENT: CasesByRule = {
   "jvm-flag-removed": [
     ...(KAFKA_KEYS["jvm-flag-removed"] ?? []),
     {
-      what: "a flag that went between Java 17 and the 21 of the official image",
+      what: "a flag that Java 17 accepts but the official image's Java 21 does not",
       bad: kafka({ jvmOptions: ["-XX:-UseBiasedLocking"] }),
       good: kafka({ jvmOptions: ["-XX:-UseBiasedLocking"], image: OWN }),
       at: "kafka.jvmOptions",
       says: "Java 21",
     },
     {
-      what: "it for controllers, on the last line with ZooKeeper too",
+      what: "a removed flag for the controllers, even on Kafka 3.9",
       bad: { ...kafka({ version: "3.9.2" }), controllers: { jvmOptions: ["-XX:+UseContainerCpuShares"] } },
       good: { ...kafka({ version: "3.9.2" }), controllers: { jvmOptions: ["-XX:+UseContainerSupport"] } },
       at: "controllers.jvmOptions",

@@ -36,7 +36,7 @@ const REMOVED_FLAGS = [
 export const JVM_FLAGS: CasesByRule = {
   "jvm-flag-unparsable": [
     {
-      what: "two JVM flags in one",
+      what: "two JVM flags in one list item",
       bad: kafka({ jvmOptions: ["-server -XX:+UseNUMA"] }),
       good: kafka({ jvmOptions: ["-server", "-XX:+UseNUMA"] }),
       at: "kafka.jvmOptions",
@@ -52,7 +52,7 @@ export const JVM_FLAGS: CasesByRule = {
   })),
   "owned-jvm-flag": [
     {
-      what: "a second heap among the JVM flags",
+      what: "a heap size among the JVM flags",
       bad: kafka({ jvmOptions: ["-XX:+UseNUMA", "-Xmx3g"] }),
       good: kafka({ jvmOptions: ["-XX:+UseNUMA"] }),
       at: "kafka.jvmOptions",
@@ -62,13 +62,25 @@ export const JVM_FLAGS: CasesByRule = {
   "jvm-flag-unknown": [
     inOptions("a misspelt flag", ["-XX:+UseNUMMA"], ["-XX:+UseNUMA"], "did you mean -XX:+UseNUMA?"),
     inOptions("a flag of a newer Java", ["-XX:AOTMode=off"], ["-XX:+UseLSE"], "an image with Java 25"),
-    inVariable("an option of the launcher", "JAVA_TOOL_OPTIONS", "-server", {}, "JDK_JAVA_OPTIONS"),
+    inVariable("a launcher option in JAVA_TOOL_OPTIONS", "JAVA_TOOL_OPTIONS", "-server", {}, "JDK_JAVA_OPTIONS"),
   ],
   "jvm-flag-invalid": [
-    inOptions("a switch without a sign", ["-XX:UseNUMA"], ["-XX:+UseNUMA"], "write -XX:+UseNUMA"),
-    inVariable("an option in two words", "JAVA_TOOL_OPTIONS", "--add-opens a/b=C", {}, "write --add-opens=a/b=C"),
+    inOptions("a boolean flag without + or -", ["-XX:UseNUMA"], ["-XX:+UseNUMA"], "write -XX:+UseNUMA"),
+    inVariable(
+      "an option that is separated from its value by a space",
+      "JAVA_TOOL_OPTIONS",
+      "--add-opens a/b=C",
+      {},
+      "write --add-opens=a/b=C",
+    ),
     inVariable("an unmatched quote", "_JAVA_OPTIONS", "-Da='b", {}, "missing quote"),
-    inVariable("quotes that a start script keeps", "KAFKA_JMX_OPTS", '-Da="b c"', {}, "without quotes"),
+    inVariable(
+      "quotes that the start script would pass on literally",
+      "KAFKA_JMX_OPTS",
+      '-Da="b c"',
+      {},
+      "without quotes",
+    ),
   ],
   "jvm-collector-conflict": [
     inOptions("two collectors", [ZGC, "-XX:+UseParallelGC"], [ZGC], "remove one of the two"),
@@ -81,7 +93,12 @@ export const JVM_FLAGS: CasesByRule = {
       ["-XX:StartFlightRecording=filename=/tmp/a.jfr,duration=5m"],
       "/var/log/kafka/a.jfr",
     ),
-    inOptions("an agent of another image", ["-javaagent:/opt/agent.jar=7071:/a.yml"], [], "additions.kafka"),
+    inOptions(
+      "a Java agent that is not in the image",
+      ["-javaagent:/opt/agent.jar=7071:/a.yml"],
+      [],
+      "additions.kafka",
+    ),
     inOptions(
       "a log in a read-only folder",
       ["-Xloggc:/gc/a.log"],
@@ -104,7 +121,7 @@ export const JVM_FLAGS: CasesByRule = {
   "jvm-port-in-variable": [
     inVariable("JMX_PORT", "JMX_PORT", "5555", kafka({ jvmOptions: JMX_PORTS }), JMX_PORTS.join(" and ")),
     inVariable(
-      "a JMX port among flags",
+      "a JMX port in KAFKA_JMX_OPTS",
       "KAFKA_JMX_OPTS",
       [...JMX_PORTS, JMX_OPEN].join(" "),
       {},

@@ -69,14 +69,14 @@ const copies = (change: SettingsInput["mirrorMaker"]): SettingsInput => ({
 export const KAFKA_KEYS: CasesByRule = {
   "record-over-request": [
     {
-      what: "records that are larger than any request",
+      what: "a maximum record size above the maximum request size",
       bad: kafka({ config: { "message.max.bytes": 52_428_800, "socket.request.max.bytes": 10_485_760 } }),
       good: kafka({ config: { "message.max.bytes": 52_428_800, "socket.request.max.bytes": 53_477_376 } }),
       at: 'kafka.config["message.max.bytes"]',
       says: 'kafka.config["socket.request.max.bytes"]=53477376',
     },
     {
-      what: "a topic's records that would take requests too large to be safe",
+      what: "a topic's maximum record size that would need unsafely large requests",
       bad: topics({ films: { config: { "max.message.bytes": 536_870_912 } } }),
       good: topics({ films: { config: { "max.message.bytes": 209_715_200 } } }),
       at: 'topics.items.films.config["max.message.bytes"]',
@@ -85,7 +85,7 @@ export const KAFKA_KEYS: CasesByRule = {
   ],
   "owned-broker-key": [
     {
-      what: "a broker key that the program makes itself",
+      what: "a broker property that the platform sets itself",
       bad: kafka({ config: { "log.dirs": "/mnt" } }),
       good: kafka({ config: { "log.cleaner.threads": 2 } }),
       at: 'kafka.config["log.dirs"]',
@@ -94,7 +94,7 @@ export const KAFKA_KEYS: CasesByRule = {
   ],
   "property-over-another": [
     {
-      what: "a default that is over the highest value",
+      what: "a default session timeout above its maximum",
       bad: kafka({ config: { "group.consumer.session.timeout.ms": 90_000 } }),
       good: kafka({
         config: { "group.consumer.session.timeout.ms": 90_000, "group.consumer.max.session.timeout.ms": 90_000 },
@@ -103,7 +103,7 @@ export const KAFKA_KEYS: CasesByRule = {
       says: "group.consumer.max.session.timeout.ms (60000)",
     },
     {
-      what: "a queue that holds no whole request",
+      what: "a request queue that is smaller than the largest request",
       bad: kafka({ config: { "queued.max.request.bytes": 52_428_800 } }),
       good: kafka({ config: { "queued.max.request.bytes": 209_715_200 } }),
       at: 'kafka.config["queued.max.request.bytes"]',
@@ -117,14 +117,14 @@ export const KAFKA_KEYS: CasesByRule = {
       says,
     })),
     {
-      what: "a limit that came with a later version",
+      what: "a value above a limit that only newer Kafka versions have",
       bad: kafka({ config: { "group.share.partition.max.record.locks": 5000 } }),
       good: kafka({ version: "4.2.0", config: { "group.share.partition.max.record.locks": 5000 } }),
       at: 'kafka.config["group.share.partition.max.record.locks"]',
       says: "(4000)",
     },
     {
-      what: "heartbeats as far apart as sessions last, from the version on that asks",
+      what: "a heartbeat interval as long as the session timeout, in the versions that forbid it",
       bad: kafka({ version: "4.0.0", config: AS_FAR_APART }),
       good: kafka({ version: "3.9.2", config: AS_FAR_APART }),
       at: 'kafka.config["group.consumer.heartbeat.interval.ms"]',
@@ -132,14 +132,14 @@ export const KAFKA_KEYS: CasesByRule = {
     },
     ...LOCAL_RETENTION,
     {
-      what: "a topic compacted later than it has to be",
+      what: "a topic whose minimum compaction lag exceeds its maximum",
       bad: topics({ a: { config: { "min.compaction.lag.ms": 2000, "max.compaction.lag.ms": 1000 } } }),
       good: topics({ a: { config: { "min.compaction.lag.ms": 2000, "max.compaction.lag.ms": 2000 } } }),
       at: 'topics.items.a.config["min.compaction.lag.ms"]',
       says: "max.compaction.lag.ms (1000)",
     },
     {
-      what: "a topic compacted later than the brokers allow",
+      what: "a topic whose minimum compaction lag exceeds the brokers' maximum",
       bad: {
         ...topics({ a: { config: { "min.compaction.lag.ms": 2000 } } }),
         ...kafka({ config: { "log.cleaner.max.compaction.lag.ms": 1000 } }),
@@ -151,14 +151,14 @@ export const KAFKA_KEYS: CasesByRule = {
   ],
   "unknown-broker-key": [
     {
-      what: "a property of producers",
+      what: "a producer property",
       bad: kafka({ config: { "max.request.size": 67_108_864 } }),
       good: { clients: { producer: { "max.request.size": 67_108_864 } } },
       at: 'kafka.config["max.request.size"]',
       says: "move it to clients.producer, because it is a producer property",
     },
     {
-      what: "a property of all clients",
+      what: "a property of both producers and consumers",
       bad: kafka({ config: { "client.id": "orders" } }),
       good: kafka({}),
       at: 'kafka.config["client.id"]',
@@ -172,21 +172,21 @@ export const KAFKA_KEYS: CasesByRule = {
       says: "did you mean log.cleaner.threads?",
     },
     {
-      what: "a broker key of another version",
+      what: "a broker key that the stack's Kafka version does not have",
       bad: kafka({ version: "4.0.0", config: { "message.max.bytes": 1, "controller.quorum.auto.x": 1 } }),
       good: kafka({ version: "4.0.0", config: { "message.max.bytes": 1 } }),
       at: 'kafka.config["controller.quorum.auto.x"]',
       says: "Kafka 4.0.0",
     },
     {
-      what: "what a topic calls it",
+      what: "a topic config, and suggests the matching broker key",
       bad: kafka({ config: { "delete.retention.ms": 86_400_000 } }),
       good: kafka({ config: { "log.cleaner.delete.retention.ms": 86_400_000 } }),
       at: 'kafka.config["delete.retention.ms"]',
       says: "did you mean log.cleaner.delete.retention.ms?",
     },
     {
-      what: "words of another key, and none that is spelled alike",
+      what: "a key that resembles no other in spelling, and suggests a key with the same words",
       bad: kafka({ config: { "connections.idle.timeouts.ms": 600_000 } }),
       good: kafka({ config: { "connections.max.idle.ms": 600_000 } }),
       at: 'kafka.config["connections.idle.timeouts.ms"]',
@@ -195,7 +195,7 @@ export const KAFKA_KEYS: CasesByRule = {
   ],
   "owned-topic-key": [
     {
-      what: "a topic config that has a setting of its own",
+      what: "a topic config that has a dedicated setting",
       bad: topics({ a: { config: { "retention.ms": 1000 } } }),
       good: topics({ a: { config: { "segment.ms": 1000 } } }),
       at: 'topics.items.a.config["retention.ms"]',
@@ -204,28 +204,28 @@ export const KAFKA_KEYS: CasesByRule = {
   ],
   "unknown-topic-key": [
     {
-      what: "a property of producers",
+      what: "a producer property",
       bad: topics({ a: { config: { "linger.ms": 5 } } }),
       good: { clients: { producer: { "linger.ms": 5 } }, ...topics({ a: {} }) },
       at: 'topics.items.a.config["linger.ms"]',
       says: "move it to clients.producer",
     },
     {
-      what: "a topic config that left with Kafka 4",
+      what: "a topic config that Kafka 4 has removed",
       bad: topics({ a: { config: { "message.format.version": "3.0" } } }),
       good: { kafka: { version: "3.9.2" }, ...topics({ a: { config: { "message.format.version": "3.0" } } }) },
       at: 'topics.items.a.config["message.format.version"]',
       says: "though 3.9 does",
     },
     {
-      what: "what brokers call it, which is a setting of the topic",
+      what: "the brokers' retention key, and suggests the topic's retention setting",
       bad: topics({ orders: { config: { "log.retention.ms": 86_400_000 } } }),
       good: topics({ orders: { retention: "1d" } }),
       at: 'topics.items.orders.config["log.retention.ms"]',
       says: "use retention instead",
     },
     {
-      what: "what brokers count in hours",
+      what: "a broker key in hours, and suggests the topic config in milliseconds",
       bad: topics({ orders: { config: { "log.roll.hours": 1 } } }),
       good: topics({ orders: { config: { "segment.ms": 3_600_000 } } }),
       at: 'topics.items.orders.config["log.roll.hours"]',
@@ -248,49 +248,49 @@ export const KAFKA_KEYS: CasesByRule = {
       says: "write 10000",
     },
     {
-      what: "a time with a unit for all copies",
+      what: "a time with a unit in mirrorMaker.config",
       bad: copies({ config: { "sync.group.offsets.interval.seconds": "1m" } }),
       good: copies({ config: { "sync.group.offsets.interval.seconds": 60 } }),
       at: 'mirrorMaker.config["sync.group.offsets.interval.seconds"]',
       says: "write 60",
     },
     {
-      what: "a size with a unit for the producer of one copy",
+      what: "a size with a unit in the config of one MirrorMaker cluster",
       bad: copies({ clusters: { dr: { ...DR, config: { "producer.max.request.size": "10MB" } } } }),
       good: copies({ clusters: { dr: { ...DR, config: { "producer.max.request.size": 10_000_000 } } } }),
       at: 'mirrorMaker.clusters.dr.config["producer.max.request.size"]',
       says: "write 10000000",
     },
     {
-      what: "a topic's config that is neither true nor false",
+      what: "a boolean topic config that is neither true nor false",
       bad: topics({ orders: { config: { preallocate: "yes" } } }),
       good: topics({ orders: { config: { preallocate: true } } }),
       at: "topics.items.orders.config.preallocate",
       says: "true or false",
     },
     {
-      what: "a number that Kafka's type does not hold",
+      what: "a number that is too large for the property's type",
       bad: kafka({ config: { "log.segment.bytes": 2_147_483_648 } }),
       good: kafka({ config: { "log.segment.bytes": 2_147_483_647 } }),
       at: 'kafka.config["log.segment.bytes"]',
       says: "at most 2147483647",
     },
     {
-      what: "a number below what the broker's version takes",
+      what: "a number below the minimum of the stack's Kafka version",
       bad: topics({ orders: { config: { "segment.bytes": 1000 } } }),
       good: { kafka: { version: "4.0.0" }, ...topics({ orders: { config: { "segment.bytes": 1000 } } }) },
       at: 'topics.items.orders.config["segment.bytes"]',
       says: "at least 1048576",
     },
     {
-      what: "a word that is none of the key's",
+      what: "a word that is not among the key's valid values",
       bad: kafka({ config: { "log.cleanup.policy": "Compact" } }),
       good: kafka({ config: { "log.cleanup.policy": "compact, delete" } }),
       at: 'kafka.config["log.cleanup.policy"]',
       says: "any of compact, delete",
     },
     {
-      what: "a topic's config of two lines, which the topic's file cannot hold",
+      what: "a topic config with a line break, which a topic file cannot store",
       bad: topics({ orders: { config: { "message.timestamp.type": "Create\nTime" } } }),
       good: topics({ orders: { config: { "message.timestamp.type": "CreateTime\n" } } }),
       at: 'topics.items.orders.config["message.timestamp.type"]',
@@ -308,7 +308,7 @@ export const KAFKA_KEYS: CasesByRule = {
   ],
   "secret-in-plain-text": [
     {
-      what: "a key by which anybody could make tokens",
+      what: "the secret key for delegation tokens",
       bad: kafka({ config: { "delegation.token.secret.key": "s3cret" } }),
       good: kafka({ config: { "delegation.token.max.lifetime.ms": 4096 } }),
       at: 'kafka.config["delegation.token.secret.key"]',
@@ -324,7 +324,7 @@ export const KAFKA_KEYS: CasesByRule = {
   ],
   "listener-port-clash": [
     {
-      what: "two listeners on a port",
+      what: "two listeners on the same port",
       rows: "R-LSN-13",
       bad: { listeners: { replication: { port: 9092 } } },
       good: { listeners: { replication: { port: 9094 } } },
@@ -340,7 +340,7 @@ export const KAFKA_KEYS: CasesByRule = {
       says: "also used by the sidecar's stop gate",
     },
     {
-      what: "a listener on the port of the metrics",
+      what: "a listener on the metrics port",
       rows: "R-LSN-13",
       bad: { listeners: { client: { port: 7071 } } },
       good: { listeners: { client: { port: 7072 } } },
@@ -348,7 +348,7 @@ export const KAFKA_KEYS: CasesByRule = {
       says: "broker metrics",
     },
     {
-      what: "a listener alongside on the port of one in use",
+      what: "a listener in security.alongside on the port of a current listener",
       bad: { security: { alongside: { mode: "scram", listeners: PORTS_OVERLAP } } },
       good: { security: { alongside: { mode: "scram", listeners: OTHER_PORTS } } },
       at: "security.alongside.listeners.client.port",
@@ -366,7 +366,7 @@ export const KAFKA_KEYS: CasesByRule = {
   ],
   "alongside-external-access": [
     {
-      what: "another mode while clients outside have one listener",
+      what: "a second security mode while external access is enabled",
       bad: { ...OUTSIDE, ...READER, security: { alongside: { mode: "scram", listeners: OTHER_PORTS } } },
       good: OUTSIDE,
       at: "security.alongside",

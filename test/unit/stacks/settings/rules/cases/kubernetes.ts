@@ -33,49 +33,49 @@ const TLS: SettingsInput = { security: { mode: "scram-tls" } };
 export const KUBERNETES: CasesByRule = {
   "not-a-dns-label": [
     {
-      what: "a client account with capitals",
+      what: "a client ServiceAccount with capital letters",
       bad: { clients: { namespaces: { shop: { serviceAccount: "Shop" } } } },
       good: { clients: { namespaces: { shop: { serviceAccount: "shop" } } } },
       at: "clients.namespaces.shop.serviceAccount",
       says: "a DNS label of at most 63",
     },
     {
-      what: "a namespace of Prometheus that cannot be",
+      what: "an invalid name for Prometheus's namespace",
       bad: { monitoring: { prometheus: { namespace: "*" } } },
       good: { monitoring: { prometheus: { namespace: null } } },
       at: "monitoring.prometheus.namespace",
       says: "a DNS label of at most 63",
     },
     {
-      what: "a namespace with capitals",
+      what: "a namespace with capital letters",
       bad: { namespace: { name: "Kafka" } },
       good: { namespace: { name: "kafka-2" } },
       at: "namespace.name",
       says: "a DNS label of at most 63",
     },
     {
-      what: "a broker name that leaves no room for the revision of its pods",
+      what: "a names.brokers that leaves no room for the pods' revision hash",
       bad: names({ brokers: LONG }),
       good: names({ brokers: LONG.slice(1) }),
       at: "names.brokers",
       says: "at most 52",
     },
     {
-      what: "a broker name that leaves no room for the CronJobs of backups",
+      what: "a names.brokers that makes the names of the backup CronJobs too long",
       bad: { ...names({ brokers: LONG.slice(-45) }), ...BACKUPS },
       good: { ...names({ brokers: LONG.slice(-44) }), ...BACKUPS },
       at: "names.brokers",
       says: "at most 44",
     },
     {
-      what: "a Service that begins with a digit",
+      what: "a Service name that begins with a digit",
       bad: names({ bootstrap: "1kafka" }),
       good: names({ bootstrap: "kafka1" }),
       at: "names.bootstrap",
       says: "a letter first",
     },
     {
-      what: "a client Service whose name leaves no room for that of the outside",
+      what: "a bootstrap Service name that leaves no room for the suffix -external",
       bad: {
         ...names({ bootstrap: "a".repeat(55) }),
         externalAccess: { enabled: true, hostTemplate: "k{id}.corp.test", sourceRanges: ["10.0.0.0/8"] },
@@ -85,7 +85,7 @@ export const KUBERNETES: CasesByRule = {
       says: "-external",
     },
     {
-      what: "brokers whose name leaves no room for that of their CronJob",
+      what: "a names.brokers that makes a CronJob's name too long if TLS is enabled",
       bad: { ...names({ brokers: "a".repeat(44) }), security: { mode: "scram-tls" } },
       good: { ...names({ brokers: "a".repeat(44) }), security: { mode: "scram-tls", betweenNodes: "scram" } },
       at: "names.brokers",
@@ -99,21 +99,21 @@ export const KUBERNETES: CasesByRule = {
       says: "a DNS label",
     },
     {
-      what: "a Job whose pods would not fit",
+      what: "a Job name that makes the names of its pods too long",
       bad: names({ verifyJob: "a".repeat(49) }),
       good: names({ verifyJob: "a".repeat(48) }),
       at: "names.verifyJob",
       says: "at most 48",
     },
     {
-      what: "a Job that has a CronJob of a longer name beside it",
+      what: "a Job name that makes the name of the related CronJob too long",
       bad: names({ topicsJob: "a".repeat(47) }),
       good: names({ topicsJob: "a".repeat(46) }),
       at: "names.topicsJob",
       says: "at most 46",
     },
     {
-      what: "a client namespace that is none",
+      what: "a client namespace with an underscore",
       bad: { clients: { namespaces: { web_apps: {} } } },
       good: { clients: { namespaces: { "web-apps": {} } } },
       at: "clients.namespaces.web_apps",
@@ -122,14 +122,14 @@ export const KUBERNETES: CasesByRule = {
   ],
   "name-clash": [
     {
-      what: "rights of clients and of the Job for volumes under one name",
+      what: "a names.client that clashes with the RBAC objects of the volumes Job",
       bad: { ...names({ client: "kafka-volumes" }), clients: { namespaces: { shop: { serviceAccount: "shop" } } } },
       good: { ...names({ client: "kafka-volumes" }), clients: { namespaces: { shop: {} } } },
       at: "names.client",
       says: "names.volumesJob",
     },
     {
-      what: "rights of clients in place of those of the restarts over certificates",
+      what: "a names.client that clashes with the RBAC objects for certificate restarts",
       bad: {
         ...names({ client: "kafka-renewals" }),
         ...TLS,
@@ -140,56 +140,56 @@ export const KUBERNETES: CasesByRule = {
       says: "names.brokers",
     },
     {
-      what: "an application's account in place of the brokers' own",
+      what: "a client ServiceAccount with the name of the brokers' ServiceAccount",
       bad: { clients: { namespaces: { kafka: { serviceAccount: "kafka" } } } },
       good: { clients: { namespaces: { shop: { serviceAccount: "kafka" } } } },
       at: "clients.namespaces.kafka.serviceAccount",
       says: "names.brokers",
     },
     {
-      what: "an application's account in place of that of the platform's Jobs",
+      what: "a client ServiceAccount with the name of the ServiceAccount of the platform's Jobs",
       bad: { clients: { namespaces: { kafka: { serviceAccount: "kafka-agent" } } } },
       good: { clients: { namespaces: { kafka: { serviceAccount: "apps" } } } },
       at: "clients.namespaces.kafka.serviceAccount",
       says: "one of the platform's objects",
     },
     {
-      what: "two Services of one name",
+      what: "two Services with the same name",
       bad: names({ headless: "kafka" }),
       good: names({ headless: "brokers" }),
       at: "names.bootstrap",
       says: "names.headless",
     },
     {
-      what: "a Service named as a broker's",
+      what: "an alias with the name of a broker's Service",
       bad: names({ aliases: ["kafka-2"] }),
       good: names({ aliases: ["kafka-3"] }),
       at: "names.brokers",
       says: "names.aliases",
     },
     {
-      what: "controllers named as the brokers",
+      what: "controllers with the same name as the brokers",
       bad: names({ controllers: "kafka" }),
       good: { ...names({ controllers: "kafka" }), controllers: { mode: "combined" } },
       at: "names.brokers",
       says: "names.controllers",
     },
     {
-      what: "settings of applications in place of the brokers' own",
+      what: "a client ConfigMap with the name of the brokers' ConfigMap",
       bad: { ...names({ client: "kafka-config" }), clients: { namespaces: { kafka: {} } } },
       good: { ...names({ client: "kafka-config" }), clients: { namespaces: { shop: {} } } },
       at: "names.client",
       says: "names.brokers",
     },
     {
-      what: "a user's login in place of the platform's",
+      what: "a user's Secret with the name of the platform's admin Secret",
       bad: loginBesideThePlatform("kafka"),
       good: loginBesideThePlatform("apps"),
       at: "names.client",
       says: '"kafka-admin"',
     },
     {
-      what: "a Job whose ConfigMap is that of the brokers",
+      what: "a Job whose ConfigMap has the name of a ConfigMap of the brokers",
       bad: names({ topicsJob: "kafka-sidecar" }),
       good: names({ topicsJob: "kafka-topics" }),
       at: "names.topicsJob",
@@ -198,14 +198,14 @@ export const KUBERNETES: CasesByRule = {
   ],
   "cluster-namespace-made": [
     {
-      what: "the cluster's default namespace as one of the stack's own",
+      what: "a stack that would create the namespace default",
       bad: { namespace: { name: "default" } },
       good: { namespace: { name: "default", create: false } },
       at: "namespace.create",
       says: "set namespace.create=false",
     },
     {
-      what: "a namespace of Kubernetes made for clients",
+      what: "a stack that would create kube-system as a client namespace",
       bad: { clients: { namespaces: { "kube-system": { create: true } } } },
       good: { clients: { namespaces: { "kube-system": {}, kubeflow: { create: true } } } },
       at: "clients.namespaces.kube-system.create",
@@ -214,7 +214,7 @@ export const KUBERNETES: CasesByRule = {
   ],
   "client-namespace-made-twice": [
     {
-      what: "the platform's namespace made again for clients",
+      what: "a stack that would create its own namespace again as a client namespace",
       bad: { clients: { namespaces: { kafka: { create: true } } } },
       good: { clients: { namespaces: { kafka: { create: false } } } },
       at: "clients.namespaces.kafka.create",
@@ -223,14 +223,14 @@ export const KUBERNETES: CasesByRule = {
   ],
   "no-client-gets-in": [
     {
-      what: "network policies that let no client in",
+      what: "network policies that admit no client",
       bad: { security: { networkPolicies: true } },
       good: { security: { networkPolicies: true }, clients: { namespaces: { shop: {} } } },
       at: "clients.namespaces",
       says: "whose applications connect",
     },
     {
-      what: "network policies in a namespace of its own without clients, where a shared one has them",
+      what: "network policies without clients in a dedicated namespace, but not in a shared namespace",
       bad: { security: { networkPolicies: true } },
       good: { security: { networkPolicies: true }, namespace: { create: false } },
       at: "clients.namespaces",
@@ -239,7 +239,7 @@ export const KUBERNETES: CasesByRule = {
   ],
   "injection-needs-privileges": [
     {
-      what: "mesh injection under the restricted standard",
+      what: "Istio injection under the restricted Pod Security Standard",
       bad: { namespace: { istioInjection: true } },
       good: { namespace: { istioInjection: true, podSecurity: "privileged" } },
       at: "namespace.podSecurity",
@@ -248,14 +248,14 @@ export const KUBERNETES: CasesByRule = {
   ],
   "label-invalid": [
     {
-      what: "a label of Prometheus that Kubernetes refuses",
+      what: "a Prometheus label that Kubernetes rejects",
       bad: { monitoring: { prometheus: { labels: { app: "prometheus server" } } } },
       good: { monitoring: { prometheus: { labels: { app: "prometheus-server" } } } },
       at: "monitoring.prometheus.labels.app",
       says: "63 letters",
     },
     {
-      what: "a label that Kubernetes refuses",
+      what: "a label that Kubernetes rejects",
       bad: { labels: { team: "data platform" } },
       good: { labels: { team: "data-platform", "example.com/cost-centre": "42" } },
       at: "labels.team",
@@ -264,14 +264,14 @@ export const KUBERNETES: CasesByRule = {
   ],
   "annotation-invalid": [
     {
-      what: "an annotation of one broker whose key has a blank",
+      what: "a broker annotation with a space in its key",
       bad: { externalAccess: { brokerAnnotations: [{}, { "elastic ip": "a" }] } },
       good: { externalAccess: { brokerAnnotations: [{}, { "elastic-ip": "a" }] } },
       at: 'externalAccess.brokerAnnotations[1]["elastic ip"]',
       says: "correct the key",
     },
     {
-      what: "an annotation whose key has a blank",
+      what: "an annotation with a space in its key",
       bad: { externalAccess: { annotations: { "external dns/host": "{host}" } } },
       good: { externalAccess: { annotations: { "External-DNS.alpha.kubernetes.io/hostname": "{host}" } } },
       at: 'externalAccess.annotations["external dns/host"]',
@@ -280,21 +280,21 @@ export const KUBERNETES: CasesByRule = {
   ],
   "toleration-invalid": [
     {
-      what: "a value that any would do for",
+      what: "a value together with the operator Exists",
       bad: tolerating({ key: "dedicated", operator: "Exists", value: "kafka" }),
       good: tolerating({ key: "dedicated", operator: "Equal", value: "kafka" }),
       at: "scheduling.tolerations[0]",
       says: "no value, because operator Exists",
     },
     {
-      what: "a toleration of no taint",
+      what: "a toleration with neither a key nor the operator Exists",
       bad: tolerating({ effect: "NoSchedule" }),
       good: tolerating({ operator: "Exists", effect: "NoSchedule" }),
       at: "scheduling.tolerations[0]",
       says: "a key, or operator Exists",
     },
     {
-      what: "a taint that no node can have",
+      what: "a toleration with an invalid key",
       bad: tolerating({ key: "dedicated to", value: "kafka" }),
       good: tolerating({ key: "example.com/dedicated-to", value: "kafka" }),
       at: "scheduling.tolerations[0]",
@@ -303,28 +303,28 @@ export const KUBERNETES: CasesByRule = {
   ],
   "schedule-invalid": [
     {
-      what: "a schedule of four fields",
+      what: "a schedule with four fields",
       bad: { topics: { drift: { schedule: "0 * * *" } } },
       good: { topics: { drift: { schedule: "*/5 0-6,22 * * 1" } } },
       at: "topics.drift.schedule",
       says: "five fields",
     },
     {
-      what: "a time that no day has",
+      what: "a schedule with minute 99 and hour 25",
       bad: { topics: { drift: { schedule: "99 25 * * *" } } },
       good: { topics: { drift: { schedule: "59 23 * * *" } } },
       at: "topics.drift.schedule",
       says: "five fields",
     },
     {
-      what: "backups on a day that no week has",
+      what: "a backup schedule with weekday 8",
       bad: { backup: { schedule: "17 2 * * 8" } },
       good: { backup: { schedule: "17 2 * * 0" } },
       at: "backup.schedule",
       says: "five fields",
     },
     {
-      what: "restore drills at an hour that no day has",
+      what: "a restore drill schedule with hour 24",
       bad: { backup: { drill: { schedule: "47 24 * * *" } } },
       good: { backup: { drill: { schedule: "47 23 * * *" } } },
       at: "backup.drill.schedule",
@@ -340,7 +340,7 @@ export const KUBERNETES: CasesByRule = {
   ],
   "client-env-invalid": [
     {
-      what: "a key that a ConfigMap cannot have",
+      what: "a variable name that is not a valid ConfigMap key",
       bad: { clients: { namespaces: { apps: { env: { "A B": "1" } } } } },
       good: { clients: { namespaces: { apps: { env: { A_B: "1" } } } } },
       at: 'clients.namespaces.apps.env["A B"]',

@@ -11,7 +11,7 @@ const TOKEN_LOGGER = "org.apache.kafka.common.security.oauthbearer.OAuthBearerVa
 
 /** Returns a case in which one logger of the nodes has a bad level, and the good input replaces or adds levels. */
 const onNodes = (logger: string, level: string, good: Levels, says: string): RuleCase => ({
-  what: `${logger}: ${level}`,
+  what: `the level ${level} for ${logger}`,
   bad: nodes({ [logger]: level }),
   good: nodes(good),
   at: logger.includes(".") ? `kafka.logLevels["${logger}"]` : `kafka.logLevels.${logger}`,
@@ -29,14 +29,14 @@ export const LOG_LEVELS: CasesByRule = {
     onNodes("kafka.server.KafkaApis", "trace", { "kafka.server.KafkaApis": "debug" }, "=debug"),
     onNodes("kafka", "trace", { kafka: "trace", "kafka.server": "debug" }, "inherits the level of kafka,"),
     {
-      what: "debug for the package of the workers' REST API",
+      what: "the level debug for the package of the workers' REST API",
       bad: workers({ [REST]: "debug" }),
       good: workers({ [REST]: "debug", [`${REST}.HerderRequestHandler`]: "info" }),
       at: `connect.logLevels["${REST}"]`,
       says: 'HerderRequestHandler"]=info',
     },
     {
-      what: "trace for the workers' REST client",
+      what: "the level trace for the workers' REST client",
       bad: workers({ [`${REST}.RestClient`]: "trace" }),
       good: workers({ [`${REST}.RestClient`]: "trace" }, { enabled: false }),
       at: `connect.logLevels["${REST}.RestClient"]`,
@@ -53,7 +53,7 @@ export const LOG_LEVELS: CasesByRule = {
     onNodes("kafka.root.logger.level", "debug", { root: "warn" }, "rename it to root"),
     onNodes("log4j.logger.kafka.log", "debug", { "kafka.log": "debug" }, "rename it to kafka.log"),
     {
-      what: "levels beside the workers' own log4j file",
+      what: "log levels for workers that use a custom log4j file",
       bad: workers({ root: "warn" }, { jvmOptions: ["-Dlog4j2.configurationFile=classpath:own.yaml"] }),
       good: workers({}, { jvmOptions: ["-Dlog4j2.configurationFile=classpath:own.yaml"] }),
       at: "connect.jvmOptions",

@@ -36,7 +36,7 @@ export const MAGNITUDES: CasesByRule = {
       says: "10, which means bytes",
     },
     {
-      what: "a reassignment of 50 bytes a second",
+      what: "a reassignment throttle of 50 bytes per second",
       bad: { kafka: { rebalance: { throttle: 50 } } },
       good: { kafka: { rebalance: { throttle: 52_428_800 } } },
       at: "kafka.rebalance.throttle",
@@ -50,14 +50,14 @@ export const MAGNITUDES: CasesByRule = {
       says: "10Mi",
     },
     {
-      what: "records of 20 bytes, where 20 MiB are meant",
+      what: "a record size limit of 20 bytes, where 20 MiB is meant",
       bad: { kafka: { config: { "message.max.bytes": 20 } } },
       good: { kafka: { config: { "message.max.bytes": 20_971_520 } } },
       at: 'kafka.config["message.max.bytes"]',
       says: "write 20971520 for 20 MiB",
     },
     {
-      what: "the same of a topic",
+      what: "a topic with a record size limit of 10 bytes",
       bad: { topics: { items: { orders: { config: { "max.message.bytes": 10 } } } } },
       good: { topics: { items: { orders: { config: { "max.message.bytes": 10_000 } } } } },
       at: 'topics.items.orders.config["max.message.bytes"]',
@@ -66,14 +66,14 @@ export const MAGNITUDES: CasesByRule = {
   ],
   "retention-under-check": [
     {
-      what: "a minute, where a month is meant",
+      what: "a retention of one minute, where one month is meant",
       bad: { topics: { items: { orders: { retention: "1m" } } } },
       good: { topics: { items: { orders: { retention: "5m" } } } },
       at: "topics.items.orders.retention",
       says: "a month is 30d",
     },
     {
-      what: "the same for all topics",
+      what: "a default retention of three minutes",
       bad: { kafka: { retention: "3m" } },
       good: { kafka: { retention: "3m", config: { "log.retention.check.interval.ms": 60_000 } } },
       at: "kafka.retention",

@@ -25,10 +25,34 @@ const external = (brokers: string[]): SettingsInput => ({
 
 export const POOLS: CasesByRule = {
   "pool-name": [
-    { what: "a number", bad: named("0"), good: named("zone-0"), at: 'kafka.pools["0"]', says: "a letter first" },
-    { what: "a capital", bad: named("Fast"), good: ONE_POOL, at: "kafka.pools.Fast", says: "a-z" },
-    { what: "a dot", bad: named("m5.large"), good: ONE_POOL, at: 'kafka.pools["m5.large"]', says: "rename" },
-    { what: "default", bad: named("default"), good: ONE_POOL, at: "kafka.pools.default", says: "kafka.replicas" },
+    {
+      what: "a pool name that is a number",
+      bad: named("0"),
+      good: named("zone-0"),
+      at: 'kafka.pools["0"]',
+      says: "a letter first",
+    },
+    {
+      what: "a pool name with a capital letter",
+      bad: named("Fast"),
+      good: ONE_POOL,
+      at: "kafka.pools.Fast",
+      says: "a-z",
+    },
+    {
+      what: "a pool name with a dot",
+      bad: named("m5.large"),
+      good: ONE_POOL,
+      at: 'kafka.pools["m5.large"]',
+      says: "rename",
+    },
+    {
+      what: "a pool named default",
+      bad: named("default"),
+      good: ONE_POOL,
+      at: "kafka.pools.default",
+      says: "kafka.replicas",
+    },
   ],
   "pool-ids": [
     {
@@ -39,21 +63,21 @@ export const POOLS: CasesByRule = {
       says: "pool a has the ids 10 to 12",
     },
     {
-      what: "an id of the default pool",
+      what: "a pool that overlaps with the ids of the default pool",
       bad: withPools({ a: { firstId: 2, replicas: 1 } }, { replicas: 3 }),
       good: withPools({ a: { firstId: 3, replicas: 1 } }, { replicas: 3 }),
       at: "kafka.pools.a.firstId",
       says: "set kafka.pools.a.firstId=10",
     },
     {
-      what: "a controller's id",
+      what: "a pool that overlaps with the controllers' ids",
       bad: secondAt(99),
       good: secondAt(98),
       at: "kafka.pools.b.firstId",
       says: "99 to 100",
     },
     {
-      what: "an empty pool that could never have a broker",
+      what: "an empty pool whose firstId leaves no id for a broker",
       bad: secondAt(100, 0),
       good: secondAt(11, 0),
       at: "kafka.pools.b.firstId",
@@ -69,21 +93,21 @@ export const POOLS: CasesByRule = {
   ],
   "pool-needs-controllers": [
     {
-      what: "combined nodes",
+      what: "pools with combined nodes",
       bad: { ...ONE_POOL, controllers: { mode: "combined" } },
       good: ONE_POOL,
       at: "controllers.mode",
       says: "migrate <stack> controllers",
     },
     {
-      what: "ZooKeeper",
+      what: "pools in ZooKeeper mode",
       bad: { ...ONE_POOL, coordination: { mode: "zookeeper" } },
       good: ONE_POOL,
       at: "coordination.mode",
       says: "migrate <stack> kraft",
     },
     {
-      what: "controllers that are joining",
+      what: "pools while dedicated controllers are still joining the quorum",
       bad: { ...ONE_POOL, controllers: { mode: "dedicated", joining: true } },
       good: ONE_POOL,
       at: "controllers.joining",
@@ -99,7 +123,7 @@ export const POOLS: CasesByRule = {
       says: "kafka.pools.a.zone",
     },
     {
-      what: "a selector for another zone",
+      what: "a node selector for a different zone than the pool's",
       bad: selecting("zone-a"),
       good: selecting("zone-c"),
       at: "kafka.pools.c.zone",
@@ -126,7 +150,7 @@ export const POOLS: CasesByRule = {
   ],
   "pool-unsupported": [
     {
-      what: "a list of addresses",
+      what: "pools together with a list of external addresses",
       bad: external(["192.0.2.1", "192.0.2.2", "192.0.2.3"]),
       good: external([]),
       at: "externalAccess.addresses.brokers",
@@ -135,7 +159,7 @@ export const POOLS: CasesByRule = {
   ],
   "pools-restart-together": [
     {
-      what: "pools that restart at once",
+      what: "pools that restart at the same time",
       bad: withPools({ a: THREE }, { restartTogether: true }),
       good: withPools({ a: THREE }, { restartTogether: false }),
       at: "kafka.restartTogether",
@@ -151,7 +175,7 @@ export const POOLS: CasesByRule = {
       says: "one of a",
     },
     {
-      what: "a stack without pools",
+      what: "restartFirst in a stack without pools",
       bad: { kafka: { restartFirst: "a" } },
       good: {},
       at: "kafka.restartFirst",

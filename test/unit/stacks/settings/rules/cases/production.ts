@@ -4,7 +4,7 @@ import { type CasesByRule, kafka, production } from "./case.ts";
 export const PRODUCTION: CasesByRule = {
   "prod-auto-create": [
     {
-      what: "topics that appear by themselves in production",
+      what: "automatic topic creation in production",
       bad: production(kafka({ autoCreateTopics: true })),
       good: production(kafka({ autoCreateTopics: false })),
       at: "kafka.autoCreateTopics",
@@ -22,7 +22,7 @@ export const PRODUCTION: CasesByRule = {
   ],
   "prod-without-zones": [
     {
-      what: "copies that may all be in one zone",
+      what: "production without rack awareness",
       bad: production(),
       good: production({ rackAwareness: { enabled: true } }),
       at: "rackAwareness.enabled",
@@ -31,7 +31,7 @@ export const PRODUCTION: CasesByRule = {
   ],
   "prod-unprotected": [
     {
-      what: "production data that anyone may delete",
+      what: "production without deletion protection",
       bad: production({ deletionProtection: false }),
       good: production({ deletionProtection: true }),
       at: "deletionProtection",
@@ -40,7 +40,7 @@ export const PRODUCTION: CasesByRule = {
   ],
   "prod-shared-hosts": [
     {
-      what: "two brokers on a host in production",
+      what: "production brokers that may share a Kubernetes node",
       bad: production({ scheduling: { antiAffinity: "none" } }),
       good: production({ scheduling: { antiAffinity: "required" } }),
       at: "scheduling.antiAffinity",
@@ -49,7 +49,7 @@ export const PRODUCTION: CasesByRule = {
   ],
   "prod-short-grace": [
     {
-      what: "a broker that is killed before it has stopped",
+      what: "a grace period that is too short for a broker to shut down",
       bad: production(kafka({ terminationGrace: "30s" })),
       good: production(kafka({ terminationGrace: "10m" })),
       at: "kafka.terminationGrace",
@@ -65,7 +65,7 @@ export const PRODUCTION: CasesByRule = {
       says: "did you mean even-quorum?",
     },
     {
-      what: "an override of a check that only a deployment makes, and that has no override",
+      what: "an override of a deployment-time check that cannot be overridden",
       bad: { allowUnsafe: [{ rule: "platform-moved", reason: "a test" }] },
       good: { allowUnsafe: [{ rule: "even-quorum", reason: "a test" }] },
       at: "allowUnsafe[0].rule",
@@ -74,7 +74,7 @@ export const PRODUCTION: CasesByRule = {
   ],
   "allow-unsafe-refused": [
     {
-      what: "an override of what cannot work",
+      what: "an override of a rule without which the stack cannot work",
       bad: { allowUnsafe: [{ rule: "replication-factor-over-brokers", reason: "a test" }] },
       good: { allowUnsafe: [{ rule: "quorum-too-large", reason: "a test" }] },
       at: "allowUnsafe[0].rule",
@@ -83,7 +83,7 @@ export const PRODUCTION: CasesByRule = {
   ],
   "allow-unsafe-open-ended": [
     {
-      what: "an override of a change rule that never ends",
+      what: "an override of a change rule without an end date",
       bad: { allowUnsafe: [{ rule: "volume-shrunk", reason: "a test" }] },
       good: { allowUnsafe: [{ rule: "volume-shrunk", reason: "a test", until: "2026-11-30" }] },
       at: "allowUnsafe[0].until",

@@ -15,14 +15,14 @@ const IMAGES = [
 export const READING: CasesByRule = {
   "unknown-key": [
     {
-      what: "a producer's property beside the settings of brokers",
+      what: "a producer property among the brokers' settings",
       bad: { kafka: { acks: "all" } },
       good: { clients: { producer: { acks: "all" } } },
       at: "kafka.acks",
       says: "move it to clients.producer",
     },
     {
-      what: "a misspelt key, with the one that was meant",
+      what: "a misspelt key, and suggests the right key",
       rows: "R-PRG-17",
       bad: { kafka: { replcas: 3 } },
       good: { kafka: { replicas: 3 } },
@@ -30,7 +30,7 @@ export const READING: CasesByRule = {
       says: "did you mean replicas?",
     },
     {
-      what: "an unknown key at the top",
+      what: "an unknown top-level key",
       bad: { kafak: {}, kafka_: 1 },
       good: { kafka: {} },
       at: "kafka_",
@@ -65,14 +65,14 @@ export const READING: CasesByRule = {
       says: "move it under clients.namespaces",
     },
     {
-      what: "a mapping that is no entry one level too high",
+      what: "an unknown mapping, and does not take it for a misplaced entry",
       bad: { mirrorMaker: { options: { "max.request.size": 8_388_608 } } },
       good: { mirrorMaker: {} },
       at: "mirrorMaker.options",
       says: "remove it",
     },
     {
-      what: "a value that belongs nowhere",
+      what: "an unknown key that resembles no setting",
       bad: { topics: { colour: "blue" } },
       good: { topics: {} },
       at: "topics.colour",
@@ -81,7 +81,7 @@ export const READING: CasesByRule = {
   ],
   "invalid-value": [
     ...["KRAFT", "kraft.", "\uff4b\uff52\uff41\uff46\uff54", " kraft", "krfat"].map((mode) => ({
-      what: `${JSON.stringify(mode)}, and goes on with the word that is meant`,
+      what: `the mode ${JSON.stringify(mode)}, and checks the other settings as if it were kraft`,
       // With ZooKeeper this version would be wrong as well.
       bad: { coordination: { mode }, kafka: { version: "4.3.2" } },
       good: { coordination: { mode: "kraft" as const }, kafka: { version: "4.3.2" } },
@@ -103,42 +103,42 @@ export const READING: CasesByRule = {
       says: "a number",
     },
     {
-      what: "a number where a heap belongs",
+      what: "a heap size that is a plain number",
       bad: { kafka: { heap: 4 } },
       good: kafka({ heap: "1g" }),
       at: "kafka.heap",
       says: "4g",
     },
     {
-      what: "more brokers than anybody can count",
+      what: "five billion brokers",
       bad: kafka({ replicas: 5_000_000_000 }),
       good: kafka({ replicas: 5 }),
       at: "kafka.replicas",
       says: "at most",
     },
     {
-      what: "a word that is no choice",
+      what: "a word that is not one of the choices",
       bad: { scheduling: { antiAffinity: "hard" } },
       good: { scheduling: { antiAffinity: "required" } },
       at: "scheduling.antiAffinity",
       says: "one of required, preferred, none",
     },
     {
-      what: "a StorageClass that no cluster can have",
+      what: "an invalid StorageClass name",
       bad: { zookeeper: { storage: { class: "Fast SSD" } } },
       good: { zookeeper: { storage: { class: "fast.ssd-2" } } },
       at: "zookeeper.storage.class",
       says: "fast-ssd",
     },
     {
-      what: "a PriorityClass that no cluster can have",
+      what: "an invalid PriorityClass name",
       bad: { scheduling: { priorityClass: "high_priority" } },
       good: { scheduling: { priorityClass: "" } },
       at: "scheduling.priorityClass",
       says: "the name of a class",
     },
     {
-      what: "a Secret for images that no cluster can have",
+      what: "an invalid name of an image pull Secret",
       bad: { namespace: { imagePullSecrets: ["Registry_Login"] } },
       good: { namespace: { imagePullSecrets: ["registry.login-2"] } },
       at: "namespace.imagePullSecrets[0]",
@@ -152,28 +152,28 @@ export const READING: CasesByRule = {
       says: "a mapping of keys",
     },
     {
-      what: "a mapping with a part missing",
+      what: "a mapping that lacks a required key",
       bad: { namespace: { quota: { cpu: "50", memory: "200Gi" } } },
       good: { namespace: { quota: { cpu: "50", memory: "200Gi", storage: "5Ti" } } },
       at: "namespace.quota.storage",
       says: "nothing",
     },
     {
-      what: "a topic without a body",
+      what: "a topic whose value is null",
       bad: { topics: { items: { "orders.created": null } } },
       good: { topics: { items: { "orders.created": {} } } },
       at: 'topics.items["orders.created"]',
       says: "null a mapping such as {} write orders.created: {}",
     },
     {
-      what: "a user without a body",
+      what: "a user whose value is null",
       bad: { users: { items: { shop: null } } },
       good: { users: { items: {} } },
       at: "users.items.shop",
       says: "write shop: {}",
     },
     {
-      what: "a client namespace without a body",
+      what: "a client namespace whose value is null",
       bad: { clients: { namespaces: { shop: null } } },
       good: { clients: { namespaces: { shop: {} } } },
       at: "clients.namespaces.shop",
@@ -203,7 +203,7 @@ export const READING: CasesByRule = {
       says: "500Gi",
     },
     {
-      what: "a throttle that lets nothing through",
+      what: "a throttle of zero",
       bad: kafka({ rebalance: { throttle: "0" } }),
       good: kafka({ rebalance: { throttle: "1.5Mi" } }),
       at: "kafka.rebalance.throttle",
@@ -217,14 +217,14 @@ export const READING: CasesByRule = {
       says: "4g",
     },
     {
-      what: "a heap that no server runs in",
+      what: "a heap that is too small for any server",
       bad: { controllers: { heap: "8k" } },
       good: { controllers: { heap: "64m" } },
       at: "controllers.heap",
       says: "at least 64m",
     },
     {
-      what: "cores that do not parse",
+      what: "a CPU request that does not parse",
       bad: kafka({ resources: { requests: { cpu: "2 cores" } } }),
       good: kafka({ resources: { requests: { cpu: 2 } } }),
       at: "kafka.resources.requests.cpu",
@@ -240,7 +240,7 @@ export const READING: CasesByRule = {
   ],
   "image-unparsable": [
     {
-      what: "an image that no registry can have",
+      what: "an invalid image reference",
       bad: { agent: { image: "Not An Image" } },
       good: { agent: { image: "registry.corp.test:5000/Mirror/node:24".toLowerCase() } },
       at: "agent.image",
@@ -263,14 +263,14 @@ export const READING: CasesByRule = {
       says: "7d",
     },
     {
-      what: "a retention of nothing, where forever is meant",
+      what: "a retention of zero, where unlimited is meant",
       bad: kafka({ retention: "0d" }),
       good: kafka({ retention: "unlimited" }),
       at: "kafka.retention",
       says: "unlimited",
     },
     {
-      what: "no time to stop in",
+      what: "a grace period of zero",
       bad: kafka({ terminationGrace: "0s" }),
       good: kafka({ terminationGrace: "30s" }),
       at: "kafka.terminationGrace",

@@ -6,7 +6,7 @@ const LOAD = { messagesPerSecond: 1_000, recordBytes: 10_240 };
 export const REPLICATION: CasesByRule = {
   "throttle-under-writes": [
     {
-      what: "replicas that move more slowly than records come in",
+      what: "a reassignment throttle below the write rate",
       rows: "R-OPS-02",
       bad: kafka({ load: LOAD, rebalance: { throttle: "5Mi" } }),
       good: kafka({ load: LOAD, rebalance: { throttle: "20Mi" } }),
@@ -16,7 +16,7 @@ export const REPLICATION: CasesByRule = {
   ],
   "replication-factor-over-brokers": [
     {
-      what: "a replication factor over the number of brokers",
+      what: "a replication factor above the number of brokers",
       rows: "R-PRG-17",
       bad: kafka({ replicas: 3, replicationFactor: 4 }),
       good: kafka({ replicas: 4, replicationFactor: 4 }),
@@ -33,14 +33,14 @@ export const REPLICATION: CasesByRule = {
   ],
   "production-single-copy": [
     {
-      what: "one copy of everything in production",
+      what: "a default replication factor of 1 in production",
       bad: production(kafka({ replicationFactor: 1 })),
       good: production(kafka({ replicationFactor: 2 })),
       at: "kafka.replicationFactor",
       says: "kafka.replicationFactor=3",
     },
     {
-      what: "one copy of a topic in production",
+      what: "a topic with a replication factor of 1 in production",
       bad: production(topics({ a: { replicationFactor: 1 } })),
       good: production(topics({ a: { replicationFactor: 2 } })),
       at: "topics.items.a.replicationFactor",
@@ -49,7 +49,7 @@ export const REPLICATION: CasesByRule = {
   ],
   "production-single-acknowledgement": [
     {
-      what: "records in production that one broker alone acknowledges",
+      what: "a minInSyncReplicas of 1 in production",
       bad: production(kafka({ minInSyncReplicas: 1 })),
       good: production(kafka({ minInSyncReplicas: 2 })),
       at: "kafka.minInSyncReplicas",
@@ -65,7 +65,7 @@ export const REPLICATION: CasesByRule = {
       says: "at least 1",
     },
     {
-      what: "a topic that nobody acknowledges",
+      what: "a topic with a minInSyncReplicas of 0",
       bad: topics({ a: { minInSyncReplicas: 0 } }),
       good: topics({ a: { minInSyncReplicas: 1 } }),
       at: "topics.items.a.minInSyncReplicas",
@@ -74,7 +74,7 @@ export const REPLICATION: CasesByRule = {
   ],
   "min-isr-not-below-rf": [
     {
-      what: "minISR as high as the replication factor",
+      what: "a minInSyncReplicas as high as the replication factor",
       rows: "R-PRG-17",
       bad: kafka({ minInSyncReplicas: 3 }),
       good: kafka({ minInSyncReplicas: 2 }),
@@ -82,14 +82,14 @@ export const REPLICATION: CasesByRule = {
       says: "kafka.minInSyncReplicas=2",
     },
     {
-      what: "a topic's minISR against its own replication factor",
+      what: "a topic's minInSyncReplicas that is as high as the topic's replication factor",
       bad: topics({ a: { replicationFactor: 2, minInSyncReplicas: 2 } }),
       good: topics({ a: { replicationFactor: 2 } }),
       at: "topics.items.a.minInSyncReplicas",
       says: "at most 1",
     },
     {
-      what: "minISR 2 with one broker",
+      what: "a minInSyncReplicas of 2 with one broker",
       bad: kafka({ replicas: 1, minInSyncReplicas: 2 }),
       good: kafka({ replicas: 1, minInSyncReplicas: 1 }),
       at: "kafka.minInSyncReplicas",
@@ -98,7 +98,7 @@ export const REPLICATION: CasesByRule = {
   ],
   "critical-topic-weak": [
     {
-      what: "a critical topic with two copies in production",
+      what: "a critical topic with two replicas in production",
       bad: production(topics({ a: { critical: true, replicationFactor: 2 } })),
       good: production(topics({ a: { critical: true } })),
       at: "topics.items.a.critical",

@@ -19,14 +19,14 @@ const accounts = (namespace: string): SettingsInput => ({
 export const TEAMS: CasesByRule = {
   "team-name-invalid": [
     {
-      what: "a team with a dot, whose users could be another's",
+      what: "a team name with a dot, which could make its user names clash with another team's",
       bad: teams({ "shop.eu": { namespaces: ["shop"] } }),
       good: teams({ "shop-eu": {} }),
       at: 'teams.items["shop.eu"]',
       says: "1 to 41",
     },
     {
-      what: "a team named as the word for all",
+      what: "a team named all",
       bad: teams({ all: {} }),
       good: teams({ everybody: {} }),
       at: "teams.items.all",
@@ -35,7 +35,7 @@ export const TEAMS: CasesByRule = {
   ],
   "team-prefix-overlap": [
     {
-      what: "a prefix within another team's",
+      what: "a prefix that overlaps with another team's prefix",
       bad: teams({ shop: {}, europe: { prefixes: ["shop.eu."] } }),
       good: teams({ shop: {}, europe: { prefixes: ["shop-eu."] } }),
       at: "teams.items.europe.prefixes",
@@ -49,14 +49,14 @@ export const TEAMS: CasesByRule = {
       says: "shop_",
     },
     {
-      what: "a single name of two teams",
+      what: "two teams that claim topic names which differ only by . and _",
       bad: teams({ shop: { names: ["old_orders"] }, billing: { names: ["old.orders"] } }),
       good: teams({ shop: { names: ["old_orders"] }, billing: { names: ["shop.invoices"] } }),
       at: "teams.items.billing.names",
       says: "old.orders",
     },
     {
-      what: "a prefix over a topic of the platform's own",
+      what: "a prefix that covers one of the platform's topics",
       bad: teams({ shop: { prefixes: ["kafka-connect-"] } }, { connect: { enabled: true } }),
       good: teams({ shop: { prefixes: ["kafka-shop-"] } }, { connect: { enabled: true } }),
       at: "teams.items.shop.prefixes",
@@ -65,7 +65,7 @@ export const TEAMS: CasesByRule = {
   ],
   "service-account-of-team": [
     {
-      what: "a ServiceAccount that a team decides about",
+      what: "a ServiceAccount in a team's namespace",
       bad: accounts("shop"),
       good: accounts("office"),
       at: "users.items.audit.serviceAccounts",
@@ -74,7 +74,7 @@ export const TEAMS: CasesByRule = {
   ],
   "team-namespace-twice": [
     {
-      what: "a namespace of two teams",
+      what: "a namespace that belongs to two teams",
       bad: teams({ shop: {}, stock: { namespaces: ["shop"] } }),
       good: teams({ shop: {}, stock: { namespaces: ["stock", "stock-batch"] } }),
       at: "teams.items.stock.namespaces",
@@ -90,7 +90,7 @@ export const TEAMS: CasesByRule = {
   ],
   "team-config-owned": [
     {
-      what: "a config that has a setting with a limit",
+      what: "a topic config that teams must set through its dedicated setting",
       bad: teams({ shop: { configs: ["retention.ms"] } }),
       good: teams({ shop: { configs: ["segment.ms"] } }),
       at: "teams.items.shop.configs",
@@ -99,7 +99,7 @@ export const TEAMS: CasesByRule = {
   ],
   "teams-without-login": [
     {
-      what: "teams where nobody logs in",
+      what: "teams in a stack without authentication",
       bad: teams({ shop: {} }),
       good: {},
       at: "teams.items",
@@ -108,7 +108,7 @@ export const TEAMS: CasesByRule = {
   ],
   "team-gets-login": [
     {
-      what: "a user of the stack file whose Secret a team would get",
+      what: "a user in the stack file whose Secret would be delivered to a team",
       bad: teams(
         { shop: {} },
         {
@@ -131,7 +131,7 @@ export const TEAMS: CasesByRule = {
   ],
   "team-requests-without-login": [
     {
-      what: "logins for teams where nobody logs in",
+      what: "team requests in a stack without authentication",
       bad: { teams: { items: { shop: { requests: true } } } },
       good: { teams: { items: { shop: {} } } },
       at: "teams.items.shop.requests",

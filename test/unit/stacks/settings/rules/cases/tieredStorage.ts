@@ -50,14 +50,14 @@ export const TIERED_STORAGE: CasesByRule = {
       says: "CLIENT, REPLICATION",
     },
     {
-      what: "a listener that went with its security mode",
+      what: "a listener that does not exist in the stack's security mode",
       bad: { ...brokers({ [LISTENER]: "CLIENT" }), security: { mode: "scram" } },
       good: { ...brokers({ [LISTENER]: "CLIENT_SCRAM" }), security: { mode: "scram" } },
       at: `kafka.config["${LISTENER}"]`,
       says: "CLIENT_SCRAM",
     },
     {
-      what: "more copies of what says where records are than there are brokers",
+      what: "a metadata topic with more replicas than there are brokers",
       bad: brokers({ [FACTOR]: 3 }, { replicas: 1 }),
       good: brokers({ [FACTOR]: 1 }, { replicas: 1 }),
       at: `kafka.config["${FACTOR}"]`,
@@ -66,21 +66,21 @@ export const TIERED_STORAGE: CasesByRule = {
   ],
   "local-retention-without-tiers": [
     {
-      what: "a topic that keeps something locally, and nothing elsewhere",
+      what: "a topic's local retention in a stack without tiered storage",
       bad: topics({ orders: { config: { "local.retention.ms": 86_400_000 } } }),
       good: topics({ orders: { retention: "1d" } }),
       at: 'topics.items.orders.config["local.retention.ms"]',
       says: "set topics.items.orders.retention instead",
     },
     {
-      what: "the same of a single topic where brokers have tiers",
+      what: "local retention on a topic that is not tiered, although the brokers have tiered storage",
       bad: topic({ "local.retention.bytes": 4096 }),
       good: topic({ "local.retention.bytes": 4096, ...TIERED }, { retentionBytes: "1Gi" }),
       at: 'topics.items.a.config["local.retention.bytes"]',
       says: "remote.storage.enable=true",
     },
     {
-      what: "the same of brokers",
+      what: "a default local retention in a stack without tiered storage",
       bad: kafka({ config: { "log.local.retention.ms": 60_000 } }),
       good: kafka({ config: { "log.local.retention.ms": -2 } }),
       at: 'kafka.config["log.local.retention.ms"]',
@@ -92,28 +92,28 @@ export const TIERED_STORAGE: CasesByRule = {
 /** The cases of `property-over-another` that compare local retention with total retention, on brokers and topics. */
 export const LOCAL_RETENTION: CasesByRule[string] = [
   {
-    what: "local retention over the whole of it",
+    what: "a local retention above the total retention",
     bad: brokers({ "log.local.retention.ms": 7_200_000 }, { retention: "1h" }),
     good: brokers({ "log.local.retention.ms": 3_600_000 }, { retention: "1h" }),
     at: 'kafka.config["log.local.retention.ms"]',
     says: "at most 3600000 (kafka.retention)",
   },
   {
-    what: "unlimited local retention where the whole of it has a limit",
+    what: "an unlimited local retention with a limited total retention",
     bad: brokers({ "log.local.retention.bytes": -1 }, { retentionBytes: "1Gi" }),
     good: brokers({ "log.local.retention.bytes": -1 }),
     at: 'kafka.config["log.local.retention.bytes"]',
     says: "at most 1073741824",
   },
   {
-    what: "a topic that keeps less at all than locally",
+    what: "a topic whose total retention is below its local retention",
     bad: topic({ ...TIERED, "local.retention.ms": 7_200_000 }, { retention: "1h" }),
     good: topic({ ...TIERED, "local.retention.ms": 3_600_000 }, { retention: "1h" }),
     at: 'topics.items.a.config["local.retention.ms"]',
     says: "(topics.items.a.retention)",
   },
   {
-    what: "a topic that keeps less at all than brokers keep locally",
+    what: "a topic whose total retention is below the brokers' local retention",
     bad: { ...brokers({ "log.local.retention.ms": 7_200_000 }), ...topics({ a: { retention: "1h", config: TIERED } }) },
     good: { ...brokers({ "log.local.retention.ms": 7_200_000 }), ...topics({ a: { retention: "1h" } }) },
     at: 'topics.items.a.config["local.retention.ms"]',

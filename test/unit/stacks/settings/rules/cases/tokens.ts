@@ -38,7 +38,7 @@ const ui = (issuer: string): SettingsInput => ({
 export const TOKENS: CasesByRule = {
   "tokens-release": [
     {
-      what: "tokens with brokers that read the keys once",
+      what: "tokens on Kafka 4.0, whose brokers read the signing keys only once",
       bad: { ...stack(ORDERS), kafka: { version: "4.0.2" } },
       good: { ...stack({ orders: {} }, { tokens: {} }), kafka: { version: "4.0.2" } },
       at: "security.tokens",
@@ -47,7 +47,7 @@ export const TOKENS: CasesByRule = {
   ],
   "tokens-without-authentication": [
     {
-      what: "tokens in plaintext",
+      what: "tokens in a stack without authentication",
       bad: { security: { tokens: KUBERNETES } },
       good: { security: {} },
       at: "security.tokens",
@@ -56,7 +56,7 @@ export const TOKENS: CasesByRule = {
   ],
   "tokens-unencrypted": [
     {
-      what: "tokens that everybody on the way can read",
+      what: "tokens in a stack without encryption",
       bad: stack(ORDERS, { mode: "scram" }),
       good: stack(ORDERS),
       at: "security.tokens",
@@ -65,7 +65,7 @@ export const TOKENS: CasesByRule = {
   ],
   "external-tokens-without-access": [
     {
-      what: "tokens of an issuer for nobody outside",
+      what: "an issuer of external tokens while external access is disabled",
       bad: stack({ orders: {} }, { tokens: { external: ISSUER } }),
       good: { ...stack({ orders: {} }, { tokens: { external: ISSUER } }), externalAccess: OUTSIDE },
       at: "security.tokens.external",
@@ -81,14 +81,14 @@ export const TOKENS: CasesByRule = {
   })),
   "accounts-without-tokens": [
     {
-      what: "ServiceAccounts that no broker knows",
+      what: "ServiceAccounts while Kubernetes tokens are disabled",
       bad: stack(ORDERS, { tokens: {} }),
       good: stack(ORDERS),
       at: "users.items.orders.serviceAccounts",
       says: "issuer: kubernetes",
     },
     {
-      what: "clients of an issuer that no broker knows",
+      what: "subjects without an external issuer",
       bad: stack({ orders: { subjects: ["f2c0"] } }),
       good: { ...stack({ orders: { subjects: ["f2c0"] } }, { tokens: { external: ISSUER } }), externalAccess: OUTSIDE },
       at: "users.items.orders.subjects",
@@ -97,7 +97,7 @@ export const TOKENS: CasesByRule = {
   ],
   "service-account-twice": [
     {
-      what: "an account of two users",
+      what: "a ServiceAccount that two users list",
       bad: stack({ ...ORDERS, billing: { serviceAccounts: ["shop/orders"] } }),
       good: stack({ ...ORDERS, billing: { serviceAccounts: ["shop/billing"] } }),
       at: "users.items.billing.serviceAccounts",
@@ -106,7 +106,7 @@ export const TOKENS: CasesByRule = {
   ],
   "service-account-default": [
     {
-      what: "the account of every pod",
+      what: "a namespace's default ServiceAccount",
       bad: stack({ orders: { serviceAccounts: ["shop/default"] } }),
       good: stack(ORDERS),
       at: "users.items.orders.serviceAccounts",
@@ -124,14 +124,14 @@ export const TOKENS: CasesByRule = {
   ],
   "issuer-misnamed": [
     {
-      what: "a slash behind a realm of Keycloak",
+      what: "a Keycloak issuer with a trailing slash",
       bad: outside({ issuer: `${REALM}/` }),
       good: outside({ issuer: REALM }),
       at: "security.tokens.external.issuer",
       says: `issuer=${REALM}`,
     },
     {
-      what: "an issuer of Auth0 without its slash",
+      what: "an Auth0 issuer without its trailing slash",
       bad: outside({ issuer: "https://shop.eu.auth0.com" }),
       good: outside({ issuer: "https://shop.eu.auth0.com/" }),
       at: "security.tokens.external.issuer",
@@ -152,14 +152,14 @@ export const TOKENS: CasesByRule = {
       says: "audience mapper",
     },
     {
-      what: "a claim within another one",
+      what: "a nested claim",
       bad: outside({ claim: "realm_access.roles" }),
       good: outside({ claim: "azp" }),
       at: "security.tokens.external.claim",
       says: "claim=azp",
     },
     {
-      what: "the slash where people authenticate to the web UI",
+      what: "a trailing slash in the web UI's Keycloak issuer",
       bad: ui(`${REALM}/`),
       good: ui(REALM),
       at: "ui.oidc.issuer",
@@ -167,7 +167,7 @@ export const TOKENS: CasesByRule = {
     },
   ],
   "subject-with-prefix": ["User:shop", "oidc:shop", "User:oidc:shop"].map((subject) => ({
-    what: `${subject} for the client shop`,
+    what: `the subject ${subject}, where shop is meant`,
     bad: outside({}, [subject]),
     good: outside({}, ["shop"]),
     at: "users.items.orders.subjects",
@@ -175,7 +175,7 @@ export const TOKENS: CasesByRule = {
   })),
   "account-outside-clients": [
     {
-      what: "a ServiceAccount of a namespace whose name is misspelt",
+      what: "a ServiceAccount in a misspelt namespace",
       bad: stack({ orders: { serviceAccounts: ["shopp/orders"] } }),
       good: stack(ORDERS),
       at: "users.items.orders.serviceAccounts",

@@ -13,7 +13,7 @@ export const TOPICS: CasesByRule = {
   ],
   "topic-name-invalid": [
     {
-      what: "a topic name that Kafka refuses",
+      what: "a topic name that Kafka rejects",
       bad: topics({ "user events": {} }),
       good: topics({ "user.events": {} }),
       at: 'topics.items["user events"]',
@@ -27,21 +27,21 @@ export const TOPICS: CasesByRule = {
       says: "1 to 249",
     },
     {
-      what: "a topic that no ConfigMap can have",
+      what: "a topic name that is not a valid ConfigMap key",
       bad: topics({ "..orders": {} }),
       good: topics({ ".orders": {} }),
       at: 'topics.items["..orders"]',
       says: "two dots",
     },
     {
-      what: "a topic of Kafka's own",
+      what: "the name of one of Kafka's internal topics",
       bad: topics({ __consumer_offsets: {} }),
       good: topics({ _schemas: {}, "__debezium-heartbeat.shop": {}, __CruiseControlMetrics: {} }),
       at: "topics.items.__consumer_offsets",
       says: "Kafka creates this topic itself",
     },
     {
-      what: "a dead-letter topic that Kafka refuses",
+      what: "a dead-letter topic name that Kafka rejects",
       bad: { topics: { deadLetter: "dead letter" } },
       good: { topics: { deadLetter: "dead-letter" } },
       at: "topics.deadLetter",
@@ -50,7 +50,7 @@ export const TOPICS: CasesByRule = {
   ],
   "topic-name-collision": [
     {
-      what: "two topics that differ by . and _",
+      what: "two topic names that differ only by . and _",
       bad: topics({ "user.events": {}, user_events: {} }),
       good: topics({ "user.events": {}, "user-events": {} }),
       at: "topics.items.user_events",
@@ -59,7 +59,7 @@ export const TOPICS: CasesByRule = {
   ],
   "compaction-off": [
     {
-      what: "a switched off cleaner under compacted topics",
+      what: "a disabled log cleaner in a stack with compacted topics",
       bad: {
         ...kafka({ config: { "log.cleaner.enable": false } }),
         ...topics({ state: { cleanupPolicy: "compact" } }),
@@ -72,14 +72,14 @@ export const TOPICS: CasesByRule = {
       says: "compacts __consumer_offsets, state",
     },
     {
-      what: "a switched off cleaner where no topic is compacted but Kafka's own",
+      what: "a disabled log cleaner even if only Kafka's internal topics are compacted",
       bad: kafka({ config: { "log.cleaner.enable": "False" } }),
       good: kafka({}),
       at: 'kafka.config["log.cleaner.enable"]',
       says: "__consumer_offsets",
     },
     {
-      what: "a switched off cleaner in a heap that does not hold its buffer, and not the heap",
+      what: "a disabled log cleaner, while the heap is not reported as too small for the cleaner's buffer",
       bad: kafka({ heap: "128m", config: { "log.cleaner.enable": false } }),
       good: kafka({ heap: "128m", config: { "log.cleaner.dedupe.buffer.size": 16_777_216 } }),
       at: 'kafka.config["log.cleaner.enable"]',
@@ -97,14 +97,14 @@ export const TOPICS: CasesByRule = {
   ],
   "retention-under-size-limit": [
     {
-      what: "a topic that is to keep everything, under the brokers' size limit",
+      what: "a topic with unlimited retention that inherits the brokers' size limit",
       bad: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "unlimited" } }) },
       good: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "unlimited", retentionBytes: "1Gi" } }) },
       at: "topics.items.a.retention",
       says: "or to unlimited if",
     },
     {
-      what: "a long time under the brokers' size limit",
+      what: "a topic with a long retention that inherits the brokers' size limit",
       bad: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "365d" } }) },
       good: { kafka: { retentionBytes: "1Gi" }, ...topics({ a: { retention: "365d", retentionBytes: "9Gi" }, b: {} }) },
       at: "topics.items.a.retention",
@@ -113,7 +113,7 @@ export const TOPICS: CasesByRule = {
   ],
   "unbounded-topic": [
     {
-      what: "a topic that never deletes what it should",
+      what: "a topic with neither a time limit nor a size limit",
       bad: topics({ a: { retention: "unlimited" } }),
       good: topics({ a: { retention: "unlimited", retentionBytes: "1Gi" } }),
       at: "topics.items.a.retention",
@@ -138,21 +138,21 @@ export const TOPICS: CasesByRule = {
   ],
   "client-property-misspelt": [
     {
-      what: "a consumer's property among those of producers",
+      what: "a consumer property in clients.producer",
       bad: { clients: { producer: { "max.poll.records": 100 } } },
       good: { clients: { consumer: { "max.poll.records": 100 } } },
       at: 'clients.producer["max.poll.records"]',
       says: "move it to clients.consumer",
     },
     {
-      what: "a broker's property among those of clients",
+      what: "a broker property in clients.consumer",
       bad: { clients: { consumer: { "message.max.bytes": 1_000_000 } } },
       good: { kafka: { config: { "message.max.bytes": 1_000_000 } } },
       at: 'clients.consumer["message.max.bytes"]',
       says: "it is a broker property",
     },
     {
-      what: "a slip in a producer's property, not one of another client",
+      what: "a misspelt producer property, but not a property of another client library",
       bad: { clients: { producer: { "linger.mss": 5 } } },
       good: { clients: { producer: { "queue.buffering.max.ms": 5, "sasl.mechanisms": "PLAIN" } } },
       at: 'clients.producer["linger.mss"]',
@@ -161,7 +161,7 @@ export const TOPICS: CasesByRule = {
   ],
   "producer-not-idempotent": [
     {
-      what: "a producer that is idempotent and waits for the leader alone",
+      what: "an idempotent producer with acks=1",
       bad: { clients: { producer: { acks: "1" } } },
       good: { clients: { producer: { acks: "1", "enable.idempotence": "false" } } },
       at: "clients.producer.acks",

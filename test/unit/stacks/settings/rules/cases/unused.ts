@@ -13,21 +13,21 @@ const login = (shop: object) => ({
 export const UNUSED: CasesByRule = {
   "part-not-enabled": [
     {
-      what: "a bucket for backups that are never made",
+      what: "a backup bucket while backups are disabled",
       bad: { backup: bucket },
       good: { backup: { enabled: true, ...bucket } },
       at: "backup.enabled",
       says: "backup.bucket, backup.region",
     },
     {
-      what: "a size of the schema registry alone, not one that is off by its own word",
+      what: "replicas for a schema registry that is not enabled, unless it is explicitly disabled",
       bad: { schemaRegistry: { replicas: 2 } },
       good: { schemaRegistry: { enabled: false, replicas: 2 } },
       at: "schemaRegistry.enabled",
       says: "set schemaRegistry.enabled=true",
     },
     {
-      what: "a part, not one that the preset enables",
+      what: "settings for a disabled component, but not for a component that the preset enables",
       bad: { preset: "amazon-api", coordination: { mode: "kraft" }, monitoring: { interval: "30s" } },
       good: { preset: "voicecore", coordination: { mode: "kraft" }, monitoring: { interval: "30s" } },
       at: "monitoring.enabled",
@@ -36,7 +36,7 @@ export const UNUSED: CasesByRule = {
   ],
   "ensemble-not-used": [
     {
-      what: "an ensemble on KRaft",
+      what: "ZooKeeper settings in KRaft mode",
       bad: { zookeeper: { replicas: 3 } },
       good: { zookeeper: { replicas: 3 }, coordination: { mode: "kraft" } },
       at: "coordination.mode",
@@ -45,7 +45,7 @@ export const UNUSED: CasesByRule = {
   ],
   "controllers-not-used": [
     {
-      what: "a heap of controllers that are brokers",
+      what: "a controller heap with combined nodes",
       bad: { controllers: { mode: "combined", heap: "2g" } },
       good: { controllers: { mode: "combined" } },
       at: "controllers.mode",
@@ -54,7 +54,7 @@ export const UNUSED: CasesByRule = {
   ],
   "user-without-rights": [
     {
-      what: "a user that may do nothing",
+      what: "a user without any permissions",
       bad: login({}),
       good: login({ roles: [{ role: "consumer", topics: ["orders"] }] }),
       at: "users.items.shop.roles",

@@ -31,42 +31,42 @@ const queue = (metadataVersion: string): SettingsInput => ({
 export const USERS: CasesByRule = {
   "user-name-invalid": [
     {
-      what: "a user name with a blank",
+      what: "a user name with a space",
       bad: declared({ "the writer": writer }),
       good: declared({ "the-writer": writer }),
       at: 'users.items["the writer"]',
       says: "1 to 63",
     },
     {
-      what: "limits of a client id that no line can hold",
+      what: "a quota for a client id with a space",
       bad: declared({ writer: { ...writer, quotas: { clientIds: { "the export": { producerRate: "1Mi" } } } } }),
       good: declared({ writer: { ...writer, quotas: { clientIds: { "the-export": { producerRate: "1Mi" } } } } }),
       at: 'users.items.writer.quotas.clientIds["the export"]',
       says: "1 to 63",
     },
     {
-      what: "a name that no Secret can have",
+      what: "a user name that would give an invalid Secret name",
       bad: declared({ "orders_.writer": writer }),
       good: declared({ "orders.writer_1": writer }),
       at: 'users.items["orders_.writer"]',
       says: "both sides of each dot",
     },
     {
-      what: "a user of the platform's own",
+      what: "the name of one of the platform's users",
       bad: declared({ "kafka-admin": writer }),
       good: declared({ "kafka-administrator": writer }),
       at: "users.items.kafka-admin",
       says: "does not use itself",
     },
     {
-      what: "the second name of such a user",
+      what: "the second username of one of the platform's users",
       bad: declared({ "kafka-verify.2": writer }),
       good: declared({ "kafka-verifier": writer }),
       at: 'users.items["kafka-verify.2"]',
       says: "does not use itself",
     },
     {
-      what: "a name that marks the second one of a user",
+      what: "a name that ends with .2, which is reserved for a user's second username",
       bad: declared({ "writer.2": writer }),
       good: declared({ "writer.3": writer }),
       at: 'users.items["writer.2"]',
@@ -75,7 +75,7 @@ export const USERS: CasesByRule = {
   ],
   "login-in-every-namespace": [
     {
-      what: "a password for applications that have no use for it",
+      what: "a user whose password would be delivered to every client namespace",
       bad: { ...declared({ writer }), clients: { namespaces: { shop: {}, billing: {} } } },
       good: {
         ...declared({ writer: { ...writer, namespaces: ["shop"] } }),
@@ -87,7 +87,7 @@ export const USERS: CasesByRule = {
   ],
   "platform-passwords-without-previous": [
     {
-      what: "first passwords of the platform that take over from none",
+      what: "a rotation step for the platform's first passwords, which have no predecessors",
       bad: { security: { mode: "scram", platformPasswords: { rotation: "trust" } } },
       good: { security: { mode: "scram", platformPasswords: { generation: 2, rotation: "trust" } } },
       at: "security.platformPasswords",
@@ -97,7 +97,7 @@ export const USERS: CasesByRule = {
   ],
   "user-name-collision": [
     {
-      what: "two users with one Secret",
+      what: "two users whose Secrets would have the same name",
       bad: declared({ the_writer: writer, "the-writer": writer }),
       good: declared({ the_writer: writer, "a-writer": writer }),
       at: "users.items.the-writer",
@@ -106,7 +106,7 @@ export const USERS: CasesByRule = {
   ],
   "users-without-login": [
     {
-      what: "users where nobody logs in",
+      what: "users in a stack without authentication",
       bad: declared({ writer }),
       good: declared({}),
       at: "users.items",
@@ -115,14 +115,14 @@ export const USERS: CasesByRule = {
   ],
   "logins-without-users": [
     {
-      what: "logins that nobody has",
+      what: "authentication without any users",
       bad: { security: { mode: "scram" } },
       good: { ...declared({ writer }), security: { mode: "scram" } },
       at: "users.items",
       says: "none, with security.mode scram",
     },
     {
-      what: "logins that no team asks for",
+      what: "authentication without users, if no team can request one",
       bad: { teams: { items: { shop: {} } }, security: { mode: "scram" } },
       good: { teams: { items: { shop: { requests: true } } }, security: { mode: "scram" } },
       at: "users.items",
@@ -131,7 +131,7 @@ export const USERS: CasesByRule = {
   ],
   "user-topic-unknown": [
     {
-      what: "a role for a topic that is not there",
+      what: "a role for an undeclared topic",
       rows: "R-USR-06",
       bad: declared({ writer: { roles: [{ role: "producer", topics: ["order"] }] } }),
       good: declared({ writer }),
@@ -146,7 +146,7 @@ export const USERS: CasesByRule = {
       says: "remove the topic from this role, and remove the role if it has no other topics",
     },
     {
-      what: "a beginning of names among whole ones",
+      what: "a wildcard in a role's list of topics",
       bad: declared({ writer: { roles: [{ role: "producer", topics: ["order*"] }] } }),
       good: declared({ writer: { roles: [{ role: "producer", prefixes: ["order"] }] } }),
       at: "users.items.writer.roles[0].topics",
@@ -155,7 +155,7 @@ export const USERS: CasesByRule = {
   ],
   "role-without-topics": [
     {
-      what: "a role of nothing",
+      what: "a role with neither topics nor prefixes",
       bad: declared({ writer: { roles: [{ role: "producer" }] } }),
       good: declared({ writer: { roles: [{ role: "producer", prefixes: ["ord"] }] } }),
       at: "users.items.writer.roles[0]",
@@ -164,7 +164,7 @@ export const USERS: CasesByRule = {
   ],
   "share-groups-release": [
     {
-      what: "a reader in share groups on a release without them",
+      what: "share groups on a Kafka release that does not support them",
       bad: {
         ...declared({ reader: { roles: [{ role: "queueConsumer", topics: ["orders"] }] } }),
         kafka: { version: "4.1.2" },
@@ -177,7 +177,7 @@ export const USERS: CasesByRule = {
       says: "Kafka 4.2",
     },
     {
-      what: "the same between the two steps of an upgrade",
+      what: "share groups between the two steps of an upgrade, while the metadata version is still old",
       bad: queue("4.1-IV1"),
       good: queue("4.2-IV0"),
       at: "users.items.reader.roles[0].role",
@@ -186,14 +186,14 @@ export const USERS: CasesByRule = {
   ],
   "role-key-needless": [
     {
-      what: "a reader with transactions",
+      what: "a consumer role with transactional ids",
       bad: declared({ reader: { roles: [{ role: "consumer", topics: ["orders"], transactionalIds: ["tx"] }] } }),
       good: declared({ reader: { roles: [{ role: "consumer", topics: ["orders"], groups: ["readers"] }] } }),
       at: "users.items.reader.roles[0].transactionalIds",
       says: "a producer role",
     },
     {
-      what: "a writer with an application id",
+      what: "a producer role with an application id",
       bad: declared({ writer: { roles: [{ role: "producer", topics: ["orders"], applicationId: "app" }] } }),
       good: declared({ writer }),
       at: "users.items.writer.roles[0].applicationId",
@@ -209,7 +209,7 @@ export const USERS: CasesByRule = {
       says: "another application.id",
     },
     {
-      what: "a stream processor that might delete what another one keeps",
+      what: "a stream processor that might delete another stream processor's topics",
       bad: declared({ streams: processor("totals"), other: processor("totals-daily") }),
       good: declared({ streams: processor("totals"), other: processor("totalled") }),
       at: "users.items.streams.roles[0].applicationId",
@@ -218,7 +218,7 @@ export const USERS: CasesByRule = {
   ],
   "acl-too-wide": [
     {
-      what: "a right on every topic",
+      what: "an ACL on all topics",
       rows: "R-USR-05",
       bad: acl({ operations: ["Read"], resource: "topic", name: "*" }),
       good: READ,
@@ -226,7 +226,7 @@ export const USERS: CasesByRule = {
       says: "narrow the ACL",
     },
     {
-      what: "a right on the whole cluster",
+      what: "an ACL that allows altering the cluster",
       rows: "R-USR-05",
       bad: acl({ operations: ["Alter"], resource: "cluster" }),
       good: acl({ operations: ["Describe"], resource: "cluster" }),
@@ -236,14 +236,14 @@ export const USERS: CasesByRule = {
   ],
   "acl-impossible": [
     {
-      what: "an operation that a group does not have",
+      what: "an operation that does not apply to groups",
       bad: acl({ operations: ["Write"], resource: "group", name: "billing" }),
       good: acl({ operations: ["Read"], resource: "group", name: "billing" }),
       at: "users.items.writer.acls",
       says: "an operation of a group",
     },
     {
-      what: "an operation that brokers of the release do not know",
+      what: "an operation that the stack's Kafka release does not know",
       bad: {
         ...acl({ operations: ["TwoPhaseCommit"], resource: "transactionalId", name: "orders" }),
         kafka: { version: "4.0.2" },
@@ -256,14 +256,14 @@ export const USERS: CasesByRule = {
       says: "one of All, Describe, Write",
     },
     {
-      what: "a network in place of a client's address",
+      what: "a CIDR range in place of a client's address",
       bad: acl({ operations: ["Read"], resource: "topic", name: "orders", host: "10.0.0.0/8" }),
       good: acl({ operations: ["Read"], resource: "topic", name: "orders", host: "10.0.0.7" }),
       at: "users.items.writer.acls",
       says: "an IP address",
     },
     {
-      what: "a wildcard in a beginning",
+      what: "a wildcard in a prefix",
       bad: acl({ operations: ["Read"], resource: "topic", name: "order*", pattern: "prefixed" }),
       good: acl({ operations: ["Read"], resource: "topic", name: "order", pattern: "prefixed" }),
       at: "users.items.writer.acls",
@@ -279,14 +279,14 @@ export const USERS: CasesByRule = {
   ],
   "user-without-namespace": [
     {
-      what: "a user whose Secret goes nowhere",
+      what: "a user whose Secret is delivered to no namespace",
       bad: { ...declared({ writer: { ...writer, namespaces: [] } }), security: { mode: "scram" } },
       good: { ...declared({ writer: { ...writer, namespaces: ["shop"] } }), security: { mode: "scram" } },
       at: "users.items.writer.namespaces",
       says: "clients.namespaces.partners",
     },
     {
-      what: "pods that are told nowhere where to connect",
+      what: "a token user whose connection settings are delivered to no namespace",
       bad: byToken([]),
       good: byToken(["shop"]),
       at: "users.items.writer.namespaces",
@@ -295,7 +295,7 @@ export const USERS: CasesByRule = {
   ],
   "user-namespace-unknown": [
     {
-      what: "a Secret for a namespace that is none of the stack's",
+      what: "a user's namespace that is not a client namespace",
       bad: declared({ writer: { ...writer, namespaces: ["shops"] } }),
       good: declared({ writer: { ...writer, namespaces: ["shop"] } }),
       at: "users.items.writer.namespaces",
@@ -304,7 +304,7 @@ export const USERS: CasesByRule = {
   ],
   "credential-without-previous": [
     {
-      what: "a first password that keeps the one before it",
+      what: "keepPrevious for a user's first password",
       rows: "R-USR-11",
       bad: declared({ writer: { ...writer, credential: { generation: 1, keepPrevious: true } } }),
       good: declared({ writer: { ...writer, credential: { generation: 2, keepPrevious: true } } }),

@@ -4,7 +4,7 @@ import type { SettingsInput } from "../../../../../../components/schema.ts";
 import type { MigrationPhase } from "../../../../../../kafka/coordination.ts";
 
 export interface ChangeCase {
-  /** The bad change, worded to complete the title "refuses …". */
+  /** The bad change, worded to complete the title "reports …". */
   readonly what: string;
   readonly from: SettingsInput;
   readonly bad: SettingsInput;

@@ -31,7 +31,7 @@ export const CLIENT_CERTIFICATES: ChangeCases = {
       says: `set ${GENERATION}=3`,
     },
     {
-      what: "an absent entry that forgets the generation",
+      what: "an entry with state absent that drops the user's generation",
       from: orders(3),
       bad: stack({ orders: ABSENT }),
       good: orders(3, false, ABSENT),
@@ -49,7 +49,7 @@ export const CLIENT_CERTIFICATES: ChangeCases = {
   ],
   "certificate-user-returned": [
     {
-      what: "the same generation",
+      what: "a removed user that returns with the same generation",
       from: orders(2, false, ABSENT),
       bad: orders(2),
       good: orders(3),
@@ -57,7 +57,7 @@ export const CLIENT_CERTIFICATES: ChangeCases = {
       says: `set ${GENERATION}=3`,
     },
     {
-      what: "the same generation through keepPrevious",
+      what: "a removed user whose old generation returns through keepPrevious",
       from: orders(2, false, ABSENT),
       bad: orders(3, true),
       good: orders(4, true),
@@ -65,7 +65,7 @@ export const CLIENT_CERTIFICATES: ChangeCases = {
       says: "remove users.items.orders.credential.keepPrevious",
     },
     {
-      what: "a certificate for an entry that had only its state",
+      what: "a certificate of generation 1 for a removed user whose entry had no generation",
       from: stack({ orders: ABSENT }),
       bad: orders(1, false, { state: "locked" }),
       good: stack({ orders: {} }),
@@ -75,7 +75,7 @@ export const CLIENT_CERTIFICATES: ChangeCases = {
   ],
   "certificate-not-revoked": [
     {
-      what: "the removal of an absent entry",
+      what: "the removal of an entry with state absent",
       from: orders(2, false, ABSENT),
       bad: stack(),
       good: orders(2, false, ABSENT),
@@ -120,7 +120,7 @@ export const CLIENT_CERTIFICATES: ChangeCases = {
       says: "stay in Kafka: orders",
     },
     {
-      what: "the same for a company CA",
+      what: "the removal of a company CA's last listener together with its users' subjects",
       from: stack({ billing }),
       bad: stack({ billing: {} }, onlyPlatform),
       good: stack({ billing }, onlyCompany),
@@ -130,7 +130,7 @@ export const CLIENT_CERTIFICATES: ChangeCases = {
   ],
   "company-ca-replaced": [
     {
-      what: "another CA without an overlap",
+      what: "the replacement of a CA without a period in which both are trusted",
       from: withCompanyCa(CA_CERTIFICATE),
       bad: withCompanyCa(NEW_CA),
       good: withCompanyCa(NEW_CA + CA_CERTIFICATE),

@@ -21,7 +21,7 @@ export const IDENTITY: ChangeCases = {
       says: "new stack",
     },
     {
-      what: "another domain of the Kubernetes cluster",
+      what: "another cluster domain",
       from: {},
       bad: { namespace: { clusterDomain: "corp.example" } },
       good: { namespace: { clusterDomain: "cluster.local" } },
@@ -37,7 +37,7 @@ export const IDENTITY: ChangeCases = {
       says: "start with empty volumes",
     },
     {
-      what: "another place in ZooKeeper",
+      what: "another ZooKeeper chroot",
       from: { coordination: { mode: "zookeeper" } },
       bad: { coordination: { mode: "zookeeper" }, zookeeper: { chroot: "/kafka" } },
       good: { coordination: { mode: "zookeeper" }, zookeeper: { heap: "1g" } },
@@ -53,7 +53,7 @@ export const IDENTITY: ChangeCases = {
       says: "address",
     },
     {
-      what: "renamed controllers",
+      what: "a renamed headless Service of the controllers",
       from: {},
       bad: { names: { controllersHeadless: "voters" } },
       good: {},
@@ -71,7 +71,7 @@ export const IDENTITY: ChangeCases = {
   ],
   "namespace-taken-over": [
     {
-      what: "a client namespace that was there before",
+      what: "create: true for a client namespace that existed before the stack",
       from: shop(false),
       bad: shop(true),
       good: shop(false),
@@ -79,7 +79,7 @@ export const IDENTITY: ChangeCases = {
       says: "existed before the stack",
     },
     {
-      what: "a namespace that was adopted and is now the stack's own",
+      what: "namespace.create for a namespace that existed before the stack",
       from: { namespace: { create: false } },
       bad: {},
       good: { namespace: { create: false } },
@@ -89,7 +89,7 @@ export const IDENTITY: ChangeCases = {
   ],
   "address-removed": [
     {
-      what: "a namespace whose applications mount what the stack has put there",
+      what: "the removal of a client namespace whose applications may mount the stack's objects",
       from: shop(false),
       bad: {},
       good: { clients: { namespaces: { shop: { create: false }, more: {} } } },
@@ -97,7 +97,7 @@ export const IDENTITY: ChangeCases = {
       says: "shop as well",
     },
     {
-      what: "a user's login that is taken out of a namespace",
+      what: "the removal of a user's Secret from a namespace",
       from: loginIn(["shop", "web"]),
       bad: loginIn(["web"]),
       good: loginIn(["shop", "web"]),
@@ -105,7 +105,7 @@ export const IDENTITY: ChangeCases = {
       says: "shop as well",
     },
     {
-      what: "an account under which applications run",
+      what: "the removal of a ServiceAccount that applications run under",
       from: { clients: { namespaces: { shop: { serviceAccount: "web" } } } },
       bad: { clients: { namespaces: { shop: {} } } },
       good: { clients: { namespaces: { shop: { serviceAccount: "web" }, more: { serviceAccount: "more" } } } },
@@ -113,7 +113,7 @@ export const IDENTITY: ChangeCases = {
       says: "whose account is gone",
     },
     {
-      what: "another name of the client Service",
+      what: "a renamed bootstrap Service",
       from: {},
       bad: { names: { bootstrap: "bootstrap" } },
       good: { names: { aliases: ["bootstrap"] } },
@@ -121,7 +121,7 @@ export const IDENTITY: ChangeCases = {
       says: "names.aliases",
     },
     {
-      what: "an alias that is gone",
+      what: "the removal of an alias",
       from: { names: { aliases: ["old", "older"] } },
       bad: { names: { aliases: ["older"] } },
       good: { names: { aliases: ["older", "old"] } },
@@ -131,7 +131,7 @@ export const IDENTITY: ChangeCases = {
   ],
   "client-namespace-removed": [
     {
-      what: "a client namespace of the stack's own that is left out",
+      what: "the removal of a client namespace that the stack created",
       from: shop(true),
       bad: {},
       good: shop(false),

@@ -27,7 +27,7 @@ const hosted = (part: SettingsInput["externalAccess"]): SettingsInput => ({
 export const LISTENERS: ChangeCases = {
   "listener-port-changed": [
     {
-      what: "another port of the controllers",
+      what: "a change of the controller port",
       from: {},
       bad: { listeners: { controller: { port: 9193 } } },
       good: {},
@@ -35,7 +35,7 @@ export const LISTENERS: ChangeCases = {
       says: "voters",
     },
     {
-      what: "another port of the clients where there are no voters, whose port may change",
+      what: "a change of the client port in ZooKeeper mode, where the controller port may change",
       from: zookeeper(3),
       bad: { ...zookeeper(3), listeners: { client: { port: 9192 } } },
       good: { ...zookeeper(3), listeners: { controller: { port: 9193 } } },
@@ -45,7 +45,7 @@ export const LISTENERS: ChangeCases = {
   ],
   "policy-narrowed-amid-others": [
     {
-      what: "source ranges by the clients' addresses together with a roll",
+      what: "a switch to trafficPolicy Local together with a rolling restart",
       from: outside("Cluster"),
       bad: { ...outside("Local"), kafka: { ioThreads: 9 } },
       good: outside("Local"),
@@ -53,7 +53,7 @@ export const LISTENERS: ChangeCases = {
       says: "a separate deployment",
     },
     {
-      what: "the label that a client namespace is let in by together with a roll",
+      what: "a new label that selects a client namespace, together with a rolling restart",
       from: shop({}),
       bad: { ...shop({ name: "shop" }), kafka: { ioThreads: 9 } },
       good: shop({ name: "shop" }),
@@ -63,7 +63,7 @@ export const LISTENERS: ChangeCases = {
   ],
   "load-balancer-may-be-replaced": [
     {
-      what: "another name for a running load balancer, while its DNS name may change",
+      what: "a new name for a running load balancer, but not a new DNS name",
       from: hosted({ annotations: { [LOAD_BALANCER_NAME]: "shop" } }),
       bad: hosted({ annotations: { [LOAD_BALANCER_NAME]: "shop-{id}" } }),
       good: hosted({ annotations: { [LOAD_BALANCER_NAME]: "shop", "external-dns.kubernetes.io/hostname": "{host}" } }),
@@ -81,7 +81,7 @@ export const LISTENERS: ChangeCases = {
   ],
   "external-access-removed": [
     {
-      what: "another advertised port, while the default may be spelt out",
+      what: "another advertised port, but not spelling out the default port",
       from: hosted({ type: "gateway", gateway: EDGE }),
       bad: hosted({ type: "gateway", gateway: EDGE, advertisedPort: 443 }),
       good: hosted({ type: "gateway", gateway: EDGE, advertisedPort: 9094 }),
@@ -89,7 +89,7 @@ export const LISTENERS: ChangeCases = {
       says: "move the external clients",
     },
     {
-      what: "other node ports, while the advertised port that they ignore may be removed",
+      what: "other node ports, but not the removal of an advertised port that they ignore",
       from: hosted({ type: "nodePort", nodePorts: { first: 30_092 }, advertisedPort: 443 }),
       bad: hosted({ type: "nodePort", nodePorts: { first: 30_192 } }),
       good: hosted({ type: "nodePort", nodePorts: { first: 30_092 } }),
@@ -97,7 +97,7 @@ export const LISTENERS: ChangeCases = {
       says: "move the external clients",
     },
     {
-      what: "a gateway in place of load balancers, before it has routes",
+      what: "a switch from load balancers to a gateway that has no routes yet",
       from: hosted({}),
       bad: hosted({ type: "gateway", gateway: EDGE }),
       good: hosted({ gateway: EDGE }),
@@ -105,7 +105,7 @@ export const LISTENERS: ChangeCases = {
       says: "once DNS points to the gateway",
     },
     {
-      what: "routes that go, while the load balancers beside them may",
+      what: "the removal of a gateway's routes, but not of the load balancers next to them",
       from: hosted({ gateway: EDGE }),
       bad: hosted({}),
       good: hosted({ type: "gateway", gateway: EDGE }),
@@ -113,7 +113,7 @@ export const LISTENERS: ChangeCases = {
       says: "gateways/edge",
     },
     {
-      what: "another Gateway, while load balancers may come back",
+      what: "another Gateway, but not the return of load balancers",
       from: hosted({ type: "gateway", gateway: EDGE }),
       bad: hosted({ type: "gateway", gateway: { name: "edge" } }),
       good: hosted({ gateway: EDGE }),
@@ -121,7 +121,7 @@ export const LISTENERS: ChangeCases = {
       says: "gateways/edge",
     },
     {
-      what: "a shared host that goes",
+      what: "the removal of a shared host",
       from: hosted({ sharedHost: "kafka.corp.test" }),
       bad: hosted({}),
       good: hosted({ sharedHost: "kafka.corp.test", gateway: EDGE }),
@@ -129,7 +129,7 @@ export const LISTENERS: ChangeCases = {
       says: "move the external clients",
     },
     {
-      what: "external access that is switched off",
+      what: "disabling external access",
       from: { externalAccess: { enabled: true } },
       bad: {},
       good: { externalAccess: { enabled: true, sourceRanges: ["10.0.0.0/8"] } },
@@ -137,7 +137,7 @@ export const LISTENERS: ChangeCases = {
       says: "because external clients",
     },
     {
-      what: "another host to begin with, while a first one may be added",
+      what: "a first host template, but not a first bootstrap host",
       from: { externalAccess: { enabled: true } },
       bad: { externalAccess: { enabled: true, hostTemplate: "{id}.kafka.example" } },
       good: { externalAccess: { enabled: true, bootstrapHost: "kafka.example" } },
@@ -145,7 +145,7 @@ export const LISTENERS: ChangeCases = {
       says: "move the external clients",
     },
     {
-      what: "other ports of the nodes",
+      what: "other node ports",
       from: { externalAccess: { enabled: true, type: "nodePort", nodePorts: { first: 30_092 } } },
       bad: { externalAccess: { enabled: true, type: "nodePort", nodePorts: { first: 30_192 } } },
       good: {
@@ -155,7 +155,7 @@ export const LISTENERS: ChangeCases = {
       says: "because external clients",
     },
     {
-      what: "another template of the brokers' hosts",
+      what: "another host template for the brokers",
       from: { externalAccess: { enabled: true, hostTemplate: "b{id}.kafka.example" } },
       bad: { externalAccess: { enabled: true, hostTemplate: "{id}.kafka.example" } },
       good: { externalAccess: { enabled: true, hostTemplate: "b{id}.kafka.example", annotations: { a: "b" } } },

@@ -17,7 +17,7 @@ export const MEMORY: ChangeCases = {
       says: "kafka.heap=6g now",
     },
     {
-      what: "a smaller heap while the buffer's own setting goes",
+      what: "a smaller heap together with the removal of the setting for the log cleaner's buffer",
       from: brokers("6g", "2000000000"),
       bad: brokers("1g"),
       good: brokers("4g"),

@@ -4,7 +4,7 @@ import { type ChangeCases, phase, zookeeper } from "./case.ts";
 export const MIGRATION: ChangeCases = {
   "coordination-jump": [
     {
-      what: "KRaft in place of ZooKeeper at once",
+      what: "a direct switch from ZooKeeper to KRaft",
       from: zookeeper(3),
       bad: { kafka: { version: "3.9.2" } },
       good: zookeeper(3),
@@ -12,7 +12,7 @@ export const MIGRATION: ChangeCases = {
       says: "coordination.phase=zookeeper or coordination.phase=controllers",
     },
     {
-      what: "a phase left out",
+      what: "a skipped phase",
       rows: "R-CRD-31",
       from: phase("controllers"),
       bad: phase("brokers-kraft"),
@@ -22,7 +22,7 @@ export const MIGRATION: ChangeCases = {
       says: "set coordination.phase=dual-write",
     },
     {
-      what: "the way back from behind the point of no return",
+      what: "a rollback after the point of no return",
       rows: "R-CRD-33",
       from: phase("kraft"),
       bad: phase("rollback"),
@@ -31,7 +31,7 @@ export const MIGRATION: ChangeCases = {
       says: "coordination.mode=kraft",
     },
     {
-      what: "ZooKeeper for a cluster on KRaft",
+      what: "a switch from KRaft to ZooKeeper",
       from: { kafka: { version: "3.9.2" } },
       bad: zookeeper(3),
       good: { kafka: { version: "3.9.2" } },
@@ -39,7 +39,7 @@ export const MIGRATION: ChangeCases = {
       says: "keep coordination.mode=kraft",
     },
     {
-      what: "a way back that leaves the controllers leading",
+      what: "a step back from dual-write that skips the rollback phase",
       rows: "R-CRD-33",
       from: phase("dual-write"),
       bad: phase("controllers"),
@@ -50,7 +50,7 @@ export const MIGRATION: ChangeCases = {
   ],
   "migration-not-alone": [
     {
-      what: "another protocol among brokers in the middle of a migration",
+      what: "another inter-broker protocol version in the middle of a migration",
       from: phase("controllers"),
       bad: { ...phase("dual-write"), kafka: { config: { "inter.broker.protocol.version": "3.8" } } },
       good: phase("dual-write"),
@@ -58,7 +58,7 @@ export const MIGRATION: ChangeCases = {
       says: "undo the change until coordination.mode=kraft",
     },
     {
-      what: "a broker more in the middle of a migration",
+      what: "an additional broker in the middle of a migration",
       from: phase("dual-write"),
       bad: { ...phase("dual-write"), kafka: { replicas: 4 } },
       good: phase("dual-write"),
@@ -66,7 +66,7 @@ export const MIGRATION: ChangeCases = {
       says: "undo the change until coordination.mode=kraft",
     },
     {
-      what: "another release together with the last step",
+      what: "another Kafka release together with the last step of a migration",
       from: phase("kraft"),
       bad: { coordination: { mode: "kraft" }, kafka: { version: "4.0.2" } },
       good: { coordination: { mode: "kraft" }, kafka: { version: "3.9.2" } },

@@ -16,7 +16,7 @@ export const POOLS: ChangeCases = {
       says: "keep kafka.pools.a.firstId=10",
     },
     {
-      what: "other ids for an empty pool, whose claims stay",
+      what: "other ids for an empty pool, whose PersistentVolumeClaims remain",
       from: poolA(0),
       bad: poolA(0, { firstId: 20 }),
       good: withPools({ b: { firstId: 20, replicas: 1 } }),
@@ -60,7 +60,7 @@ export const POOLS: ChangeCases = {
       says: 'restarts the pods of kafka (kafka.heap: "1g" → "900m")',
     },
     {
-      what: "a restart of the brokers that stay, but not a new template for a pool that becomes empty",
+      what: "a restart of a shrinking pool's remaining brokers, but not a new template for a pool that becomes empty",
       from: poolA(2),
       bad: poolA(1, { heap: "900m" }),
       good: poolA(0, { heap: "900m" }),
@@ -70,7 +70,7 @@ export const POOLS: ChangeCases = {
   ],
   "pool-added-too-soon": [
     {
-      what: "a pool while the brokers leave the quorum",
+      what: "a new pool while the brokers leave the quorum",
       from: { ...dedicated, controllers: { mode: "dedicated", joining: true } },
       bad: { ...dedicated, ...poolA(1) },
       good: dedicated,
@@ -78,7 +78,7 @@ export const POOLS: ChangeCases = {
       says: "to dedicated controllers",
     },
     {
-      what: "a pool in the last step of a migration",
+      what: "a new pool in the last step of a migration",
       from: phase("kraft"),
       bad: poolA(1),
       good: {},
@@ -88,7 +88,7 @@ export const POOLS: ChangeCases = {
   ],
   "broker-addresses-gone": [
     {
-      what: "removing the last broker of the default pool without a warning",
+      what: "removing the last broker of the default pool",
       from: poolA(3),
       bad: poolA(3, {}, { replicas: 0 }),
       good: poolA(3, {}, { replicas: 1 }),

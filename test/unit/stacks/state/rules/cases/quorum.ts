@@ -24,7 +24,7 @@ export const QUORUM: ChangeCases = {
       says: "set coordination.quorum=prepared",
     },
     {
-      what: "a dynamic quorum that is to be static",
+      what: "a change from a dynamic to a static quorum",
       from: dynamic(3),
       bad: { ...dynamic(3), coordination: { quorum: "static" } },
       good: dynamic(3),
@@ -34,7 +34,7 @@ export const QUORUM: ChangeCases = {
   ],
   "quorum-for-good": [
     {
-      what: "a quorum that is prepared, which has no way back",
+      what: "the preparation of a dynamic quorum, which cannot be undone",
       from: { controllers: { replicas: 3 } },
       bad: { controllers: { replicas: 3 }, coordination: { quorum: "prepared" } },
       good: { controllers: { replicas: 3 } },
@@ -44,7 +44,7 @@ export const QUORUM: ChangeCases = {
   ],
   "voters-amid-others": [
     {
-      what: "another release beside more voters",
+      what: "another Kafka release together with more voters",
       from: dynamic(3, { version: "4.2.2" }),
       bad: dynamic(5, { version: "4.3.2" }),
       good: dynamic(5, { version: "4.2.2" }),
@@ -54,7 +54,7 @@ export const QUORUM: ChangeCases = {
   ],
   "voters-changed": [
     {
-      what: "controllers that take over from brokers before these have let them join",
+      what: "a switch from combined nodes to dedicated controllers that have not joined the quorum yet",
       from: { ...combined(3), coordination: { quorum: "dynamic" } },
       bad: { kafka: { replicas: 3, replicationFactor: 1 }, coordination: { quorum: "dynamic" } },
       good: {
@@ -66,7 +66,7 @@ export const QUORUM: ChangeCases = {
       says: "set controllers.joining=true",
     },
     {
-      what: "brokers that take the quorum back from dedicated controllers",
+      what: "a switch from dedicated controllers to combined nodes",
       from: { coordination: { quorum: "dynamic" } },
       bad: { ...combined(3), coordination: { quorum: "dynamic" } },
       good: { kafka: { replicas: 4 }, coordination: { quorum: "dynamic" } },
@@ -74,7 +74,7 @@ export const QUORUM: ChangeCases = {
       says: "cannot take the quorum over",
     },
     {
-      what: "more controllers",
+      what: "more controllers in a static quorum",
       from: { controllers: { replicas: 3 } },
       bad: { controllers: { replicas: 5 } },
       good: { kafka: { replicas: 5 } },
@@ -82,7 +82,7 @@ export const QUORUM: ChangeCases = {
       says: "two leaders",
     },
     {
-      what: "more combined nodes",
+      what: "more combined nodes in a static quorum",
       from: combined(1),
       bad: combined(3),
       good: { ...combined(1), names: { aliases: ["kafka-one"] } },
@@ -90,7 +90,7 @@ export const QUORUM: ChangeCases = {
       says: "the brokers are the voters",
     },
     {
-      what: "voters that move into pods of their own",
+      what: "a switch from combined nodes to dedicated controllers in a static quorum",
       from: combined(1),
       bad: { kafka: { replicas: 1 } },
       good: combined(1),
@@ -100,7 +100,7 @@ export const QUORUM: ChangeCases = {
   ],
   "brokers-below-copies": [
     {
-      what: "fewer brokers than the copies of a topic",
+      what: "fewer brokers than a topic has replicas",
       from: { kafka: { replicas: 5, replicationFactor: 3 }, ...events({ replicationFactor: 4 }) },
       bad: { kafka: { replicas: 3, replicationFactor: 3 }, ...events({ replicationFactor: 4 }) },
       good: { kafka: { replicas: 4, replicationFactor: 3 }, ...events({ replicationFactor: 4 }) },
@@ -126,7 +126,7 @@ export const QUORUM: ChangeCases = {
       says: "zookeeper.replicas=5",
     },
     {
-      what: "an ensemble made of a single node",
+      what: "the growth of a single-node ensemble",
       from: zookeeper(1),
       bad: zookeeper(3),
       good: zookeeper(1),

@@ -26,7 +26,7 @@ const AT = "schemaRegistry.schemas.orders-value";
 export const SCHEMAS: ChangeCases = {
   "schema-incompatible": [
     {
-      what: "a new field without a default, by its name",
+      what: "a new field without a default, and gives the field's name",
       rows: "R-SR-03",
       from: order([ID]),
       bad: order([ID, amount("long")]),
@@ -35,7 +35,7 @@ export const SCHEMAS: ChangeCases = {
       says: "field amount is new and has no default",
     },
     {
-      what: "another type of a field that lies within another one",
+      what: "another type for a nested field",
       from: order([ID, within(amount("string"))]),
       bad: order([ID, within(amount("int"))]),
       good: order([ID]),
@@ -43,7 +43,7 @@ export const SCHEMAS: ChangeCases = {
       says: "field price.amount is incompatible",
     },
     {
-      what: "to take a field away from consumers that are not to be changed first",
+      what: "the removal of a field without a default under FORWARD compatibility",
       from: order([ID, amount("long")], { compatibility: "FORWARD" }),
       bad: order([ID], { compatibility: "FORWARD" }),
       good: order([ID], { compatibility: "BACKWARD" }),
@@ -51,7 +51,7 @@ export const SCHEMAS: ChangeCases = {
       says: "field amount was removed and had no default",
     },
     {
-      what: "to take a symbol away that records have, by its name",
+      what: "the removal of an enum symbol, and gives the symbol's name",
       from: order([state("OPEN", "PAID")]),
       bad: order([state("OPEN")]),
       good: order([{ name: "state", type: { type: "enum", name: "State", symbols: ["OPEN"], default: "OPEN" } }]),
@@ -59,7 +59,7 @@ export const SCHEMAS: ChangeCases = {
       says: 'keep PAID, or give the enum a default: "default": "OPEN"',
     },
     {
-      what: "a new symbol that consumers of the version before cannot read",
+      what: "a new enum symbol that consumers of the previous version cannot read",
       from: order([state("OPEN")], { compatibility: "FULL" }),
       bad: order([state("OPEN", "PAID")], { compatibility: "FULL" }),
       good: order([state("OPEN", "PAID")], { compatibility: "BACKWARD" }),
@@ -67,7 +67,7 @@ export const SCHEMAS: ChangeCases = {
       says: "field state has the new symbol PAID",
     },
     {
-      what: "another namespace that readers do not know",
+      what: "a record that moves to another namespace without an alias",
       from: order([within(ID)]),
       bad: order([{ name: "price", type: { ...record("Price", [ID]), namespace: "acme" } }]),
       good: order([{ name: "price", type: { ...record("Price", [ID]), namespace: "acme", aliases: [".Price"] } }]),
@@ -77,7 +77,7 @@ export const SCHEMAS: ChangeCases = {
   ],
   "schema-registry-exchanged": [
     {
-      what: "a registry that would give schemas other ids",
+      what: "a switch to another registry, which would give the schemas other ids",
       from: order([ID]),
       bad: order([ID], { distribution: "confluent" }),
       good: { schemaRegistry: { enabled: false, distribution: "confluent" } },

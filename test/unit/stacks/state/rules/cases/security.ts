@@ -39,9 +39,9 @@ const outsideBy = (name: string | null, wildcard = false): SettingsInput => ({
 export const SECURITY: ChangeCases = {
   "outside-authority-changed": (
     [
-      ["a first certificate for clients outside", null, "public"],
-      ["another issuer of it", "public", "company"],
-      ["to take it away", "public", null],
+      ["a first certificate for external clients", null, "public"],
+      ["another issuer of the certificate for external clients", "public", "company"],
+      ["the removal of the certificate for external clients", "public", null],
     ] as const
   ).map(([what, from, to]) => ({
     what,
@@ -53,7 +53,7 @@ export const SECURITY: ChangeCases = {
   })),
   "clients-cut-off": [
     {
-      what: "to close in silence what somebody may still use",
+      what: "closing plaintext listeners that clients may still use",
       from: { security: { mode: "scram-tls", alongside: alongside("plaintext", 9092) }, listeners: portsFrom(9192) },
       bad: { security: { mode: "scram-tls" }, listeners: portsFrom(9192) },
       good: { security: { mode: "scram-tls", alongside: alongside("plaintext", 9092) }, listeners: portsFrom(9192) },
@@ -63,7 +63,7 @@ export const SECURITY: ChangeCases = {
   ],
   "security-in-one-step": [
     {
-      what: "encryption in one go",
+      what: "a direct switch from plaintext to scram-tls",
       from: {},
       bad: { security: { mode: "scram-tls" } },
       good: { security: { alongside: alongside("scram-tls", 9192) } },
@@ -71,7 +71,7 @@ export const SECURITY: ChangeCases = {
       says: "next step, set security.mode=plaintext, listeners={ client: { port: 9092 }, replication: { port: 9091 }, controller: { port: 9093 } }, security.alongside={ mode: scram-tls, listeners: { client: { port: 9192 }",
     },
     {
-      what: "the end of listeners that are in use",
+      what: "closing the listeners that are in use",
       from: { security: { alongside: alongside("scram-tls", 9192) } },
       bad: { security: { mode: "scram-tls" }, listeners: portsFrom(9192) },
       good: { security: { mode: "scram-tls", alongside: alongside("plaintext", 9092) }, listeners: portsFrom(9192) },
@@ -79,7 +79,7 @@ export const SECURITY: ChangeCases = {
       says: "next step, set security.mode=scram-tls, listeners={ client: { port: 9192 }",
     },
     {
-      what: "listeners that change places without their ports",
+      what: "swapping the two security modes without swapping their ports",
       from: { security: { alongside: alongside("scram", 9192) } },
       bad: { security: { mode: "scram", alongside: alongside("plaintext", 9192) } },
       good: { security: { mode: "plaintext" } },
@@ -87,7 +87,7 @@ export const SECURITY: ChangeCases = {
       says: "security.alongside={ mode: plaintext, listeners: { client: { port: 9092 }",
     },
     {
-      what: "other listeners in place of those alongside",
+      what: "a direct replacement of the mode in security.alongside",
       from: { security: { alongside: alongside("scram", 9192) } },
       bad: { security: { alongside: alongside("scram-tls", 9192) } },
       good: { security: { alongside: alongside("scram", 9192), networkPolicies: true } },
@@ -95,7 +95,7 @@ export const SECURITY: ChangeCases = {
       says: "next step, set security.mode=plaintext",
     },
     {
-      what: "a step in the middle of the way from ZooKeeper to KRaft",
+      what: "a step during the migration from ZooKeeper to KRaft",
       from: phase("dual-write"),
       bad: { ...phase("dual-write"), security: { alongside: alongside("scram", 9192) } },
       good: phase("dual-write"),
@@ -103,7 +103,7 @@ export const SECURITY: ChangeCases = {
       says: "during the migration from ZooKeeper to KRaft",
     },
     {
-      what: "passwords among nodes in place of certificates",
+      what: "a switch from certificates to passwords between nodes",
       from: { security: { mode: "scram-tls" } },
       bad: { security: { mode: "scram-tls", betweenNodes: "scram" } },
       good: { security: { mode: "scram-tls", networkPolicies: true } },
@@ -113,7 +113,7 @@ export const SECURITY: ChangeCases = {
   ],
   "authority-replaced": [
     {
-      what: "an issuer in place of the stack's own authority",
+      what: "an issuer in place of the stack's own CA",
       from: { security: { mode: "scram-tls" } },
       bad: { security: { mode: "scram-tls" }, certificates: { issuer: { name: "company", kind: "ClusterIssuer" } } },
       good: { security: { mode: "scram-tls" }, certificates: { duration: "60d" } },
@@ -121,7 +121,7 @@ export const SECURITY: ChangeCases = {
       says: "both are trusted",
     },
     {
-      what: "an issuer of another group that has the same kind and name",
+      what: "an issuer with the same kind and name but another API group",
       from: issuedBy({}),
       bad: issuedBy({ group: "certmanager.freeipa.org" }),
       good: issuedBy({ group: "cert-manager.io" }),
@@ -131,7 +131,7 @@ export const SECURITY: ChangeCases = {
   ],
   "authority-rotated-at-once": [
     {
-      what: "a new authority that nobody trusts yet",
+      what: "a new CA that is not trusted yet",
       from: authority(1, "done"),
       bad: authority(2, "done"),
       good: authority(2, "trust"),
@@ -139,7 +139,7 @@ export const SECURITY: ChangeCases = {
       says: "generation 2, trust",
     },
     {
-      what: "the end of the old authority while it still signs",
+      what: "the removal of the old CA while it still signs certificates",
       from: authority(2, "trust"),
       bad: authority(2, "done"),
       good: authority(2, "sign"),
@@ -147,7 +147,7 @@ export const SECURITY: ChangeCases = {
       says: "generation 2, sign or generation 1, done",
     },
     {
-      what: "going back to an authority that signs no more, at once",
+      what: "a direct return to a CA that no longer signs certificates",
       from: authority(2, "sign"),
       bad: authority(1, "done"),
       good: authority(2, "trust"),
@@ -157,7 +157,7 @@ export const SECURITY: ChangeCases = {
   ],
   "cert-manager-removed": [
     {
-      what: "a stack that leaves to others what it installed for all",
+      what: "a switch from install to present, which would uninstall cert-manager",
       from: issuing("install"),
       bad: issuing("present"),
       good: issuing("install"),
@@ -165,7 +165,7 @@ export const SECURITY: ChangeCases = {
       says: "Certificates would stay but never be renewed",
     },
     {
-      what: "a stack that has no more use for it itself",
+      what: "disabling TLS in a stack that installed cert-manager",
       from: issuing("install"),
       bad: issuing("install", "scram"),
       good: issuing("install"),
@@ -175,7 +175,7 @@ export const SECURITY: ChangeCases = {
   ],
   "platform-passwords-at-once": [
     {
-      what: "new passwords of the platform that no node knows yet",
+      what: "new platform passwords that no node knows yet",
       from: passwords(1, "done"),
       bad: passwords(2, "use"),
       good: passwords(2, "trust"),
@@ -184,7 +184,7 @@ export const SECURITY: ChangeCases = {
       rows: "R-USR-11",
     },
     {
-      what: "the end of the former passwords while nodes still use them",
+      what: "the removal of the old passwords while nodes still use them",
       from: passwords(2, "trust"),
       bad: passwords(2, "done"),
       good: passwords(2, "use"),
@@ -193,7 +193,7 @@ export const SECURITY: ChangeCases = {
       rows: "R-USR-11",
     },
     {
-      what: "going back to passwords that are used no more, at once",
+      what: "a direct return to passwords that are no longer in use",
       from: passwords(2, "use"),
       bad: passwords(1, "done"),
       good: passwords(2, "trust"),

@@ -12,7 +12,7 @@ export const STORAGE: ChangeCases = {
       says: "at least 20Gi",
     },
     {
-      what: "a smaller volume of the controllers",
+      what: "a smaller data volume for the controllers",
       from: {},
       bad: { controllers: { storage: { data: "5Gi" } } },
       good: { controllers: { storage: { data: "15Gi" } } },
@@ -20,7 +20,7 @@ export const STORAGE: ChangeCases = {
       says: "at least 10Gi",
     },
     {
-      what: "a smaller log volume of ZooKeeper",
+      what: "a smaller log volume for ZooKeeper",
       from: { ...zookeeper(3), zookeeper: { storage: { logs: "2Gi" } } },
       bad: { ...zookeeper(3), zookeeper: { storage: { logs: "1Gi" } } },
       good: { ...zookeeper(3), zookeeper: { storage: { logs: "3Gi" } } },
@@ -48,7 +48,7 @@ export const STORAGE: ChangeCases = {
       says: "recreate a StatefulSet",
     },
     {
-      what: "a log volume taken away",
+      what: "the removal of a log volume",
       from: { kafka: { storage: { logs: "5Gi" } } },
       bad: {},
       good: { kafka: { storage: { logs: "6Gi" } } },

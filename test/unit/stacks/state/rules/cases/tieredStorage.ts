@@ -55,7 +55,7 @@ export const TIERED_STORAGE: ChangeCases = {
       says: "records of user.events",
     },
     {
-      what: "another prefix, also for a topic that copies no more",
+      what: "another prefix, even if the topic has stopped copying segments",
       from: stack({ tiered: "stopped" }),
       bad: stack({ tiered: "stopped" }, { prefix: "other" }),
       good: stack({ tiered: "stopped" }, { prefix: "tiered/dev/kafka" }),
@@ -63,7 +63,7 @@ export const TIERED_STORAGE: ChangeCases = {
       says: "s3://tiers/other/",
     },
     {
-      what: "no store, in the up that takes the last topic off it",
+      what: "the removal of the store in the deployment that deletes its last tiered topic",
       from: stack(TIERED),
       bad: stack(DELETED, { bucket: null }),
       good: stack(DELETED),
@@ -71,7 +71,7 @@ export const TIERED_STORAGE: ChangeCases = {
       says: "an earlier deployment",
     },
     ...["key.prefix", "storage.root"].map((key) => ({
-      what: `another ${key} of a plugin that kafka.config sets up`,
+      what: `another ${key} for a plugin that is configured in kafka.config`,
       from: byHand({}),
       bad: byHand({ [`rsm.config.${key}`]: "/other" }),
       good: byHand({ "rsm.config.key.prefix.mask": true, "rsm.config.chunk.size": 1_048_576 }),
@@ -139,7 +139,7 @@ export const TIERED_STORAGE: ChangeCases = {
   ],
   "tiered-topic-left": [
     {
-      what: "a topic that is tiered no more",
+      what: "disabling tiered storage for a topic",
       from: stack(TIERED),
       bad: stack({ tiered: false }),
       good: stack({ tiered: "stopped" }),

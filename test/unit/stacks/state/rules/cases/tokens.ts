@@ -16,7 +16,7 @@ const asking = (tokens: boolean): SettingsInput => ({
 export const TOKENS: ChangeCases = {
   "tokens-in-use": [
     {
-      what: "the end of tokens together with the accounts that use them",
+      what: "disabling tokens together with the removal of the ServiceAccounts that use them",
       from: stack(ACCOUNT),
       bad: stack({}, false),
       good: stack({}),
@@ -24,7 +24,7 @@ export const TOKENS: ChangeCases = {
       says: "in the next deployment",
     },
     {
-      what: "the end of tokens without a look at teams that ask in their own namespaces",
+      what: "disabling tokens while teams may have requested them in their own namespaces",
       from: asking(true),
       bad: asking(false),
       good: asking(true),
@@ -34,7 +34,7 @@ export const TOKENS: ChangeCases = {
   ],
   "password-before-token": [
     {
-      what: "a password that goes before anybody could log in by a token",
+      what: "the removal of a password in the deployment that enables tokens",
       from: stack({}, false),
       bad: stack({ ...ACCOUNT, password: false }),
       good: stack(ACCOUNT),

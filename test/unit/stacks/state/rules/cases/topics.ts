@@ -4,7 +4,7 @@ import { type ChangeCases, events } from "./case.ts";
 export const TOPICS: ChangeCases = {
   "topic-name-taken": [
     {
-      what: "another name that Kafka takes for that of a topic which stays",
+      what: "a new topic whose name collides with that of a topic that remains in Kafka",
       from: events({}),
       bad: { topics: { items: { user_events: {} } } },
       good: { topics: { items: { "user-events": {} } } },
@@ -25,7 +25,7 @@ export const TOPICS: ChangeCases = {
   ],
   "topic-deletion-off": [
     {
-      what: "a topic to be deleted where brokers delete none",
+      what: "the deletion of a topic while delete.topic.enable is false",
       from: { kafka: { config: { "delete.topic.enable": "false" } }, ...events({}) },
       bad: { kafka: { config: { "delete.topic.enable": "false" } }, ...events({ state: "absent" }) },
       good: events({ state: "absent" }),
@@ -35,7 +35,7 @@ export const TOPICS: ChangeCases = {
   ],
   "recreate-kept": [
     {
-      what: "a permission to delete that was for the up before",
+      what: "a recreate that is left over from the previous deployment",
       rows: "R-TOP-11",
       from: events({ partitions: 6, recreate: true }),
       bad: events({ partitions: 6, recreate: true }),
@@ -46,7 +46,7 @@ export const TOPICS: ChangeCases = {
   ],
   "topic-keeps-less": [
     {
-      what: "a default that reaches topics which brokers have made on their first use",
+      what: "a shorter default retention that affects automatically created topics",
       from: { kafka: { autoCreateTopics: true, retention: "7d" } },
       bad: { kafka: { autoCreateTopics: true, retention: "1h" } },
       good: { kafka: { autoCreateTopics: true, retention: "8d" } },
@@ -54,7 +54,7 @@ export const TOPICS: ChangeCases = {
       says: "Automatically created topics",
     },
     {
-      what: "a default that reaches a topic which states none",
+      what: "a shorter default retention that affects a topic without its own retention",
       from: { kafka: { retention: "30d" }, ...events({}) },
       bad: { kafka: { retention: "7d" }, ...events({}) },
       good: { kafka: { retention: "7d" }, ...events({ retention: "30d" }) },
@@ -62,7 +62,7 @@ export const TOPICS: ChangeCases = {
       says: "7d (previously 30d)",
     },
     {
-      what: "a compacted topic that is to be deleted from as well",
+      what: "a change from compact to compact,delete",
       from: events({ cleanupPolicy: "compact" }),
       bad: events({ cleanupPolicy: "compact,delete" }),
       good: events({ cleanupPolicy: "compact,delete", retention: "unlimited" }),
@@ -72,7 +72,7 @@ export const TOPICS: ChangeCases = {
   ],
   "compaction-ended": [
     {
-      what: "a compacted topic that the brokers' size limit would reach",
+      what: "a change that exposes a compacted topic to the brokers' size limit",
       from: { kafka: { retentionBytes: "1Gi" }, ...events({ cleanupPolicy: "compact" }) },
       bad: {
         kafka: { retentionBytes: "1Gi" },
@@ -86,7 +86,7 @@ export const TOPICS: ChangeCases = {
       says: "retentionBytes unlimited",
     },
     {
-      what: "the end of the brokers' own compaction, which topics without an entry follow",
+      what: "the end of compaction as the brokers' default, which undeclared topics inherit",
       from: { kafka: { config: { "log.cleanup.policy": "compact" } } },
       bad: {},
       good: { kafka: { config: { "log.cleanup.policy": "compact" }, retention: "1d" } },
@@ -94,7 +94,7 @@ export const TOPICS: ChangeCases = {
       says: "without an entry",
     },
     {
-      what: "a line that is taken out of a topic",
+      what: "the removal of cleanupPolicy from a compacted topic",
       from: events({ cleanupPolicy: "compact" }),
       bad: events({}),
       good: events({ cleanupPolicy: "compact,delete", retention: "unlimited" }),
@@ -104,7 +104,7 @@ export const TOPICS: ChangeCases = {
   ],
   "compaction-begins": [
     {
-      what: "compaction by the brokers' default, which topics without an entry follow",
+      what: "compaction as the brokers' new default, which undeclared topics inherit",
       from: { kafka: { autoCreateTopics: true } },
       bad: { kafka: { autoCreateTopics: true, config: { "log.cleanup.policy": "compact" } } },
       good: { kafka: { autoCreateTopics: true, config: { "log.cleanup.policy": "delete" } } },
@@ -112,7 +112,7 @@ export const TOPICS: ChangeCases = {
       says: "without an entry",
     },
     {
-      what: "a topic that is to keep the last record of each key alone",
+      what: "enabling compaction for an existing topic",
       from: events({}),
       bad: events({ cleanupPolicy: "compact" }),
       good: events({ retention: "30d" }),
@@ -122,7 +122,7 @@ export const TOPICS: ChangeCases = {
   ],
   "default-partitions-changed": [
     {
-      what: "a default by which topics would grow that nobody named",
+      what: "a higher default that would add partitions to topics that do not set their own number",
       from: events({}),
       bad: { kafka: { defaultPartitions: 6 }, ...events({}) },
       good: { kafka: { defaultPartitions: 6 }, ...events({ partitions: 1 }) },
@@ -132,7 +132,7 @@ export const TOPICS: ChangeCases = {
   ],
   "replication-factor-changed": [
     {
-      what: "more copies of one topic",
+      what: "a higher replication factor for one topic",
       from: events({ replicationFactor: 2 }),
       bad: events({ replicationFactor: 3 }),
       good: events({ replicationFactor: 2, partitions: 4 }),
@@ -140,7 +140,7 @@ export const TOPICS: ChangeCases = {
       says: "which copies 1 partition.",
     },
     {
-      what: "more copies by default, once for all topics that follow it",
+      what: "a higher default replication factor, with the cost for all topics that inherit it",
       from: { kafka: { replicationFactor: 2 }, ...events({}) },
       bad: { kafka: { replicationFactor: 3 }, ...events({}) },
       good: {
@@ -153,7 +153,7 @@ export const TOPICS: ChangeCases = {
   ],
   "topic-left-out": [
     {
-      what: "a topic that nothing names any more",
+      what: "a topic that is removed from the stack file",
       from: events({}),
       bad: {},
       good: events({ state: "absent" }),

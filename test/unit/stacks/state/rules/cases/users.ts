@@ -15,7 +15,7 @@ const withCertificateListener = (items: NonNullable<NonNullable<SettingsInput["u
 export const USERS: ChangeCases = {
   "password-replaced-at-once": [
     {
-      what: "a new password without an overlap",
+      what: "a new password without keepPrevious",
       from: user({}),
       bad: user({ credential: { generation: 2 } }),
       good: user({ credential: { generation: 2, keepPrevious: true } }),
@@ -24,7 +24,7 @@ export const USERS: ChangeCases = {
       rows: "R-USR-11",
     },
     {
-      what: "the end of a password that is in force",
+      what: "a skipped generation, which revokes the current password",
       from: user({ credential: { generation: 2, keepPrevious: true } }),
       bad: user({ credential: { generation: 4, keepPrevious: true } }),
       good: user({ credential: { generation: 2 } }),
@@ -34,7 +34,7 @@ export const USERS: ChangeCases = {
   ],
   "password-known-elsewhere": [
     {
-      what: "the same password where a namespace that had it goes",
+      what: "the removal of a namespace from a user without a new password",
       from: { clients: { namespaces: { shop: {}, partner: {} } }, ...user({}) },
       bad: { clients: { namespaces: { shop: {}, partner: {} } }, ...user({ namespaces: ["shop"] }) },
       good: {
@@ -73,7 +73,7 @@ export const USERS: ChangeCases = {
   ],
   "user-left-out": [
     {
-      what: "a user that is no longer named",
+      what: "a user that is removed from the stack file",
       from: user({}),
       bad: { users: { items: {} } },
       good: user({ state: "absent" }),

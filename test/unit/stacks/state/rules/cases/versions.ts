@@ -34,7 +34,7 @@ export const VERSIONS: ChangeCases = {
   ],
   "own-topics-partitions": [
     {
-      what: "another number of partitions of a topic that Kafka has made",
+      what: "another number of partitions for an internal topic that already exists",
       from: {},
       bad: { kafka: { config: { "offsets.topic.num.partitions": 100 } } },
       good: { kafka: { config: { "offsets.retention.minutes": 20_160 } } },
@@ -44,7 +44,7 @@ export const VERSIONS: ChangeCases = {
   ],
   "kafka-downgraded": [
     {
-      what: "a line that cannot read the metadata",
+      what: "a downgrade to a release line that cannot read the metadata",
       from: { kafka: { version: "4.2.1" } },
       bad: { kafka: { version: "4.1.2" } },
       good: { kafka: { version: "4.2.0" } },
@@ -64,7 +64,7 @@ export const VERSIONS: ChangeCases = {
   ],
   "upgrade-in-one-step": [
     {
-      what: "Kafka 4 together with the way off ZooKeeper",
+      what: "an upgrade to Kafka 4 together with the switch from ZooKeeper to KRaft",
       from: zookeeper(3),
       bad: { kafka: { version: "4.3.1" } },
       good: { ...zookeeper(3), kafka: { version: "3.9.1" } },
@@ -74,7 +74,7 @@ export const VERSIONS: ChangeCases = {
   ],
   "topic-value-before-upgrade": [
     {
-      what: "Kafka 4.1 or newer together with larger segments of a topic",
+      what: "an upgrade to Kafka 4.1 together with the larger segment.bytes that it requires of a topic",
       from: { kafka: { version: "4.0.2" }, ...events({ config: { "segment.bytes": "524288" } }) },
       bad: { kafka: { version: "4.1.2" }, ...events({ config: { "segment.bytes": "1048576" } }) },
       good: { kafka: { version: "4.0.2" }, ...events({ config: { "segment.bytes": "1048576" } }) },

@@ -12,7 +12,7 @@ const controllers = (replicas: number): SettingsInput => ({
 export const ZONES: ChangeCases = {
   "placement-narrowed": [
     {
-      what: "a spread over hosts that pods may not have",
+      what: "a required anti-affinity that the running pods may not satisfy",
       from: { scheduling: { antiAffinity: "preferred" } },
       bad: { scheduling: { antiAffinity: "required" } },
       good: { scheduling: { antiAffinity: "none" } },
@@ -20,7 +20,7 @@ export const ZONES: ChangeCases = {
       says: "each pod where it is now",
     },
     {
-      what: "nodes that may be others than the pods'",
+      what: "a node selector that may exclude the pods' current Kubernetes nodes",
       from: { scheduling: { antiAffinity: "preferred", nodeSelector: { pool: "a" } } },
       bad: { scheduling: { antiAffinity: "preferred", nodeSelector: { pool: "b" } } },
       good: { scheduling: { antiAffinity: "preferred" } },
@@ -30,7 +30,7 @@ export const ZONES: ChangeCases = {
   ],
   "zone-limit-narrowed": [
     {
-      what: "a limit for pods that may share a zone",
+      what: "a new zone limit for pods that may already share a zone",
       from: zones(),
       bad: strict({}),
       good: { rackAwareness: { enabled: true, strict: false } },
@@ -48,7 +48,7 @@ export const ZONES: ChangeCases = {
   ],
   "zone-changed": [
     {
-      what: "another zone for a broker that is there",
+      what: "another zone for an existing broker",
       from: zones("a", "b", "c"),
       bad: zones("a", "c", "b"),
       good: zones("a", "b", "c", "d"),
@@ -56,7 +56,7 @@ export const ZONES: ChangeCases = {
       says: "broker 1",
     },
     {
-      what: "another zone for a broker that stays, while one goes",
+      what: "another zone for a remaining broker during a scale-down",
       from: { ...zones("a", "b", "c", "d"), kafka: { replicas: 4 } },
       bad: { ...zones("b", "c", "d"), kafka: { replicas: 3 } },
       good: { ...zones("a", "b", "c"), kafka: { replicas: 3 } },
@@ -64,7 +64,7 @@ export const ZONES: ChangeCases = {
       says: "broker 0",
     },
     {
-      what: "zones of the nodes in place of those of a list",
+      what: "a switch from a list of zones to the zones of the Kubernetes nodes",
       from: zones("a", "b", "c"),
       bad: zones(),
       good: zones("a", "b", "c"),
@@ -72,7 +72,7 @@ export const ZONES: ChangeCases = {
       says: "the Kubernetes nodes' labels (previously a list)",
     },
     {
-      what: "a list in place of the zones of the nodes",
+      what: "a switch from the zones of the Kubernetes nodes to a list of zones",
       from: zones(),
       bad: zones("a", "b", "c"),
       good: zones(),
@@ -80,7 +80,7 @@ export const ZONES: ChangeCases = {
       says: "a list (previously the Kubernetes nodes' labels)",
     },
     {
-      what: "brokers that have a zone no more, while those without may get one",
+      what: "disabling rack awareness, but not enabling it",
       from: zones(),
       bad: {},
       good: zones(),
