@@ -50,9 +50,15 @@ const privilegeCase = (script: string, given: JsonObject, missing: JsonObject, s
 export const cases: ComponentCases = {
   rules: {
     "addition-without-pods": [
-      { what: "a slip", bad: adding({}, "kafak"), good: adding({}), at: "additions.kafak", says: "mean kafka?" },
       {
-        what: "a component that is off",
+        what: "a misspelt component",
+        bad: adding({}, "kafak"),
+        good: adding({}),
+        at: "additions.kafak",
+        says: "mean kafka?",
+      },
+      {
+        what: "a disabled component",
         bad: adding({}, "zookeeper"),
         good: adding({}, "kafka-controller"),
         at: "additions.zookeeper",
@@ -78,7 +84,7 @@ export const cases: ComponentCases = {
       takenVariable("a variable of the container", "REVISION"),
       takenVariable("a variable of the start command", "KAFKA_HEAP_OPTS", "jvmOptions"),
       takenVariable("a variable of the start script", "KAFKA_OPTS", "jvmOptions"),
-      takenVariable("the variable that a node's id follows from", "HOSTNAME"),
+      takenVariable("the variable from which a Kafka node's id is derived", "HOSTNAME"),
       {
         what: "a variable of ZooKeeper's java.env",
         bad: adding(variable("SERVER_JVMFLAGS"), "zookeeper", ZOOKEEPER),
@@ -87,7 +93,7 @@ export const cases: ComponentCases = {
         says: "SERVER_JVMFLAGS",
       },
       {
-        what: "a volume that one of the Jobs has",
+        what: "a volume name that one of the Jobs already uses",
         bad: adding(volume("api"), "kafka-agent"),
         good: adding(volume("data"), "kafka-agent"),
         at: "additions.kafka-agent.volumes[0].name",
@@ -104,7 +110,7 @@ export const cases: ComponentCases = {
         "namespace.podUser",
       ),
       {
-        what: "a group for a pod whose ids are assigned",
+        what: "an fsGroup for a pod whose ids are assigned by the cluster",
         bad: adding({ securityContext: { fsGroup: 1000 } }, "kafka", { namespace: { podUser: "assigned" } }),
         good: adding({}, "kafka", { namespace: { podUser: "assigned" } }),
         at: "additions.kafka.securityContext.fsGroup",
@@ -222,14 +228,14 @@ export const cases: ComponentCases = {
         "256 KiB",
       ),
       {
-        what: "annotations that add up on one Service",
+        what: "annotations that together are too large for one Service",
         bad: { externalAccess: { enabled: true, annotations: HALF, bootstrapAnnotations: { b: HALF.a } } },
         good: { externalAccess: { enabled: true, annotations: HALF, bootstrapAnnotations: HALF } },
         at: "externalAccess.bootstrapAnnotations",
         says: "remove b",
       },
       {
-        what: "large annotations of an account",
+        what: "annotations that are too large for a ServiceAccount",
         bad: { connect: { enabled: true, accountAnnotations: { a: "é".repeat(2 ** 17) } } },
         good: { connect: { enabled: true, accountAnnotations: HALF } },
         at: "connect.accountAnnotations",
@@ -238,14 +244,14 @@ export const cases: ComponentCases = {
     ],
     "addition-volume-missing": [
       {
-        what: "a mount of no volume in the plugin fetcher",
+        what: "a mount of an unknown volume in the plugin fetcher",
         bad: ofFetcher({ volumeMounts: [{ name: "ca", mountPath: "/etc/ca" }] }),
         good: ofFetcher({ volumeMounts: [{ name: "tmp", mountPath: "/etc/ca" }] }),
         at: "additions.kafka-connect.pluginFetcher.volumeMounts[0].name",
         says: "add it to",
       },
       ofBrokers(
-        "a mount of no volume",
+        "a mount of an unknown volume",
         shipper({ volumeMounts: [{ name: "log", mountPath: "/logs" }] }),
         shipper({ volumeMounts: [{ name: "tmp", mountPath: "/logs" }] }),
         "containers[0].volumeMounts[0].name",
@@ -270,7 +276,7 @@ export const cases: ComponentCases = {
     ],
     "addition-container-in-job": [
       {
-        what: "a container beside the agent",
+        what: "an additional container in the agent's pods",
         bad: adding(shipper(), "kafka-agent"),
         good: adding(shipper()),
         at: "additions.kafka-agent.containers",
@@ -279,7 +285,7 @@ export const cases: ComponentCases = {
     ],
     "addition-not-admitted": [
       {
-        what: "a folder of the host",
+        what: "a hostPath volume",
         bad: adding(volume("host", { hostPath: { path: "/mnt" } })),
         good: adding(volume("host", { hostPath: { path: "/mnt" } }), "kafka", {
           namespace: { podSecurity: "privileged" },

@@ -9,14 +9,14 @@ const READY = { ...SERVER, bucket: "ours", secret: "backup-keys" };
 const RULES: CasesByRule = {
   "backup-waits": [
     {
-      what: "backups that have no place to go",
+      what: "backups without a bucket or a region",
       bad: { backup: { enabled: true } },
       good: { backup: { enabled: false } },
       at: "backup.region",
       says: "the AWS region of the bucket",
     },
     {
-      what: "backups without keys to their bucket",
+      what: "backups without credentials for their bucket",
       bad: { backup: { ...SERVER, bucket: "ours" } },
       good: { backup: { ...SERVER, bucket: "ours", secret: "backup-keys" } },
       at: "backup.secret",
@@ -48,7 +48,7 @@ const RULES: CasesByRule = {
       says: "did you mean user.events?",
     },
     {
-      what: "an archive of all topics that begin alike",
+      what: "a wildcard in backup.topics",
       bad: { backup: { ...READY, topics: ["orders*"] }, topics: { items: { "orders.eu": {}, "orders.us": {} } } },
       good: { backup: { ...READY, topics: ["orders.eu"] }, topics: { items: { "orders.eu": {}, "orders.us": {} } } },
       at: "backup.topics[0]",
@@ -57,14 +57,14 @@ const RULES: CasesByRule = {
   ],
   "archive-behind-retention": [
     {
-      what: "an archive of records that are gone before its second run",
+      what: "an archived topic whose records expire before the second archive run",
       bad: { backup: { ...READY, topics: ["short"] }, topics: { items: { short: { retention: "1h" } } } },
       good: { backup: { ...READY, topics: ["short"] }, topics: { items: { short: { retention: "2h" } } } },
       at: "backup.topics[0]",
       says: "backup.archiveEvery",
     },
     {
-      what: "an archive of a compacted topic whose tombstones are gone before its second run",
+      what: "an archived compacted topic whose tombstones expire before the second archive run",
       bad: {
         backup: { ...READY, topics: ["state"], archiveEvery: "1d" },
         topics: { items: { state: { cleanupPolicy: "compact" } } },

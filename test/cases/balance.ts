@@ -17,7 +17,7 @@ export const cases: ComponentCases = {
   rules: {
     "storage-max-too-small": [
       {
-        what: "volumes that may grow to less than they have",
+        what: "a maximum volume size below the initial size",
         bad: { kafka: { storage: { data: "20Gi", max: "10Gi" } } },
         good: { kafka: { storage: { data: "20Gi", max: "20Gi" } } },
         at: "kafka.storage.max",

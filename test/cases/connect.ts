@@ -55,7 +55,7 @@ const IMAGE = { image: "registry.example.com/s3:10.5.23" };
 const RULES: CasesByRule = {
   "connect-plugin-waits": [
     {
-      what: "to pass in silence that a connector waits for its plugin",
+      what: "a connector whose plugin has no source yet",
       rows: "R-CON-07",
       bad: sink({ plugin: "s3" }, { plugins: { s3: {} } }),
       good: sink({ plugin: "s3" }, { plugins: { s3: IMAGE } }),
@@ -65,21 +65,21 @@ const RULES: CasesByRule = {
   ],
   "connector-restart-unused": [
     {
-      what: "to pass in silence an opt-in that restarts nothing",
+      what: "autoRestart on a connector while connect.autoRestart is false",
       bad: sink({ autoRestart: true }, { autoRestart: false }),
       good: sink({ autoRestart: true }, { autoRestart: true }),
       at: "connect.connectors.copy.autoRestart",
       says: "set connect.autoRestart=true",
     },
     {
-      what: "to pass in silence an opt-out that suggests that other connectors are restarted",
+      what: "autoRestart: false on a connector while connect.autoRestart is not set",
       bad: sink({ autoRestart: false }),
       good: sink({ autoRestart: false }, { autoRestart: false }),
       at: "connect.connectors.copy.autoRestart",
       says: "connect.autoRestart is not set",
     },
     {
-      what: "to pass in silence an opt-out in the connector's config",
+      what: "autoRestart inside a connector's config",
       bad: sink({ config: { autoRestart: false } }, { autoRestart: true }),
       good: sink({ autoRestart: false }, { autoRestart: true }),
       at: "connect.connectors.copy.config.autoRestart",
@@ -88,7 +88,7 @@ const RULES: CasesByRule = {
   ],
   "connector-topic-unknown": [
     {
-      what: "a topic that nobody declares",
+      what: "an undeclared topic",
       rows: "R-CON-09",
       bad: sink({ topics: ["user.evnts"] }),
       good: sink(),
@@ -96,7 +96,7 @@ const RULES: CasesByRule = {
       says: "did you mean user.events?",
     },
     {
-      what: "records that cannot be read going where nobody declared",
+      what: "an undeclared dead letter topic",
       bad: sink({ config: { "errors.deadletterqueue.topic.name": "letters" } }),
       good: sink({ config: { "errors.deadletterqueue.topic.name": "user.events" } }),
       at: 'connect.connectors.copy.config["errors.deadletterqueue.topic.name"]',
@@ -105,7 +105,7 @@ const RULES: CasesByRule = {
   ],
   "connector-plugin-unknown": [
     {
-      what: "a plugin of another name",
+      what: "a misspelt plugin name",
       bad: sink({ plugin: "s4" }, { plugins: { s3: IMAGE } }),
       good: sink({ plugin: "s3" }, { plugins: { s3: IMAGE } }),
       at: "connect.connectors.copy.plugin",
@@ -114,7 +114,7 @@ const RULES: CasesByRule = {
   ],
   "connector-secret-unknown": [
     {
-      what: "a reference to a Secret that the connector does not name",
+      what: "a reference to a Secret that the connector does not list",
       bad: sink({ config: { "database.password": "${databse:password}" }, secrets: { database: "shop-db" } }),
       good: sink({ config: { "database.password": "${database:password}" }, secrets: { database: "shop-db" } }),
       at: 'connect.connectors.copy.config["database.password"]',
@@ -132,7 +132,7 @@ const RULES: CasesByRule = {
   ],
   "connector-key-owned": [
     {
-      what: "topics that no rights would follow from",
+      what: "topics.regex in a connector's config, from which no ACLs can be derived",
       bad: sink({ config: { "topics.regex": "user.*" } }),
       good: sink({ config: { "tasks.max": 3 } }),
       at: 'connect.connectors.copy.config["topics.regex"]',
@@ -141,7 +141,7 @@ const RULES: CasesByRule = {
   ],
   "connect-key-owned": [
     {
-      what: "another group for running workers",
+      what: "group.id in the workers' config",
       bad: stack({ config: { "group.id": "mine" } }),
       good: stack({ config: { "offset.flush.interval.ms": 5000 } }),
       at: 'connect.config["group.id"]',
@@ -150,14 +150,14 @@ const RULES: CasesByRule = {
   ],
   "connect-secret-in-config": [
     {
-      what: "a reference that no provider of the workers resolves, which would be the password itself",
+      what: "a reference in the workers' config that no config provider resolves",
       bad: stack({ config: { "value.converter.basic.auth.user.info": "${file:/opt/external/login:user}" } }),
       good: stack({ config: { "client.id": "${env:POD_IP}" } }),
       at: 'connect.config["value.converter.basic.auth.user.info"]',
       says: "${file:/opt/external/login:user}",
     },
     {
-      what: "a password of all workers in plain text",
+      what: "a plain-text password in the workers' config",
       bad: stack({ config: { "value.converter.basic.auth.user.info": "shop:opensesame" } }),
       good: sink({
         config: {
@@ -172,21 +172,21 @@ const RULES: CasesByRule = {
   ],
   "connect-key-misplaced": [
     {
-      what: "to pass in silence a producer's key that no connector's producer gets",
+      what: "a producer config without the producer. prefix",
       bad: stack({ config: { "max.request.size": 8388608 } }),
       good: stack({ config: { "producer.max.request.size": 8388608, "session.timeout.ms": 20000 } }),
       at: 'connect.config["max.request.size"]',
       says: "write producer.max.request.size",
     },
     {
-      what: "to pass in silence a key of the other client",
+      what: "a consumer config with the producer. prefix",
       bad: stack({ config: { "producer.max.poll.records": 100 } }),
       good: stack({ config: { "consumer.max.poll.records": 100, "producer.acme.tracing": true } }),
       at: 'connect.config["producer.max.poll.records"]',
       says: "write consumer.max.poll.records",
     },
     {
-      what: "to pass in silence a client's key that is misspelt",
+      what: "a misspelt client config",
       bad: stack({ config: { "consumer.max.pol.records": 100 } }),
       good: stack({ config: { "consumer.max.poll.records": 100 } }),
       at: 'connect.config["consumer.max.pol.records"]',
@@ -195,14 +195,14 @@ const RULES: CasesByRule = {
   ],
   "connector-provider-unknown": [
     {
-      what: "a reference as another operator's providers have it, which would be the password itself",
+      what: "a reference to a config provider that the workers do not have",
       bad: source({ config: { "database.password": "${secrets:stock/pg-login:password}" } }),
       good: source({ config: { "database.password": "${pg:password}" }, secrets: { pg: "pg-login" } }),
       at: 'connect.connectors.shop.config["database.password"]',
       says: "set connect.connectors.shop.secrets.login=<Secret>, and write ${login:password} here",
     },
     {
-      what: "a file that no worker has, though the connector names the Secret",
+      what: "a reference to a missing file, although the connector lists the Secret",
       bad: source({ config: { "database.user": "${file:/opt/external/pg-login:user}" }, secrets: { pg: "pg-login" } }),
       good: source({ config: { "database.user": "${pg:user}" }, secrets: { pg: "pg-login" } }),
       at: 'connect.connectors.shop.config["database.user"]',
@@ -211,7 +211,7 @@ const RULES: CasesByRule = {
   ],
   "connector-client-override": [
     {
-      what: "a connector's own settings for the workers' clients, which Connect refuses",
+      what: "a client override in a connector's config, which Connect would reject",
       bad: source({ config: { "producer.override.max.request.size": 20971520 } }),
       good: source({}, { connect: { config: { "producer.max.request.size": 20971520 } } }),
       at: 'connect.connectors.shop.config["producer.override.max.request.size"]',
@@ -220,7 +220,7 @@ const RULES: CasesByRule = {
   ],
   "connector-without-topics": [
     {
-      what: "to pass in silence a source that says nothing of its topics",
+      what: "a source connector that lists no topics",
       bad: source({ writes: [] }),
       good: source(),
       at: "connect.connectors.shop.writes",
@@ -229,7 +229,7 @@ const RULES: CasesByRule = {
   ],
   "schema-history-limited": [
     {
-      what: "to pass in silence a schema history that ends after a week",
+      what: "a schema history topic with a retention of seven days",
       bad: history({}),
       good: history({ retention: "unlimited" }),
       at: 'topics.items["shop.history"].retention',
@@ -238,7 +238,7 @@ const RULES: CasesByRule = {
   ],
   "connector-keys-as-text": [
     {
-      what: "to pass in silence keys that nobody reads back",
+      what: "a source connector that writes its keys as plain text",
       bad: source({ config: { "key.converter": "org.apache.kafka.connect.storage.StringConverter" } }),
       good: source(),
       at: 'connect.connectors.shop.config["key.converter"]',
@@ -247,7 +247,7 @@ const RULES: CasesByRule = {
   ],
   "sink-without-schemas": [
     {
-      what: "to pass in silence a table's sink that reads records without schemas",
+      what: "a database sink that reads records without schemas",
       bad: source(
         { config: { "value.converter": JSON_CONVERTER } },
         { connect: { connectors: { copy: toTable({}) } } },
@@ -260,7 +260,7 @@ const RULES: CasesByRule = {
       says: "in both the source and the sink",
     },
     {
-      what: "to pass in silence the source that writes them so",
+      what: "a source connector that omits the schemas which a database sink needs",
       bad: source({}, { connect: { connectors: { copy: toTable({ "value.converter": JSON_CONVERTER }) } } }),
       good: source({}, { connect: { plugins: AVRO, connectors: { copy: toTable({}) } }, schemaRegistry: REGISTERING }),
       at: 'connect.connectors.shop.config["value.converter"]',
@@ -269,28 +269,28 @@ const RULES: CasesByRule = {
   ],
   "sink-reads-otherwise": [
     {
-      what: "to pass in silence a table's sink that takes the text of a key for its id",
+      what: "a database sink that would use the text of a JSON key as its primary key",
       bad: fromJson({ "value.converter": JSON_CONVERTER, "pk.mode": "record_key", "pk.fields": "id" }),
       good: fromJson({ "value.converter": JSON_CONVERTER, "key.converter": JSON_CONVERTER, "pk.mode": "record_key" }),
       at: 'connect.connectors.copy.config["key.converter"]',
       says: `set connect.connectors.copy.config["key.converter"]=${JSON_CONVERTER}`,
     },
     {
-      what: "to pass in silence a sink that takes the schema in a record for a part of it",
+      what: "a sink that would treat a record's embedded schema as data",
       bad: fromJson({}, "org.example.FileSink"),
       good: fromJson({ "value.converter": JSON_CONVERTER }, "org.example.FileSink"),
       at: 'connect.connectors.copy.config["value.converter"]',
       says: "as shop writes them",
     },
     {
-      what: "to pass in silence a sink that looks for schemas which no record has",
+      what: "a sink that expects schemas which its source does not write",
       bad: source({}, { connect: { connectors: { copy: toFile({ "value.converter": JSON_CONVERTER }) } } }),
       good: source({}, { connect: { connectors: { copy: toFile(WITHOUT_SCHEMAS) } } }),
       at: 'connect.connectors.copy.config["value.converter"]',
       says: 'set connect.connectors.copy.config["value.converter.schemas.enable"]=false',
     },
     {
-      what: "to pass in silence a sink that reads another format than its source writes",
+      what: "a sink that reads a different format than its source writes",
       bad: source(
         { config: { "value.converter": AVRO.avro.converter, "value.converter.schema.registry.url": "http://r" } },
         { connect: { connectors: { copy: toFile({}) } } },
@@ -302,7 +302,7 @@ const RULES: CasesByRule = {
   ],
   "source-cannot-register": [
     {
-      what: "to pass in silence a source whose schemas no registry would take",
+      what: "a source connector that is not allowed to register its schemas",
       bad: source({}, { connect: { plugins: AVRO }, schemaRegistry: { enabled: true } }),
       good: source({}, { connect: { plugins: AVRO }, schemaRegistry: REGISTERING }),
       at: "connect.connectors.shop.writes",

@@ -14,14 +14,14 @@ const copiesFrom = {
 const RULES: CasesByRule = {
   "ksqldb-topic-unknown": [
     {
-      what: "a topic for statements that is misspelt",
+      what: "a misspelt topic in ksqldb.reads",
       bad: ksqldb({ reads: ["order"] }),
       good: ksqldb({ reads: ["orders"] }),
       at: "ksqldb.reads",
       says: "did you mean orders?",
     },
     {
-      what: "a misspelt topic among copies from another cluster",
+      what: "a misspelt topic next to a topic that is replicated from another cluster",
       bad: { ...ksqldb({ reads: ["eu.orders", "alertz"] }), mirrorMaker: copiesFrom },
       good: { ...ksqldb({ reads: ["eu.orders"] }), mirrorMaker: copiesFrom },
       at: "ksqldb.reads",
@@ -30,7 +30,7 @@ const RULES: CasesByRule = {
   ],
   "ksqldb-topic-undeclared": [
     {
-      what: "to pass in silence results for a topic that nobody declares",
+      what: "an undeclared topic in ksqldb.writes",
       bad: ksqldb({ writes: ["totals"] }),
       good: ksqldb({ writes: ["alerts", "ksql_totals"] }),
       at: "ksqldb.writes",

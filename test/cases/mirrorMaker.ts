@@ -35,7 +35,7 @@ const shared = outside({ bootstrapHost: "kafka.standby.corp.test", sharedHost: "
 const RULES: CasesByRule = {
   "shared-host-copied": [
     {
-      what: "to replicate from the name that clients move by",
+      what: "the shared host as the address of the other cluster",
       bad: { ...shared, ...copy({ brokers: "b0.main.corp.test:9095, Kafka.corp.test.:9095" }) },
       good: { ...shared, ...copy({ brokers: "main.kafka.corp.test:9095" }) },
       at: "mirrorMaker.clusters.dr.brokers",
@@ -44,7 +44,7 @@ const RULES: CasesByRule = {
   ],
   "shared-host-own": [
     {
-      what: "a broker's host",
+      what: "a shared host that is also a broker's host",
       bad: outside({ bootstrapHost: "kafka.standby.corp.test", sharedHost: "b0.corp.test" }),
       good: shared,
       at: "externalAccess.sharedHost",
@@ -53,14 +53,14 @@ const RULES: CasesByRule = {
   ],
   "mirror-port-unreachable": [
     {
-      what: "the port of clients",
+      what: "a mirror port that is also the client port",
       bad: outside({ mirrorPort: 9443, advertisedPort: 9443 }),
       good: outside({ mirrorPort: 9095, advertisedPort: 9443 }),
       at: "externalAccess.mirrorPort",
       says: "also used by externalAccess.advertisedPort",
     },
     {
-      what: "node ports",
+      what: "a mirror port together with node ports",
       bad: outside({ type: "nodePort", nodePorts: { first: 31_000 }, sourceRanges: [], mirrorPort: 9095 }),
       good: outside({ type: "nodePort", nodePorts: { first: 31_000 }, sourceRanges: [] }),
       at: "externalAccess.mirrorPort",
@@ -69,7 +69,7 @@ const RULES: CasesByRule = {
   ],
   "mirror-maker-without-cluster": [
     {
-      what: "to pass in silence that nothing is copied",
+      what: "MirrorMaker without another cluster",
       bad: { mirrorMaker: { enabled: true } },
       good: copy(),
       at: "mirrorMaker.clusters",
@@ -78,7 +78,7 @@ const RULES: CasesByRule = {
   ],
   "mirror-without-login": [
     {
-      what: "a cluster that asks for a login nobody has",
+      what: "a cluster that needs credentials but has no Secret",
       bad: { mirrorMaker: { enabled: true, clusters: { dr: { brokers: "kafka:9092" } } } },
       good: { mirrorMaker: { enabled: true, clusters: { dr: { brokers: "kafka:9092", protocol: "PLAINTEXT" } } } },
       at: "mirrorMaker.clusters.dr.secret",
@@ -97,7 +97,7 @@ const RULES: CasesByRule = {
   ],
   "mirror-endless": [
     {
-      what: "copies back and forth under one name",
+      what: "replication in both directions with unchanged topic names",
       bad: copy({ direction: "both", names: "same" }),
       good: copy({ direction: "both" }),
       at: "mirrorMaker.clusters.dr.names",
@@ -113,21 +113,21 @@ const RULES: CasesByRule = {
       says: "tenant-[0-9]{4}",
     },
     {
-      what: "brackets that a comma would tear apart",
+      what: "a pattern with a comma between parentheses",
       bad: copy({ groups: ["(shop,stock)-.*"] }),
       good: copy({ groups: ["(shop|stock)-.*"] }),
       at: "mirrorMaker.clusters.dr.groups[0]",
       says: "pattern for each",
     },
     {
-      what: "a pattern of what is left out that Kafka would split as well",
+      what: "a pattern in topics.exclude that Kafka would split at its comma",
       bad: copy({ config: { "topics.exclude": "test-.*,tenant-[0-9]{1,4}" } }),
       good: copy({ config: { "topics.exclude": "test-.*,tenant-[0-9]+" } }),
       at: 'mirrorMaker.clusters.dr.config["topics.exclude"]',
       says: "tenant-[0-9]{4}",
     },
     {
-      what: "a star as shells have it",
+      what: "a shell wildcard instead of a regular expression",
       bad: copy({ topics: ["*"] }),
       good: copy({ topics: ["(?i)orders.*", "[\\w]++"] }),
       at: "mirrorMaker.clusters.dr.topics[0]",
@@ -136,14 +136,14 @@ const RULES: CasesByRule = {
   ],
   "mirror-topic-unknown": [
     {
-      what: "to pass in silence a misspelt topic, which would be missing at the other cluster",
+      what: "a misspelt topic, which would be missing in the other cluster",
       bad: { ...copy({ topics: ["ordres", "payments-.*"] }), topics: { items: { orders: {} } } },
       good: { ...copy({ topics: ["orders", "written-by-an-application"] }), topics: { items: { orders: {} } } },
       at: "mirrorMaker.clusters.dr.topics",
       says: "did you mean orders?",
     },
     {
-      what: "it of the list for all copies, once",
+      what: "a misspelt topic in mirrorMaker.topics only once",
       bad: {
         mirrorMaker: { ...both().mirrorMaker, topics: ["order\\.events"] },
         topics: { items: { "orders.events": {} } },
@@ -158,28 +158,28 @@ const RULES: CasesByRule = {
   ],
   "mirror-topic-left-out": [
     {
-      what: "a declared topic that would be missing at the other cluster",
+      what: "a declared topic that MirrorMaker would skip",
       bad: { ...copy(), topics: { items: { "stock.replica": {} } } },
       good: { ...copy(), topics: { items: { "billing.internal": {}, "price-replica": {} } } },
       at: "mirrorMaker.topics",
       says: "stock.replica",
     },
     {
-      what: "such a topic where another cluster is copied from too",
+      what: "a skipped topic if replication runs in both directions",
       bad: { ...both(), topics: { items: { "stock.replica": {} } } },
       good: { ...both(), topics: { items: { stock: {} } } },
       at: "mirrorMaker.topics",
       says: "rename the topic",
     },
     {
-      what: "a name that changes on its way although it is to stay",
+      what: "a topic that MirrorMaker would rename despite names: same",
       bad: { ...copy({ names: "same" }), topics: { items: { "device-heartbeats": {} } } },
       good: { ...copy(), topics: { items: { "device-heartbeats": {} } } },
       at: "mirrorMaker.topics",
       says: "source.device-heartbeats",
     },
     {
-      what: "a declared topic whose records would stay where clients leave",
+      what: "a declared topic that would arrive from the other cluster under a different name",
       rows: "R-DR-02",
       bad: { ...copy({ direction: "from", names: "same" }), topics: { items: { "device.heartbeats": {} } } },
       good: { ...copy({ direction: "from" }), topics: { items: { "device.heartbeats": {} } } },
@@ -187,28 +187,28 @@ const RULES: CasesByRule = {
       says: "dr.device.heartbeats",
     },
     {
-      what: "a topic by its name that never goes",
+      what: "a listed topic that MirrorMaker never replicates",
       bad: copy({ topics: ["_schemas", "orders"] }),
       good: copy({ topics: ["orders"] }),
       at: "mirrorMaker.clusters.dr.topics",
       says: "remove it from mirrorMaker.clusters.dr.topics",
     },
     {
-      what: "to leave out in silence a registry's schemas that a pattern is about",
+      what: "a pattern that matches the _schemas topic, which is never replicated",
       bad: copy({ topics: ["orders", "_schema.*"] }),
       good: copy({ topics: [".*"] }),
       at: "mirrorMaker.clusters.dr.topics",
       says: "_schemas, a schema registry's",
     },
     {
-      what: "it of another kind of registry, which is copied from",
+      what: "a pattern that matches Apicurio's journal topic in the other cluster",
       bad: copy({ direction: "from", topics: ["kafkasql-.*"] }),
       good: copy({ direction: "from", topics: ["[a-z-]+"] }),
       at: "mirrorMaker.clusters.dr.topics",
       says: "kafkasql-journal",
     },
     {
-      what: "a name that Kafka 3.9 takes for its own",
+      what: "a topic that MirrorMaker 3.9 treats as internal",
       bad: { ...copy(), kafka: { version: "3.9.2" }, topics: { items: { "billing.internal": {} } } },
       good: { ...copy(), kafka: { version: "4.3.2" }, topics: { items: { "billing.internal": {} } } },
       at: "mirrorMaker.topics",
@@ -217,21 +217,21 @@ const RULES: CasesByRule = {
   ],
   "mirror-two-ways": [
     {
-      what: "copies back and forth by two entries for one cluster",
+      what: "two entries for one cluster that replicate in opposite directions",
       bad: twice({}, { topics: ["order.*"] }),
       good: twice({}, { names: "prefix" }),
       at: "mirrorMaker.clusters.back.names",
       says: "names=prefix",
     },
     {
-      what: "them while both run, of topics that both mean",
+      what: "opposite entries whose topics overlap",
       bad: twice({ topics: ["orders-.*"] }, { topics: ["orders-eu", "stock"] }),
       good: twice({ topics: ["orders-.*", "stock"] }, { topics: ["payments-.*", "stocks"] }),
       at: "mirrorMaker.clusters.back.names",
       says: "state=paused",
     },
     {
-      what: "them, but not one that waits for the other to be done",
+      what: "opposite entries, unless one of them is paused",
       bad: twice({}, {}),
       good: twice({ state: "paused" }, {}),
       at: "mirrorMaker.clusters.back.names",
@@ -240,7 +240,7 @@ const RULES: CasesByRule = {
   ],
   "mirror-behind-retention": [
     {
-      what: "records that are deleted before a copy that stood still in the night has them",
+      what: "a retention that is too short to survive an overnight outage of MirrorMaker",
       bad: { ...copy(), topics: { items: { clicks: { retention: "6h" } } } },
       good: { ...copy({ topics: ["orders"] }), topics: { items: { clicks: { retention: "6h" }, orders: {} } } },
       at: "mirrorMaker.topics",
@@ -249,7 +249,7 @@ const RULES: CasesByRule = {
   ],
   "mirror-record-limit": [
     {
-      what: "large records that topics at the other cluster would refuse",
+      what: "large records that the topics in the other cluster would reject",
       bad: { ...copy(), kafka: { config: { "message.max.bytes": 8388608 } }, topics: { items: { scans: {} } } },
       good: {
         ...copy(),
@@ -262,28 +262,28 @@ const RULES: CasesByRule = {
   ],
   "mirror-config-unknown": [
     {
-      what: "a switch of what copies always do",
+      what: "a config for a feature that is always enabled",
       bad: copy({ config: { "emit.checkpoints.enabled": "true" } }),
       good: copy({ config: { "emit.checkpoints.interval.seconds": 10 } }),
       at: 'mirrorMaker.clusters.dr.config["emit.checkpoints.enabled"]',
       says: "it is always enabled",
     },
     {
-      what: "a property without the client that it is of",
+      what: "a client config without a prefix",
       bad: { mirrorMaker: { ...copy().mirrorMaker, config: { "max.request.size": 8388608 } } },
       good: { mirrorMaker: { ...copy().mirrorMaker, config: { "producer.max.request.size": 8388608 } } },
       at: 'mirrorMaker.config["max.request.size"]',
       says: "producer.max.request.size",
     },
     {
-      what: "a login beside the one of the cluster",
+      what: "a SASL mechanism in config instead of the cluster's settings",
       bad: copy({ config: { "producer.sasl.mechanism": "PLAIN" } }),
       good: copy({ mechanism: "PLAIN", config: { "offset.lag.max": 0 } }),
       at: 'mirrorMaker.clusters.dr.config["producer.sasl.mechanism"]',
       says: "mechanism",
     },
     {
-      what: "a setting that the program says",
+      what: "a config that the platform sets itself",
       bad: copy({ config: { "replication.factor": 2 } }),
       good: copy({ replicationFactor: 2 }),
       at: 'mirrorMaker.clusters.dr.config["replication.factor"]',

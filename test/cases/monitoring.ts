@@ -9,7 +9,7 @@ const alert = (name: string, change: object) => ({ monitoring: { ...on, alerts: 
 const RULES: CasesByRule = {
   "receivers-without-operator": [
     {
-      what: "receivers of alerts for an Alertmanager without the operator",
+      what: "alert receivers without the Prometheus Operator",
       bad: { monitoring: { ...on, operator: false, notify: { email: MAIL } } },
       good: { monitoring: { ...on, notify: { email: MAIL } } },
       at: "monitoring.notify",
@@ -18,7 +18,7 @@ const RULES: CasesByRule = {
   ],
   "scrapes-too-far-apart": [
     {
-      what: "scrapes of which Prometheus forgets one before the next",
+      what: "a scrape interval so long that series go stale between scrapes",
       bad: { monitoring: { ...on, interval: "10m" } },
       good: { monitoring: { ...on, interval: "2m" } },
       at: "monitoring.interval",
@@ -36,7 +36,7 @@ const RULES: CasesByRule = {
   ],
   "email-without-server": [
     {
-      what: "a mailbox without the server that brings mail to it",
+      what: "an email receiver without a mail server",
       bad: { monitoring: { ...on, notify: { email: { to: "kafka@example.com" } } } },
       good: { monitoring: { ...on, notify: { email: MAIL } } },
       at: "monitoring.notify.email",
@@ -45,7 +45,7 @@ const RULES: CasesByRule = {
   ],
   "jmx-exporter-without-image": [
     {
-      what: "the JMX exporter without an image that holds it",
+      what: "the JMX exporter without an image that contains it",
       bad: { monitoring: { ...on, nodes: { exporter: "jmx" } } },
       good: {
         monitoring: {
@@ -59,7 +59,7 @@ const RULES: CasesByRule = {
   ],
   "metric-name-with-comma": [
     {
-      what: "a name of metrics that the reporter would read as two",
+      what: "a metric pattern that the reporter would split at its comma",
       bad: { monitoring: { ...on, nodes: { include: ["kafka_log_.{2,4}_size"] } } },
       good: { monitoring: { ...on, nodes: { include: ["kafka_log_log_size"] } } },
       at: "monitoring.nodes.include[0]",
@@ -68,14 +68,14 @@ const RULES: CasesByRule = {
   ],
   "alert-threshold-fraction": [
     {
-      what: "a fraction below which idle threads are told, where percent are meant",
+      what: "a fraction instead of a percentage as the threshold for idle threads",
       bad: alert("KafkaNetworkProcessorIdleLow", { threshold: 0.3 }),
       good: alert("KafkaNetworkProcessorIdleLow", { threshold: 30 }),
       at: "monitoring.alerts.KafkaNetworkProcessorIdleLow.threshold",
       says: "threshold=30",
     },
     {
-      what: "a fraction of a disk, which is always in use",
+      what: "a fraction instead of a percentage as the threshold for disk usage",
       bad: alert("KafkaDiskUsageHigh", { threshold: 0.57 }),
       // A number of elections, and no percentage.
       good: alert("KafkaLeaderElectionRateHigh", { threshold: 0.57 }),
@@ -85,7 +85,7 @@ const RULES: CasesByRule = {
   ],
   "alert-steps-reversed": [
     {
-      what: "a warning of lag that comes after the critical alert",
+      what: "a lag warning whose threshold is above that of the critical alert",
       bad: alert("KafkaConsumerLagHigh", { threshold: 500_000 }),
       good: alert("KafkaConsumerLagHigh", { threshold: 10_000 }),
       at: "monitoring.alerts.KafkaConsumerLagHigh.threshold",
@@ -94,7 +94,7 @@ const RULES: CasesByRule = {
   ],
   "alert-under-scrapes": [
     {
-      what: "a time that is over before the next scrape",
+      what: "an alert duration that is too short for the scrape interval",
       bad: alert("KafkaBrokerDown", { for: "10s" }),
       good: alert("KafkaBrokerDown", { for: "1m" }),
       at: "monitoring.alerts.KafkaBrokerDown.for",

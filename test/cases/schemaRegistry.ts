@@ -11,7 +11,7 @@ const SUBJECT = "user.events-value";
 const RULES: CasesByRule = {
   "schema-unreadable": [
     {
-      what: "a file that is not there",
+      what: "a schema file that does not exist",
       rows: "R-SR-09",
       bad: schemas({ [SUBJECT]: "schemas/gone.avsc" }),
       good: schemas({ [SUBJECT]: '"string"' }),
@@ -19,7 +19,7 @@ const RULES: CasesByRule = {
       says: "schemas/gone.avsc",
     },
     {
-      what: "a type that another subject has",
+      what: "a schema that refers to a type from another subject",
       bad: schemas({ [SUBJECT]: '{"type":"record","name":"A","fields":[{"name":"a","type":"acme.B"}]}' }),
       good: schemas({
         [SUBJECT]:
@@ -39,7 +39,7 @@ const RULES: CasesByRule = {
   ],
   "schema-without-topic": [
     {
-      what: "to pass in silence that no producer looks for a schema",
+      what: "a subject that matches no topic",
       bad: schemas({ "user.event-value": '"string"' }),
       good: schemas({ [SUBJECT]: '"string"', "com.example.Order": '"string"' }),
       at: 'schemaRegistry.schemas["user.event-value"]',

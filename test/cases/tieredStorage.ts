@@ -66,7 +66,7 @@ export const cases: ComponentCases = {
     ],
     "tiered-store-unused": [
       refused(
-        "a plugin without a store",
+        "a plugin without a bucket",
         { tieredStorage: { plugin: STORE.plugin } },
         "tieredStorage.bucket",
         "tieredStorage.plugin",
@@ -111,7 +111,7 @@ export const cases: ComponentCases = {
         { tieredStorage: { claim: "nfs", plugin: { archives: archivesOf("core-1.0.0", "filesystem-1.0.0") } } },
       ),
       refused(
-        "a backend without the core",
+        "a backend archive without the core archive",
         store({ plugin: { archives: archivesOf("s3-1.1.1") } }),
         "tieredStorage.plugin.archives",
         "core-1.1.1.tgz",
@@ -143,7 +143,7 @@ export const cases: ComponentCases = {
     ],
     "tiered-bucket-unreachable": [
       refused(
-        "another server without keys",
+        "a non-AWS server without an access key",
         store({ endpoint: "https://s3.example.com" }),
         "tieredStorage.secret",
         "AWS_ACCESS_KEY_ID",
@@ -172,7 +172,7 @@ export const cases: ComponentCases = {
         orders({ localRetention: "6h", tiered: true }),
       ),
       refused(
-        "a retention that ends before the local one",
+        "a retention that is shorter than the local retention",
         orders({ retention: "12h", tiered: true }),
         "topics.items.orders.localRetention",
         "1d",

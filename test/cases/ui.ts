@@ -12,7 +12,7 @@ const OIDC = {
 const RULES: CasesByRule = {
   "ui-open-without-login": [
     {
-      what: "a web UI that anybody reads records in",
+      what: "a UI that other namespaces can reach without a login",
       rows: "R-UI-01",
       bad: { ui: { enabled: true, namespaces: ["ingress-nginx"] } },
       good: { ui: { enabled: true, namespaces: ["ingress-nginx"], login: "kafka-ui-people" } },

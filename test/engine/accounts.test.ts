@@ -38,7 +38,7 @@ const CASES: Readonly<Record<string, Case>> = {
     may: ["get nodes local"],
     mayNot: ["list nodes", "patch nodes local", "get secrets kafka-nodes", "get configmaps", "get pods kafka-0"],
   },
-  "R-USR-16 the account of restarts reads certificates and pods of the nodes, and evicts these": {
+  "R-USR-16 the ServiceAccount for restarts can read certificates and Kafka pods, and evict those pods": {
     account: `${HOME}/kafka-renewals`,
     may: [
       ...["get certificates.cert-manager.io kafka-certificate", "get pods kafka-0"],

@@ -95,7 +95,7 @@ export const FLOW_CASES: readonly FlowCase[] = [
     },
   },
   {
-    title: "selfmonitor, prod, on KRaft, on its way to TLS",
+    title: "selfmonitor, prod, on KRaft, during the migration to TLS",
     input: {
       preset: "selfmonitor",
       environment: "prod",
@@ -121,7 +121,7 @@ export const FLOW_CASES: readonly FlowCase[] = [
     },
   },
   {
-    title: "selfmonitor, prod, on its way to KRaft",
+    title: "selfmonitor, prod, during the migration to KRaft",
     rows: "R-NET-04",
     input: {
       preset: "selfmonitor",

@@ -3,9 +3,9 @@ import type { SettingsInput } from "../../../components/schema.ts";
 import type { JsonObject } from "../../../components/shared/settings/path.ts";
 import type { PromtoolSeries } from "../monitoring/series.ts";
 
-/** The rule must refuse `bad` and accept `good`. Every other rule must report either both or neither. */
+/** The rule must report `bad` and accept `good`. Every other rule must report either both or neither. */
 export interface RuleCase {
-  /** A description of the mistake, which completes the test title "refuses …". */
+  /** A description of the mistake, which completes the test title "reports …". */
   readonly what: string;
   readonly bad: SettingsInput | JsonObject;
   readonly good: SettingsInput | JsonObject;

@@ -87,7 +87,7 @@ function rulesViolatedByGood(good: RuleCase["good"]): string[] {
 describe("settings rules", () => {
   for (const [rule, cases] of Object.entries(CASES)) {
     for (const { what, bad, good, at, says, rows } of cases) {
-      it(`${rows ? `${rows} ` : ""}${rule} refuses ${what}`, () => {
+      it(`${rows ? `${rows} ` : ""}${rule} reports ${what}`, () => {
         const others = rulesViolatedByGood(good);
         assert.ok(!others.includes(rule), `the good neighbour breaks ${rule} too`);
         const problems = settingsProblems(bad);
