@@ -24,7 +24,8 @@ export async function startMetadataWrites(client: KafkaTestClient): Promise<Meta
     await withAdmin(client, (admin) => admin.createTopics({ topics: [TOPIC], partitions: 1, replicas: 1 }));
   const state = { running: true, count: 0, longestMs: 0, attempts: [] as string[], errors: [] as string[] };
   // The client's own retries are disabled, because they go to the same broker again, which may be stopping.
-  const impatient = { ...client, retries: 0 };
+  // A deleted pod's address does not respond, so the default connect timeout of 5 s would count as the quorum's delay.
+  const impatient = { ...client, retries: 0, connectTimeout: 1_000 };
   const write = async () => {
     while (state.running) {
       const begin = Date.now();
