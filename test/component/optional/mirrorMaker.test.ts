@@ -3,6 +3,7 @@ import type { SettingsInput } from "../../../components/schema.ts";
 import { registerPlatform } from "../../../stacks/platform.ts";
 import { createProviders } from "../../../stacks/provider.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
+import { dependenciesOf } from "../../support/mocks/invariants.ts";
 import { STUB_PROGRAMS } from "../../support/mocks/stacks.ts";
 import { inputAt, runWithMocks } from "../../support/mocks/world.ts";
 
@@ -51,13 +52,8 @@ describe("KafkaMirrorMaker", () => {
 
   it("R-TOP-16 starts its workers only after the topics Job has created its topics", async () => {
     const { one, resources } = await make({ mirrorMaker: { enabled: true, clusters } });
-    // A resource is registered only after the dependencies of all its ancestors.
-    const dependenciesOf = (urn: string): string[] => {
-      const options = resources.find((resource) => resource.urn === urn)?.options;
-      return options ? [...options.dependsOn, ...dependenciesOf(options.parent)] : [];
-    };
     assert.ok(
-      dependenciesOf(one("Deployment", "mirror-maker-connect-workers").urn).includes(
+      dependenciesOf(resources, one("Deployment", "mirror-maker-connect-workers").urn).includes(
         one("Job", "topics-reconcile").urn,
       ),
     );

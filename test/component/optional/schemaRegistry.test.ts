@@ -7,6 +7,7 @@ import { PRESETS_BY_NAME } from "../../../stacks/presets/index.ts";
 import { createProviders } from "../../../stacks/provider.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 import { readCommandInput } from "../../support/agent/commandInputs.ts";
+import { dependenciesOf } from "../../support/mocks/invariants.ts";
 import { STUB_PROGRAMS } from "../../support/mocks/stacks.ts";
 import { inputAt, type MockedRun, runWithMocks } from "../../support/mocks/world.ts";
 
@@ -60,13 +61,10 @@ describe("KafkaSchemaRegistry", () => {
 
   it("R-TOP-16 starts its pods only after the topics Job has created its topics", async () => {
     const { one, resources } = await make({ schemaRegistry: on });
-    // A resource is registered only after the dependencies of all its ancestors.
-    const dependenciesOf = (urn: string): string[] => {
-      const options = resources.find((resource) => resource.urn === urn)?.options;
-      return options ? [...options.dependsOn, ...dependenciesOf(options.parent)] : [];
-    };
     assert.ok(
-      dependenciesOf(one("Deployment", "schema-registry-pods").urn).includes(one("Job", "topics-reconcile").urn),
+      dependenciesOf(resources, one("Deployment", "schema-registry-pods").urn).includes(
+        one("Job", "topics-reconcile").urn,
+      ),
     );
   });
 

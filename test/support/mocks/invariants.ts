@@ -46,6 +46,12 @@ export const workloadsWithPods = (resources: readonly RecordedResource[]) =>
     return pod ? [{ resource, pod }] : [];
   });
 
+/** Returns the URNs that a resource waits for. It is registered only after the dependencies of all its ancestors. */
+export function dependenciesOf(resources: readonly RecordedResource[], urn: string): string[] {
+  const options = resources.find((resource) => resource.urn === urn)?.options;
+  return options ? [...options.dependsOn, ...dependenciesOf(resources, options.parent)] : [];
+}
+
 /** Declares one test that checks every stack, and reports which stack fails. */
 export function itHoldsForEveryStack(
   title: string,
