@@ -75,11 +75,12 @@ describe(`clients that use ten-minute tokens for ${MINUTES} minutes`, function (
     );
 
     // The second client reads the current token whenever it authenticates, just as a pod reads its token file.
-    const newKey = signingKey("another");
-    const [real, rotated] = [{ text: await requestAccountToken(platform.pods.core, ACCOUNT, audience) }, { on: false }];
-    const claims = jwtIdentity(real.text);
+    const oldKey = signingKey("old");
+    let kubernetesToken = await requestAccountToken(platform.pods.core, ACCOUNT, audience);
+    let usesOldKey = true;
+    const claims = jwtIdentity(kubernetesToken);
     const renewal = setInterval(() => {
-      void requestAccountToken(platform.pods.core, ACCOUNT, audience).then((text) => (real.text = text));
+      void requestAccountToken(platform.pods.core, ACCOUNT, audience).then((text) => (kubernetesToken = text));
     }, 480_000);
     const { data = {} } = await platform.pods.core.readNamespacedSecret({ name: "kafka-client-pods", namespace });
     const text = (key: string) => Buffer.from(data[key] ?? "", "base64").toString();
@@ -87,37 +88,39 @@ describe(`clients that use ten-minute tokens for ${MINUTES} minutes`, function (
       brokers: text("bootstrap.servers").split(","),
       tls: { ca: text("ca.crt") },
       tlsServerName: true,
-      sasl: { mechanism: "OAUTHBEARER", token: () => (rotated.on ? signJwt(newKey, claims, 30) : real.text) },
+      sasl: { mechanism: "OAUTHBEARER", token: () => (usesOldKey ? signJwt(oldKey, claims, 30) : kubernetesToken) },
     };
     const seconds = MINUTES * 60;
     try {
+      // A client authenticates again only when its token is about to expire. It therefore starts with tokens that are
+      // valid for 30 seconds, and changes to the ten-minute tokens of Kubernetes, which have another signing key.
+      await setKeyTrusted(oldKey, true);
       const load = await startLoad({
         ...client,
         topic: TOPIC,
         ratePerSecond: RECORDS_PER_SECOND,
         maxSeconds: seconds + 600,
       });
-      await load.more(300);
-      await setKeyTrusted(newKey, true);
-      rotated.on = true;
-      // A session ends when its token expires, and the tokens of the new key are valid for 30 seconds.
       await load.more(RECORDS_PER_SECOND * 75, 300);
-      rotated.on = false;
+      usesOldKey = false;
       await load.more(RECORDS_PER_SECOND * 45, 300);
-      await setKeyTrusted(newKey, false);
+      await setKeyTrusted(oldKey, false);
       await load.more(300);
       await platform.up({ ...WITH_TOKENS, kafka: { jvmOptions: ["-Dkafka-platform.roll=1"] } });
       const { succeeded, log } = await pod;
       assert.equal(succeeded, true, log);
       // The last line of the log counts all acknowledged records.
       assert.match(log, new RegExp(`^${records} records sent`, "m"), log);
+      const slowestWriteMs = Number([...log.matchAll(/([\d.]+) ms max latency/g)].at(-1)?.[1]);
+      console.log(`      The slowest write of the Java producer took ${slowestWriteMs} ms.`);
+      assert.ok(slowestWriteMs < 60_000, log);
       assertIntactDelivery(await load.stop(), 600, "Tokens expire, the signing key changes and the brokers restart");
     } finally {
       clearInterval(renewal);
     }
     await pollUntil("the brokers trust only the keys of Kubernetes", 60, async () => {
       const found = await platform.pods.exec("kafka-0", ["cat", tokenKeysFilePath("client")]);
-      return found.code === 0 && !found.output.includes(newKey.id);
+      return found.code === 0 && !found.output.includes(oldKey.id);
     });
   });
 

@@ -10,6 +10,9 @@ import type { KafkaTestClient } from "./topicReader.ts";
 
 const TICK_MS = 50;
 const STOP_MS = 60_000;
+const RETRY_DELAY_MS = 100;
+/** A longer gap is printed with its errors, because the client retries silently and the test may still pass. */
+const PRINTED_GAP_MS = 30_000;
 
 export function startNodeProducers(plan: LoadPlan): LoadProducers {
   const { client, topic, run, partitions, ratePerSecond, keys, maxRecords, maxSeconds } = plan;
@@ -19,7 +22,7 @@ export function startNodeProducers(plan: LoadPlan): LoadProducers {
   let [attempted, longestGapMs, producerResets, stopping] = [0, 0, 0, false];
 
   const producers = Array.from({ length: partitions }, (_, partition) => openProducer(client, `${run}-${partition}`));
-  const lane = async (producer: StringProducer, partition: number): Promise<void> => {
+  const lane = async ({ producer, retriedErrors }: PartitionProducer, partition: number): Promise<void> => {
     const size = Math.max(1, Math.round((ratePerSecond / partitions / 1000) * TICK_MS));
     const pause = (size * partitions * 1000) / ratePerSecond;
     let [next, last, due] = [0, Date.now(), Date.now()];
@@ -33,7 +36,10 @@ export function startNodeProducers(plan: LoadPlan): LoadProducers {
       try {
         await producer.send({ messages: batch });
         sent.push(...batch);
-        longestGapMs = Math.max(longestGapMs, Date.now() - last);
+        const gapMs = Date.now() - last;
+        if (gapMs > PRINTED_GAP_MS) printGap(partition, gapMs, retriedErrors);
+        retriedErrors.clear();
+        longestGapMs = Math.max(longestGapMs, gapMs);
         last = Date.now();
       } catch (error) {
         const why = reasons(error);
@@ -57,7 +63,7 @@ export function startNodeProducers(plan: LoadPlan): LoadProducers {
     stop: async () => {
       stopping = true;
       await Promise.race([lanes, sleep(STOP_MS, undefined, { ref: false })]);
-      await Promise.all(producers.map((producer) => producer.close(true).catch(() => undefined)));
+      await Promise.all(producers.map(({ producer }) => producer.close(true).catch(() => undefined)));
       return { unacknowledged: attempted - sent.length, longestGapMs, sendErrors, producerResets };
     },
   };
@@ -71,20 +77,34 @@ function reasons(error: unknown): string[] {
   return [error.message, ...(last === undefined ? [] : reasons(last))];
 }
 
-type StringProducer = Producer<string, string, string, string>;
+function printGap(partition: number, gapMs: number, errors: ReadonlySet<string>): void {
+  const summary = `${new Date().toISOString()} partition ${partition} acknowledged nothing for ${gapMs} ms`;
+  console.log([summary, ...errors].join("\n  "));
+}
 
-function openProducer({ brokers, ...access }: KafkaTestClient, clientId: string): StringProducer {
-  return new Producer({
+interface PartitionProducer {
+  readonly producer: Producer<string, string, string, string>;
+  /** The distinct errors after which the client has retried since the last acknowledgement. */
+  readonly retriedErrors: Set<string>;
+}
+
+function openProducer({ brokers, ...access }: KafkaTestClient, clientId: string): PartitionProducer {
+  const retriedErrors = new Set<string>();
+  const producer = new Producer({
     clientId,
     bootstrapBrokers: [...brokers],
     idempotent: true,
     acks: ProduceAcks.ALL,
     serializers: stringSerializers,
-    retryDelay: 100,
+    retryDelay: (_client, _operation, _attempt, _retries, error) => {
+      retriedErrors.add(reasons(error).join(": "));
+      return RETRY_DELAY_MS;
+    },
     // This client keeps its cached leaders until they expire, whereas Java's clients refresh them after the first error.
     metadataMaxAge: 500,
     // This client asks the first broker for metadata even if its pod is gone, whereas Java's clients ask a connected broker.
     connectTimeout: 2_000,
     ...access,
   });
+  return { producer, retriedErrors };
 }
