@@ -44,7 +44,7 @@ const TOPIC = "user.events";
 const HOUR = 3_600_000;
 
 for (const mode of AUTH_MODES)
-  describe(`the migration from ZooKeeper to KRaft under load: ${mode.title}`, function () {
+  describe(`the migration from ZooKeeper to KRaft under load ${mode.title}`, function () {
     this.timeout(HOUR);
     // Only one mode has three voters like production, because their rolling restarts are slow.
     const voters = mode.suffix === "" ? 3 : 1;

@@ -23,7 +23,7 @@ const NEW_BINARIES: SettingsInput = { kafka: { version: NEW, metadataVersion: OL
 const TOPIC = "user.events";
 
 for (const mode of AUTH_MODES)
-  describe(`an upgrade from Kafka 3.9 to 4.x: ${mode.title}`, function () {
+  describe(`an upgrade from Kafka 3.9 to 4.x ${mode.title}`, function () {
     this.timeout(1_200_000);
     let platform: PlatformUnderTest;
     let admin: KafkaTestClient;

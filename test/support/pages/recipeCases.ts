@@ -105,7 +105,7 @@ export const RECIPES = {
 /** Declares one test for each section. */
 export function itRunsRecipes(platform: () => PlatformUnderTest, cases: readonly Case[]): void {
   for (const { page, heading, rows, shows } of cases) {
-    it(`${rows} what ${posix.join("docs/runbooks", page)}.md says under "${heading}" works as it stands`, async () => {
+    it(`${rows} the commands under "${heading}" in ${posix.join("docs/runbooks", page)}.md work as written`, async () => {
       const ran = await runRecipes(page, heading, platform().stack.namespace, { until: shows });
       assert.ok(ran.length > 0, "no commands");
       for (const { recipe, code, output } of ran) assert.equal(code, 0, `${recipe}\n${output}`);

@@ -20,14 +20,14 @@ export interface AuthMode {
 
 export const AUTH_MODES: readonly AuthMode[] = [
   {
-    title: "nobody logs in",
+    title: "without authentication",
     suffix: "",
     settings: () => ({}),
     app: (platform) => Promise.resolve(platform.client),
     admin: (platform) => Promise.resolve(platform.client),
   },
   {
-    title: "logins and TLS",
+    title: "with SCRAM over TLS",
     suffix: " (SCRAM over TLS)",
     settings: (topic) => ({
       security: { mode: "scram-tls" },
