@@ -6,7 +6,7 @@ import { isComponentStep } from "./eventText.ts";
 export interface StepWords {
   /** Describes the running step, such as `Starting the brokers`. */
   readonly running: string;
-  /** Describes the finished step. It is absent for steps that are too small to get a line. */
+  /** Describes the finished step. If it is absent, the step leaves no line. */
   readonly finished?: string;
   /** The Kubernetes object, such as `StatefulSet kafka`, unless `running` already contains it. */
   readonly object?: string;
@@ -33,7 +33,8 @@ const WORKLOADS: Readonly<Record<string, string>> = {
 const JOBS: readonly (readonly [component: string, id: string, Wording])[] = [
   ["KafkaPreflight", "agent-image", ["Pulling the image of the platform's Jobs"]],
   ["KafkaPreflight", "check", ["Running the preflight checks", "Passed the preflight checks"]],
-  ["KafkaBackupAhead", "job", ["Making a backup before the change", "Made a backup before the change"]],
+  // This Job also succeeds if it could not make a backup, so its completion must not be reported as one.
+  ["KafkaBackupAhead", "job", ["Making a backup before the change"]],
   ["KafkaVolumes", "grow", ["Checking the size of the volumes"]],
   ["KafkaMigrationStep", "step", ["Running a step of the KRaft migration", "Finished a step of the KRaft migration"]],
   ["KafkaSettle", "run", ["Bringing all replicas in sync", "Brought all replicas in sync"]],

@@ -69,6 +69,17 @@ describe("the progress display", () => {
     };
   }
 
+  it("does not claim that a backup was made, because its Job also succeeds without one", () => {
+    const shown = open(true);
+    const backup = stepOf("KafkaBackupAhead", "Job", "backup-ahead-job", "kafka-backup-1");
+    shown.start(backup);
+    wait(3);
+    assert.match(shown.lines().join("\n"), /Making a backup before the change/);
+    shown.finish(backup, 3);
+    wait(1);
+    assert.doesNotMatch(shown.lines().join("\n"), /backup/);
+  });
+
   for (const isTTY of [true, false]) {
     it(`leaves one line for each finished step of the platform ${isTTY ? "on a terminal" : "in a log"}`, () => {
       const shown = open(isTTY);

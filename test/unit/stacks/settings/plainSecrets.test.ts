@@ -164,6 +164,14 @@ describe("a plain-text secret", () => {
     );
   });
 
+  it("is not confused with the previous name of a Secret when the plan passes through the engine", () => {
+    for (const before of [{}, { "backup.secret": "null" }, { "backup.secret": '"old-login"' }]) {
+      const [line = ""] = settingsPlan(before, { "backup.secret": '"bucket-login"' });
+      assert.match(line, / → "bucket-login"$/);
+      assert.equal(redactEngineOutput(line, {}), line);
+    }
+  });
+
   it("does not appear in a stack file imported from Strimzi, or in the import's errors", () => {
     for (const key of [...KEYS, "password.encoder.secret", "delegation.token.secret.key"])
       for (const value of VALUES) {
