@@ -107,7 +107,7 @@ export async function runLocalDown(): Promise<void> {
   const containerCluster = findContainerCluster();
   if (containerCluster) {
     await runWithProgress("Cluster down", (progress) => deleteContainerCluster(containerCluster, progress));
-    print("The cluster and its data are gone.");
+    print("Deleted the cluster and its data.");
   }
   if (containerCluster && !existsSync(embeddedClusterPaths(cache).root)) return;
   if ([embeddedClusterPaths(cache).root, CLUSTER_RUNTIME_FOLDER].some((folder) => existsSync(folder))) {
@@ -116,7 +116,7 @@ export async function runLocalDown(): Promise<void> {
       withCacheLock(cache, progress, () => destroyEmbeddedCluster(cache, progress)),
     );
   }
-  print(`The cluster and its data are gone; what was built is kept in ${cache}.`);
+  print(`Deleted the cluster and its data. Downloaded and built programs remain in ${cache}.`);
 }
 
 export async function runLocalLogs({

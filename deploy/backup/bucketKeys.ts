@@ -3,6 +3,8 @@
  */
 import { readFileSync } from "node:fs";
 import type { V1Namespace, V1Secret } from "@kubernetes/client-node";
+import type { Settings } from "../../components/settings.ts";
+import { platformPodSelector } from "../../components/shared/labels.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
@@ -51,8 +53,13 @@ export async function createBucketSecret(
   await core.createNamespacedSecret({ namespace, body: body as V1Secret }).catch(ignoreStatus(409));
 }
 
-export async function ensureNamespace(access: KubeconfigSource, name: string): Promise<void> {
-  const body: unknown = { metadata: { name } };
+/** Creates the stack's namespace, unless it exists. */
+export async function ensureNamespace(
+  access: KubeconfigSource,
+  { name, create }: Settings["namespace"],
+): Promise<void> {
+  // Without the platform's label, the deployment would warn that it takes over somebody else's namespace.
+  const body: unknown = { metadata: { name, labels: create ? platformPodSelector({}) : {} } };
   await createKubernetesClient(access)
     .core.createNamespace({ body: body as V1Namespace })
     .catch(ignoreStatus(409));

@@ -76,7 +76,8 @@ export async function recoverPlatform(
     say(`+ Secret ${secretRef.secret} in namespace ${namespace}, with the access key from your environment variables`);
   for (const step of steps) say(`${remainingSteps.includes(step) ? "+" : "  done:"} ${describeRecoveryStep(step)}`);
   if (!yes) {
-    say(`plan: ${pluralize(remainingSteps.length, "step")}; nothing was changed. To start the recovery, add --yes`);
+    const count = remainingSteps.length + (keys ? 1 : 0);
+    say(`plan: ${pluralize(count, "step")}; nothing was changed. To start the recovery, add --yes`);
     return {
       outcome: "planned",
       steps: listSteps(steps, state.done),
@@ -86,7 +87,7 @@ export async function recoverPlatform(
   }
 
   const begin = Date.now();
-  await ensureNamespace(access, namespace);
+  await ensureNamespace(access, settings.namespace);
   if (keys) await createBucketSecret(access, secretRef, keys);
   await writeRecoveryState(access, namespace, state);
   const done = [...state.done];

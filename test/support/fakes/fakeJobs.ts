@@ -20,6 +20,10 @@ interface FakePodStatus {
   readonly containerStatuses?: readonly object[];
 }
 
+interface FakeNamespace {
+  readonly metadata: { readonly name: string; readonly labels?: Readonly<Record<string, string>> };
+}
+
 interface LabelledPod {
   readonly metadata?: { readonly labels?: Readonly<Record<string, string>> };
 }
@@ -27,6 +31,8 @@ interface LabelledPod {
 export interface FakeJobs {
   readonly kubeconfig: string;
   readonly jobs: FakeJob[];
+  /** The namespaces that were created. */
+  readonly namespaces: FakeNamespace[];
   /** The pod specs of the CronJobs. */
   readonly scheduled: object[];
   /** Returns the status of a Job's pod, or undefined if the pod no longer exists. */
@@ -66,7 +72,14 @@ export async function startFakeJobs(): Promise<FakeJobs> {
       /^GET .*\/(statefulsets|persistentvolumeclaims|services)$/,
       ([, plural = ""]) => ({ items: fake.objects.get(plural) ?? [] }),
     ],
-    [/^POST .*\/namespaces$/, (_, body) => JSON.parse(body) as object],
+    [
+      /^POST .*\/namespaces$/,
+      (_, body) => {
+        const namespace = JSON.parse(body) as FakeNamespace;
+        fake.namespaces.push(namespace);
+        return namespace;
+      },
+    ],
     [
       /^POST .*\/secrets$/,
       (_, body) => {
@@ -154,6 +167,7 @@ export async function startFakeJobs(): Promise<FakeJobs> {
   const fake: FakeJobs = {
     kubeconfig,
     jobs: [],
+    namespaces: [],
     scheduled: [],
     pod: () => ({ phase: "Succeeded" }),
     others: [],

@@ -65,6 +65,7 @@ describe("R-BKP-05 backup -- recover", () => {
   it("prints its steps and changes nothing without --yes", async () => {
     const said = await attempt({ yes: false });
     assert.match(said, /^\+ up without connect$[^]*^\+ restore records of clicks$\n^\+ up$/m);
+    assert.match(said, new RegExp(`^plan: ${said.match(/^\+ /gm)?.length} steps;`, "m"));
     assert.deepEqual([ups, api.jobs, api.secrets.size, api.configMaps.size], [[], [], 0, 0]);
   });
 
@@ -74,6 +75,15 @@ describe("R-BKP-05 backup -- recover", () => {
     assert.deepEqual(roles(), [`restore ${OF_BEFORE} --yes`, recordsOf("orders"), recordsOf("clicks")]);
     assert.deepEqual(api.secrets.get("keys"), KEYS);
     assert.equal(api.configMaps.size, 0);
+  });
+
+  it("labels the namespace as the platform's own, so that the deployment does not warn about adopting it", async () => {
+    await attempt();
+    await attempt({}, { namespace: { create: false } });
+    assert.deepEqual(
+      api.namespaces.map(({ metadata }) => metadata.labels ?? {}),
+      [{ "app.kubernetes.io/part-of": "kafka-platform" }, {}],
+    );
   });
 
   it("resumes after the last completed step, even though brokers exist by then", async () => {
