@@ -76,7 +76,8 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
   } finally {
     if (child?.exitCode === null) {
       const exited = once(child, "exit");
-      child.kill();
+      // The sidecar does not exit on SIGTERM while its broker is running.
+      child.kill("SIGKILL");
       await exited;
     }
     await brokers.stop();
