@@ -9,8 +9,8 @@ import { assignLoadBalancerAddresses, sourceAddress } from "../support/cluster/l
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
 const TOPIC = "user.events";
-const UNENFORCED = /! Network policies are not enforced: the verification reached kafka-0\.\S+:9080,/;
-const NO_CONTROLLER = /! No load balancer address for Service kafka-0-external, .*no controller has answered/;
+const UNENFORCED = /Network policies are not enforced: the verification reached kafka-0\.\S+:9080,/;
+const NO_CONTROLLER = /No load balancer address for Service kafka-0-external, .*no controller has answered/;
 
 describe("network policies and load balancers of a running stack", function () {
   this.timeout(1_200_000);
@@ -44,11 +44,11 @@ describe("network policies and load balancers of a running stack", function () {
   it("deploys on a cluster that enforces no policies and has no load balancers, and warns of both", async () => {
     platform.stack.configure(settings());
     const deployed = await platform.stack.command("up", "--yes");
-    assert.match(deployed, UNENFORCED);
-    assert.match(deployed, NO_CONTROLLER);
     const verified = await platform.stack.command("verify");
-    assert.match(verified, UNENFORCED);
-    assert.match(verified, NO_CONTROLLER);
+    for (const { source } of [UNENFORCED, NO_CONTROLLER]) {
+      assert.match(deployed, new RegExp(`! ${source}`));
+      assert.match(verified, new RegExp(`^warn +${source}`, "m"));
+    }
   });
 
   it("does not warn once the port is closed and the load balancers have addresses", async () => {
