@@ -21,7 +21,7 @@ export const REDACTED_PLACEHOLDER = "(not shown)";
  * path that ends in such a word, as in an error's `backup.secret: found …` or a plan's `backup.secret: null → …`.
  */
 const SECRETS_IN_TEXT: readonly RegExp[] = [
-  /((?:password|passwd|passphrase|secret|token)["']?\s*[=:]\s*)(?!found |(?:null|none|"[^"]*") → |["']?(?:\(not shown\)|\$\{))(?:"[^"]*"|'[^']*'|[^\s"',;]+)/gi,
+  /((?:password|passwd|passphrase|secret|token)["']?\s*[=:]\s*)(?!found |(?<=\.secret: )(?:null|none|"[^"]*") → |["']?(?:\(not shown\)|\$\{))(?:"[^"]*"|'[^']*'|[^\s"',;]+)/gi,
   // The scheme's length is limited, because otherwise a long text would be rescanned from each of its words.
   /(\b[a-z][a-z\d+.-]{0,30}:\/\/[^\s:@/]*:)[^\s/]+(?=@)/gi,
   /(\bhttps:\/\/hooks\.[^\s/"']+\/)[^\s"']+/gi,

@@ -172,6 +172,11 @@ describe("a plain-text secret", () => {
     }
   });
 
+  it("is hidden if it is a password or token that an arrow follows", () => {
+    for (const key of ["database.password", "api.token"])
+      assert.doesNotMatch(redactEngineOutput(`set ${key}: "${MARKER}" → none`, {}), new RegExp(MARKER));
+  });
+
   it("does not appear in a stack file imported from Strimzi, or in the import's errors", () => {
     for (const key of [...KEYS, "password.encoder.secret", "delegation.token.secret.key"])
       for (const value of VALUES) {
