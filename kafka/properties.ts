@@ -9,6 +9,11 @@ export interface PropertyGroup {
   /** The one-line comment that is written above the group. */
   readonly why: string;
   readonly entries: readonly KafkaProperty[];
+  /**
+   * Whether running nodes can do without these properties until they next restart for another reason. This lets a
+   * release improve a default without restarting every existing cluster.
+   */
+  readonly waitsForRestart?: boolean;
 }
 
 export type GroupedProperties = readonly PropertyGroup[];

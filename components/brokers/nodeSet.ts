@@ -111,10 +111,12 @@ const meshAnnotations = ({ metrics }: KafkaNodeSetArgs) => ({
  * Returns a digest of everything that the server reads only at startup: the logging configuration and the static
  * properties, ignoring order and comments. It excludes the init script, which has already run, the files for admin
  * tools, which are read on every use, and the declared log levels, which the sidecar applies to the running server.
+ * It also excludes the properties that can wait for the next restart.
  */
 const restartDigest = memoize((args: KafkaNodeSetArgs): string => {
+  const urgent = args.properties.filter(({ waitsForRestart }) => !waitsForRestart);
   return shortDigest({
-    properties: Object.fromEntries(splitStaticAndDynamic(args.properties, args.version).restart),
+    properties: Object.fromEntries(splitStaticAndDynamic(urgent, args.version).restart),
     logging: nodeLoggingConfig(nodeLoggingOptions(args)).text,
     // The init script substitutes these values for placeholders in the properties.
     ...(args.externalHosts === undefined ? {} : { externalHosts: args.externalHosts }),

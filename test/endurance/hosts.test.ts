@@ -8,6 +8,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { V1Pod } from "@kubernetes/client-node";
 import { extractKafkaFromImage } from "../../bench/tools.ts";
 import type { SettingsInput } from "../../components/schema.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
+import { describeQuorum } from "../../kafka/client/quorum.ts";
 import { defaultKafkaVersion } from "../../kafka/versions.ts";
 import { STANDARD_HOST_NAMES } from "../../local/layout.ts";
 import type { EventName } from "../../tools/docs/reliabilityEvents.ts";
@@ -60,7 +62,7 @@ describe("a stack on three hosts in three zones", function () {
 
   /**
    * Runs one of Kafka's tools until it succeeds. A broker keeps its idle connection to an active controller whose host
-   * has died, so the first request that the broker forwards afterwards times out.
+   * has died, so the first request that the broker forwards afterwards is delayed, and the tool may time out.
    */
   const runTool = (tool: string, ...args: string[]): Promise<string> =>
     pollUntil(`${tool} succeeds`, 150, () => kafkaTool(platform, tool, ...args));
@@ -179,6 +181,29 @@ describe("a stack on three hosts in three zones", function () {
       },
     );
     assertShortPause(report);
+  });
+
+  // A broker sends ISR changes in the same way, but only a forwarded request can be timed without depending on chance.
+  it("answers a forwarded request within 25 seconds after the active controller's host falls silent", async () => {
+    await untilHealthy();
+    const { activeHost } = await readQuorum();
+    const broker = (await hostOf("kafka-0")) === activeHost ? "kafka-1" : "kafka-0";
+    const brokers = platform.client.brokers.filter((address) => address.startsWith(`${broker}.`));
+    const cluster = createKafkaClusterClient({ brokers, security: { protocol: "PLAINTEXT" } });
+    try {
+      // This also makes the broker connect to the controller that is about to fall silent.
+      const before = await describeQuorum(cluster);
+      await runLocal(`host cut ${activeHost}`);
+      const start = Date.now();
+      const after = await describeQuorum(cluster);
+      const elapsedMs = Date.now() - start;
+      assert.deepEqual([before.errorCode, after.errorCode], [0, 0]);
+      assert.notEqual(after.quorum?.leaderId, before.quorum?.leaderId);
+      assert.ok(elapsedMs < 25_000, `${broker} answered after ${elapsedMs} ms`);
+    } finally {
+      await runLocal(`host heal ${activeHost}`);
+      await cluster.close();
+    }
   });
 
   it("takes a broker out of service that clients can reach but its peers cannot, and loses no write", async () => {

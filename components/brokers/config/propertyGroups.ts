@@ -103,6 +103,22 @@ export function quorumProperties(input: QuorumSettingsView): PropertyGroup {
   };
 }
 
+/**
+ * Limits how long a broker waits for a response from the active controller. The broker looks for a new controller only
+ * after a request has failed, and a dead host leaves its connections open. With Kafka's default of 30 seconds, a leader
+ * cannot add a replica back to the ISR for that long, so a partition below `min.insync.replicas` rejects all writes.
+ * A much shorter timeout would make brokers repeat forwarded admin requests that are merely slow.
+ *
+ * Use this only with KRaft. With ZooKeeper, the same key limits the controller's much larger requests to brokers.
+ */
+export function controllerTimeoutProperties(): PropertyGroup {
+  return {
+    why: "Failover: stop waiting for an active controller that no longer responds, and look for the new one.",
+    entries: [["controller.socket.timeout.ms", "10000"]],
+    waitsForRestart: true,
+  };
+}
+
 /** Enables rack awareness, which also lets consumers fetch from a follower in their own zone (KIP-392). */
 export function rackProperties({ rackAwareness }: ServerPropertiesInput): PropertyGroup {
   return {

@@ -56,6 +56,7 @@ export function brokerProperties(input: groups.ServerPropertiesInput): GroupedPr
     groups.internalTopicProperties(input),
     groups.threadProperties(input),
     groups.socketProperties(input),
+    ...(usesZooKeeper(node) ? [] : [groups.controllerTimeoutProperties()]),
     remoteLogMetadataProperties(input, brokerRole(input)),
     groups.lifecycleProperties(),
   ];

@@ -118,6 +118,16 @@ describe("KafkaBrokers", () => {
     assert.deepEqual(kafkaStatefulSetSpec({ ...nodes, admin }), kafkaStatefulSetSpec(nodes));
   });
 
+  it("restarts no broker for the default controller timeout, but does for the same value in kafka.config", () => {
+    const key = "controller.socket.timeout.ms";
+    const nodes = brokerNodeSetArgs(brokersArgs());
+    const properties = nodes.properties.filter(({ entries }) => !entries.some(([name]) => name === key));
+    assert.equal(properties.length, nodes.properties.length - 1);
+    assert.deepEqual(kafkaStatefulSetSpec({ ...nodes, properties }), kafkaStatefulSetSpec(nodes));
+    const cluster = testCluster({ kafka: { config: { [key]: "10000" } } });
+    assert.notDeepEqual(kafkaStatefulSetSpec(brokerNodeSetArgs(brokersArgs({ cluster }))), kafkaStatefulSetSpec(nodes));
+  });
+
   describe("volumes", () => {
     const claims = (set: RecordedResource) =>
       (

@@ -1606,6 +1606,9 @@ resources:
           socket.request.max.bytes=104857600
           replica.socket.receive.buffer.bytes=65536
 
+          # Failover: stop waiting for an active controller that no longer responds, and look for the new one.
+          controller.socket.timeout.ms=10000
+
           # Leaders move away before a stop; a start waits for the quorum, as controllers may still pull their image.
           controlled.shutdown.enable=true
           initial.broker.registration.timeout.ms=300000
@@ -1802,6 +1805,9 @@ resources:
           socket.request.max.bytes=104857600
           replica.socket.receive.buffer.bytes=65536
 
+          # Failover: stop waiting for an active controller that no longer responds, and look for the new one.
+          controller.socket.timeout.ms=10000
+
           # Leaders move away before a stop; a start waits for the quorum, as controllers may still pull their image.
           controlled.shutdown.enable=true
           initial.broker.registration.timeout.ms=300000
@@ -1975,6 +1981,9 @@ resources:
           socket.receive.buffer.bytes=102400
           socket.request.max.bytes=104857600
           replica.socket.receive.buffer.bytes=65536
+
+          # Failover: stop waiting for an active controller that no longer responds, and look for the new one.
+          controller.socket.timeout.ms=10000
 
           # Leaders move away before a stop; a start waits for the quorum, as controllers may still pull their image.
           controlled.shutdown.enable=true

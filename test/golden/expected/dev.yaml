@@ -760,6 +760,9 @@ resources:
           socket.request.max.bytes=104857600
           replica.socket.receive.buffer.bytes=65536
 
+          # Failover: stop waiting for an active controller that no longer responds, and look for the new one.
+          controller.socket.timeout.ms=10000
+
           # Leaders move away before a stop; a start waits for the quorum, as controllers may still pull their image.
           controlled.shutdown.enable=true
           initial.broker.registration.timeout.ms=300000

@@ -286,6 +286,7 @@ describe("brokers on ZooKeeper", () => {
       "controller.listener.names",
       "controller.quorum.fetch.timeout.ms",
       "controller.quorum.voters",
+      "controller.socket.timeout.ms",
       "listener.security.protocol.map",
       "listeners",
       "metadata.log.dir",

@@ -131,6 +131,14 @@ describe("server.properties", () => {
       for (const [key, value] of Object.entries(expected)) assert.equal(properties.get(key), value, key);
     });
 
+  it("shortens the timeout for the active controller with KRaft, and keeps Kafka's default with ZooKeeper", () => {
+    const key = "controller.socket.timeout.ms";
+    assert.equal(broker(INPUT).get(key), "10000");
+    assert.equal(broker(DEDICATED).get(key), "10000");
+    const coordination = { ...INPUT.coordination, mode: "zookeeper" } as const;
+    assert.equal(broker(withKafka({ version: "3.9.2" }, { coordination })).get(key), undefined);
+  });
+
   it("gives dedicated controllers the defaults for creating topics and electing leaders", () => {
     const controller = map(controllerProperties(DEDICATED));
     assert.equal(controller.get("process.roles"), "controller");
