@@ -107,7 +107,7 @@ export function quorumProperties(input: QuorumSettingsView): PropertyGroup {
  * Limits how long a broker waits for a response from the active controller. The broker looks for a new controller only
  * after a request has failed, and a dead host leaves its connections open. With Kafka's default of 30 seconds, a leader
  * cannot add a replica back to the ISR for that long, so a partition below `min.insync.replicas` rejects all writes.
- * A much shorter timeout would make brokers repeat forwarded admin requests that are merely slow.
+ * The timeout is not lower than 10 seconds because a broker also repeats a forwarded admin request that is merely slow.
  *
  * Use this only with KRaft. With ZooKeeper, the same key limits the controller's much larger requests to brokers.
  */
