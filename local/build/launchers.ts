@@ -12,6 +12,11 @@ const launchers: { script: string; main: string; before4?: string; since?: strin
     before4: "kafka.tools.ConsoleProducer",
   },
   { script: "kafka-console-consumer.sh", main: "org.apache.kafka.tools.consumer.ConsoleConsumer" },
+  {
+    script: "kafka-console-share-consumer.sh",
+    main: "org.apache.kafka.tools.consumer.ConsoleShareConsumer",
+    since: "4.0",
+  },
   { script: "kafka-consumer-groups.sh", main: "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand" },
   { script: "kafka-share-groups.sh", main: "org.apache.kafka.tools.consumer.group.ShareGroupCommand", since: "4.1" },
   { script: "kafka-streams-groups.sh", main: "org.apache.kafka.tools.streams.StreamsGroupCommand", since: "4.1" },
@@ -42,6 +47,7 @@ const launchers: { script: string; main: string; before4?: string; since?: strin
 const heaps: Record<string, string> = {
   "kafka-console-producer.sh": "-Xmx512M",
   "kafka-console-consumer.sh": "-Xmx512M",
+  "kafka-console-share-consumer.sh": "-Xmx512M",
   "kafka-producer-perf-test.sh": "-Xmx512M",
   "kafka-consumer-perf-test.sh": "-Xmx512M",
 };

@@ -66,8 +66,7 @@ describe("clients in plaintext", function () {
     };
     const at = "--bootstrap-server localhost:9092";
     const begin = "--add-config share.auto.offset.reset=earliest";
-    // The image that these tests use has no start script for the share consumer.
-    const consumer = "./kafka-run-class.sh org.apache.kafka.tools.consumer.ConsoleShareConsumer";
+    const consumer = "./kafka-console-share-consumer.sh";
     const cluster = createKafkaClusterClient({
       brokers: client.brokers.map(String),
       security: { protocol: "PLAINTEXT" },
