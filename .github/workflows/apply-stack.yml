@@ -4,7 +4,9 @@ on:
   workflow_call:
     inputs:
       stack: { type: string, required: true }
-      allow-data-loss: { type: boolean, required: true }
+      allow-data-loss: { type: boolean, default: false }
+      # The earlier name of allow-data-loss, which existing callers pass.
+      confirm-replace: { type: boolean, default: false }
 jobs:
   plan:
     runs-on: ubuntu-latest
@@ -22,7 +24,7 @@ jobs:
         run: bash .github/scripts/plan.sh
         env:
           STACK: ${{ vars.PULUMI_ORGANIZATION || 'organization' }}/kafka-platform/${{ inputs.stack }}
-          ALLOW_DATA_LOSS: ${{ inputs.allow-data-loss }}
+          ALLOW_DATA_LOSS: ${{ inputs.allow-data-loss || inputs.confirm-replace }}
           GH_TOKEN: ${{ github.token }}
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
@@ -43,7 +45,7 @@ jobs:
         env:
           STACK: ${{ vars.PULUMI_ORGANIZATION || 'organization' }}/kafka-platform/${{ inputs.stack }}
           FINGERPRINT: ${{ needs.plan.outputs.fingerprint }}
-          DATA_LOSS: ${{ inputs.allow-data-loss && 'yes' || '' }}
+          DATA_LOSS: ${{ (inputs.allow-data-loss || inputs.confirm-replace) && 'yes' || '' }}
           PULUMI_BACKEND_URL: ${{ vars.PULUMI_BACKEND_URL }}
           PULUMI_ACCESS_TOKEN: ${{ secrets.PULUMI_ACCESS_TOKEN }}
           PULUMI_CONFIG_PASSPHRASE: ${{ secrets.PULUMI_CONFIG_PASSPHRASE }}

@@ -15,6 +15,9 @@ on:
       allow-data-loss:
         description: Allow a plan that deletes records, or that deletes or replaces a StatefulSet, a volume or a namespace
         type: boolean
+      confirm-replace:
+        description: The earlier name of allow-data-loss, with the same effect
+        type: boolean
 permissions:
   contents: read
   pull-requests: read
@@ -26,7 +29,7 @@ jobs:
     uses: ./.github/workflows/apply-stack.yml
     with:
       stack: dev
-      allow-data-loss: ${{ inputs.allow-data-loss == true }}
+      allow-data-loss: ${{ inputs.allow-data-loss == true || inputs.confirm-replace == true }}
     secrets: inherit
   staging:
     needs: dev
@@ -34,7 +37,7 @@ jobs:
     uses: ./.github/workflows/apply-stack.yml
     with:
       stack: staging
-      allow-data-loss: ${{ inputs.allow-data-loss == true }}
+      allow-data-loss: ${{ inputs.allow-data-loss == true || inputs.confirm-replace == true }}
     secrets: inherit
   prod:
     needs: staging
@@ -42,5 +45,5 @@ jobs:
     uses: ./.github/workflows/apply-stack.yml
     with:
       stack: prod
-      allow-data-loss: ${{ inputs.allow-data-loss == true }}
+      allow-data-loss: ${{ inputs.allow-data-loss == true || inputs.confirm-replace == true }}
     secrets: inherit

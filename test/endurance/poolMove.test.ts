@@ -22,7 +22,7 @@ import { useHosts } from "../support/cluster/clusterDns.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { EXTERNAL_NODE_HOST } from "../support/cluster/platforms.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
-import { checkOutRelease, RELEASES } from "../support/engine/released.ts";
+import { checkOutRelease } from "../support/engine/released.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "orders";
@@ -121,7 +121,8 @@ describe("a move from the default pool to other pools", function () {
   before(async () => {
     platform = await PlatformUnderTest.open("pool-move", SETTINGS);
     restoreDns = useHosts(new Map([[EXTERNAL_NODE_HOST, EMBEDDED_NETWORK.node]]));
-    const release = await checkOutRelease(RELEASES.at(-1) ?? "");
+    // This is the last release without broker pools.
+    const release = await checkOutRelease("7152b08");
     try {
       await platform.up({}, {}, release.deploy);
     } finally {

@@ -14,7 +14,10 @@ export interface ReleasedExport {
   readonly isValue: boolean;
 }
 
-/** Returns what the released commits exported, from lists that were frozen independently of the table. */
+/**
+ * Returns what the released commits exported, from lists that were frozen independently of the table. 68ae1e10 exported
+ * exactly the names of these two lists.
+ */
 export const readReleasedExports = (): ReleasedExport[] =>
   ["12e4443", "7152b08"].flatMap((commit) =>
     readFileSync(projectPath(`test/released/exports-${commit}.txt`), "utf8")
@@ -27,6 +30,18 @@ export const readReleasedExports = (): ReleasedExport[] =>
         );
       }),
   );
+
+/** Returns the exports of a source file, each with whether it is a value. The compiler would need seconds for this. */
+export function exportsOf(source: string): Map<string, boolean> {
+  const found = new Map<string, boolean>();
+  const add = (name = "", isValue: boolean) => found.set(name, isValue || found.get(name) === true);
+  for (const [, keyword = "", name] of source.matchAll(/^export (?:async |abstract )?(\w+)\*? (\w+)/gm))
+    add(name, keyword !== "type" && keyword !== "interface");
+  for (const [, keyword, list = ""] of source.matchAll(/^export (type |const )?\{([^}]*)\}/gm))
+    for (const item of list.split(","))
+      add(/(\w+)\s*$/.exec(item)?.[1], keyword !== "type " && !/^\s*type /.test(item));
+  return found;
+}
 
 const moduleUrl = (path: string): string => pathToFileURL(projectPath(`${GENERATED_FOLDER}/${path}.ts`)).href;
 

@@ -6,22 +6,10 @@ import { parseReleasedNamesTable, readReleasedNamesTable } from "../../../compat
 import { groupBy } from "../../../kafka/values/lists.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { projectPath } from "../../support/paths.ts";
-import { RELEASED_PREFIX, type ReleasedExport, readReleasedExports } from "../../support/releasedModules.ts";
+import { exportsOf, RELEASED_PREFIX, type ReleasedExport, readReleasedExports } from "../../support/releasedModules.ts";
 
 const read = (file: string): string => readFileSync(projectPath(file), "utf8");
 const label = ({ path, name, isValue }: ReleasedExport) => `${path}: ${isValue ? "value" : "type"} ${name}`;
-
-/** Returns the exports of a source file, each with whether it is a value. The compiler would need seconds for this. */
-function exportsOf(source: string): Map<string, boolean> {
-  const found = new Map<string, boolean>();
-  const add = (name = "", isValue: boolean) => found.set(name, isValue || found.get(name) === true);
-  for (const [, keyword = "", name] of source.matchAll(/^export (?:async |abstract )?(\w+)\*? (\w+)/gm))
-    add(name, keyword !== "type" && keyword !== "interface");
-  for (const [, keyword, list = ""] of source.matchAll(/^export (type |const )?\{([^}]*)\}/gm))
-    for (const item of list.split(","))
-      add(/(\w+)\s*$/.exec(item)?.[1], keyword !== "type " && !/^\s*type /.test(item));
-  return found;
-}
 
 describe("the names under kafka-platform/components/", () => {
   const rows = readReleasedNamesTable();
