@@ -12,6 +12,7 @@ import {
   platformPodSelector,
   SERVICE_MESH_OPT_OUT,
 } from "../../components/shared/labels.ts";
+import { isConfirmedEffectsArg } from "../../components/shared/runtime/confirmedEffects.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
@@ -158,7 +159,7 @@ export async function findIdenticalRunningJob(
   for (const { metadata, spec } of items.filter((candidate) => !isJobFinished(candidate))) {
     const job = metadata?.name ?? "";
     const other = spec?.template.spec?.containers[0]?.command ?? [];
-    if (isDeepStrictEqual(withoutJsonFlag(other), withoutJsonFlag(command))) return job;
+    if (isDeepStrictEqual(identifyingArgs(other), identifyingArgs(command))) return job;
     const conflictText = conflict(other);
     if (conflictText !== undefined)
       throw new Error(
@@ -168,8 +169,9 @@ export async function findIdenticalRunningJob(
   return undefined;
 }
 
-/** The flag changes only the output, so it does not make a Job a different one. */
-const withoutJsonFlag = (command: readonly string[]): string[] => command.filter((word) => word !== "--json");
+/** Neither the output format nor the confirmed plan changes which work a Job was asked to do. */
+const identifyingArgs = (command: readonly string[]): string[] =>
+  command.filter((word) => word !== "--json" && !isConfirmedEffectsArg(word));
 
 const isJobFinished = ({ status }: V1Job): boolean =>
   (status?.conditions ?? []).some(

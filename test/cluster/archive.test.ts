@@ -2,11 +2,13 @@
  * Archives topics to a bucket and restores them with the agent's bundle, as its Jobs do. The test uses a real broker, a
  * real S3 server and Kafka's own clients.
  */
+
 import assert from "node:assert/strict";
 import type { ArchiveReport } from "../../components/backup/job/archive/archive.ts";
 import type { RestoreRecordsReport } from "../../components/backup/job/archive/restore.ts";
 import type { RestoreDrillReport } from "../../components/backup/job/drill/drill.ts";
 import { openS3Bucket } from "../../components/backup/job/metadata/bucket.ts";
+import { confirmedEffectsArgs } from "../../components/shared/runtime/confirmedEffects.ts";
 import { javaRecords } from "../support/clients/javaRecords.ts";
 import { setTopicConfig, topicFacts, topicNames, withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { readTopic } from "../support/clients/topicReader.ts";
@@ -80,7 +82,7 @@ describe("the archive of a topic on a real broker and S3 server", function () {
     const planned = await restore("--to", RESTORED);
     assert.deepEqual([planned.code, planned.report.outcome, planned.report.records], [0, "planned", RECORDS]);
     assert.deepEqual(await topicNames(kafka.client), [TOPIC]);
-    const restored = await restore("--to", RESTORED, "--yes");
+    const restored = await restore("--to", RESTORED, ...confirmedEffectsArgs(planned.report.effects ?? []), "--yes");
     assert.equal(restored.code, 0, restored.lines.join("\n"));
 
     // Each line starts with its partition number. The sort is stable, so it keeps the order within a partition.
@@ -94,6 +96,15 @@ describe("the archive of a topic on a real broker and S3 server", function () {
     assert.deepEqual(byPartition(copy), byPartition(original));
     const { config } = (await topicFacts(kafka.client, [RESTORED]))[RESTORED] ?? {};
     assert.equal(config?.["retention.ms"], "-1");
+  });
+
+  it("refuses to write into a topic that somebody created after the plan was confirmed", async () => {
+    const to = "user.events.taken";
+    const { effects = [] } = (await restore("--to", to)).report;
+    await kafka.create(to, [[0], [0], [0]]);
+    const { code, lines } = await restore("--to", to, ...confirmedEffectsArgs(effects), "--yes");
+    assert.deepEqual([code, (await readTopic(kafka.client, to)).length], [3, 0]);
+    assert.match(lines.join("\n"), /would now also write into the existing topic user\.events\.taken/);
   });
 
   it("restores each record once into a declared topic, although the restore is killed and then runs twice concurrently", async () => {

@@ -2,10 +2,12 @@
  * Creates and restores backups with the agent's bundle, as its Jobs do. The broker and the S3 server are real, and run
  * on loopback.
  */
+
 import assert from "node:assert/strict";
 import { ClientQuotaEntityTypes, ClientQuotaKeys, Producer } from "@platformatic/kafka";
 import type { BackupManifest, MetadataSnapshot } from "../../components/backup/job/metadata/format.ts";
 import type { MetadataRestoreReport } from "../../components/backup/job/metadata/restore.ts";
+import { confirmedEffectsArgs } from "../../components/shared/runtime/confirmedEffects.ts";
 import { createScramCredential } from "../../components/users/job/apply.ts";
 import { encodeAcl } from "../../components/users/job/codes.ts";
 import type { Acl } from "../../kafka/access/acl.ts";
@@ -130,6 +132,28 @@ describe("backup and restore on a real broker and S3 server", function () {
     assert.deepEqual(await differences(), []);
     assert.deepEqual(await positions("billing"), [7]);
     assert.equal((await topicFacts(kafka.client, ["audit"]))["audit"]?.config["retention.ms"], "1000000");
+  });
+
+  it("refuses to overwrite more than the confirmed plan listed, but tolerates new offsets of a listed group", async () => {
+    const confirm = async () =>
+      confirmedEffectsArgs((await agent<MetadataRestoreReport>("restore")).report.effects ?? []);
+    await setTopicConfig(kafka.client, "audit", "segment.ms", "7200000");
+    const outdated = await confirm();
+    await setTopicConfig(kafka.client, "audit", "segment.ms", "3600000");
+    await withAdmin(kafka.client, (admin) => admin.deleteAcls({ filters: [acl] }));
+    await commit("billing", 9);
+    const before = await differences();
+    const refused = await agent<MetadataRestoreReport>("restore", ...outdated, "--yes");
+    assert.deepEqual([refused.code, refused.report.outcome, await differences()], [3, "refused", before]);
+    assert.match(
+      refused.lines.join("\n"),
+      /also overwrite segment.ms=3600000 of topic audit\n.*also give User:billing the ACL .*\n.*also overwrite the offsets of group billing in orders\n/,
+    );
+
+    const confirmed = await confirm();
+    await commit("billing", 10);
+    const { code, lines } = await agent("restore", ...confirmed, "--yes");
+    assert.deepEqual([code, await differences()], [0, []], lines.join("\n"));
   });
 
   it("reports a consumer offset beyond the end of its partition instead of committing it", async () => {

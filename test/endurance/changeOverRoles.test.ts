@@ -13,6 +13,9 @@ import { ensureKafkaHome } from "../../bench/tools.ts";
 import { WORKER_LOGIN_FOLDER } from "../../components/connect/config/workers.ts";
 import { mirrorTargetAcls } from "../../components/mirrorMaker/connectors.ts";
 import { readAllAclBindings } from "../../components/mirrorMaker/job/denyAcls.ts";
+import type { MoveDetails } from "../../components/mirrorMaker/job/moveReport.ts";
+import { confirmedEffectsArgs } from "../../components/shared/runtime/confirmedEffects.ts";
+import { splitJobLog } from "../../deploy/cluster/jobReport.ts";
 import { allowAcls } from "../../kafka/access/acl.ts";
 import {
   type FailoverClientTarget,
@@ -21,7 +24,7 @@ import {
   startFailoverConsumer,
   startFailoverProducer,
 } from "../support/clients/failoverClients.ts";
-import { withAdmin } from "../support/clients/kafkaAdmin.ts";
+import { setTopicConfig, withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { readTopic } from "../support/clients/topicReader.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { type MirrorWorker, startMirrorWorker } from "../support/processes/mirrorWorker.ts";
@@ -42,6 +45,12 @@ describe("clients that change over between two clusters", function () {
     console.log([`        ${role} ${args.join(" ")}`, ...lines].join("\n        "));
     assert.equal(code, expected, lines.join("\n"));
     return lines.join("\n");
+  };
+
+  /** Plans a move, and returns the arguments with which the command line carries out that plan. */
+  const confirm = async (...args: readonly string[]) => {
+    const { report } = splitJobLog(await dr(0, "dr-switch", [...args, "--json"]));
+    return [...args, ...confirmedEffectsArgs((report as MoveDetails).effects ?? []), "--yes"];
   };
 
   const untilCopied = async () => {
@@ -112,13 +121,20 @@ describe("clients that change over between two clusters", function () {
       assert.match(await dr(0, "dr-switch"), /nothing was changed/);
       const denied = async (kafka: PlainKafka) =>
         (await readAllAclBindings(kafka.cluster, retry()))?.filter(({ acl }) => acl.permission === "deny").length;
+      const switchover = await confirm();
+      await setTopicConfig(old.login("root"), TOPIC, "retention.ms", "-1");
+      assert.match(await dr(3, "dr-switch", switchover), /would now also ignore the warning "orders: retention.ms/);
       assert.equal(await denied(old), 0);
-      assert.match(await dr(0, "dr-switch", ["--yes"], move(here)), /0 records lost/);
+      await setTopicConfig(here.login("root"), TOPIC, "retention.ms", "-1");
+      await writer.more(50);
+      assert.match(await dr(0, "dr-switch", switchover, move(here)), /0 records lost/);
       await writer.more(50);
       assert.match(await dr(0, "dr-switch"), /already/);
 
       assert.match(await dr(0, "dr-switch", ["--back"]), /offsets to copy back/);
-      await dr(0, "dr-switch", ["--back", "--yes"], move(old));
+      const failback = await confirm("--back");
+      await writer.more(50);
+      await dr(0, "dr-switch", failback, move(old));
       assert.equal(await denied(here), 0);
       await writer.more(50);
       await untilCopied();
@@ -181,7 +197,7 @@ describe("clients that change over between two clusters", function () {
       await dr(0, "dr-switch", ["--source-lost"]),
       /orders {2}copied up to a record of .*nothing was changed/s,
     );
-    const told = await dr(0, "dr-switch", ["--source-lost", "--yes"]);
+    const told = await dr(0, "dr-switch", await confirm("--source-lost"));
     assert.match(told, /^12 offsets of orders missing/m);
     const [, first = "", second = ""] = /first missing offset of each partition: (\d+), (\d+)$/m.exec(told) ?? [];
 

@@ -1,6 +1,7 @@
 /** The agent commands that archive records to the bucket and read them back. */
 
 import { defineCliCommand } from "../../shared/runtime/agentCommand.ts";
+import { confirmedEffectsFlag } from "../../shared/runtime/confirmedEffects.ts";
 import { collectRepeatedFlag, parseDurationFlag, parseSizeFlag } from "../../shared/runtime/flags.ts";
 import type { RestoreRecordsOptions } from "./archive/restore.ts";
 import {
@@ -90,7 +91,8 @@ export const restoreRecordsCommand = defineCliCommand<
         "--backup <id>",
         "if several archived topics have that name, choose the newest that this backup or an older backup lists",
       )
-      .option("--yes", "carry out the plan", false),
+      .option("--yes", "carry out the plan", false)
+      .addOption(confirmedEffectsFlag()),
   async run(flags, { env, retry, connected, out }) {
     const { restoreRecords } = await import("./archive/restore.ts");
     const store = await openBackupStore(flags, retry, env);

@@ -1,7 +1,9 @@
 /** The agent commands behind the `backup` command and the backup CronJobs. */
+
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { RetryOptions } from "../../../kafka/client/retry.ts";
 import { defineCliCommand } from "../../shared/runtime/agentCommand.ts";
+import { type ConfirmedEffectsOption, confirmedEffectsFlag } from "../../shared/runtime/confirmedEffects.ts";
 import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
 import { parseDurationFlag } from "../../shared/runtime/flags.ts";
 import {
@@ -137,7 +139,7 @@ export const diffBackupCommand = defineCliCommand<BackupSelection>({
 });
 
 export const restoreMetadataCommand = defineCliCommand<
-  BackupSelection & { topics?: string; users?: string; yes: boolean }
+  BackupSelection & ConfirmedEffectsOption & { topics?: string; users?: string; yes: boolean }
 >({
   name: "restore",
   description: "Show the plan for restoring a backup, and restore it with --yes; nothing is deleted",
@@ -146,7 +148,8 @@ export const restoreMetadataCommand = defineCliCommand<
     addSelectionFlags(addBucketAndRegistryFlags(command, env))
       .option("--topics <folder>", "declared topics, one file each: these are restored as declared")
       .option("--users <folder>", "declared users, one file each")
-      .option("--yes", "carry out the plan", false),
+      .option("--yes", "carry out the plan", false)
+      .addOption(confirmedEffectsFlag()),
   async run(flags, { env, connected, out, ...context }) {
     const { restoreMetadata } = await import("./metadata/restore.ts");
     const { readBackupOrLatest: read } = await import("./metadata/inspect.ts");

@@ -11,6 +11,7 @@ import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import type { ConnectorSpec } from "../../connect/config/connector.ts";
 import { joinPatternList } from "../../connect/config/patternLists.ts";
 import type { ConnectorSourceOffset } from "../../connect/job/rest.ts";
+import { type ConfirmedEffectsOption, describeUnconfirmedEffects } from "../../shared/runtime/confirmedEffects.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { toLiteralPattern } from "../filters.ts";
 import { FAILOVER_REQUEST_CONCURRENCY, waitForLastRecords } from "./catchUp.ts";
@@ -42,7 +43,7 @@ import { raiseProducerIds } from "./producerIds.ts";
 import { inferCutoverPoint } from "./recordSearch.ts";
 import { checkExternalClientReadiness, formatDnsInstruction, listenerClosedMessage } from "./sharedHost.ts";
 
-export interface FailbackOptions {
+export interface FailbackOptions extends ConfirmedEffectsOption {
   readonly yes: boolean;
   readonly within: number;
   /**
@@ -100,10 +101,18 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
     blockers.push(...(await checkExternalClientReadiness(forwardCutoverPlan(failover, topics, 0))).problems);
   if (hasDifferentTopics)
     blockers.push("an earlier failback started with other topics. Use the same --topics as that run");
+  const effects = [
+    ...topics.map((topic) => `reject writes to ${topic} at ${flow.to}`),
+    ...own.map((topic) => `leave ${topic} behind at ${flow.to}`),
+    ...forks
+      .filter(({ alone: [first, next] }) => next > first)
+      .map(({ topic, index }) => `leave records of ${topic}/${index} unreplicated at ${flow.from}`),
+  ];
+  blockers.push(...describeUnconfirmedEffects(effects, options.confirmed));
   if (blockers.length > 0) return refuseMove(failover, blockers);
   if (!yes) {
     out.line(DRY_RUN_NOTICE);
-    reportMove(failover, "planned", { topics });
+    reportMove(failover, "planned", { topics, effects });
     return AGENT_EXIT_CODES.ok;
   }
   // If the connector is already running, an earlier run created it, and it continues from its committed offsets.

@@ -1,7 +1,9 @@
 /** Defines the agent commands behind the `dr` command, which move clients to another cluster. */
+
 import type { Command } from "commander";
 import { readConnectorFolder } from "../../connect/job/connectorFolder.ts";
 import { type AgentCommandContext, defineCliCommand } from "../../shared/runtime/agentCommand.ts";
+import { type ConfirmedEffectsOption, confirmedEffectsFlag } from "../../shared/runtime/confirmedEffects.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { parseDurationFlag, parsePositiveIntegerFlag } from "../../shared/runtime/flags.ts";
 import type { FailoverContext } from "./failoverContext.ts";
@@ -79,7 +81,7 @@ export const drRehearseCommand = defineCliCommand<FlowFlags & { readonly records
   },
 });
 
-interface SwitchFlags extends FlowFlags {
+interface SwitchFlags extends FlowFlags, ConfirmedEffectsOption {
   readonly connectorsBack: string;
   readonly within: number;
   readonly undo: boolean;
@@ -103,11 +105,13 @@ export const drSwitchCommand = defineCliCommand<SwitchFlags>({
       .option("--undo", "return clients to the source cluster, if nobody has written to this cluster yet", false)
       .option("--source-lost", "fail over, and continue with the records that were replicated", false)
       .option("--back", "return clients and new records to the source cluster", false)
-      .option("--yes", "take the steps", false),
+      .option("--yes", "take the steps", false)
+      .addOption(confirmedEffectsFlag()),
   async run(flags, { connected, out }) {
     const { selectFailoverFlow, parseReplicationFlows, sourceConnectorName } = await import("./flow.ts");
     const { withFailoverContext } = await import("./failoverContext.ts");
-    const { runFailover, runSwitchover, undoSwitchover } = await import("./switch.ts");
+    const { runFailover } = await import("./failover.ts");
+    const { runSwitchover, undoSwitchover } = await import("./switch.ts");
     const { runFailback } = await import("./failback.ts");
     const flow = selectFailoverFlow(
       parseReplicationFlows(readConnectorFolder(flags.connectors)),

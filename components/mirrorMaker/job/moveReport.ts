@@ -13,6 +13,8 @@ export interface MoveDetails extends Partial<DataLossReport> {
   readonly groups?: readonly string[];
   /** What the user must do before the clients can move. */
   readonly steps?: readonly string[];
+  /** The effects that the user is asked to confirm. Only a plan has them. */
+  readonly effects?: readonly string[];
   /** The reasons for a refusal. */
   readonly problems?: readonly string[];
   /** How long producers were blocked. */

@@ -1,11 +1,12 @@
 /**
- * Implements the `dr-switch` command, which moves clients to the stack's own cluster. It covers a planned switchover, a
- * failover from a lost cluster, and the undo of a switchover.
+ * Implements the `dr-switch` command, which moves clients to the stack's own cluster. It covers a planned switchover
+ * and its undo.
  */
 
 import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
+import { type ConfirmedEffectsOption, describeUnconfirmedEffects } from "../../shared/runtime/confirmedEffects.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import { toLiteralPattern } from "../filters.ts";
 import { FAILOVER_REQUEST_CONCURRENCY } from "./catchUp.ts";
@@ -23,7 +24,7 @@ import {
 } from "./connectorControl.ts";
 import { findCutoverBlockers, removeDenyAcls, runCutover, toDenyAclTargets } from "./cutover.ts";
 import { clearCutoverPoints, readCutoverPoints, saveCutoverPoints } from "./cutoverPoints.ts";
-import { describeNewestRecords, isClusterReachable, LoginRejectedError, reportDataLoss } from "./dataLoss.ts";
+import { isClusterReachable } from "./dataLoss.ts";
 import { hasCutoverDenyAcl, readAllAclBindings } from "./denyAcls.ts";
 import {
   type FailoverContext,
@@ -60,7 +61,7 @@ import {
   unmirroredRecordsMessage,
 } from "./status.ts";
 
-export interface SwitchoverOptions {
+export interface SwitchoverOptions extends ConfirmedEffectsOption {
   /** Patterns of the topics to move. By default, all replicated topics move. */
   readonly topics?: string;
   /** Whether to carry out the plan instead of only printing it. */
@@ -69,13 +70,13 @@ export interface SwitchoverOptions {
   readonly within: number;
 }
 
-function printDnsInstruction({ sharedHost, flow, out }: FailoverContext): void {
+export function printDnsInstruction({ sharedHost, flow, out }: FailoverContext): void {
   if (sharedHost) out.line(formatDnsInstruction(sharedHost, flow.to, sharedHost.own));
 }
 
 export async function runSwitchover(
   failover: FailoverContext,
-  { topics: chosen, yes, within }: SwitchoverOptions,
+  { topics: chosen, yes, within, confirmed }: SwitchoverOptions,
 ): Promise<AgentExitCode> {
   const { flow, from, workers, sharedHost, retry, out } = failover;
   const found = await fetchMirrorConnectors(workers);
@@ -123,7 +124,8 @@ export async function runSwitchover(
     blockers.push(`${sharedHost.name} moves the clients of all topics. Remove --topics, or add --no-shared-host`);
 
   for (const row of status.filter((topicStatus) => !isMirrorInSync(topicStatus))) out.line(formatMirrorStatus(row));
-  for (const line of await findRetentionMismatches(plan, flow)) out.line(line);
+  const mismatches = await findRetentionMismatches(plan, flow);
+  for (const line of mismatches) out.line(line);
   out.line(`plan: switchover from ${flow.from} to ${flow.to}`);
   out.line(`  1. ${flow.from} rejects writes to ${pluralize(topics.length, "topic")}: ${summarizeList(topics)}`);
   out.line(
@@ -134,13 +136,20 @@ export async function runSwitchover(
   out.line(`  3. ${pluralize(names.length, "consumer group")} ${follow}: ${summarizeList(names) || "none"}`);
   if (sharedHost) out.line(`  4. external clients follow once the DNS record ${sharedHost.name} points to ${flow.to}`);
   for (const unmirroredTopic of unmirrored) out.line(formatUnmirroredTopic(flow, unmirroredTopic));
+  // Consumer groups are not listed, because they come and go with normal traffic, and each keeps its position.
+  const effects = [
+    ...topics.map((topic) => `reject writes to ${topic} at ${flow.from}`),
+    ...unmirrored.map(({ topic }) => `leave ${topic} behind at ${flow.from}`),
+    ...mismatches.map((line) => `ignore the warning "${line.replace(/^! /, "")}"`),
+  ];
+  blockers.push(...describeUnconfirmedEffects(effects, confirmed));
   if (blockers.length > 0) return refuseMove(failover, blockers);
   // This also runs without --yes, while clients can still write, because closing a large gap takes minutes.
   if (sharedHost) await raiseProducerIds(from, failover.to, retry);
   if (!yes) {
     for (const step of steps) out.line(`before --yes: ${step}`);
     out.line(DRY_RUN_NOTICE);
-    reportMove(failover, "planned", { topics, groups: names, steps });
+    reportMove(failover, "planned", { topics, groups: names, steps, effects });
     return AGENT_EXIT_CODES.ok;
   }
   const result = await runCutover(plan, out);
@@ -210,7 +219,7 @@ async function listSwitchedTopics(failover: FailoverContext, chosen: string | un
  */
 export async function undoSwitchover(
   failover: FailoverContext,
-  { topics: chosen, yes }: SwitchoverOptions,
+  { topics: chosen, yes, confirmed }: SwitchoverOptions,
 ): Promise<AgentExitCode> {
   const { flow, from, workers, copiers, retry, out } = failover;
   const topics = await listSwitchedTopics(failover, chosen);
@@ -240,9 +249,12 @@ export async function undoSwitchover(
     ]);
   }
   out.line(`plan: producers and consumer groups of ${pluralize(topics.length, "topic")} continue at ${flow.from}`);
+  const effects = topics.map((topic) => `return the clients of ${topic} to ${flow.from}`);
+  const unconfirmed = describeUnconfirmedEffects(effects, confirmed);
+  if (unconfirmed.length > 0) return refuseMove(failover, unconfirmed);
   if (!yes) {
     out.line(DRY_RUN_NOTICE);
-    reportMove(failover, "planned", { topics });
+    reportMove(failover, "planned", { topics, effects });
     return AGENT_EXIT_CODES.ok;
   }
   const { all } = await readMirroredGroups(clusters, forwardCutoverPlan(failover, topics, 0).isCopiedGroup);
@@ -283,75 +295,4 @@ export async function undoSwitchover(
   }
   reportMove(failover, "undone", { topics, groups });
   return AGENT_EXIT_CODES.ok;
-}
-
-/** Fails over from a lost source. Clients continue with the records that were replicated. */
-export async function runFailover(failover: FailoverContext, { yes }: SwitchoverOptions): Promise<AgentExitCode> {
-  const { flow, from, to, workers, copiers, retry, out } = failover;
-  const isRunning = await isClusterReachable(from).catch((error: unknown) => {
-    if (!(error instanceof LoginRejectedError)) throw error;
-    // A source that was rebuilt without its users rejects the login too, and that must not block the failover.
-    out.line(`! ${error.message}. If it still has its records, a failover loses those that were not copied`);
-    return false;
-  });
-  if (isRunning) {
-    return refuseMove(failover, [
-      `${flow.from} answers, so no record has to be lost. Run \`${commandLine("dr switchover <stack>")}\` instead`,
-    ]);
-  }
-  const topics = await listMirroredTopics(to, flow, retry());
-  const plan = `plan: failover: replication from ${flow.from} stops, and clients continue at ${flow.to} with the replicated records`;
-  if (!yes) {
-    for (const { topic, newest } of await describeNewestRecords(failover, topics))
-      out.line(`  ${topic}  copied up to ${newest}`);
-    out.line(plan);
-    out.line(`the missing offsets are known only after replication has stopped; ${DRY_RUN_NOTICE}`);
-    reportMove(failover, "planned", { topics });
-    return AGENT_EXIT_CODES.ok;
-  }
-  out.line(plan);
-  if (failover.sharedHost) await raiseProducerIds(to, to, retry);
-  await stopFlowPermanently(flow, workers, true);
-  const copied = await fetchMirroredOffsets(flow, workers);
-  await saveCutoverPoints(to, flow.from, await failoverCutoverPoints(failover, topics, copied), retry());
-  const losses = await reportDataLoss(failover, { name: flow.from, topics }, copied, out);
-  const { all } = await readMirroredGroups(
-    { ...toMirrorClusterPair(failover, topics), from: to },
-    forwardCutoverPlan(failover, topics, 0).isCopiedGroup,
-  );
-  const groups = all.map(({ name }) => name);
-  await removeDenyAcls(
-    to,
-    [...toDenyAclTargets("topic", topics), ...toDenyAclTargets("group", groups)],
-    copiers.to,
-    failover,
-  );
-  out.line(
-    `producers and ${pluralize(groups.length, "consumer group")} can continue at ${flow.to}. Groups resume at their last replicated offsets: ${summarizeList(groups) || "none"}`,
-  );
-  out.line(
-    `when ${flow.from} is back, \`${commandLine("dr failback <stack>")}\` lists the records that were never replicated`,
-  );
-  if (failover.sharedHost) {
-    out.line(
-      `keep external clients away from ${flow.from}, and deploy it with externalAccess.closed=true once it answers`,
-    );
-    for (const step of await listenerOpeningSteps(to, flow.to, retry())) out.line(step);
-  }
-  printDnsInstruction(failover);
-  reportMove(failover, "switched", { topics, groups, ...losses });
-  return AGENT_EXIT_CODES.ok;
-}
-
-/** Returns the cutover points after the source was lost. Topics that moved earlier keep their stored points. */
-async function failoverCutoverPoints(
-  { flow, to, retry }: FailoverContext,
-  topics: readonly string[],
-  copied: ReadonlyMap<string, number>,
-): Promise<ReadonlyMap<string, MirrorProgress>> {
-  const before = await readCutoverPoints(to, flow.from, retry());
-  const logs = [...(await openPartitionLogs(to, topics, retry())).values()].flat();
-  return new Map(
-    logs.map(({ what, end }) => [what, before.get(what) ?? { copied: copied.get(what) ?? 0, next: end }] as const),
-  );
 }

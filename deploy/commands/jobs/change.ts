@@ -1,7 +1,9 @@
 /**
  * Runs an agent command that changes the cluster. Without `--yes` the agent only prints its plan, so a command that asks
- * for confirmation starts one Job for the plan and another for the change.
+ * for confirmation starts one Job for the plan and another for the change, which may do no more than the plan listed.
  */
+
+import { confirmedEffectsArgs, PLAN_CHANGED_MESSAGE } from "../../../components/shared/runtime/confirmedEffects.ts";
 import { EXIT_CODES } from "../../cli/exitCodes.ts";
 import { AGENT_JSON_FLAG, type JobResultDocument, type JobResultShape } from "../../cluster/jobResults/document.ts";
 import { asPlan } from "../../cluster/jobResults/shapes.ts";
@@ -9,6 +11,7 @@ import type { ConfirmationFlags } from "../confirm.ts";
 import { reportCommandFailure } from "../failure.ts";
 import { printStderr } from "../output.ts";
 import { type JobOutcome, type JobOutputOptions, type JobRunner, type LineEditor, runAndPrintJob } from "./output.ts";
+import { findAddedPlanLines } from "./releasedPlans.ts";
 
 export const AGENT_YES_FLAG = "--yes";
 
@@ -45,11 +48,14 @@ export async function runJobChange(change: JobChange, options: JobChangeOptions)
   if (isReleasedForm) return yes && !dryRun ? apply() : runAndPrintJob(run, asPlan(shape), options);
   // The agent prints its plan before it acts, so a change that needs no question needs only one Job.
   const isConfirmed = yes && (!change.losesRecords || allowDataLoss);
-  if (!dryRun && (isConfirmed || (await change.isRunning?.([AGENT_YES_FLAG])))) return apply();
+  if (!dryRun && isConfirmed) return apply();
+  // If the running Job ends at this moment, a new Job starts, for which nobody has confirmed anything.
+  if (!dryRun && (await change.isRunning?.([AGENT_YES_FLAG]))) return apply(confirmedEffectsArgs([]));
 
   // The report tells a plan with changes from a plan without any.
-  const runWithReport: JobRunner = (_args, heard) => run([AGENT_JSON_FLAG], heard);
-  const plan = await runAndPrintJob(runWithReport, asPlan(shape), options, withoutYesAdvice);
+  const runPlan = (pinned: readonly string[], edit: LineEditor): Promise<JobOutcome> =>
+    runAndPrintJob((_args, heard) => run([...pinned, AGENT_JSON_FLAG], heard), asPlan(shape), options, edit);
+  const plan = await runPlan([], withoutYesAdvice);
   if (plan.document.outcome !== "planned") return plan;
   try {
     await change.confirm();
@@ -59,7 +65,28 @@ export async function runJobChange(change: JobChange, options: JobChangeOptions)
   }
   // The second Job prints the plan again. Only the lines that have changed since the question are news.
   const shown = new Set(plan.document.lines);
-  return apply(change.pin?.(plan.document), (line) => (shown.has(line) ? undefined : line));
+  const onlyNews: LineEditor = (line) => (shown.has(line) ? undefined : line);
+  const pinned = change.pin?.(plan.document) ?? [];
+  const effects = plan.document["effects"] as readonly string[] | undefined;
+  if (effects !== undefined) return apply([...pinned, ...confirmedEffectsArgs(effects)], onlyNews);
+
+  // The agent of an earlier release cannot compare plans, so plan again just before the change, and compare here.
+  const current = await runPlan(pinned, (line) => onlyNews(line) && withoutYesAdvice(line));
+  if (current.document.outcome !== "planned") return current;
+  const added = findAddedPlanLines(plan.document, current.document);
+  if (added.length > 0) return refuseChangedPlan(current.document, added);
+  for (const line of current.document.lines) shown.add(line);
+  return apply(pinned, onlyNews);
+}
+
+function refuseChangedPlan(plan: JobResultDocument, added: readonly string[]): JobOutcome {
+  const problems = [...added.map((line) => `new in the plan: ${line}`), PLAN_CHANGED_MESSAGE];
+  const lines = problems.map((problem) => `refused: ${problem}`);
+  for (const line of lines) printStderr(line);
+  return {
+    document: { ...plan, outcome: "refused", problems, lines: [...plan.lines, ...lines] },
+    exitCode: EXIT_CODES.refused,
+  };
 }
 
 /** Ctrl-C ends only this process, which is easy to mistake for the end of the change. */

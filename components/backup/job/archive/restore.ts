@@ -12,6 +12,7 @@ import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
 import { commandLine } from "../../../../kafka/values/commandLine.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
+import { type ConfirmedEffectsOption, describeUnconfirmedEffects } from "../../../shared/runtime/confirmedEffects.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import type { BackupStore } from "../metadata/store.ts";
@@ -29,7 +30,7 @@ import {
 } from "./groupOffsets.ts";
 import { countSliceRecords, findTopicIncarnationsInTimeSpan, type TopicIncarnation } from "./select.ts";
 
-export interface RestoreRecordsOptions {
+export interface RestoreRecordsOptions extends ConfirmedEffectsOption {
   readonly topic: string;
   /** The topic id, if several topics with that name are archived. The default is the latest topic. */
   readonly id?: string | undefined;
@@ -55,6 +56,8 @@ export interface RestoreRecordsReport {
   readonly bytes: number;
   /** The consumer group offsets. They are only restored if the topic is restored under its original name. */
   readonly groups: readonly ConsumerGroupOffsets[];
+  /** The effects that the user is asked to confirm. Only a plan has them. */
+  readonly effects?: readonly string[];
 }
 
 const REPLACED_TOPIC_HINT =
@@ -70,7 +73,7 @@ const COUNT_CONCURRENCY = 2;
 export async function restoreRecords(
   cluster: KafkaClusterClient,
   store: BackupStore,
-  { topic, id, backup, date, zone, to, yes, registry, retry }: RestoreRecordsOptions,
+  { topic, id, backup, date, zone, to, yes, confirmed, registry, retry }: RestoreRecordsOptions,
   out: Reporter,
 ): Promise<AgentExitCode> {
   const span = date === undefined ? ALL_TIME : calendarDaySpan(date, zone);
@@ -87,10 +90,10 @@ export async function restoreRecords(
       : found.find(({ topicId }) => topicId === id);
   const { records, bytes } = generation ? await measureSpan(store, generation, span) : { records: 0, bytes: 0 };
   const groups = generation && to === topic ? await offsetsInRestoredTopic(store, topic, generation, span) : [];
-  const finish = (outcome: RestoreRecordsReport["outcome"], line: string) => {
+  const finish = (outcome: RestoreRecordsReport["outcome"], line: string, effects?: readonly string[]) => {
     const succeeded = outcome !== "refused" && outcome !== "failed";
     (succeeded ? out.line : out.error)(line);
-    out.document({ outcome, records, bytes, groups } satisfies RestoreRecordsReport);
+    out.document({ outcome, records, bytes, groups, ...(effects && { effects }) } satisfies RestoreRecordsReport);
     return succeeded ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES[outcome];
   };
   out.line(
@@ -140,7 +143,15 @@ export async function restoreRecords(
     out.line(
       `~ group ${name}  continues at its next record in ${pluralize(Object.keys(offsets[topic] ?? {}).length, "partition")}`,
     );
-  if (!yes) return finish("planned", `plan: ${size} into ${to}; nothing was changed. To restore them, add --yes`);
+  const effects = [
+    `restore the archived topic with the id ${generation.topicId}`,
+    ...(existing ? [`write into the existing topic ${to} with the id ${existing.id}`] : []),
+    ...groups.map(({ name }) => `overwrite the offsets of group ${name} in ${to}`),
+  ];
+  if (!yes)
+    return finish("planned", `plan: ${size} into ${to}; nothing was changed. To restore them, add --yes`, effects);
+  const unconfirmed = describeUnconfirmedEffects(effects, confirmed);
+  if (unconfirmed.length > 0) return finish("refused", unconfirmed.map((line) => `refused: ${line}`).join("\n"));
 
   await fillTopicFromArchive(context, existing ?? (await createRestoreTopic(cluster, to, partitions, retry())));
   const filled = await retryUntilDeadline(`ends of ${to}`, retry(), () => readTopicOffsetBounds(cluster, to));

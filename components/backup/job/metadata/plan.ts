@@ -6,6 +6,8 @@
 
 import { type Acl, formatAcl, parseAcl } from "../../../../kafka/access/acl.ts";
 import type { CommittedOffset, ConsumerGroupOffsets } from "../../../../kafka/client/groupOffsets.ts";
+import { pluralize } from "../../../../kafka/values/messageText.ts";
+import { redactPropertyValue } from "../../../../kafka/values/redaction.ts";
 import { mayDeleteRecords } from "../../../topics/job/dataLoss.ts";
 import { formatReconcileAction } from "../../../topics/job/format.ts";
 import { type ActualTopic, planTopics, type ReconcilePlan, type TopicAction } from "../../../topics/job/plan.ts";
@@ -197,6 +199,36 @@ function planGroupOffsets(
 
 export const countRestoreChanges = ({ topics, rights, limits, groups, schemas }: MetadataRestorePlan): number =>
   topics.actions.length + rights.length + limits.length + groups.length + schemas.length;
+
+/**
+ * Lists the effects that the user must have confirmed. An ACL counts because somebody may have just revoked it. Schemas
+ * do not count, because they are only imported into an empty registry.
+ */
+export function listMetadataRestoreEffects({ topics, rights, limits, groups }: MetadataRestorePlan): string[] {
+  return [
+    ...topics.actions.flatMap(listTopicEffects),
+    ...rights.flatMap(({ login, add }) =>
+      add.map((acl) => `give ${USER_PRINCIPAL_PREFIX}${login} the ACL ${formatAcl(acl)}`),
+    ),
+    ...limits.flatMap(({ entity, quotas }) =>
+      Object.entries(quotas).map(([key, value]) => `set the quota ${key} of ${formatQuotaEntity(entity)} to ${value}`),
+    ),
+    ...groups.flatMap(({ name, offsets }) =>
+      Object.keys(offsets).map((topic) => `overwrite the offsets of group ${name} in ${topic}`),
+    ),
+  ];
+}
+
+/** If a producer auto-creates a topic that the plan was going to create, completing that topic has no new effect. */
+function listTopicEffects(action: TopicAction): string[] {
+  if (action.kind === "create" || action.kind === "grow") {
+    const partitions = action.kind === "create" ? action.spec.partitions : action.to;
+    return [`restore topic ${action.topic} with ${pluralize(partitions, "partition")}`];
+  }
+  return (action.kind === "alter" ? action.changes : []).flatMap(({ key, from }) =>
+    from === null ? [] : [`overwrite ${key}=${redactPropertyValue(key, from)} of topic ${action.topic}`],
+  );
+}
 
 /** Formats the plan with one line per change. */
 export function formatMetadataRestorePlan({ topics, rights, limits, groups, schemas }: MetadataRestorePlan): string[] {

@@ -16,6 +16,7 @@ import {
   retryUntilDeadline,
 } from "../../../../kafka/client/retry.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
+import { type ConfirmedEffectsOption, describeUnconfirmedEffects } from "../../../shared/runtime/confirmedEffects.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { applyTopicPlan, dryRunTopicPlan } from "../../../topics/job/apply.ts";
@@ -29,12 +30,13 @@ import { readClusterMetadata } from "./observe.ts";
 import {
   countRestoreChanges,
   formatMetadataRestorePlan,
+  listMetadataRestoreEffects,
   type MetadataRestorePlan,
   planMetadataRestore,
 } from "./plan.ts";
 import { buildRestoreTarget, type DeclaredTopicsAndUsers } from "./target.ts";
 
-export interface MetadataRestoreOptions {
+export interface MetadataRestoreOptions extends ConfirmedEffectsOption {
   readonly id: string;
   readonly declared: DeclaredTopicsAndUsers;
   readonly only: ReadonlySet<MetadataKind>;
@@ -46,9 +48,11 @@ export interface MetadataRestoreOptions {
 
 /** The output of `--json`. */
 export interface MetadataRestoreReport {
-  readonly outcome: "nothing" | "planned" | "restored" | "failed";
+  readonly outcome: "nothing" | "planned" | "refused" | "restored" | "failed";
   readonly plan: MetadataRestorePlan;
   readonly failures: readonly AdminRequestFailure[];
+  /** The effects that the user is asked to confirm. Only a plan has them. */
+  readonly effects?: readonly string[];
 }
 
 /**
@@ -58,7 +62,7 @@ export interface MetadataRestoreReport {
 export async function restoreMetadata(
   cluster: KafkaClusterClient,
   backup: MetadataSnapshot,
-  { id, declared, only, yes, registry, retry }: MetadataRestoreOptions,
+  { id, declared, only, yes, confirmed, registry, retry }: MetadataRestoreOptions,
   out: Reporter,
 ): Promise<AgentExitCode> {
   const target = buildRestoreTarget(backup, declared);
@@ -77,6 +81,13 @@ export async function restoreMetadata(
   });
   for (const line of formatMetadataRestorePlan(plan)) out.line(line);
   for (const line of plan.left) out.line(`! ${line}`);
+  const effects = listMetadataRestoreEffects(plan);
+  const unconfirmed = describeUnconfirmedEffects(effects, confirmed);
+  if (unconfirmed.length > 0) {
+    for (const reason of unconfirmed) out.error(`refused: ${reason}`);
+    out.document({ outcome: "refused", plan, failures: [] } satisfies MetadataRestoreReport);
+    return AGENT_EXIT_CODES.refused;
+  }
   const changes = pluralize(countRestoreChanges(plan), "change");
   const finish = (
     outcome: MetadataRestoreReport["outcome"],
@@ -88,7 +99,12 @@ export async function restoreMetadata(
     for (const line of plan.refused) out.error(`refused: schemas: ${line}`);
     if (plan.refused.length > 0)
       out.error(`consumers could not read the records that refer to these ids; ${REGISTRY_RESET_HINT}`);
-    out.document({ outcome, plan, failures } satisfies MetadataRestoreReport);
+    out.document({
+      outcome,
+      plan,
+      failures,
+      ...(outcome === "planned" && { effects }),
+    } satisfies MetadataRestoreReport);
     if (outcome === "failed") return AGENT_EXIT_CODES.failed;
     return plan.refused.length > 0 ? AGENT_EXIT_CODES.refused : AGENT_EXIT_CODES.ok;
   };

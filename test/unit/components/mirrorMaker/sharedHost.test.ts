@@ -1,9 +1,11 @@
 /** Tests `dr` with external clients that switch clusters through a shared DNS name. */
+
 import assert from "node:assert/strict";
 import { runFailback } from "../../../../components/mirrorMaker/job/failback.ts";
+import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
 import { PRODUCER_ID_MARGIN } from "../../../../components/mirrorMaker/job/producerIds.ts";
 import { reportMirrorStatus } from "../../../../components/mirrorMaker/job/reports.ts";
-import { runFailover, runSwitchover, undoSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
+import { runSwitchover, undoSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
 import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
 import { type MemoryKafka, mirroredClusters } from "../../../support/fakes/mirroredClusters.ts";
 

@@ -1,14 +1,16 @@
 /** Tests the steps of a switchover. An interrupted or repeated step must not lose records or consumer offsets. */
+
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { AuthenticationError, type Connection, Reader, Writer } from "@platformatic/kafka";
 import type { ConnectorSpec } from "../../../../components/connect/config/connector.ts";
 import { planConnectors } from "../../../../components/connect/job/plan.ts";
 import { runFailback } from "../../../../components/mirrorMaker/job/failback.ts";
+import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
 import { openPartitionLogs } from "../../../../components/mirrorMaker/job/partition.ts";
 import { readLastRecord } from "../../../../components/mirrorMaker/job/recordSearch.ts";
 import { reportMirrorStatus } from "../../../../components/mirrorMaker/job/reports.ts";
-import { runFailover, runSwitchover, undoSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
+import { runSwitchover, undoSwitchover } from "../../../../components/mirrorMaker/job/switch.ts";
 import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { FETCH_BY_NAME_APIS } from "../../../../kafka/client/fetchByName.ts";

@@ -1,10 +1,12 @@
 /** The plans, questions, exit codes and JSON of `backup`, `dr` and `benchmark`, against an API server on loopback. */
+
 import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { mock } from "node:test";
+import { confirmedEffectsArgs } from "../../../../components/shared/runtime/confirmedEffects.ts";
 import { type FakeJobs, startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
 import { runCommandInProcess } from "../../../support/processes/inProcessCommand.ts";
 
@@ -17,7 +19,7 @@ interface AgentRun {
   readonly report?: object;
 }
 
-/** Answers as the agent's `restore` and `dr-switch` do if there is something to change. */
+/** Answers as `restore` and `dr-switch` of release 0.5.0 do if there is something to change. */
 const changingAgent = (args: readonly string[]): AgentRun =>
   args.includes("--yes")
     ? { lines: ["+ create orders", "restored: 1 change"], report: { outcome: "restored" } }
@@ -126,6 +128,63 @@ describe("the commands that run a Job", () => {
     });
   }
 
+  for (const line of ["backup restore shop", "backup restore shop --topic a --to b", "dr failback shop"]) {
+    it(`passes the confirmed effects of \`${line}\` to the Job that makes the change`, async () => {
+      const effects = ["overwrite the offsets of group billing in orders"];
+      agent = (args) => (args.includes("--yes") ? { code: 3 } : { report: { outcome: "planned", effects } });
+      assert.deepEqual([(await run(line, "y")).status, api.jobs.length], [3, 2]);
+      assert.deepEqual(changes()[0]?.slice(-2), [...confirmedEffectsArgs(effects), "--yes"]);
+    });
+  }
+
+  for (const [line, confirmed, afterTraffic, added] of [
+    ["backup restore shop", "~ group a in t  0 at 7", "~ group a in t  0 at 7, 1 at 3", "~ group b in t  0 at 7"],
+    [
+      "backup restore shop --topic t --to u",
+      "plan: 5 records into u",
+      "plan: 9 records into u",
+      "~ fill u  already has 0",
+    ],
+    [
+      "dr switchover shop",
+      "  3. 1 consumer group follows: a",
+      "  3. 2 consumer groups follow: a, b",
+      "  1. old takes no more records of 2 topics: t, u",
+    ],
+    [
+      "dr failback shop",
+      "plan: failback from eu to old, with 5 offsets that it lacks: t",
+      "plan: failback from eu to old, with 9 offsets that it lacks: t",
+      "! t/0: old alone has offsets 3 to 4",
+    ],
+  ] as const) {
+    it(`compares the plans of \`${line}\` itself if the agent is from an earlier release`, async () => {
+      const runWithSecondPlan = (lines: readonly string[]) => {
+        api.jobs.length = 0;
+        agent = () => {
+          for (const job of api.jobs) job.status = { conditions: [{ type: "Complete", status: "True" }] };
+          return { lines: api.jobs.length === 1 ? [confirmed] : lines };
+        };
+        return run(line, "y");
+      };
+      const { status, stderr } = await runWithSecondPlan([afterTraffic, added]);
+      assert.deepEqual([status, changes()], [3, []]);
+      assert.ok(stderr.includes(`refused: new in the plan: ${added.trim()}\nrefused: the plan has changed`), stderr);
+      assert.deepEqual([(await runWithSecondPlan([afterTraffic])).status, changes().length], [0, 1]);
+    });
+  }
+
+  it("confirms nothing if the Job that it wanted to follow has just ended", async () => {
+    addJob("kafka-dr-switch-1", podOf("dr-switch", "--yes"));
+    let listings = 0;
+    api.disturb = (call) => {
+      if (/^GET .*\/jobs$/.test(call) && ++listings === 2) api.jobs.length = 0;
+      return undefined;
+    };
+    await run("dr switchover shop");
+    assert.deepEqual(changes(), [["dr-switch", "--confirmed=", "--yes"]]);
+  });
+
   it("inserts the stack or namespace into the commands that a Job suggests", async () => {
     agent = () => ({ lines: ["To return, run `npx kafka-platform dr failback <stack>`"] });
     assert.match((await run("dr status shop")).stdout, /dr failback \S+Pulumi\.shop\.yaml`/);
@@ -135,7 +194,7 @@ describe("the commands that run a Job", () => {
   });
 
   it("follows a switchover that is already running, and rejects a failback in the meantime", async () => {
-    addJob("kafka-dr-switch-1", podOf("dr-switch", "--yes"));
+    addJob("kafka-dr-switch-1", podOf("dr-switch", ...confirmedEffectsArgs(["reject writes"]), "--yes"));
     assert.deepEqual((await runJson("dr switchover shop"))["outcome"], "done");
     assert.match(String((await runJson("dr failback shop --yes"))["message"]), /^Job kafka-dr-switch-1 is moving/);
     assert.equal(api.jobs.length, 1);
