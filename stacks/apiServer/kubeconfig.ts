@@ -5,8 +5,9 @@
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
-import { type Cluster, KubeConfig } from "@kubernetes/client-node";
+import { type Cluster, KubeConfig, type User } from "@kubernetes/client-node";
 import { proxyForServer } from "./proxy.ts";
+import { SocksAwareKubeConfig } from "./socks.ts";
 
 export interface KubeconfigSource {
   /**
@@ -16,6 +17,10 @@ export interface KubeconfigSource {
   readonly kubeconfig: string;
   /** The kubeconfig context. The default is the current context. */
   readonly context?: string;
+  /** A cluster of the kubeconfig to use instead of the context's cluster, like the provider's option `cluster`. */
+  readonly cluster?: string;
+  /** The variables for the proxy and for credential plugins. The default is this process's environment. */
+  readonly env?: NodeJS.ProcessEnv;
 }
 
 /** Returns the value of $KUBECONFIG, which may list several paths, or `~/.kube/config` if the variable is not set. */
@@ -28,7 +33,7 @@ export const resolveKubeconfigSource = (
   env = process.env,
 ): KubeconfigSource => ({ kubeconfig: kubeconfig || defaultKubeconfigPath(env), ...(context ? { context } : {}) });
 
-const isInlineKubeconfig = (kubeconfig: string): boolean => /[\n{]/.test(kubeconfig);
+export const isInlineKubeconfig = (kubeconfig: string): boolean => /[\n{]/.test(kubeconfig);
 
 /** Loads each kubeconfig file. A pod without a kubeconfig uses its ServiceAccount, as kubectl and the provider do. */
 function loadKubeconfigFiles(kubeconfig: string): KubeConfig[] {
@@ -62,9 +67,17 @@ const mergeByName = <T extends { readonly name: string }>(lists: readonly (reado
 };
 
 /** The client applies `proxyUrl` to requests, watches, logs and exec alike. A kubeconfig's own `proxy-url` wins. */
-function withProxyFromEnvironment(cluster: Cluster): Cluster {
-  const proxyUrl = cluster.proxyUrl || proxyForServer(cluster.server);
+function withProxyFromEnvironment(cluster: Cluster, env: NodeJS.ProcessEnv | undefined): Cluster {
+  const proxyUrl = cluster.proxyUrl || proxyForServer(cluster.server, env);
   return proxyUrl ? { ...cluster, proxyUrl } : cluster;
+}
+
+/** Passes variables such as AWS_PROFILE to a user's credential plugin. The kubeconfig's own variables win. */
+function withPluginEnvironment(user: User, env: NodeJS.ProcessEnv | undefined): User {
+  const plugin = user.exec as { readonly env?: readonly object[] | null } | undefined;
+  if (!plugin || env === undefined) return user;
+  const variables = Object.entries(env).map(([name, value]) => ({ name, value }));
+  return { ...user, exec: { ...plugin, env: [...variables, ...(plugin.env ?? [])] } };
 }
 
 /**
@@ -73,7 +86,7 @@ function withProxyFromEnvironment(cluster: Cluster): Cluster {
  * @throws Error that lists the paths if no file exists, or the available contexts if the requested context does not
  * exist
  */
-export function loadKubeconfig({ kubeconfig, context }: KubeconfigSource): KubeConfig {
+export function loadKubeconfig({ kubeconfig, context, cluster, env }: KubeconfigSource): KubeConfig {
   const files = loadKubeconfigFiles(kubeconfig);
   if (files.length === 0)
     throw new Error(`No kubeconfig at ${kubeconfig}. Specify one with --kubeconfig or $KUBECONFIG.`);
@@ -85,11 +98,11 @@ export function loadKubeconfig({ kubeconfig, context }: KubeconfigSource): KubeC
       `No context ${context} in ${isInlineKubeconfig(kubeconfig) ? "the kubeconfig" : kubeconfig}: found ${found}.`,
     );
   }
-  const merged = new KubeConfig();
+  const merged = new SocksAwareKubeConfig();
   merged.loadFromOptions({
-    clusters: mergeByName(files.map((file) => file.clusters)).map(withProxyFromEnvironment),
-    users: mergeByName(files.map((file) => file.users)),
-    contexts,
+    clusters: mergeByName(files.map((file) => file.clusters)).map((entry) => withProxyFromEnvironment(entry, env)),
+    users: mergeByName(files.map((file) => file.users)).map((user) => withPluginEnvironment(user, env)),
+    contexts: cluster === undefined ? contexts : contexts.map((entry) => ({ ...entry, cluster })),
     currentContext: context ?? files.map((file) => file.currentContext).find(Boolean) ?? "",
   });
   return merged;

@@ -8,7 +8,7 @@ import { networkInterfaces } from "node:os";
 type Environment = Readonly<Record<string, string | undefined>>;
 
 const readVariable = (env: Environment, name: string): string => env[name] || env[name.toLowerCase()] || "";
-const withoutBrackets = (host: string): string => host.replace(/^\[(.*)\]$/, "$1");
+export const withoutBrackets = (host: string): string => host.replace(/^\[(.*)\]$/, "$1");
 const familyOf = (address: string): "ipv4" | "ipv6" => (isIP(address) === 6 ? "ipv6" : "ipv4");
 
 /** Returns the URL of the proxy for an API server, or undefined for a direct connection. */
@@ -22,17 +22,8 @@ export function proxyForServer(server: string, env: Environment = process.env): 
   // Like kubectl, this assumes HTTP for a proxy without a scheme, and ignores a value that is not a valid URL.
   const proxyUrl = URL.parse(proxy.includes("://") ? proxy : `http://${proxy}`);
   if (proxyUrl === null || /%(?![\da-f]{2})/i.test(proxy)) return undefined;
-  return proxyUrl.protocol.startsWith("socks") ? socksProxyForPort(proxyUrl, port) : proxyUrl.href;
-}
-
-/**
- * Through SOCKS, version 2.0 of the Kubernetes client can neither log in nor reach port 443. A direct connection may
- * still work in those cases.
- */
-function socksProxyForPort({ href, username }: URL, port: string): string | undefined {
-  if (username !== "" || port === "443") return undefined;
   // kubectl always lets the proxy resolve the server's name. The client's `exec` does so only with `socks5h`.
-  return href.replace(/^socks5:/, "socks5h:");
+  return proxyUrl.href.replace(/^socks5:/, "socks5h:");
 }
 
 /**

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { once } from "node:events";
 import { createServer as createHttpServer } from "node:http";
 import { createServer } from "node:https";
-import { type AddressInfo, connect, type Server } from "node:net";
+import { type AddressInfo, connect, createServer as createTcpServer, type Server, type Socket } from "node:net";
 import { networkInterfaces } from "node:os";
 import { pipeline } from "node:stream";
 import { inspect } from "node:util";
@@ -50,12 +50,9 @@ describe("the proxy for an API server", () => {
     assert.equal(proxyForServer("https://api.example", { HTTPS_PROXY: "http://me:100%@proxy.example" }), undefined);
   });
 
-  it("lets a SOCKS proxy resolve names, and skips it where the client cannot use it", () => {
-    const proxyWith = (HTTPS_PROXY: string, port: number) =>
-      proxyForServer(`https://api.example:${port}`, { HTTPS_PROXY });
-    assert.equal(proxyWith("socks5://proxy.example:1080", 6443), "socks5h://proxy.example:1080");
-    assert.equal(proxyWith("socks5://proxy.example:1080", 443), undefined);
-    assert.equal(proxyWith("socks5://me:secret@proxy.example:1080", 6443), undefined);
+  it("lets a SOCKS proxy resolve names", () => {
+    const HTTPS_PROXY = "socks5://me:secret@proxy.example:1080";
+    assert.equal(proxyForServer("https://api.example", { HTTPS_PROXY }), "socks5h://me:secret@proxy.example:1080");
   });
 
   it("is not used for this machine's addresses, on which local clusters listen", () => {
@@ -98,6 +95,26 @@ describe("the Kubernetes client behind a proxy", () => {
     socket.write("HTTP/1.1 200 OK\r\n\r\n");
     pipeline(socket, connect(portOf(api), "127.0.0.1"), socket, () => undefined);
   });
+  /** The server's side of RFC 1928 and RFC 1929, for a client that logs in and asks for a host name. */
+  async function serveSocks(socket: Socket): Promise<void> {
+    const answer = async (...reply: number[]): Promise<Buffer> => {
+      const [request] = (await once(socket, "data")) as [Buffer];
+      socket.write(Buffer.from(reply));
+      return request;
+    };
+    await answer(5, 2);
+    const login = await answer(1, 0);
+    const target = await answer(5, 0, 0, 1, 0, 0, 0, 0, 0, 0);
+    const userEnd = 2 + login.readUInt8(1);
+    const [user, password, host] = [
+      login.subarray(2, userEnd),
+      login.subarray(userEnd + 1),
+      target.subarray(5, -2),
+    ].map(String);
+    tunnels.push(`${user}:${password}@${host}:${target.readUInt16BE(target.length - 2)}`);
+    pipeline(socket, connect(portOf(api), "127.0.0.1"), socket, () => undefined);
+  }
+  const socksProxy = createTcpServer((socket) => void serveSocks(socket));
   const proxyUrl = (login: string): string => `http://${login}@127.0.0.1:${portOf(proxy)}`;
   const clientFor = (more: object = {}) => {
     const cluster = { server: `https://${HOST}:${portOf(api)}`, "certificate-authority-data": btoa(ca.cert), ...more };
@@ -109,7 +126,7 @@ describe("the Kubernetes client behind a proxy", () => {
     return createKubernetesClient({ kubeconfig, context: "test" }, { retryMs: 0 });
   };
 
-  before(() => Promise.all([api, proxy].map((server) => once(server.listen(0, "127.0.0.1"), "listening"))));
+  before(() => Promise.all([api, proxy, socksProxy].map((server) => once(server.listen(0, "127.0.0.1"), "listening"))));
   beforeEach(() => {
     [tunnels, paths] = [[], []];
     process.env = { ...environment, HTTPS_PROXY: proxyUrl("env:p%40ss"), NO_PROXY: "other.example" };
@@ -119,7 +136,7 @@ describe("the Kubernetes client behind a proxy", () => {
   });
   after(() => {
     api.closeAllConnections();
-    for (const server of [api, proxy]) server.close();
+    for (const server of [api, proxy, socksProxy]) server.close();
   });
 
   it("tunnels requests, logs, watches and exec", async () => {
@@ -148,11 +165,16 @@ describe("the Kubernetes client behind a proxy", () => {
     assert.doesNotMatch(inspect(error, { depth: null }), /hunter2/);
   });
 
-  // If an update of the client makes this test fail, remove the exception for port 443 from proxy.ts.
-  it("cannot reach port 443 through a SOCKS proxy", async () => {
-    const { core } = clientFor({ server: `https://${HOST}`, "proxy-url": `socks5://127.0.0.1:${portOf(proxy)}` });
-    const error = await core.listNamespacedPod({ namespace: "kafka" }).catch((cause: unknown) => cause);
-    assert.match(describeApiError(error), /invalid destination/);
+  it("logs in to a SOCKS proxy, reaches port 443 through it, and still verifies the server", async () => {
+    process.env["HTTPS_PROXY"] = `socks5://me:p%40ss@127.0.0.1:${portOf(socksProxy)}`;
+    const listPods = (host: string) =>
+      clientFor({ server: `https://${host}` }).core.listNamespacedPod({ namespace: "kafka" });
+    await listPods(HOST);
+    assert.deepEqual(tunnels, [`me:p@ss@${HOST}:443`]);
+    assert.match(
+      describeApiError(await listPods("other.localhost").catch((cause: unknown) => cause)),
+      /does not match/,
+    );
   });
 
   it("prefers the kubeconfig's proxy-url", async () => {
