@@ -23,6 +23,7 @@ interface InitInput extends CommandInput, OutputFlags {
   readonly stack: string;
   readonly preset: string;
   readonly environment?: Environment;
+  readonly context?: string;
   readonly workflows?: boolean;
 }
 
@@ -72,11 +73,20 @@ const starterLines = (stack: string, environment: Environment): string[] => [
   "        - { role: consumer, topics: [orders] }",
 ];
 
-function formatStackFile({ stack, preset }: InitInput, environment: Environment): string {
+/** The current context is no default, because it may be production's while the user creates a development stack. */
+const contextLines = (context: string | undefined): string[] => [
+  "# The stack's cluster, from `kubectl config get-contexts`. The local cluster ignores this setting.",
+  context
+    ? `kafka-platform:kubernetes: { context: ${JSON.stringify(context)} }`
+    : "# kafka-platform:kubernetes: { context: <name> }",
+];
+
+function formatStackFile({ stack, preset, context }: InitInput, environment: Environment): string {
   const settings = [
     'pulumi:disable-default-providers: ["kubernetes"]',
     `kafka-platform:preset: ${preset}`,
     `kafka-platform:environment: ${environment}`,
+    ...contextLines(context),
     ...(preset === "none" ? starterLines(stack, environment) : []),
   ];
   const schema = relative(process.cwd(), join(PACKAGE_ROOT, "stacks", "stack.schema.json"));
@@ -126,13 +136,15 @@ function formatFiles(files: readonly FileResult[]): string[] {
   ];
 }
 
-function formatNextSteps(stack: string, environment: Environment): string[] {
+function formatNextSteps(stack: string, environment: Environment, needsContext: boolean): string[] {
   // Only dev fits on one machine, because the other environments spread three brokers over several Kubernetes nodes.
   const local = ["", "To deploy it on this machine:", `  ${commandLine(`start ${stack}`)}`];
   return [
     ...(environment === "dev" ? local : []),
     "",
-    "To deploy it to the cluster in your kubeconfig:",
+    needsContext
+      ? `To deploy it to your own cluster, set the context in Pulumi.${stack}.yaml, and run:`
+      : "To deploy it to the cluster in your kubeconfig:",
     "  pulumi login    # or: pulumi login --local; export PULUMI_CONFIG_PASSPHRASE=<a passphrase>",
     `  pulumi stack init ${stack}`,
     `  ${commandLine(`up ${stack}`)}`,
@@ -165,6 +177,7 @@ export function runInit(input: InitInput): void {
   const checksWorkflows = input.workflows === undefined && !isCheckout && isNewStack;
   const notes = [
     ...(!isNewStack && input.environment ? ["--environment had no effect, because the stack file exists."] : []),
+    ...(!isNewStack && input.context ? ["--context had no effect, because the stack file exists."] : []),
     ...(workflows ? describeWrittenWorkflows(workflows, stack) : []),
     ...(checksWorkflows ? describeWorkflowsWithoutStack(process.cwd(), stack) : []),
   ];
@@ -174,7 +187,7 @@ export function runInit(input: InitInput): void {
     ...(isNewStack ? [describeEnvironment(input, brokers)] : []),
     ...(isNewStack && preset === "none" ? [starter] : []),
     ...(notes.length > 0 ? ["", ...notes] : []),
-    ...formatNextSteps(stack, environment),
+    ...formatNextSteps(stack, environment, isNewStack && !input.context),
   ];
   printResult(
     { stack, ...(isNewStack && { environment, brokers }), files, notes },

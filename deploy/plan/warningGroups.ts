@@ -2,6 +2,7 @@
  * Sorts a plan's warnings for an approver. A stack repeats its warnings about settings in every plan, and they would
  * otherwise bury a warning about the change itself.
  */
+import { CONTEXT_RULE_ID } from "../../stacks/ownership/fixedContext.ts";
 import { SETTINGS_RULES } from "../../stacks/settings/rules/index.ts";
 import { isLossNotice } from "../../stacks/state/noticeText.ts";
 import type { OperationResult } from "../engine/results.ts";
@@ -34,7 +35,7 @@ export function groupWarnings({ warnings, settingsPlan = [], steps }: OperationR
   const changed = settingsPlan.flatMap((line) => CHANGED_PATH.exec(line)?.[0] ?? []);
   const isAboutUnchangedSetting = (warning: string): boolean => {
     const [, rule, path = ""] = RULE_AND_PATH.exec(warning) ?? [];
-    if (isNewStack || !SETTINGS_RULES.some(({ id }) => id === rule)) return false;
+    if (isNewStack || !(rule === CONTEXT_RULE_ID || SETTINGS_RULES.some(({ id }) => id === rule))) return false;
     return !changed.some((other) => isAtOrBelow(path, other) || isAtOrBelow(other, path));
   };
   const texts = [...new Set(warnings.map(({ text }) => text))].filter((text) => !isLossNotice(text));

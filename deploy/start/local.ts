@@ -20,6 +20,7 @@ import {
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { proxyExemption } from "../../stacks/apiServer/proxy.ts";
 import { componentSpecsForSettings } from "../../stacks/contents.ts";
+import { CLUSTER_IS_SELECTED_ENV } from "../../stacks/ownership/fixedContext.ts";
 import { stackResourceDemand } from "../../stacks/resourceDemand.ts";
 import { decodeYamlBytes, parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { SettingsError } from "../../stacks/settings/load.ts";
@@ -71,7 +72,12 @@ export function prepareEngineOptions(
   isLocal = true,
   without: readonly string[] = [],
 ): EngineOptions {
-  const env = { ...engine.env, ...(isLocal ? localProxyExemption(access) : {}), KUBECONFIG: access.kubeconfig };
+  const env = {
+    ...engine.env,
+    ...(isLocal ? localProxyExemption(access) : {}),
+    KUBECONFIG: access.kubeconfig,
+    [CLUSTER_IS_SELECTED_ENV]: "true",
+  };
   mkdirSync(join(folder, "backend"), { recursive: true, mode: 0o700 });
   const configFile = join(folder, workingCopyName(stack));
   const previous = existsSync(configFile) ? readFileSync(configFile, "utf8") : "";

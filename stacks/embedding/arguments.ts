@@ -1,5 +1,6 @@
 /** The arguments of `kafkaPlatform` after the settings. */
 
+import type { OccupantLookup } from "../ownership/deployment.ts";
 import type { VolumeLookup } from "../state/existingVolumes.ts";
 import type { OwnerLookup } from "../state/foreignObjects.ts";
 import type { RunningBrokersLookup } from "../state/runningPlatform.ts";
@@ -18,16 +19,29 @@ export type LookupArguments = [
 
 export type PlatformArguments = [options?: PlatformOptions | undefined] | LookupArguments;
 
+/** A list of brokers has no cluster ids, so it can only answer for a first deployment. */
+const toOccupantLookup =
+  (findBrokers: RunningBrokersLookup): OccupantLookup =>
+  async (settings, { isEstablished, objects }) =>
+    isEstablished || objects.length > 0
+      ? undefined
+      : { statefulSets: (await findBrokers(settings)).map((set) => ({ ...set, isNodeSet: true })) };
+
 export function parsePlatformOptions([first = {}, findOwners, findBrokers]: PlatformArguments): {
   readonly options: PlatformOptions;
   readonly lookups: LookupOverrides;
 } {
-  if (typeof first !== "function") return { options: first, lookups: { findOwners, findBrokers } };
+  if (typeof first !== "function")
+    return {
+      options: first,
+      lookups: { findOwners, findBrokers, findOccupants: findBrokers && toOccupantLookup(findBrokers) },
+    };
   const findNothing = () => Promise.resolve([]);
   const lookups = {
     findVolumes: first,
     findOwners: findOwners ?? findNothing,
     findBrokers: findBrokers ?? findNothing,
+    findOccupants: toOccupantLookup(findBrokers ?? findNothing),
     listLiveObjects: findNothing,
     findTraits: () => Promise.resolve({}),
   };

@@ -6,9 +6,11 @@ import { isDeepStrictEqual } from "node:util";
 import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import { isUnitTest } from "../../components/shared/testing/pulumiMocks.ts";
-import { loadKubeconfigLazily } from "../apiServer/lazyClient.ts";
+import { loadKubeconfigLazily, loadKubernetesClient } from "../apiServer/lazyClient.ts";
 import type { ClusterFactsLookup } from "../clusterCheck/facts.ts";
 import { readFactsOfCluster } from "../clusterCheck/read/index.ts";
+import type { OccupantLookup } from "../ownership/deployment.ts";
+import { readOccupants } from "../ownership/occupants.ts";
 import { type ClusterTraitsLookup, findTraitsOfCluster } from "../state/clusterTraits.ts";
 import type { ProviderConfig } from "../state/engineCalls.ts";
 import { findVolumesInCluster, type VolumeLookup } from "../state/existingVolumes.ts";
@@ -23,6 +25,8 @@ export interface KubernetesClusterLookups {
   /** Finds the owners of objects that already exist. */
   readonly findOwners: OwnerLookup;
   readonly findBrokers: RunningBrokersLookup;
+  /** Finds what runs in the platform's place. */
+  readonly findOccupants: OccupantLookup;
   readonly findTraits: ClusterTraitsLookup;
   readonly readFacts: ClusterFactsLookup;
   readonly listLiveObjects: LiveObjectLookup;
@@ -36,6 +40,7 @@ const EMPTY_CLUSTER: LookupOverrides = {
   findVolumes: () => Promise.resolve({ claims: [] }),
   findOwners: (_, objects) => Promise.resolve(objects.map(() => undefined)),
   findBrokers: () => Promise.resolve([]),
+  findOccupants: () => Promise.resolve(undefined),
   findTraits: () => Promise.resolve({}),
   listLiveObjects: () => Promise.resolve([]),
 };
@@ -60,6 +65,12 @@ export function createClusterLookups(
       overrides.findOwners ??
       (async (settings, objects) => findOwnersInCluster(withProviderCluster(settings), objects)),
     findBrokers: overrides.findBrokers ?? (async (settings) => findBrokersInCluster(withProviderCluster(settings))),
+    findOccupants:
+      overrides.findOccupants ??
+      (async (settings, footprint) =>
+        provider?.["renderYamlToDirectory"]
+          ? undefined
+          : readOccupants(await loadKubernetesClient(withProviderCluster(settings).kubernetes), footprint)),
     findTraits: overrides.findTraits ?? (async (settings) => findTraitsOfCluster(withProviderCluster(settings))),
     readFacts:
       overrides.readFacts ?? (async (settings, needs) => readFactsOfCluster(withProviderCluster(settings), needs)),

@@ -27,7 +27,7 @@ const CLUSTER_ID_PATH = "coordination.clusterId";
  */
 const QUORUM_KIND_KEY = "quorum";
 
-const identitySecretName = (brokers: string): string => `${brokers}-identity`;
+export const identitySecretName = (brokers: string): string => `${brokers}-identity`;
 
 export interface PlatformIdentity {
   /** The values that were generated earlier and are reused. */

@@ -13,8 +13,20 @@ export interface StandaloneRule {
 const error = (id: string, summary: string): StandaloneRule => ({ id, severity: "error", summary });
 const warning = (id: string, summary: string): StandaloneRule => ({ id, severity: "warning", summary });
 
-/** The rules of stacks/state/ that look at objects and volumes which exist before the stack creates them. */
+/** The rules of stacks/state/ and stacks/ownership/, which look at the objects and volumes that already exist. */
 export const EXISTING_OBJECT_RULES = [
+  error(
+    "wrong-cluster",
+    "A stack must not be deployed, refreshed or destroyed where another Kafka or its volumes are in the stack's place.",
+  ),
+  error(
+    "stack-not-in-cluster",
+    "For `destroy` and `refresh`, the cluster must contain the stack's objects, unless you pass `--cluster-is-gone`. A deployment only warns.",
+  ),
+  error(
+    "cluster-not-identified",
+    "For `destroy`, `refresh` and `up --refresh`, the API server must answer the query for the stack's objects. Other deployments only warn.",
+  ),
   error(
     "made-by-others",
     "A stack must not take over an object that somebody else created, or delete a namespace that another platform uses. Taking over an empty namespace causes only a warning.",
@@ -25,7 +37,7 @@ export const EXISTING_OBJECT_RULES = [
   ),
   error(
     "platform-runs-already",
-    "A stack's first deployment must not use a namespace in which brokers already run, because it would interfere with the running platform.",
+    "A stack's first deployment must not use a namespace that already contains a platform, because it would interfere with that platform.",
   ),
   error("cluster-id-changed", "The cluster id must not change, because the volumes are formatted with it."),
   error(

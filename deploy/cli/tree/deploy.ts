@@ -16,6 +16,7 @@ import {
 
 const REFRESH_OPTION = new Option("--refresh", "read every resource from the cluster first");
 const EXPECT_NO_CHANGES_OPTION = new Option("--expect-no-changes", "exit with 4 if anything would change");
+const CLUSTER_IS_GONE_OPTION = new Option("--cluster-is-gone", "continue although none of the stack's objects exists");
 
 const preview: CommandDefinition = {
   name: "preview",
@@ -64,7 +65,14 @@ const refresh: CommandDefinition = {
   summary: "Update Pulumi's state from the cluster",
   details: "`refresh` changes nothing in the cluster.",
   stack: {},
-  options: [EXPECT_NO_CHANGES_OPTION, PARALLEL_OPTION, VERBOSE_OPTION, JSON_OPTION, ...CLUSTER_OPTIONS],
+  options: [
+    EXPECT_NO_CHANGES_OPTION,
+    CLUSTER_IS_GONE_OPTION,
+    PARALLEL_OPTION,
+    VERBOSE_OPTION,
+    JSON_OPTION,
+    ...CLUSTER_OPTIONS,
+  ],
   examples: ["refresh shop"],
   page: "deploying.md",
   load: async () => (await import("../../commands/engine/state.ts")).runRefresh,
@@ -80,6 +88,7 @@ const destroy: CommandDefinition = {
   options: [
     ...CONFIRMATION_OPTIONS,
     DATA_LOSS_OPTION,
+    CLUSTER_IS_GONE_OPTION,
     PARALLEL_OPTION,
     VERBOSE_OPTION,
     JSON_OPTION,

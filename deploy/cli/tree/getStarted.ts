@@ -33,6 +33,7 @@ const init: CommandDefinition = {
       "staging",
       "prod",
     ]),
+    new Option("--context <name>", "the kubeconfig context of the stack's cluster, to write into the stack file"),
     new Option(
       "--workflows",
       "add missing GitHub workflows to an existing project, and list those that differ from the current version",
@@ -40,7 +41,12 @@ const init: CommandDefinition = {
     new Option("--no-workflows", "create the project without GitHub workflows"),
     JSON_OPTION,
   ],
-  examples: ["init shop", "init prod --preset amazon-api", "init shop --environment prod", "init shop --workflows"],
+  examples: [
+    "init shop",
+    "init prod --preset amazon-api",
+    "init shop --environment prod --context eks-prod",
+    "init shop --workflows",
+  ],
   page: "stack-files.md",
   released: "withoutStackOperand",
   load: async () => (await import("../../commands/init.ts")).runInit,

@@ -1,5 +1,6 @@
 /** Implements `destroy`. */
 import { colorsFor } from "../../cli/colors.ts";
+import type { ClusterGuardOptions } from "../../engine/clusterGuard.ts";
 import * as operations from "../../engine/operations.ts";
 import { destroyedData } from "../../index.ts";
 import { formatOperationSummary } from "../../plan/progress.ts";
@@ -9,9 +10,10 @@ import { printResult, printStderr } from "../output.ts";
 import { formatPlanFor, type OperationInput, prepareOperation, withLiveProgress } from "./operation.ts";
 import { assertNotStopped } from "./stopSignal.ts";
 
-export async function runDestroy(input: OperationInput): Promise<void> {
+export async function runDestroy(input: OperationInput & Pick<ClusterGuardOptions, "clusterIsGone">): Promise<void> {
   const { stack } = input;
-  const { options, context } = await prepareOperation({ ...input, usesStoredProvider: true });
+  const { context, ...prepared } = await prepareOperation({ ...input, usesStoredProvider: true });
+  const options = { ...prepared.options, clusterIsGone: input.clusterIsGone };
   const plan = await operations.previewDestroy(stack, options);
   assertNotStopped(stack, options.signal);
   if (input.dryRun) {

@@ -1,12 +1,14 @@
 /** Implements `refresh`, `outputs` and `cancel`, which work on Pulumi's state and change nothing in the cluster. */
+import type { ClusterGuardOptions } from "../../engine/clusterGuard.ts";
 import * as operations from "../../engine/operations.ts";
 import { formatStackOutputs } from "../../plan/progress.ts";
 import { requireConfirmation } from "../confirm.ts";
 import { printResult } from "../output.ts";
 import { formatPlanFor, type OperationInput, prepareOperation, withLiveProgress } from "./operation.ts";
 
-export async function runRefresh(input: OperationInput): Promise<void> {
-  const { options } = await prepareOperation({ ...input, usesStoredProvider: true });
+export async function runRefresh(input: OperationInput & Pick<ClusterGuardOptions, "clusterIsGone">): Promise<void> {
+  const prepared = await prepareOperation({ ...input, usesStoredProvider: true });
+  const options = { ...prepared.options, clusterIsGone: input.clusterIsGone };
   const result = await withLiveProgress(input, (display) =>
     operations.refresh(input.stack, { ...options, ...display }),
   );

@@ -33,7 +33,7 @@ export const MANUAL_CHANGE_RULES = [
   },
 ] as const;
 
-/** The rules that stacks/clusterCheck/ checks against the API server, each with the highest severity that it reports. */
+/** The rules that a deployment checks against its Kubernetes cluster, each with the highest severity that it reports. */
 export const CLUSTER_RULES = [
   {
     id: "namespace-missing",
@@ -160,6 +160,13 @@ export const CLUSTER_RULES = [
     overridable: true,
     summary:
       "If a team has requested a tiered topic, you must keep the remote store and its encryption keys. Otherwise the topic's remote records would be lost.",
+  },
+  {
+    id: "context-not-set",
+    severity: "warning",
+    overridable: true,
+    summary:
+      "A stack should set `kubernetes.context`, because plain `pulumi destroy` otherwise deletes the objects with the stack's names in whichever cluster is current.",
   },
   {
     id: "cluster-check-skipped",
