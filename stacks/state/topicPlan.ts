@@ -1,12 +1,18 @@
 /** Describes the changes to topics in plain words, because they are too hard to read from the diff of a ConfigMap. */
 
 import type { Settings } from "../../components/settings.ts";
+import {
+  describeDeletion,
+  describeRecreation,
+  findTopicConfigLosses,
+  type TopicConfigLoss,
+} from "../../components/topics/losses.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import type { AppliedSettings } from "./appliedSettings.ts";
-import { effectiveTopicConfig, findTopicConfigLosses, type TopicConfigLoss } from "./recordLoss.ts";
+import { effectiveTopicConfig } from "./recordLoss.ts";
 
 /** Harmless changes beyond this number are only counted. Changes that delete records are always listed. */
 const MAX_LINES = 40;
@@ -29,14 +35,13 @@ interface TopicChange {
  * Describes how a topic is deleted or recreated, or returns undefined if it is neither. This can also affect a topic
  * that the previous settings don't list, because the Job that applies topic changes acts on what it finds in Kafka.
  */
-function describeDeletion(before: TopicSpec | undefined, after: TopicSpec): string | undefined {
+function findDeletion(before: TopicSpec | undefined, after: TopicSpec): string | undefined {
   if (before?.state === "absent") return undefined;
-  if (after.state === "absent") return `deleted${before ? "" : " if it exists"}, with all its records`;
+  if (after.state === "absent") return describeDeletion(before !== undefined);
   if (!after.recreate) return undefined;
-  if (before && after.partitions < before.partitions)
-    return `recreated with ${after.partitions} instead of ${before.partitions} partitions; all its records are deleted`;
+  if (before && after.partitions < before.partitions) return describeRecreation(before.partitions, after.partitions);
   if (before?.recreate) return undefined;
-  return `recreated if it has more than ${after.partitions} partitions in Kafka; all its records are then deleted`;
+  return describeRecreation(undefined, after.partitions);
 }
 
 function topicChanges(previous: AppliedSettings | undefined, next: Settings): TopicChange[] {
@@ -47,7 +52,7 @@ function topicChanges(previous: AppliedSettings | undefined, next: Settings): To
       previous && before?.state === "present" && after.state === "present"
         ? findTopicConfigLosses(effectiveTopicConfig(previous, before.config), effectiveTopicConfig(next, after.config))
         : [];
-    return { before, after, deletion: describeDeletion(before, after), losses };
+    return { before, after, deletion: findDeletion(before, after), losses };
   });
 }
 

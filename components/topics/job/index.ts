@@ -4,9 +4,13 @@ import { type AgentCommandContext, defineJsonCommand } from "../../shared/runtim
 import { parseInputFile, readClientSecurity, rethrowAsUsageError } from "../../shared/runtime/input.ts";
 import type { DesiredAccess } from "../../users/job/changes.ts";
 import { parseBrokerConfigFile } from "../brokerConfigFile.ts";
+import { type ApprovalFolders, readUnusedApprovals } from "./approvalFolder.ts";
 import type { ReconcileOptions } from "./reconcile.ts";
 
-export interface ReconcileInput extends Partial<Omit<ReconcileOptions, "brokers" | "clusterId" | "deadline">> {
+export interface ReconcileInput
+  extends Partial<Omit<ReconcileOptions, "brokers" | "clusterId" | "deadline" | "approvals">> {
+  /** If this is omitted, the default of {@link ReconcileOptions.approvals} applies. */
+  readonly approvals?: ApprovalFolders | undefined;
   /** The directory that contains one file per topic, named after the topic. */
   readonly topics: string;
   /**
@@ -49,7 +53,17 @@ export const reconcileCommand = defineJsonCommand<ReconcileInput>({
       metadataVersion,
       access: users && (await readDesiredAccess(users, context)),
     };
-    const reconcileOptions = { check: false, unattended: false, wait: true, ...options, brokers, clusterId, deadline };
+    const approvals = options.approvals && readUnusedApprovals(options.approvals);
+    const reconcileOptions = {
+      check: false,
+      unattended: false,
+      wait: true,
+      ...options,
+      approvals,
+      brokers,
+      clusterId,
+      deadline,
+    };
     return connected((cluster) => reconcileCluster(cluster, desired, reconcileOptions, out));
   },
 });

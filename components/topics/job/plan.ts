@@ -114,6 +114,8 @@ export interface AllowedTopicChanges {
   readonly movesReplicas?: boolean;
   /** Whether a compacted topic may switch to deletion by age, which also deletes the last record of each key. */
   readonly endOfCompaction?: boolean;
+  /** Whether the caller leaves a topic's cleanup policy as it is, so that the end of compaction needs no refusal. */
+  readonly keepsPolicy?: (topic: string) => boolean;
   /** Whether the retention may be lowered on a topic that somebody else created. */
   readonly lessRetention?: boolean;
   /** The retention size per partition, in bytes, for topics that do not set their own. By default there is no limit. */
@@ -146,7 +148,13 @@ export function planTopics(
 function planTopic(
   spec: TopicSpec,
   actual: ActualTopic | undefined,
-  { movesReplicas = false, endOfCompaction = false, lessRetention = false, sizeLimit = "-1" }: AllowedTopicChanges,
+  {
+    movesReplicas = false,
+    endOfCompaction = false,
+    lessRetention = false,
+    sizeLimit = "-1",
+    keepsPolicy,
+  }: AllowedTopicChanges,
 ): TopicAction[] {
   const topic = spec.name;
   if (spec.state === "absent")
@@ -181,7 +189,10 @@ function planTopic(
     Config,
     Config,
   ];
-  if (startsDeletingCompactedRecords(previous, next) && !endOfCompaction) {
+  const changes = diffConfigs(spec.config, actual.config);
+  const missingManagedConfigs = changes.filter(suggestsPreexistingTopic).length;
+  const takesOver = missingManagedConfigs > 0;
+  if (startsDeletingCompactedRecords(previous, next) && !endOfCompaction && (takesOver || !keepsPolicy?.(topic))) {
     refusals.push({
       kind: "refuse",
       topic,
@@ -192,10 +203,7 @@ function planTopic(
         "the latest record of a key could be deleted by age or size; set cleanupPolicy to compact, or allow the rule compaction-ended for one deployment",
     });
   }
-  const changes = diffConfigs(spec.config, actual.config);
   const deletesByRetention = (next[CLEANUP_POLICY_KEY] ?? "delete").includes("delete");
-  const missingManagedConfigs = changes.filter(suggestsPreexistingTopic).length;
-  const takesOver = missingManagedConfigs > 0;
   // If only one config is missing, somebody deleted it from one of the stack's topics, so the inherited retention was never intended.
   const inherited = missingManagedConfigs > 1 && deletesByRetention ? actual.defaults : undefined;
   for (const field of takesOver && !lessRetention ? RETENTION_KEYS : []) {

@@ -4,105 +4,40 @@
  */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { passwordRotationUsernames } from "../../../kafka/access/logins.ts";
+import { isDeepStrictEqual } from "node:util";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
-import type { AdminRequestFailure } from "../../../kafka/client/outcome.ts";
-import { backoffDelayMs, type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { backoffDelayMs, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { findClusterMismatch } from "../../rollout/job/preflight/clusterIdentity.ts";
-import { applyReplicationFactors, findReplicationFactorBlocker } from "../../rollout/job/reassign/replicationFactor.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
-import { applyAccessPlan } from "../../users/job/apply.ts";
-import { computeAccessChanges, type DesiredAccess } from "../../users/job/changes.ts";
-import { waitForCredentialPropagation } from "../../users/job/credentialPropagation.ts";
+import { computeAccessChanges } from "../../users/job/changes.ts";
 import type { AccessChangePlan } from "../../users/job/plan.ts";
-import { applyTopicPlan, dryRunTopicPlan, mergeApplyOutcomes } from "./apply.ts";
-import { applyBrokerConfigChanges, findBrokerConfigChanges } from "./applyBrokerConfig.ts";
-import type { ConfigChange } from "./configChange.ts";
-import { applyFeatureUpgrades, findFeatureUpgrades } from "./features.ts";
+import { findBrokerConfigChanges } from "./applyBrokerConfig.ts";
+import { type ApprovedPlan, pinApprovals, planApprovedChanges } from "./approvedPlan.ts";
+import { formatDifferences, formatUnapprovedLoss } from "./differences.ts";
+import { executePlan, finaliseFeatures, type ReconcileRun, validatePlan, waitForEnoughBrokers } from "./execute.ts";
+import { findFeatureUpgrades } from "./features.ts";
 import { formatReconcileAction, formatReconcileSummary } from "./format.ts";
-import { waitForPartitionLeaders } from "./leaders.ts";
 import { type ObservedTopics, readActualTopics } from "./observe.ts";
-import { type FeatureLevelChange, planTopics, type ReconcileAction, type ReconcilePlan } from "./plan.ts";
+import type { FeatureLevelChange, ReconcilePlan } from "./plan.ts";
+import type { DesiredClusterState, ReconcileOptions, ReconcileReport } from "./reconcileTypes.ts";
 import {
   maxTieredReplicationFactor,
   REMOTE_LOG_METADATA_TOPIC,
   remoteLogMetadataWarning,
   unlimitedRemoteLogMetadataSpec,
 } from "./remoteLogMetadata.ts";
-import { desiredInternalTopics, MIN_ISR_KEY, REPLICATED_INTERNAL_TOPICS, splitAroundReplicaMoves } from "./stages.ts";
-import { splitUnattendedActions } from "./unattended.ts";
+import { desiredInternalTopics, MIN_ISR_KEY, REPLICATED_INTERNAL_TOPICS } from "./stages.ts";
 
-/** The desired topics, broker configuration, metadata version and users. */
-export interface DesiredClusterState {
-  readonly topics: readonly TopicSpec[];
-  /** The cluster-wide broker configuration. If it is undefined, the configuration is left unchanged. */
-  readonly brokerConfig: Readonly<Record<string, string>> | undefined;
-  /**
-   * The `metadata.version` to finalise, together with its features. If it is undefined, features are left unchanged.
-   */
-  readonly metadataVersion: string | undefined;
-  /** The users with their ACLs and quotas. If it is undefined, users are left unchanged. */
-  readonly access?: DesiredAccess | undefined;
-}
-
-/** The options for a run that may add or remove replicas. */
-export interface ReplicationChangeOptions {
-  /** The replication factor of Kafka's internal topics. Declared topics specify their own. */
-  readonly internal: number;
-  /** The replication throttle in bytes per second per broker, or null for no limit. */
-  readonly throttle: number | null;
-  /** Whether to check first that all brokers are up and have room, and that the throttle is high enough. */
-  readonly room: boolean;
-  /** The fraction of each volume that new replicas must leave free. Defaults to 0.1. */
-  readonly keepFree?: number | undefined;
-  /**
-   * The replication factor of `__remote_log_metadata`. Defaults to `internal`, or to the factor of a tiered topic if
-   * that is higher.
-   */
-  readonly remoteLogMetadata?: number | undefined;
-}
-
-export interface ReconcileOptions {
-  readonly brokers: readonly string[];
-  /** The stack's `cluster.id`, so that no other cluster is changed. If it is omitted, any cluster is accepted. */
-  readonly clusterId?: string | undefined;
-  /** If true, nothing is changed, and the exit code reports drift. */
-  readonly check: boolean;
-  /**
-   * True for a scheduled run. It leaves changes that could delete records to a deployment, and reports them as drift in
-   * the exit code.
-   */
-  readonly unattended: boolean;
-  /** Whether to wait until every broker reports leaders for the new partitions and accepts the new credentials. */
-  readonly wait: boolean;
-  /** If this is omitted, a change of the replication factor is refused. */
-  readonly replication?: ReplicationChangeOptions | undefined;
-  /** Whether compaction may be turned off for a topic. Defaults to false. */
-  readonly endOfCompaction?: boolean;
-  /** The topics to read in addition to the declared topics. By default all topics are read. */
-  readonly others?: readonly string[];
-  /** The deadline. The full time is granted again whenever the brokers finish part of a long plan. */
-  readonly deadline: number;
-}
-
-/** The document of `--json`. */
-export interface ReconcileReport {
-  readonly outcome: "applied" | "unchanged" | "drift" | "refused" | "failed";
-  readonly plan: ReconcilePlan;
-  /** The changes that the brokers rejected. If the dry run found them, nothing was changed. */
-  readonly failures: readonly AdminRequestFailure[];
-  readonly milliseconds: number;
-}
-
-/**
- * Brokers join one by one, so a topic may need more brokers than are up yet. The wait is limited, because a stack may
- * also ask for too many.
- */
-const BROKERS_JOIN_MS = 60_000;
+export type {
+  DesiredClusterState,
+  ReconcileOptions,
+  ReconcileReport,
+  ReplicationChangeOptions,
+} from "./reconcileTypes.ts";
 
 /**
  * A scheduled run gives up if the brokers take longer than this to answer. A deployment does not wait for it, so a late
@@ -110,7 +45,14 @@ const BROKERS_JOIN_MS = 60_000;
  */
 const STALE_MS = 20_000;
 
-const EMPTY_PLAN: ReconcilePlan = { actions: [], unchanged: 0, unmanaged: [] };
+const EMPTY_PLAN: ApprovedPlan = { plan: { actions: [], unchanged: 0, unmanaged: [] }, unapproved: [] };
+
+interface RunResult extends Pick<ReconcileReport, "outcome">, Partial<Pick<ReconcileReport, "failures" | "waiting">> {
+  /** The last line of the log. */
+  readonly summary: string;
+}
+
+const isDeployment = ({ check, unattended }: ReconcileOptions): boolean => !check && !unattended;
 
 const EXIT_CODE_BY_OUTCOME: Record<ReconcileReport["outcome"], AgentExitCode> = {
   applied: AGENT_EXIT_CODES.ok,
@@ -134,163 +76,173 @@ export async function reconcileCluster(
 ): Promise<AgentExitCode> {
   const start = Date.now();
   const retry = { deadline: options.deadline, say: out.progress };
-  const { topics, brokerConfig, metadataVersion, access } = desired;
-  const { replication } = options;
-  // An unattended run does not refuse these changes, because it leaves them to a deployment, which refuses them.
-  const allowed = {
-    movesReplicas: replication !== undefined,
-    endOfCompaction: options.unattended || (options.endOfCompaction ?? false),
-    lessRetention: options.unattended,
-    sizeLimit: brokerConfig?.["log.retention.bytes"],
+  const progress = (line: string): void => {
+    retry.deadline = Date.now() + options.deadline - start;
+    out.progress(line);
   };
-  // Only the run that configures the brokers manages the tiered storage index. A team's run has no ACLs for it.
-  const managedInternalTopics = replication
-    ? REPLICATED_INTERNAL_TOPICS
-    : brokerConfig === undefined
-      ? []
-      : [REMOTE_LOG_METADATA_TOPIC];
-  const described = new Set([...topics.map((spec) => spec.name), ...managedInternalTopics]);
-  const readTopics = () =>
-    retryUntilDeadline(`brokers at ${options.brokers.join(",")}`, retry, () =>
-      readActualTopics(cluster, described, options.others),
-    );
-  const isAttendedRun = !options.check && !options.unattended;
-  const findClusterChanges = (brokers: ObservedTopics["brokers"]) =>
-    retryUntilDeadline("configuration of the cluster", retry, async () => ({
-      features: metadataVersion === undefined ? [] : await findFeatureUpgrades(cluster, metadataVersion),
-      configs:
-        brokerConfig === undefined ? [] : await findBrokerConfigChanges(cluster, brokerConfig, brokers, isAttendedRun),
-      users: access === undefined ? undefined : await computeAccessChanges(cluster, access),
-    }));
+  const run = { cluster, desired, options, retry, progress };
   const finish = (
-    outcome: ReconcileReport["outcome"],
-    plan: ReconcilePlan,
-    line: string,
-    failures: readonly AdminRequestFailure[] = [],
-  ) => {
-    for (const { topic, message } of failures) out.error(`x ${topic}  ${message}`);
-    const milliseconds = Date.now() - start;
+    planned: ApprovedPlan,
+    { outcome, summary, failures = [], waiting = [] }: RunResult,
+  ): AgentExitCode => {
+    const report = { outcome, ...planned, failures, waiting, milliseconds: Date.now() - start };
+    printRemainingDifferences(report, options, out);
     const print = EXIT_CODE_BY_OUTCOME[outcome] === AGENT_EXIT_CODES.ok ? out.line : out.error;
-    print(`${line} (${milliseconds} ms)`);
-    out.document({ outcome, plan, failures, milliseconds } satisfies ReconcileReport);
+    print(`${summary} (${report.milliseconds} ms)`);
+    out.document(report satisfies ReconcileReport);
     return EXIT_CODE_BY_OUTCOME[outcome];
   };
 
-  const { brokers, clusterId = null } = options;
+  const { brokers, clusterId = null, replication } = options;
   const mismatch = await retryUntilDeadline(`brokers at ${brokers.join(",")}`, retry, () =>
     findClusterMismatch(cluster, { clusterId, voters: [] }),
   );
   if (mismatch !== undefined) {
-    const line = `refused: ${mismatch}. Nothing in Kafka was changed. When you have corrected this, run \`${commandLine("up <stack> --refresh")}\` for the stack that owns the running cluster`;
-    return finish("refused", EMPTY_PLAN, line);
+    const summary = `refused: ${mismatch}. Nothing in Kafka was changed. When you have corrected this, run \`${commandLine("up <stack> --refresh")}\` for the stack that owns the running cluster`;
+    return finish(EMPTY_PLAN, { outcome: "refused", summary });
   }
+  let approvals = isDeployment(options) ? options.approvals : [];
   for (let round = 0; ; round += 1) {
-    let observed = await readTopics();
+    const observed = await readTopics(run);
     if (options.unattended && round === 0 && Date.now() - start > STALE_MS) {
       const line = "failed: the brokers took so long to respond that the declared topics may be out of date";
-      return finish("failed", EMPTY_PLAN, `${line}; the next run will try again`);
+      return finish(EMPTY_PLAN, { outcome: "failed", summary: `${line}; the next run will try again` });
     }
-    const { features, configs, users } = await findClusterChanges(observed.brokers);
-    const internal = internalSpecs(observed, desired, options);
     const warning =
-      replication || brokerConfig === undefined ? undefined : remoteLogMetadataWarning(observed.topics, topics);
+      replication || desired.brokerConfig === undefined
+        ? undefined
+        : remoteLogMetadataWarning(observed.topics, desired.topics);
     if (warning !== undefined && round === 0) out.line(warning);
-    const planned = planTopics([...topics, ...internal], observed.topics, allowed);
-    const fullPlan = withAccessActions(withClusterActions(planned, features, configs), users);
-    const { scheduled, left } = options.unattended
-      ? splitUnattendedActions(fullPlan.actions)
-      : { scheduled: fullPlan.actions, left: [] };
-    const plan = { ...fullPlan, actions: scheduled };
-    for (const action of left) out.error(`${formatReconcileAction(action)}; only a deployment may make this change`);
-    const finishSuccessfully = (outcome: "applied" | "unchanged", line: string) =>
-      left.length === 0
-        ? finish(outcome, plan, line)
-        : finish("drift", plan, `drift: ${pluralize(left.length, "change")} that only a deployment may make; ${line}`);
-    for (const action of plan.actions) {
-      const print = action.kind === "refuse" || options.check ? out.error : out.line;
-      print(formatReconcileAction(action));
-    }
-    for (const line of formatReconcileSummary(plan)) out.line(line);
-    // Removed users are locked out even if the run fails, so that a changed topic cannot keep their access alive.
-    const lockUsersAndFinish = async (
-      outcome: "refused" | "failed",
-      reason: string,
-      failures: readonly AdminRequestFailure[] = [],
-    ) => {
-      const actions = options.check || !access ? [] : plan.actions.filter(affectsRemovedUser(access));
-      if (!access || actions.length === 0) return finish(outcome, plan, `${reason}; nothing was changed`, failures);
-      const locked = await applyAccessPlan(cluster, { actions }, access, retry);
-      const line = `${reason}; users that are being removed were locked out, and nothing else was changed`;
-      return finish(outcome, plan, line, [...failures, ...locked.failures]);
-    };
-    const refused = plan.actions.filter((action) => action.kind === "refuse");
-    if (refused.length > 0) return lockUsersAndFinish("refused", `refused: ${pluralize(refused.length, "change")}`);
-    if (plan.actions.length === 0) {
-      const declared = [pluralize(topics.length, "topic"), ...(access ? [pluralize(access.users.length, "user")] : [])];
-      return finishSuccessfully("unchanged", `no drift: ${declared.join(" and ")} as declared`);
-    }
-    if (options.check)
-      return finish("drift", plan, `drift: ${pluralize(plan.actions.length, "change")} needed; nothing was changed`);
-
-    observed = await waitForEnoughBrokers(observed, plan, readTopics, retry);
-    const replicationFactors = new Map(
-      plan.actions.flatMap((action) =>
-        action.kind === "replicationFactor" ? [[action.topic, action.to] as const] : [],
-      ),
+    approvals &&= pinApprovals(approvals, observed);
+    const planned = await retryUntilDeadline("configuration of the cluster", retry, () =>
+      planChanges(run, observed, approvals),
     );
-    const replicationBlocker = await retryUntilDeadline("the replica assignments", retry, () =>
-      findReplicationFactorBlocker(cluster, replicationFactors, replication?.room ?? true, replication),
-    );
-    if (replicationBlocker !== undefined) return lockUsersAndFinish("refused", `refused: ${replicationBlocker}`);
-    const configure = (actions: readonly ReconcileAction[], validateOnly: boolean) =>
-      applyBrokerConfigChanges(cluster, brokerConfigChanges(actions), observed.brokers, retry, validateOnly);
-    const dryRun = mergeApplyOutcomes([
-      await configure(plan.actions, true),
-      await dryRunTopicPlan(cluster, plan, retry),
-    ]);
-    if (dryRun.failures.length > 0) {
-      const reason = `failed: the brokers do not accept ${pluralize(dryRun.failures.length, "change")}`;
-      return lockUsersAndFinish("failed", reason, dryRun.failures);
-    }
-    const progress = (line: string): void => {
-      retry.deadline = Date.now() + options.deadline - start;
-      out.progress(line);
-    };
-    const execute = async (actions: readonly ReconcileAction[]) =>
-      mergeApplyOutcomes([
-        await configure(actions, false),
-        await applyTopicPlan(cluster, { ...plan, actions }, retry, progress),
-        ...(access ? [await applyAccessPlan(cluster, { actions }, access, retry)] : []),
-      ]);
-    const { before, after } = splitAroundReplicaMoves(plan.actions, observed.topics);
-    let applied = dryRun.raced ? dryRun : await execute(before);
-    const isDone = () => applied.failures.length === 0 && !applied.raced;
-    if (isDone() && options.wait) await waitForPartitionLeaders(cluster, plan, observed.brokers, retry);
-    if (isDone() && replicationFactors.size + after.length > 0) {
-      const asTheyAre = replication?.room === false;
-      await applyReplicationFactors(cluster, replicationFactors, { retry, throttle: replication?.throttle, asTheyAre });
-      applied = await execute(after);
-    }
-    if (applied.failures.length > 0) {
-      const line = `failed: ${applied.failures.length} of ${pluralize(plan.actions.length, "change")}`;
-      return finish("failed", plan, line, applied.failures);
-    }
-    if (isDone() && options.wait && access) await waitForCredentialPropagation(plan, access, retry);
-    const raised = isDone() ? await applyFeatureUpgrades(cluster, featureChanges(plan.actions), retry) : applied;
-    if (raised.failures.length > 0) {
-      return finish(
-        "failed",
-        plan,
-        "failed: could not finalise the cluster's features; everything else is as declared",
-        raised.failures,
-      );
-    }
-    if (!applied.raced) return finishSuccessfully("applied", `applied: ${pluralize(plan.actions.length, "change")}`);
+    for (const action of planned.plan.actions) if (action.kind !== "refuse") out.line(formatReconcileAction(action));
+    for (const line of formatReconcileSummary(planned.plan)) out.line(line);
+    const result = options.check ? summarizeCheck(run, planned) : await applyChanges(run, planned, observed);
+    if (result !== "raced") return finish(planned, result);
     if (Date.now() > retry.deadline)
-      return finish("failed", plan, "failed: topics kept changing while they were reconciled");
+      return finish(planned, { outcome: "failed", summary: "failed: topics kept changing while they were reconciled" });
     out.progress("topics changed in the meantime; checking again");
     await sleep(backoffDelayMs(round));
   }
+}
+
+function readTopics({ cluster, desired, options, retry }: ReconcileRun): Promise<ObservedTopics> {
+  // Only the run that configures the brokers manages the tiered storage index. A team's run has no ACLs for it.
+  const managedInternalTopics = options.replication
+    ? REPLICATED_INTERNAL_TOPICS
+    : desired.brokerConfig === undefined
+      ? []
+      : [REMOTE_LOG_METADATA_TOPIC];
+  const described = new Set([...desired.topics.map((spec) => spec.name), ...managedInternalTopics]);
+  return retryUntilDeadline(`brokers at ${options.brokers.join(",")}`, retry, () =>
+    readActualTopics(cluster, described, options.others),
+  );
+}
+
+async function planChanges(
+  { cluster, desired, options }: ReconcileRun,
+  observed: ObservedTopics,
+  approvals: ReconcileOptions["approvals"],
+): Promise<ApprovedPlan> {
+  const { brokerConfig, metadataVersion, access } = desired;
+  const features = metadataVersion === undefined ? [] : await findFeatureUpgrades(cluster, metadataVersion);
+  const brokerChanges =
+    brokerConfig === undefined
+      ? []
+      : await findBrokerConfigChanges(cluster, brokerConfig, observed.brokers, isDeployment(options));
+  const users = access === undefined ? undefined : await computeAccessChanges(cluster, access);
+  // An unattended run does not refuse these changes, because it leaves them to a deployment, which refuses them.
+  const allowed = {
+    movesReplicas: options.replication !== undefined,
+    endOfCompaction: options.unattended || (options.endOfCompaction ?? false),
+    lessRetention: options.unattended,
+    sizeLimit: brokerConfig?.["log.retention.bytes"],
+  };
+  const topics = [...desired.topics, ...internalSpecs(observed, desired, options)];
+  const { plan, unapproved } = await planApprovedChanges(cluster, {
+    topics,
+    observed,
+    brokerChanges,
+    allowed,
+    approvals,
+  });
+  return { plan: withAccessActions(withFeatureActions(plan, features), users), unapproved };
+}
+
+const countRefusals = ({ plan, unapproved }: ApprovedPlan, options: ReconcileOptions): number =>
+  plan.actions.filter(({ kind }) => kind === "refuse").length +
+  unapproved.filter(({ isRefused }) => isRefused && isDeployment(options)).length;
+
+function noDrift({ topics, access }: DesiredClusterState): RunResult {
+  const declared = [pluralize(topics.length, "topic"), ...(access ? [pluralize(access.users.length, "user")] : [])];
+  return { outcome: "unchanged", summary: `no drift: ${declared.join(" and ")} as declared` };
+}
+
+function summarizeCheck({ desired, options }: ReconcileRun, planned: ApprovedPlan): RunResult {
+  const [refused, needed] = [countRefusals(planned, options), planned.plan.actions.length + planned.unapproved.length];
+  if (refused > 0)
+    return { outcome: "refused", summary: `refused: ${pluralize(refused, "change")}; nothing was changed` };
+  if (needed === 0) return noDrift(desired);
+  return { outcome: "drift", summary: `drift: ${pluralize(needed, "change")} needed; nothing was changed` };
+}
+
+/** @returns "raced" if somebody else changed a topic first, so that the plan is out of date */
+async function applyChanges(
+  run: ReconcileRun,
+  planned: ApprovedPlan,
+  first: ObservedTopics,
+): Promise<RunResult | "raced"> {
+  const { plan, unapproved } = planned;
+  if (plan.actions.length + unapproved.length === 0) return noDrift(run.desired);
+  const observed = await waitForEnoughBrokers(first, plan, () => readTopics(run), run.retry);
+  // The wait can take a minute, in which somebody may have changed a value that an approval was compared with.
+  if (observed !== first && !isDeepStrictEqual(topicConfigs(observed, plan), topicConfigs(first, plan))) return "raced";
+  const { applicable, waiting, replicationBlocker, ...dryRun } = await validatePlan(run, planned, observed);
+  if (dryRun.raced) return "raced";
+  const applied = await executePlan(run, { ...plan, actions: applicable }, observed);
+  const failures = [...dryRun.failures, ...applied.failures];
+  const end = (outcome: RunResult["outcome"], summary: string): RunResult => ({ outcome, summary, failures, waiting });
+  if (applied.failures.length > 0)
+    return end("failed", `failed: ${failures.length} of ${pluralize(plan.actions.length, "change")}`);
+  if (applied.raced) return "raced";
+  const finalised = await finaliseFeatures(run, applicable);
+  if (finalised.failures.length > 0) {
+    const summary = "failed: could not finalise the cluster's features; everything else is as declared";
+    return { outcome: "failed", summary, failures: finalised.failures };
+  }
+
+  const done = applicable.length === 0 ? "nothing was changed" : `applied: ${pluralize(applicable.length, "change")}`;
+  const refused = countRefusals(planned, run.options) || (isDeployment(run.options) ? waiting.length : 0);
+  if (replicationBlocker !== undefined) return end("refused", `refused: ${replicationBlocker}; ${done}`);
+  if (failures.length > 0)
+    return end("failed", `failed: the brokers do not accept ${pluralize(failures.length, "change")}; ${done}`);
+  if (refused > 0) return end("refused", `refused: ${pluralize(refused, "change")}; ${done}`);
+  if (unapproved.length > 0 && run.options.unattended)
+    return end("drift", `drift: ${pluralize(unapproved.length, "change")} that only a deployment may make; ${done}`);
+  return end(applicable.length === 0 ? "unchanged" : "applied", done);
+}
+
+const topicConfigs = ({ topics }: ObservedTopics, { actions }: ReconcilePlan): unknown[] =>
+  actions.map((action) => "topic" in action && topics.get(action.topic)?.config);
+
+/** Prints what still differs at the end of a run. The causes of a failure come last, where a shortened log keeps them. */
+function printRemainingDifferences(
+  { plan, unapproved, waiting, failures }: Required<ReconcileReport>,
+  options: ReconcileOptions,
+  out: Reporter,
+): void {
+  for (const action of waiting)
+    out.error(`not applied until the differences below are resolved: ${formatReconcileAction(action)}`);
+  for (const loss of unapproved) {
+    const isWarning = isDeployment(options) && !loss.isRefused && waiting.length === 0;
+    if (isWarning) out.line(`warning: ${formatUnapprovedLoss(loss)}`);
+    else out.error(formatUnapprovedLoss(loss));
+  }
+  const remaining = plan.actions.filter(({ kind }) => kind === "refuse" || options.check);
+  for (const line of remaining.flatMap(formatDifferences)) out.error(line);
+  for (const { topic, message } of failures) out.error(`x ${topic}  ${message}`);
 }
 
 /** Returns the desired state of Kafka's internal topics for this run. */
@@ -304,35 +256,8 @@ function internalSpecs(
   return desiredInternalTopics(observed.topics, internal, brokerConfig?.[MIN_ISR_KEY], remoteLogMetadata);
 }
 
-const featureChanges = (actions: readonly ReconcileAction[]): FeatureLevelChange[] =>
-  actions.flatMap((action) => (action.kind === "finalise" ? action.features : []));
-const brokerConfigChanges = (actions: readonly ReconcileAction[]): ConfigChange[] =>
-  actions.flatMap((action) => (action.kind === "configure" ? action.changes : []));
-
-/**
- * Returns a filter for the actions on removed users. The actions of the remaining users may depend on the rest of the
- * plan.
- */
-function affectsRemovedUser({ users }: DesiredAccess): (action: ReconcileAction) => boolean {
-  const present = users.filter(({ state }) => state === "present");
-  const remaining = new Set(
-    present.flatMap(({ name, accounts = [] }) => [...passwordRotationUsernames(name), ...accounts]),
-  );
-  return (action) => "login" in action && !remaining.has(action.login);
-}
-
-const withClusterActions = (
-  plan: ReconcilePlan,
-  features: readonly FeatureLevelChange[],
-  changes: readonly ConfigChange[],
-): ReconcilePlan => ({
-  ...plan,
-  actions: [
-    ...(features.length > 0 ? [{ kind: "finalise", features } as const] : []),
-    ...(changes.length > 0 ? [{ kind: "configure", changes } as const] : []),
-    ...plan.actions,
-  ],
-});
+const withFeatureActions = (plan: ReconcilePlan, features: readonly FeatureLevelChange[]): ReconcilePlan =>
+  features.length === 0 ? plan : { ...plan, actions: [{ kind: "finalise", features }, ...plan.actions] };
 
 const withAccessActions = (plan: ReconcilePlan, users: AccessChangePlan | undefined): ReconcilePlan =>
   users === undefined
@@ -344,30 +269,3 @@ const withAccessActions = (plan: ReconcilePlan, users: AccessChangePlan | undefi
         unmanagedUsers: users.unmanaged,
         deniedUsers: users.denied,
       };
-
-/**
- * Waits for a limited time until there are enough brokers for the highest replication factor. If there are still too
- * few, the brokers report the error.
- */
-async function waitForEnoughBrokers(
-  first: ObservedTopics,
-  plan: ReconcilePlan,
-  readTopics: () => Promise<ObservedTopics>,
-  retry: RetryOptions,
-): Promise<ObservedTopics> {
-  const needed = Math.max(
-    0,
-    ...plan.actions.map((action) => {
-      if (action.kind === "replicationFactor") return action.to;
-      return action.kind === "create" || action.kind === "recreate" ? action.spec.replicationFactor : 0;
-    }),
-  );
-  const deadline = Math.min(retry.deadline, Date.now() + BROKERS_JOIN_MS);
-  let observed = first;
-  for (let round = 0; observed.brokers.length < needed && Date.now() < deadline; round += 1) {
-    if (round % 4 === 0) retry.say(`waiting for ${needed} brokers (${observed.brokers.length} are up)`);
-    await sleep(backoffDelayMs(round));
-    observed = await readTopics();
-  }
-  return observed;
-}

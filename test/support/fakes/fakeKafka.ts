@@ -52,7 +52,7 @@ const UNKNOWN_TOPIC = 3;
 const UNKNOWN_TOPIC_ID = 100;
 const NO_ID = "00000000-0000-0000-0000-000000000000";
 const INVALID_CONFIG = 40;
-const KNOWN = /^(retention|cleanup|compression|min\.insync|segment|max|leader|follower)\./;
+const KNOWN = /^(retention|cleanup|compression|min\.insync|min\.compaction|segment|max|leader|follower)\./;
 const TOPIC_CONFIG = 1;
 const DEFAULT_CONFIG = 5;
 const INVALID_REQUEST = 42;
@@ -65,6 +65,7 @@ const BROKER_FILE = 4;
 const BROKER_DEFAULTS: Record<string, string> = {
   "num.io.threads": "8",
   "log.cleaner.threads": "1",
+  "log.retention.bytes": "-1",
   "message.max.bytes": "1048588",
   "min.insync.replicas": "1",
   "leader.replication.throttled.rate": "9223372036854775807",
@@ -272,7 +273,18 @@ const HANDLERS: Record<string, Handler> = {
         configSource: TOPIC_CONFIG,
       }));
       const all = [...own, { name: "file.delete.delay.ms", value: "60000", configSource: DEFAULT_CONFIG }];
-      const configs = all.filter(({ name }) => configurationKeys?.includes(name) ?? true);
+      // The inherited retention is only listed on request, which is how the agent reads the brokers' defaults.
+      const inherited = (configurationKeys ?? []).flatMap((name) =>
+        describeBroker(kafka, "0", [`log.${name}`]).map((config) => ({ ...config, name })),
+      );
+      const listed = all.filter(({ name }) => configurationKeys?.includes(name) ?? true);
+      const configs = [
+        ...listed.map((config) => ({
+          ...config,
+          synonyms: inherited.find(({ name }) => name === config.name)?.synonyms ?? [],
+        })),
+        ...inherited.filter(({ name }) => !listed.some((config) => config.name === name)),
+      ];
       return { resourceName, errorCode: topic ? 0 : UNKNOWN_TOPIC, errorMessage: null, configs };
     }),
   }),

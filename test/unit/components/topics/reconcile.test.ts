@@ -1,59 +1,8 @@
 import assert from "node:assert/strict";
 import { NetworkError, ScramMechanisms } from "@platformatic/kafka";
-import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
-import {
-  type DesiredClusterState,
-  type ReconcileOptions,
-  reconcileCluster,
-} from "../../../../components/topics/job/reconcile.ts";
-import type { TopicSpec } from "../../../../kafka/topicFile.ts";
+import { changes, existing, run, topic } from "../../../support/agent/reconcileRun.ts";
 import { fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 import { type FakeKafka, type FakeTopic, fakeKafka } from "../../../support/fakes/fakeKafka.ts";
-
-const topic = (name: string, spec: Partial<TopicSpec> = {}): TopicSpec => ({
-  name,
-  partitions: 3,
-  replicationFactor: 3,
-  config: { "retention.ms": "1000" },
-  state: "present",
-  recreate: false,
-  ...spec,
-});
-const existing = (spec: Partial<TopicSpec> = {}) => {
-  const { partitions, replicationFactor, config } = topic("", spec);
-  return { partitions, replicationFactor, config: { ...config } };
-};
-
-/** Runs `reconcile` against a fake cluster, and returns its exit code, output lines and JSON report. */
-async function run(
-  kafka: FakeKafka,
-  desired: readonly TopicSpec[],
-  options: Partial<ReconcileOptions & DesiredClusterState> = {},
-) {
-  const { brokerConfig, metadataVersion, access, ...others } = options;
-  let stdout = "";
-  let stderr = "";
-  const streams = {
-    out: { write: (text: string) => (stdout += text) },
-    err: { write: (text: string) => (stderr += text) },
-  };
-  const out = createReporter(true, streams);
-  const defaults = {
-    brokers: ["kafka:9092"],
-    check: false,
-    unattended: false,
-    wait: true,
-    deadline: Date.now() + 3_000,
-  };
-  const code = await reconcileCluster(
-    kafka.cluster,
-    { topics: desired, brokerConfig, metadataVersion, access },
-    { ...defaults, ...others },
-    out,
-  );
-  return { code, lines: stderr.trimEnd().split("\n"), report: JSON.parse(stdout) as Record<string, unknown>, out };
-}
-const changes = (kafka: FakeKafka) => kafka.calls.filter((call) => !/\?$|^Metadata|^Describe|^List/.test(call));
 
 describe("reconcile", () => {
   it("creates missing topics, and changes nothing in a second run", async () => {
@@ -84,12 +33,15 @@ describe("reconcile", () => {
     assert.equal(kafka.topics.get("a")?.partitions, 6);
   });
 
-  it("changes nothing and exits with code 3 if the plan rejects any topic", async () => {
+  it("holds back only a refused topic, and exits with code 3", async () => {
     const kafka = fakeKafka({ a: existing({ partitions: 6 }) });
     const { code, report, out } = await run(kafka, [topic("a"), topic("new")]);
     assert.deepEqual([code, report["outcome"]], [3, "refused"]);
-    assert.deepEqual(changes(kafka), []);
-    assert.match(out.terminationMessage[0] ?? "", /^! refuse a {2}partitions 6 → 3/);
+    assert.deepEqual(changes(kafka), ["CreateTopics"]);
+    assert.match(
+      out.terminationMessage[0] ?? "",
+      /^a: partitions: Kafka has 6, the stack file says 3\. .*set partitions to 6/,
+    );
   });
 
   it("R-USR-14 locks out a removed user even if the plan or the brokers reject a topic", async () => {
@@ -102,13 +54,10 @@ describe("reconcile", () => {
     };
     const shrunk = withUser(fakeKafka({ a: existing({ partitions: 12 }) }));
     const refused = await run(shrunk, [topic("a", { partitions: 6 })], { access });
-    assert.match(refused.lines.at(-1) ?? "", /^refused: 1 change; users that are being removed were locked out/);
+    assert.match(refused.lines.at(-1) ?? "", /^refused: 1 change; applied: 1 change/);
     const unacceptable = withUser(fakeKafka());
     const failed = await run(unacceptable, [topic("a", { config: { "no.such": "key" } })], { access });
-    assert.match(
-      failed.lines.at(-1) ?? "",
-      /^failed: the brokers do not accept 1 change; users that are being removed/,
-    );
+    assert.match(failed.lines.at(-1) ?? "", /^failed: the brokers do not accept 1 change; applied: 1 change/);
     assert.deepEqual([refused.code, failed.code], [3, 1]);
     for (const { calls } of [shrunk, unacceptable]) assert.equal(calls.at(-1), "AlterUserScramCredentials");
     const looked = withUser(fakeKafka({ a: existing({ partitions: 12 }) }));
@@ -134,7 +83,7 @@ describe("reconcile", () => {
     const brokerConfig = { "log.retention.bytes": "1048576" };
     const { code, lines } = await run(kafka, desired, { brokerConfig });
     assert.equal(code, 3);
-    assert.match(lines.join("\n"), /^! refuse a {2}retention\.bytes -1 → 1048576: /m);
+    assert.match(lines.join("\n"), /^a: retention\.bytes: Kafka has unlimited, the stack file says 1 MiB\. /m);
     const unattended = await run(kafka, desired, { brokerConfig, unattended: true });
     assert.deepEqual([unattended.code, [...kafka.topics.keys()]], [2, ["a", "new"]]);
     assert.equal(kafka.topics.get("a")?.config["retention.bytes"], "-1");
@@ -145,10 +94,10 @@ describe("reconcile", () => {
     const desired = [topic("a", { config: { "cleanup.policy": "delete" } }), topic("new")];
     const { code, out } = await run(kafka, desired);
     assert.equal(code, 3);
-    assert.deepEqual(changes(kafka), []);
+    assert.deepEqual(changes(kafka), ["CreateTopics"]);
     assert.match(
       out.terminationMessage[0] ?? "",
-      /^! refuse a {2}cleanup\.policy compact → delete: .*compaction-ended/,
+      /^a: cleanup\.policy: Kafka has compact, the stack file says delete\. .*compaction-ended/,
     );
     const unattended = await run(kafka, desired, { unattended: true });
     assert.deepEqual([unattended.code, [...kafka.topics.keys()]], [2, ["a", "new"]]);
@@ -176,12 +125,12 @@ describe("reconcile", () => {
     }
   });
 
-  it("changes nothing and reports the reason if the brokers would reject any topic", async () => {
+  it("holds back only a topic that the brokers would reject, and reports the reason", async () => {
     const kafka = fakeKafka({ a: existing() });
     const desired = [topic("a", { partitions: 6 }), topic("bad", { config: { nonsense: "1" } }), topic("good")];
     const { code, report } = await run(kafka, desired);
     assert.equal(code, 1);
-    assert.deepEqual(changes(kafka), []);
+    assert.deepEqual([[...kafka.topics.keys()], kafka.topics.get("a")?.partitions], [["a", "good"], 6]);
     assert.deepEqual(report["failures"], [{ topic: "bad", message: "INVALID_CONFIG: broker says 40" }]);
   });
 

@@ -147,7 +147,7 @@ describe("reconcile with a changed replication factor", () => {
     [
       "unless the change was explicitly allowed",
       { replication: undefined },
-      /^! refuse orders {2}replication\.factor 1 → 3: .*allow the rule/m,
+      /^orders: replication\.factor: Kafka has 1, the stack file says 3\. .*allow the rule/m,
     ],
     [
       "if there are fewer brokers than replicas",

@@ -1,12 +1,8 @@
-/**
- * Decides which changes a scheduled run leaves to a deployment, where a person reviews them. These are the changes that
- * delete records. Somebody who raised the retention by hand had a reason, and should not find it reverted an hour
- * later.
- */
+/** The released function that separates the actions which may delete records from the other actions. */
 
-import type { ConfigChange } from "./configChange.ts";
-import { mayDeleteRecords, suggestsPreexistingTopic } from "./dataLoss.ts";
-import type { ReconcileAction } from "./plan.ts";
+import type { ConfigChange } from "../../components/topics/job/configChange.ts";
+import { mayDeleteRecords, suggestsPreexistingTopic } from "../../components/topics/job/dataLoss.ts";
+import type { ReconcileAction } from "../../components/topics/job/plan.ts";
 
 export interface ScheduledRunActionSplit {
   /** The actions that a scheduled run may apply. */

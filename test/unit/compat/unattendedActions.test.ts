@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import type { ConfigChange } from "../../../../components/topics/job/configChange.ts";
-import type { ReconcileAction } from "../../../../components/topics/job/plan.ts";
-import { splitUnattendedActions } from "../../../../components/topics/job/unattended.ts";
+import { splitUnattendedActions } from "../../../compat/adapters/unattendedActions.ts";
+import type { ConfigChange } from "../../../components/topics/job/configChange.ts";
+import type { ReconcileAction } from "../../../components/topics/job/plan.ts";
 
 describe("an unattended reconcile run", () => {
   it("does not alter a topic that was created outside the stack if that would shorten its retention", () => {
