@@ -14,6 +14,8 @@ import { assertPlatformNotMoved } from "./embedding/moved.ts";
 import { assertOptionsMatchSettings, type ResolvedOptions } from "./embedding/options.ts";
 import { toPlainSettings } from "./embedding/plainSettings.ts";
 import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/siblingPlatforms.ts";
+import { assertOwnCluster } from "./ownership/deployment.ts";
+import { findContextWarnings } from "./ownership/fixedContext.ts";
 import { mayOverwriteFields } from "./provider.ts";
 import { errorInStackFile, inStackFile, type StackFileLocation } from "./settings/files/problemFile.ts";
 import { readPulumiConfig } from "./settings/files/source.ts";
@@ -32,7 +34,7 @@ import {
   readStackState,
 } from "./state/read.ts";
 import { assertSafeChange } from "./state/rules/check.ts";
-import { beginPlatformState } from "./state/runningPlatform.ts";
+import { stashReusedGeneratedValues } from "./state/write.ts";
 
 /** A deployment that has passed all checks. */
 export interface CheckedDeployment {
@@ -41,8 +43,8 @@ export interface CheckedDeployment {
   readonly identity: PlatformIdentity;
   /** The record that the next deployment reads if this one is interrupted. */
   readonly rollout: RolloutRecord;
-  /** The Stash (a resource that stores a value in Pulumi's state) that records that this stack owns the platform. */
-  readonly stash: Awaited<ReturnType<typeof beginPlatformState>>;
+  /** The Stash (a resource that stores a value in Pulumi's state) with the generated values that are reused. */
+  readonly stash: pulumi.Stash;
   /** Whether the provider may overwrite fields that somebody changed by hand. */
   readonly overwrite: boolean;
   /** The pod template of each StatefulSet whose rollout was complete according to Pulumi's state. */
@@ -103,6 +105,7 @@ async function runChecks(
 
   const claims = queriesCluster ? identity.claims : undefined;
   const hasVolumes = (claims?.length ?? 0) > 0;
+  const ownershipWarnings = await assertOwnCluster(state, location, settings, lookups.findOccupants, hasVolumes);
   const checkOptions = {
     readFacts: lookups.readFacts,
     chosen,
@@ -113,12 +116,19 @@ async function runChecks(
   const clusterWarnings = await assertNoErrors([
     assertNoForeignObjects(previous, settings, lookups.findOwners, claims !== undefined),
     ...(queriesCluster ? [findClusterProblems(previous, settings, checkOptions)] : []),
+    ...(queriesCluster && !options.kubernetes ? [findContextWarnings(settings)] : []),
   ]);
   const manualChanges = await findManualChanges(previous, settings, lookups.listLiveObjects);
-  const stash = await beginPlatformState(previous, settings, identity.former, lookups.findBrokers, scope, hasVolumes);
+  const stash = stashReusedGeneratedValues(identity.former, scope);
 
   const notices = formatLossNotices(findDataAndAccessLosses(previous, settings, identity.claims?.length !== 0));
-  const problems = [...warnings, ...changeWarnings, ...clusterWarnings, ...manualChanges.warnings];
+  const problems = [
+    ...warnings,
+    ...ownershipWarnings,
+    ...changeWarnings,
+    ...clusterWarnings,
+    ...manualChanges.warnings,
+  ];
   const located = isWholeProgram ? problems.map(inStackFile(currentStackFile())) : problems;
   for (const warning of [...notices, ...located.map(formatProblemBlock)])
     await pulumi.log.warn(warning, scope.options.parent);

@@ -9,6 +9,7 @@ import {
   readPackageVersions,
 } from "../plan/fingerprint.ts";
 import { classifyEngineFailure, type EngineFailureContext } from "./classify.ts";
+import type { ClusterGuardOptions } from "./clusterGuard.ts";
 import { startActivityWatcher, startAdmissionWatcher, startPodWatcher, type WatchOptions } from "./clusterWatchers.ts";
 import { createEngineEventCollector, type EngineEventSummary } from "./collect.ts";
 import { type OpenedPulumiStack, openPulumiStack, stackFilePath } from "./engine.ts";
@@ -18,7 +19,7 @@ import { redactEngineOutput } from "./redact.ts";
 import type { Operation, OperationResult, Outputs } from "./results.ts";
 import { forwardFirstAbortSignal } from "./stopOnce.ts";
 
-export interface DeployOptions extends WatchOptions, Pick<AffectedOptions, "lookupSeconds"> {
+export interface DeployOptions extends WatchOptions, ClusterGuardOptions, Pick<AffectedOptions, "lookupSeconds"> {
   /**
    * Stops the operation after the running steps finish. If this process received a signal, pass its name, as in
    * `abort("SIGTERM")`, because the engine may have received it too.
@@ -128,6 +129,8 @@ export async function runOperation<T>(
     const address = readEscDefinition(name, options) === undefined ? await options.program?.address : undefined;
     const stack = address === undefined ? found.stack : connectStackToProgram(found.stack, address);
     opened = true;
+    if (operation === "destroy" || operation === "refresh" || (operation === "up" && options.refresh))
+      await (await import("./clusterGuard.ts")).assertStoredClusterIsOwn(name, found.stack, operation, options);
     // The signal is checked again, because the engine only receives an abort that happens after it has started.
     options.signal?.throwIfAborted();
     const isPreview = operation === "preview";

@@ -20,7 +20,7 @@ const valuesDigest = (values: AppliedSettingsByPath): string => shortDigest(form
  * Whether the last deployment started but did not finish. Usually its record then has a different number than the last
  * finished record. A deployment that changes no pods reuses the number, so the settings digest is compared too.
  */
-function isInterrupted({ applied, record, stepsFinished }: PreviousUpdate): boolean {
+export function isInterrupted({ applied, record, stepsFinished }: PreviousUpdate): boolean {
   if (applied === undefined || record === undefined) return false;
   return (
     record.number !== stepsFinished || (record.settings !== undefined && record.settings !== valuesDigest(applied))

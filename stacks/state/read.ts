@@ -1,18 +1,18 @@
 /**
- * Reads what the previous deployment left in the stack's state, in every format that a release has written. No other
- * file reads the state. The stored names and formats must not change, because existing states contain them.
+ * Reads what the previous deployment left in the stack's state, in every format that a release has written. Only
+ * stacks/ownership/footprint.ts also reads the state.
+ * The stored names and formats must not change, because existing states contain them.
  *
  * | stored as | contents |
  * |---|---|
  * | Stash `steps` | the rollout that a deployment starts, written before any node is touched |
  * | Stash `applied` | the settings and pod templates of the last deployment that finished |
- * | Stash `identity-former` | values that an earlier state generated, and brokers that a first deployment found |
+ * | Stash `identity-former` | values that an earlier state generated |
  * | outputs `appliedShape`, `podTemplates`, `stepsFinished` | a readable copy of `applied` |
  * | outputs `restartPlan`, `topicPlan`, `userPlan`, `volumePlan` | the effects of the last change |
  *
- * The first two releases stored the applied settings only in the outputs. For the brokers that a first deployment
- * found, see stacks/state/runningPlatform.ts. A named platform prefixes each Stash with its name, and uses the outputs
- * of its component.
+ * The first two releases stored the applied settings only in the outputs. A named platform prefixes each Stash with its
+ * name, and uses the outputs of its component.
  */
 
 import * as pulumi from "@pulumi/pulumi";
@@ -191,7 +191,7 @@ export const resourceNamePrefix = (name: string | undefined): string => (name ==
 export async function readPreviousUpdate(state: StackState, location: PlatformLocation): Promise<PreviousUpdate> {
   const { appliedShape, podTemplates, stepsFinished, ...others } = readStoredOutputs(state, location);
   // Ignore the state's resources if no deployment has finished, which means that there are neither outputs nor an
-  // `applied` Stash. The stack then counts as new (see stacks/state/runningPlatform.ts).
+  // `applied` Stash. The stack then counts as new.
   const hasFinished = readStashInput(state.resources, location, FINISHED_UPDATE_STASH_NAME) !== undefined;
   const resources = hasFinished || (appliedShape ?? others.clusterId) !== undefined ? state.resources : {};
   const finished = parseFinishedUpdateRecord(readStashInput(resources, location, FINISHED_UPDATE_STASH_NAME));
@@ -309,7 +309,7 @@ export function parseRolloutRecord(
  * Returns the latest rollout record and the number of the last finished record. Both normally come from the Stashes. A
  * deployment with `--target` leaves the Stashes unchanged, so its record is read from the output `stepsFinished`.
  */
-function resolveProgress(
+export function resolveProgress(
   begun: RolloutRecord | undefined,
   finished: number | undefined,
   output: RolloutProgress | undefined,
