@@ -27,7 +27,7 @@ export type TopicChange =
   | Change<"topic-deleted">
   | Change<"topic-recreated", { readonly partitions: number }>
   | Change<"retention", { readonly limits: LowerRetention }>;
-export type AccessChange = Change<"access", { readonly loss: string }>;
+export type AccessChange = Change<"access">;
 export type ListenerChange = Change<"listener", Pick<ListenerEffect, "unaffectedNamespaces">>;
 export type RiskyChange = TopicChange | AccessChange | ListenerChange | Change<"upgrade">;
 
@@ -80,8 +80,8 @@ function topicChanges(previous: AppliedSettings, next: AppliedSettings): TopicCh
 const accessChanges = (previous: AppliedSettings, next: AppliedSettings): AccessChange[] =>
   findRevokedAccess(previous, next as Settings).map((line) => {
     // Each line is `<user>: <loss>`, and a username cannot contain a colon.
-    const [user = "", ...loss] = line.split(": ");
-    return { kind: "access", subject: user, title: `User ${user} loses access`, loss: loss.join(": ") };
+    const [user = ""] = line.split(": ");
+    return { kind: "access", subject: user, title: `User ${user} loses access` };
   });
 
 /** Returns the listeners that accept connections from clients. */

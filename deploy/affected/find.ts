@@ -4,21 +4,20 @@
  */
 import { isDeepStrictEqual } from "node:util";
 import { commandLine } from "../../kafka/values/commandLine.ts";
-import { getErrorMessage } from "../../kafka/values/messageText.ts";
+import { getErrorMessage, summarizeList } from "../../kafka/values/messageText.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { type AppliedSettings, restoreAppliedSettings, toAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { interruptedDeploymentSettings, withUnmanagedTopics } from "../../stacks/state/history.ts";
+import { appliedUsers } from "../../stacks/state/rules/rule.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import type { AccessChange, RiskyChange, TopicChange } from "./changes.ts";
 import { asSentence, type FoundClients, type LookupContext, type LookupResult } from "./lookup.ts";
 import type { OwnerLookup } from "./owners.ts";
-import type { Affected } from "./result.ts";
+import type { Affected, AffectedClient } from "./result.ts";
 import type { PlannedSettings } from "./settingsRecorder.ts";
 
 const DEFAULT_TIMEOUT_SECONDS = 10;
-/** The plan's own section on users has the full text. */
-const MAX_LOSS_CHARS = 200;
 
 export interface AffectedOptions extends EngineOptions {
   /**
@@ -47,6 +46,7 @@ const LOOKUPS: readonly LookupDefinition[] = [
       return (changes, context) => lookUpGroups(changes as readonly TopicChange[], context);
     },
   },
+  { kinds: ["access"], subject: "The users' groups", load: async () => (await import("./users.ts")).lookUpUserGroups },
   {
     kinds: ["listener"],
     subject: "Connections",
@@ -87,10 +87,12 @@ export async function findAffected(
     }),
   );
   const found = new Map(results.flatMap((result) => [...result.found]));
-  const clientsOf = (change: RiskyChange): FoundClients =>
-    change.kind === "access"
-      ? describeUser(change, ownerOf)
-      : (found.get(change) ?? { clients: [], isComplete: false });
+  const clientsOf = (change: RiskyChange): FoundClients => {
+    const { clients, isComplete } = found.get(change) ?? { clients: [], isComplete: false };
+    // The settings are enough to name the user's team, even if the cluster does not answer.
+    const user = change.kind === "access" ? [describeUser(change, running, ownerOf)] : [];
+    return { clients: [...user, ...clients], isComplete };
+  };
   return {
     changes: changes.map((change) => ({
       kind: change.kind,
@@ -98,7 +100,7 @@ export async function findAffected(
       title: change.title,
       ...clientsOf(change),
     })),
-    notes: results.flatMap(({ notes }) => notes),
+    notes: [...new Set(results.flatMap(({ notes }) => notes))],
     checkedAt: new Date(begin).toISOString(),
     seconds: Math.round((Date.now() - begin) / 100) / 10,
   };
@@ -124,9 +126,14 @@ async function compareSettings({ previous, next }: PlannedSettings) {
   };
 }
 
-function describeUser({ subject: user, loss }: AccessChange, ownerOf: OwnerLookup): FoundClients {
-  const effect = loss.length > MAX_LOSS_CHARS ? `${loss.slice(0, MAX_LOSS_CHARS)}…` : loss;
-  return { clients: [{ kind: "user", name: user, effect, ...ownerOf({ user }) }], isComplete: true };
+/** The plan's section on revoked access lists what the user loses, so this shows where its clients may run. */
+function describeUser({ subject: user }: AccessChange, running: AppliedSettings, ownerOf: OwnerLookup): AffectedClient {
+  const namespaces = appliedUsers(running)[user]?.namespaces ?? [];
+  const effect =
+    namespaces.length === 0
+      ? "its clients' namespace is unknown"
+      : `its Secret is in ${namespaces.length === 1 ? "namespace" : "namespaces"} ${summarizeList(namespaces)}`;
+  return { kind: "user", name: user, effect, ...ownerOf({ user }) };
 }
 
 /** The stored settings do not say which cluster the stack is on, so that comes from the stack file. */

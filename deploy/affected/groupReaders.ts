@@ -1,4 +1,5 @@
 /** Asks the brokers which consumer groups read which topics. */
+import { isIPv6, SocketAddress } from "node:net";
 import { Reader } from "@platformatic/kafka";
 import {
   fetchGroups,
@@ -18,39 +19,75 @@ export interface TopicReader {
   readonly offsets: readonly GroupPartitionOffset[];
 }
 
+export interface ActiveGroup {
+  readonly group: string;
+  readonly members: number;
+  /** The members' IP addresses. It is empty for share groups and Streams groups. */
+  readonly hosts: readonly string[];
+}
+
+interface GroupSurvey {
+  readonly readers: readonly TopicReader[];
+  readonly active: readonly ActiveGroup[];
+  /** The reasons why whole groups may be missing. */
+  readonly missingGroups: readonly string[];
+  /** The reasons why a group's topics may be missing. */
+  readonly missingTopics: readonly string[];
+}
+
 type Broker = KafkaResponse<"Metadata">["brokers"][number];
 
 type TopicsByMember = readonly (readonly string[])[];
 
-/** Returns the readers of all topics, and a problem for each reason why some may be missing. */
+/** Returns the readers of all topics, and the groups that have members. */
 export async function fetchTopicReaders(
   client: KafkaClusterClient,
-  brokers: readonly Broker[],
-): Promise<{ readers: TopicReader[]; problems: string[] }> {
-  const problems: string[] = [];
+  { brokers, topics }: KafkaResponse<"Metadata">,
+): Promise<GroupSurvey> {
+  const missingGroups: string[] = [];
+  const missingTopics: string[] = [];
   const askCoordinator = async (broker: Broker) => {
     const groups = await fetchGroups(client, broker, () => false);
     const active = groups.filter(({ members = 0 }) => members > 0);
-    const subscriptions = await fetchSubscriptions(client, broker, active);
-    return groups.map((group) => ({ ...group, topicsByMember: subscriptions.get(group.id) }));
+    const { subscriptions, hosts } = await fetchMembers(client, broker, active);
+    return groups.map((group) => ({
+      ...group,
+      topicsByMember: subscriptions.get(group.id),
+      hosts: hosts.get(group.id),
+    }));
   };
   const lists = await Promise.all(
     brokers.map((broker) =>
       askCoordinator(broker).catch((error: unknown) => {
-        problems.push(`The groups that broker ${broker.nodeId} coordinates are missing: ${describeError(error)}`);
+        missingGroups.push(`The groups that broker ${broker.nodeId} coordinates are missing: ${describeError(error)}`);
         return [];
       }),
     ),
   );
+  // No broker lists the groups of an offsets partition that has no leader.
+  if (
+    topics
+      .find(({ name }) => name === "__consumer_offsets")
+      ?.partitions.some(({ leaderId }) => !brokers.some(({ nodeId }) => nodeId === leaderId))
+  )
+    missingGroups.push("Some groups are missing, because the brokers that store their offsets are down");
   const groups = lists.flat();
   const unreadable = groups.filter(({ isIncomplete }) => isIncomplete);
-  if (unreadable.length > 0) problems.push(`The offsets of ${formatGroups(unreadable)} could not be read`);
+  if (unreadable.length > 0) missingTopics.push(`The offsets of ${formatGroups(unreadable)} could not be read`);
   // A large cluster always has some group that rebalances, so a group's offsets are trusted to show its topics.
   const hidden = groups.filter(
     ({ members = 0, committed, topicsByMember }) => members > 0 && !topicsByMember && committed.length === 0,
   );
-  if (hidden.length > 0) problems.push(`The topics of ${formatGroups(hidden)} are unknown during a rebalance`);
-  return { readers: groups.flatMap((group) => toReaders(group, group.topicsByMember)), problems };
+  if (hidden.length > 0) missingTopics.push(`The topics of ${formatGroups(hidden)} are unknown during a rebalance`);
+  const active = groups.flatMap(({ id, members = 0, hosts = [] }) =>
+    members > 0 ? [{ group: id, members, hosts }] : [],
+  );
+  return {
+    readers: groups.flatMap((group) => toReaders(group, group.topicsByMember)),
+    active,
+    missingGroups,
+    missingTopics,
+  };
 }
 
 const formatGroups = (groups: readonly ObservedConsumerGroup[]): string =>
@@ -73,14 +110,14 @@ function toReaders(
 }
 
 /**
- * Returns the topics of each member, by group, because offsets do not reveal a consumer that never commits. A classic
- * group is missing during a rebalance, because Kafka then withholds its members' subscriptions.
+ * Returns the address and the topics of each member, by group. Offsets do not reveal the topics of a consumer that never
+ * commits. A classic group has no subscriptions during a rebalance, because Kafka then withholds them.
  */
-async function fetchSubscriptions(
+async function fetchMembers(
   client: KafkaClusterClient,
   broker: Broker,
   groups: readonly ObservedConsumerGroup[],
-): Promise<Map<string, TopicsByMember>> {
+): Promise<{ subscriptions: Map<string, TopicsByMember>; hosts: Map<string, string[]> }> {
   const describe = async <Group extends { readonly errorCode: number }>(
     wanted: string,
     request: (ids: string[]) => Promise<{ readonly groups: readonly Group[] }>,
@@ -114,7 +151,19 @@ async function fetchSubscriptions(
     ]);
     subscriptions.set(groupId, topics);
   }
-  return subscriptions;
+  const hosts = new Map(
+    [...classic, ...consumer].map(({ groupId, members }) => [
+      groupId,
+      members.map(({ clientHost }) => toAddress(clientHost)),
+    ]),
+  );
+  return { subscriptions, hosts };
+}
+
+/** Java writes an address after a slash, and does not shorten an IPv6 address as Kubernetes does. */
+function toAddress(clientHost: string): string {
+  const address = clientHost.slice(clientHost.indexOf("/") + 1);
+  return isIPv6(address) ? new SocketAddress({ address, family: "ipv6" }).address : address;
 }
 
 /** Every version of ConsumerProtocolSubscription begins with its version number and the list of topics. */

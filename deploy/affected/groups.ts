@@ -1,7 +1,8 @@
-/** Finds the consumer groups that lose a topic, or lose unread records to a lower retention. */
+/** Finds the consumer groups and writers that lose a topic, and the groups that lose unread records to a lower retention. */
 import { ConfigSources } from "@platformatic/kafka";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { type PartitionWithLeader, partitionsFromMetadata } from "../../kafka/client/offsets.ts";
+import { describeError } from "../../kafka/client/retry.ts";
 import { describeTopicConfigs } from "../../kafka/client/topicConfigs.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
@@ -9,9 +10,10 @@ import { effectiveTopicConfig } from "../../stacks/state/recordLoss.ts";
 import { withBrokerClient } from "../cluster/direct/brokerClient.ts";
 import { findLowerRetention, type LowerRetention, type TopicChange, UNDECLARED_TOPICS } from "./changes.ts";
 import { fetchTopicReaders, type TopicReader } from "./groupReaders.ts";
-import { asSentence, brokerTimeoutMs, formatCount, type LookupContext, type LookupResult } from "./lookup.ts";
+import { asSentence, brokerClientOptions, formatCount, type LookupContext, type LookupResult } from "./lookup.ts";
 import { fetchDeletedRanges, type OffsetRange } from "./partitionLogs.ts";
 import type { AffectedClient } from "./result.ts";
+import { findPermittedWriters } from "./users.ts";
 
 type Settings = Pick<LookupContext, "running" | "planned" | "ownerOf">;
 
@@ -23,10 +25,11 @@ interface Deletion {
 }
 
 export function lookUpGroups(changes: readonly TopicChange[], context: LookupContext): Promise<LookupResult> {
-  const { stack, timeoutMs, signal } = context;
-  const perBroker = brokerTimeoutMs(timeoutMs);
-  const options = { timeoutMs, signal, connectTimeoutMs: perBroker, requestTimeoutMs: perBroker };
-  return withBrokerClient(stack, (client) => findAffectedGroups(client, changes, context), options);
+  return withBrokerClient(
+    context.stack,
+    (client) => findAffectedGroups(client, changes, context),
+    brokerClientOptions(context),
+  );
 }
 
 export async function findAffectedGroups(
@@ -36,19 +39,31 @@ export async function findAffectedGroups(
 ): Promise<LookupResult> {
   const metadata = await client.call("any", "Metadata", null, false, false);
   const partitions = groupBy(partitionsFromMetadata(metadata), ({ topic }) => topic);
-  const { readers, problems } = await fetchTopicReaders(client, metadata.brokers);
-  // No broker lists the groups of an offsets partition that has no leader.
-  if (partitions.get("__consumer_offsets")?.some(({ leader }) => leader === undefined))
-    problems.push("Some groups are missing, because the brokers that store their offsets are down");
+  const { readers, missingGroups, missingTopics } = await fetchTopicReaders(client, metadata);
+  const problems = [...missingGroups, ...missingTopics];
   const readersOf = groupBy(readers, ({ topic }) => topic);
   const read = [...readersOf.keys()].filter((topic) => partitions.has(topic));
   const deletions = (await Promise.all(changes.map((change) => listDeletions(client, change, read, settings))))
     .flat()
     .filter(({ change, topic }) => {
       const count = partitions.get(topic)?.length ?? 0;
-      return readersOf.has(topic) && count > (change.kind === "topic-recreated" ? change.partitions : 0);
+      return count > (change.kind === "topic-recreated" ? change.partitions : 0);
     });
-  const ranges = await fetchRanges(client, deletions, partitions);
+  const listWriters = ({ topic }: Deletion): Promise<AffectedClient[]> =>
+    findPermittedWriters(client, topic, settings).catch((error: unknown) => {
+      problems.push(`The users that may write are missing: ${describeError(error)}`);
+      return [];
+    });
+  const wholeTopics = deletions.filter(({ limits }) => limits === undefined);
+  const [ranges, writers] = await Promise.all([
+    fetchRanges(
+      client,
+      deletions.filter(({ topic }) => readersOf.has(topic)),
+      partitions,
+    ),
+    Promise.all(wholeTopics.map(async (deletion) => [deletion.change, await listWriters(deletion)] as const)),
+  ]);
+  const writersOf = new Map(writers);
 
   const unknown = new Set<string>();
   const clientsOf = (deletion: Deletion): AffectedClient[] =>
@@ -65,13 +80,13 @@ export async function findAffectedGroups(
   const found = new Map(
     changes.map((change) => {
       const own = byChange.get(change) ?? [];
-      const clients = own.flatMap(clientsOf).sort(byUrgency);
+      const clients = [...own.flatMap(clientsOf).sort(byUrgency), ...(writersOf.get(change) ?? [])];
       const isCounted = !own.some(({ topic, limits }) => limits && unknown.has(topic));
       return [change, { clients, isComplete: problems.length === 0 && isCounted }] as const;
     }),
   );
   if (unknown.size > 0) problems.push(`The unread records of ${summarizeList([...unknown])} could not be counted`);
-  const blindSpot = "Producers, and consumers without a group, cannot be seen.";
+  const blindSpot = "Running producers, and consumers without a group, cannot be seen.";
   return { found, notes: [...problems.map(asSentence), blindSpot] };
 }
 

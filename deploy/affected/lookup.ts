@@ -1,6 +1,7 @@
 /** The contract between find.ts and the lookups that ask the running cluster. */
 import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import type { DeployedStack } from "../cluster/adminPod.ts";
+import type { BrokerClientOptions } from "../cluster/direct/brokerClient.ts";
 import type { RiskyChange } from "./changes.ts";
 import type { OwnerLookup } from "./owners.ts";
 import type { AffectedChange } from "./result.ts";
@@ -26,6 +27,11 @@ export interface LookupResult {
 
 /** One broker gets only a part of the time, so that a broker that hangs does not hide what the others report. */
 export const brokerTimeoutMs = (timeoutMs: number): number => Math.ceil(timeoutMs * 0.6);
+
+export function brokerClientOptions({ timeoutMs, signal }: LookupContext): BrokerClientOptions {
+  const perBroker = brokerTimeoutMs(timeoutMs);
+  return { timeoutMs, signal, connectTimeoutMs: perBroker, requestTimeoutMs: perBroker };
+}
 
 export const formatCount = (count: number, noun: string): string =>
   `${count.toLocaleString("en-US")} ${noun}${count === 1 ? "" : "s"}`;

@@ -17,7 +17,7 @@ export interface AffectedClient extends ClientOwner {
   readonly effect: string;
   /** For a group, the number of unread records that are deleted. */
   readonly records?: number;
-  /** For a group, the number of members that read the topic now. */
+  /** For a group, the number of members that read the topic now. Below a user, it counts all members. */
   readonly members?: number;
 }
 

@@ -2,8 +2,11 @@
 import assert from "node:assert/strict";
 import type { ReconcileReport } from "../../components/topics/job/reconcile.ts";
 import { readAclsByPrincipal } from "../../components/users/job/observe.ts";
+import { findPermittedWriters, findUserGroups } from "../../deploy/affected/users.ts";
 import { ANY_CLIENT_ID, type QuotaKey } from "../../kafka/access/userFile.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
+import { startGroupReader } from "../support/clients/groupReader.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
 import {
   type ReconcileOutcome,
   SecuredBroker,
@@ -12,6 +15,7 @@ import {
   userWithRole,
 } from "../support/processes/securedBroker.ts";
 import { authorizedTopicOperations } from "../support/security/aclProbes.ts";
+import { uncheckedSettings } from "../support/settings/changes.ts";
 
 const WRITER = userWithRole(
   "writer",
@@ -72,6 +76,28 @@ describe("reconciling users, ACLs and quotas on a real broker", function () {
     assert.equal(await opens("writer", "another"), false);
     const again = await reconcile([WRITER, READER]);
     assert.deepEqual([again.code, again.report.outcome, again.report.plan.actions], [0, "unchanged", []]);
+  });
+
+  it("lets a preview find a topic's writers, and the active groups of a user", async () => {
+    const settings = { running: uncheckedSettings({}), ownerOf: () => ({ team: null, contact: null }) };
+    assert.deepEqual(
+      (await findPermittedWriters(admin, "orders", settings)).map(({ name }) => name),
+      ["writer"],
+    );
+    const changes = ["reader", "writer"].map((subject) => ({ kind: "access", subject, title: "" }) as const);
+    const pods = Promise.resolve((address: string) => (address === "127.0.0.1" ? "shop/billing-0" : undefined));
+    const groups = async (): Promise<string[][]> => {
+      const { found } = await findUserGroups(admin, changes, settings, pods);
+      return [...found.values()].map(({ clients }) => clients.map(({ name, effect }) => `${name}: ${effect}`));
+    };
+    const sasl = { mechanism: "SCRAM-SHA-512", username: "reader", password: testPassword("reader") } as const;
+    const reader = startGroupReader({ brokers: [broker.address], sasl }, "orders", "billing");
+    try {
+      await pollUntil("the group to be listed", 60, async () => (await groups()).flat().length > 0);
+      assert.deepEqual(await groups(), [["billing: 1 active member at shop/billing-0"], []]);
+    } finally {
+      await reader.stop();
+    }
   });
 
   it("R-USR-11 replaces a password, after which the old password is rejected", async () => {

@@ -1,7 +1,5 @@
 /** Describes a topic by asking the brokers from the user's machine. */
-import { AclOperations, AclPermissionTypes, ResourcePatternTypes, ResourceTypes } from "@platformatic/kafka";
 import type { Settings } from "../../../components/settings.ts";
-import { MATCH_ALL_ACLS_FILTER, USER_PRINCIPAL_PREFIX } from "../../../components/users/job/observe.ts";
 import type { KafkaClusterClient, KafkaResponse } from "../../../kafka/client/connection.ts";
 import {
   assertNoKafkaError,
@@ -14,8 +12,9 @@ import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 import type { KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
 import { withBrokerClient } from "../direct/brokerClient.ts";
 import { BrokerDeadlineError, BrokerUnreachableError } from "../direct/errors.ts";
+import { readTopicAcls } from "./acls.ts";
 import { listReadingGroups } from "./readingGroups.ts";
-import { summarizeTopicUsage, type TopicAcl, type TopicUsage } from "./usage.ts";
+import { summarizeTopicUsage, type TopicUsage } from "./usage.ts";
 
 export interface TopicPartitionState {
   readonly partition: number;
@@ -37,9 +36,8 @@ export const MAIN_TOPIC_CONFIGS = ["cleanup.policy", "retention.ms", "retention.
 /** This is long enough for the controller to fence a broker that has just failed, so that it is no longer asked. */
 const TIMEOUT_MS = 30_000;
 const OFFSETS_TOPIC = "__consumer_offsets";
-const [UNKNOWN_TOPIC, INVALID_TOPIC, NO_AUTHORIZER] = [3, 17, 54];
+const [UNKNOWN_TOPIC, INVALID_TOPIC] = [3, 17];
 const DYNAMIC_TOPIC_CONFIG = 1;
-const OPERATION_NAMES = new Map<number, string>(Object.entries(AclOperations).map(([name, code]) => [code, name]));
 
 /**
  * @param statusCommand the command that the error suggests if the brokers do not answer
@@ -86,7 +84,7 @@ async function readTopicDescription(
   if (!found || [UNKNOWN_TOPIC, INVALID_TOPIC].includes(found.errorCode)) throw await unknownTopicError(client, topic);
   assertNoKafkaError(found.errorCode, `topic ${topic}`);
   const [acls, groups, configs] = await Promise.all([
-    readMatchingAcls(client, topic),
+    readTopicAcls(client, topic),
     listReadingGroups(client, topic, metadata),
     readConfigs(client, topic),
   ]);
@@ -118,27 +116,6 @@ async function unknownTopicError(client: KafkaClusterClient, topic: string): Pro
   );
   const suggestion = similar === undefined ? "" : ` Did you mean ${JSON.stringify(similar)}?`;
   return new Error(`Topic ${JSON.stringify(topic)} not found.${suggestion}`);
-}
-
-/** Returns the literal, prefixed and wildcard ACLs that apply to the topic, or undefined without an authorizer. */
-async function readMatchingAcls(client: KafkaClusterClient, topic: string): Promise<TopicAcl[] | undefined> {
-  const { errorCode, errorMessage, resources } = await client.call("any", "DescribeAcls", {
-    ...MATCH_ALL_ACLS_FILTER,
-    resourceType: ResourceTypes.TOPIC,
-    resourceName: topic,
-    resourcePatternType: ResourcePatternTypes.MATCH,
-  });
-  if (errorCode === NO_AUTHORIZER) return undefined;
-  assertNoKafkaError(errorCode, `ACLs of topic ${topic}`, errorMessage);
-  return resources
-    .flatMap(({ acls }) => acls)
-    .filter(({ principal }) => principal.startsWith(USER_PRINCIPAL_PREFIX))
-    .map(({ principal, host, operation, permissionType }) => ({
-      login: principal.slice(USER_PRINCIPAL_PREFIX.length),
-      host,
-      operation: OPERATION_NAMES.get(operation) ?? "",
-      type: permissionType === AclPermissionTypes.DENY ? "DENY" : "ALLOW",
-    }));
 }
 
 async function readConfigs(client: KafkaClusterClient, topic: string): Promise<Record<string, string>> {

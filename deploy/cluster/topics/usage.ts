@@ -37,7 +37,7 @@ export interface TopicUsage {
   readonly groups: readonly GroupTopicUsage[];
 }
 
-/** An ACL that matches the topic. The operation and the type are in upper case, as Kafka's tools print them. */
+/** An ACL that matches a topic or a group. The operation and the type are in upper case, as Kafka's tools print them. */
 export interface TopicAcl {
   /** The principal without `User:`. */
   readonly login: string;
@@ -56,8 +56,7 @@ export function summarizeTopicUsage(
   const ownerOf = createTeamOwnerLookup(Object.values(settings.teams?.items ?? {}));
   const owner = ownerOf(topic);
   const teamOf = (user: string) => (settings.users.items[user] ?? { team: ownerOf(user)?.name }).team ?? null;
-  const certificateUsers = usersByCertificatePrincipal(settings.users.items);
-  const users = listUserAccess(acls ?? [], (login) => certificateUsers.get(login) ?? baseUsername(login));
+  const users = listUserAccess(acls ?? [], createUserLookup(settings.users.items));
   return {
     topic,
     team: owner?.name ?? null,
@@ -68,11 +67,20 @@ export function summarizeTopicUsage(
   };
 }
 
+/** Returns a function that finds the user to which a login belongs. */
+export function createUserLookup(users: Settings["users"]["items"]): (login: string) => string {
+  const certificateUsers = usersByCertificatePrincipal(users);
+  return (login) => certificateUsers.get(login) ?? baseUsername(login);
+}
+
 /**
  * A user has two SCRAM principals and one for each certificate, and has a permission if any of them has it. A DENY for a
  * single host is ignored, because other hosts keep their access.
  */
-function listUserAccess(acls: readonly TopicAcl[], userOf: (login: string) => string): Omit<UserTopicAccess, "team">[] {
+export function listUserAccess(
+  acls: readonly TopicAcl[],
+  userOf: (login: string) => string,
+): Omit<UserTopicAccess, "team">[] {
   const access = (user: string, wanted: string): UserTopicAccess["read"] => {
     const matching = acls.filter(({ operation }) => operation === wanted || operation === "ALL");
     const denied = matching.filter(({ type, host }) => type === "DENY" && host === "*").map(({ login }) => login);

@@ -27,7 +27,7 @@ const app = (user: object): SettingsInput => ({
   teams: { items: { billing: { contact: "#billing" } } },
   users: { items: { app: { namespaces: ["billing"], roles: [{ role: "producer", topics: ["orders"] }], ...user } } },
 });
-/** Returns a plan that needs all three lookups. */
+/** Returns a plan that needs three lookups. */
 const riskyPlan = (): PlannedSettings =>
   plan(
     { kafka: { version: "3.9.2" }, externalAccess: { enabled: true, hostTemplate: "kafka-{id}.example.com" } },
@@ -82,20 +82,17 @@ describe("finding who is affected", function () {
     assert.equal(requests, 0);
   });
 
-  it("reports a user who loses access, and the user's team, without contacting the cluster", async () => {
-    for (const [change, effect] of [
-      [{ state: "locked" }, /^locked/],
-      [{ roles: [] }, /^loses .*orders/],
-      [{ credential: { generation: 2 } }, /^loses the password/],
-    ] as const) {
-      const [client] = (await findAffected("shop", plan(app({}), app(change)), options))?.changes[0]?.clients ?? [];
+  it("reports a user who loses access, and the user's team, even if its groups cannot be checked", async () => {
+    status = 403;
+    for (const change of [{ state: "locked" }, { roles: [] }, { credential: { generation: 2 } }]) {
+      const affected = await findAffected("shop", plan(app({}), app(change)), options);
+      const effect = "its Secret is in namespace billing";
       assert.deepEqual(
-        [client?.kind, client?.name, client?.team, client?.contact],
-        ["user", "app", "billing", "#billing"],
+        affected?.changes.map(({ clients, isComplete }) => [clients, isComplete]),
+        [[[{ kind: "user", name: "app", effect, team: "billing", contact: "#billing" }], false]],
       );
-      assert.match(client?.effect ?? "", effect);
+      assert.match(affected.notes.join(), /^The users' groups could not be checked\. .*permission/);
     }
-    assert.equal(requests, 0);
   });
 
   it("loads the Kafka client only for a change that needs it", () => {
@@ -110,13 +107,9 @@ describe("finding who is affected", function () {
         await findAffected("no-such-stack", plan);
         console.log(loaded);
       }`;
-    const plans = [
-      plan(orders(), orders({ partitions: 50 })),
-      plan(app({}), app({ state: "locked" })),
-      plan({}, orders({ state: "absent" })),
-    ];
+    const plans = [plan(orders(), orders({ partitions: 50 })), plan({}, orders({ state: "absent" }))];
     const output = execFileSync(process.execPath, ["--input-type=module", "-e", script, JSON.stringify(plans)]);
-    assert.equal(output.toString(), "false\nfalse\ntrue\n");
+    assert.equal(output.toString(), "false\ntrue\n");
   });
 
   it("reports every change as unchecked, and in time, if the cluster does not answer", async () => {

@@ -1,8 +1,9 @@
 /** The groups that a change of a topic affects, with a broker that answers from a table. */
 import assert from "node:assert/strict";
-import { Writer } from "@platformatic/kafka";
-import type { TopicChange } from "../../../../deploy/affected/changes.ts";
+import { AclOperations, AclPermissionTypes, ResourcePatternTypes, Writer } from "@platformatic/kafka";
+import type { AccessChange, TopicChange } from "../../../../deploy/affected/changes.ts";
 import { findAffectedGroups } from "../../../../deploy/affected/groups.ts";
+import { findUserGroups } from "../../../../deploy/affected/users.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";
 
@@ -17,7 +18,15 @@ const listed = (groupType: string, groupState = "Stable") => ({
   groups: [{ groupId: "app", groupType, groupState }],
 });
 const classic = (groupState: string, members: readonly object[]) => ({
-  groups: [{ errorCode: 0, groupId: "app", groupState, protocolType: "consumer", members }],
+  groups: [
+    {
+      errorCode: 0,
+      groupId: "app",
+      groupState,
+      protocolType: "consumer",
+      members: members.map((member) => ({ clientHost: "/fd00:0:0:0:0:0:0:7", ...member })),
+    },
+  ],
 });
 const committed = (name: string, committedOffset: bigint) => ({
   groups: [
@@ -32,7 +41,14 @@ const offset = (value: bigint) => ({
   topics: [{ name: "orders", partitions: [{ partitionIndex: 0, errorCode: 0, offset: value }] }],
 });
 
-async function lookUp(changed: Answers, change: TopicChange = DELETION) {
+const acl = (user: string, operation: number, permissionType: number = AclPermissionTypes.ALLOW) => ({
+  principal: `User:${user}`,
+  host: "*",
+  operation,
+  permissionType,
+});
+
+async function lookUp(changed: Answers, change: TopicChange | AccessChange = DELETION) {
   const answers: Answers = {
     Metadata: () => ({
       brokers: [{ nodeId: 0, host: "kafka-0", port: 9092 }],
@@ -44,17 +60,78 @@ async function lookUp(changed: Answers, change: TopicChange = DELETION) {
     OffsetFetch: () => ({ groups: [{ groupId: "app", errorCode: 0, topics: [] }] }),
     ShareGroupOffsets: () => ({ groups: [] }),
     ListOffsets: () => offset(0n),
+    DescribeAcls: () => ({ errorCode: 0, resources: [] }),
     ...changed,
   };
   const call = (_target: unknown, name: string, ...args: never[]) => Promise.resolve(answers[name]?.(...args));
-  const { found, notes } = await findAffectedGroups({ call } as unknown as KafkaClusterClient, [change], {
-    running: settings,
-    planned: settings,
-    ownerOf: () => ({ team: null, contact: null }),
-  });
+  const client = { call } as unknown as KafkaClusterClient;
+  const context = { running: settings, planned: settings, ownerOf: () => ({ team: null, contact: null }) };
+  const pods = Promise.resolve((address: string) => (address === "fd00::7" ? "shop/app-0" : undefined));
+  const { found, notes } = await (change.kind === "access"
+    ? findUserGroups(client, [change], context, pods)
+    : findAffectedGroups(client, [change], context));
   const { clients = [], isComplete } = found.get(change) ?? {};
   return { lines: clients.map(({ name, effect }) => `${name}: ${effect}`), isComplete, notes };
 }
+
+describe("the writers that a change affects", () => {
+  const { READ, WRITE, ALL } = AclOperations;
+  const acls = [
+    acl("shop", WRITE),
+    acl("reader", READ),
+    acl("locked", ALL),
+    acl("locked", ALL, AclPermissionTypes.DENY),
+  ];
+  const answers = { DescribeAcls: () => ({ errorCode: 0, resources: [{ acls }] }) };
+
+  it("are the users that may write to a deleted topic, even if no group reads it", async () => {
+    assert.deepEqual((await lookUp(answers)).lines, ["shop: may write to the topic"]);
+    assert.deepEqual((await lookUp(answers, { ...DELETION, kind: "retention", limits: { ms: 1 } })).lines, []);
+    assert.deepEqual((await lookUp(answers, { ...DELETION, subject: "never-created" })).lines, []);
+  });
+
+  it("are incomplete if the ACLs cannot be read, but the groups are still listed", async () => {
+    const { lines, isComplete } = await lookUp({
+      DescribeAcls: () => ({ errorCode: 31 }),
+      OffsetFetch: () => committed("orders", 0n),
+    });
+    assert.deepEqual([lines.length, isComplete], [1, false]);
+  });
+});
+
+describe("the groups of a user that loses access", () => {
+  const { LITERAL, PREFIXED } = ResourcePatternTypes;
+  const active = {
+    ListGroups: () => listed("classic"),
+    DescribeGroups: () => classic("Stable", [{ memberMetadata: Buffer.alloc(0) }]),
+  };
+  const groupsOf = async (
+    subject: string,
+    resourceName: string,
+    resourcePatternType: number,
+    groups: Answers = active,
+  ) => {
+    const resources = [{ resourceName, resourcePatternType, acls: [acl("billing", AclOperations.READ)] }];
+    return (
+      await lookUp(
+        { ...groups, DescribeAcls: () => ({ errorCode: 0, resources }) },
+        { kind: "access", subject, title: "" },
+      )
+    ).lines;
+  };
+
+  it("are the active groups that it may join, with their pods", async () => {
+    for (const [name, pattern] of [
+      ["app", LITERAL],
+      ["*", LITERAL],
+      ["ap", PREFIXED],
+    ] as const)
+      assert.deepEqual(await groupsOf("billing", name, pattern), ["app: 1 active member at shop/app-0"]);
+    assert.deepEqual(await groupsOf("billing", "ap", LITERAL), []);
+    assert.deepEqual(await groupsOf("other", "app", LITERAL), []);
+    assert.deepEqual(await groupsOf("billing", "app", LITERAL, {}), []);
+  });
+});
 
 describe("the groups that a change affects", () => {
   it("include a share group and a Streams group that have no offsets yet", async () => {
