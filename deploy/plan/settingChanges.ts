@@ -2,6 +2,7 @@
 import { formatSettingPath, isJsonObject, parseSettingPath } from "../../components/shared/settings/path.ts";
 import type { OperationResult } from "../engine/results.ts";
 import { losses } from "./notices.ts";
+import { isKubernetesObject } from "./objectChanges.ts";
 
 interface SettingChange {
   readonly path: string;
@@ -149,7 +150,9 @@ export function formatOtherSettings(plan: OperationResult, isShort: boolean): st
   const isInactive = ({ keys: [section = ""] }: SettingChange): boolean =>
     isShort && disabledComponents.includes(section);
   const active = remaining.filter((change) => !isInactive(change));
-  const inactive = meaningful.every(isInactive) ? [...new Set(remaining.map(({ keys }) => keys[0]))] : [];
+  // A new release also changes such settings, through its defaults, but it always changes objects too.
+  const isOnlyChange = meaningful.every(isInactive) && !plan.steps.some(isKubernetesObject);
+  const inactive = isOnlyChange ? [...new Set(remaining.map(({ keys }) => keys[0]))] : [];
   return [
     ...[
       ...active.filter((change) => switchesOn(change) !== undefined),

@@ -247,6 +247,10 @@ describe("the other settings in a plan", () => {
     assert.match(formatDeployPlan(plan, { verbose: true }), /schemaRegistry\.replicas: \d → 4/);
   });
 
+  it("omit a component that stays switched off if objects change, as they do with the defaults of a new release", () => {
+    assert.deepEqual(linesOf(planOfSettings({}, { schemaRegistry: { replicas: 4 } }, BROKERS), "Other settings"), []);
+  });
+
   it("omit a component that stays switched off if its settings only follow another change", () => {
     const brokers = (replicas: number): SettingsInput => ({ kafka: { replicas }, controllers: { replicas: 1 } });
     const plan = planOfSettings(brokers(1), brokers(3));
