@@ -22,7 +22,7 @@ const MEANINGS: Readonly<Record<keyof typeof EXIT_CODES, string>> = {
   usage: "The command line is wrong, or the change was not confirmed.",
   refused: "A rule refused the settings or the change. Nothing was changed.",
   differs: "A comparison found differences, or changes were found where none were expected.",
-  resourceFailed: "A resource could not be deployed. Run the same command again to resume.",
+  resourceFailed: "A resource could not be deployed. The completed steps are kept.",
   locked: "Another operation has locked the stack.",
   noStack: "The stack or its stack file does not exist.",
   dataLoss: "The change would delete data, and that was not allowed. Nothing was changed.",

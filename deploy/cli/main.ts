@@ -53,7 +53,8 @@ async function reportFailure(error: unknown, scanned: ScannedCommandLine): Promi
     process.stderr.write(`${colorsFor(process.stderr).danger("error:")} ${message}\nSee \`${help}\`.\n`);
     return EXIT_CODES.usage;
   }
-  return (await import("../commands/failure.ts")).reportCommandFailure(error, isReleasedForm(scanned));
+  const { reportCommandFailure } = await import("../commands/failure.ts");
+  return reportCommandFailure(error, isReleasedForm(scanned), scanned.options.has("--verbose"));
 }
 
 /** Runs the command that the words after the program's name describe, and sets the exit code. */

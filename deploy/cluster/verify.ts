@@ -13,6 +13,7 @@ import {
 } from "../../components/verify/job/results.ts";
 import { isUnenforcedPoliciesWarning } from "../../components/verify/policyProbe.ts";
 import { extractZoneReport } from "../../components/verify/zoneReport.ts";
+import { completeCommands } from "../../kafka/values/commandLine.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { describeApiError } from "../../stacks/apiServer/retry.ts";
@@ -38,7 +39,7 @@ import { brokerZonesOf, readPodZones } from "./zones/podZones.ts";
 export interface Verification {
   readonly stack: string;
   readonly healthy: boolean;
-  /** One line per check, followed by a summary. A line that starts with `warn` does not affect `healthy`. */
+  /** The lines of the checks, followed by a summary. A line that starts with `warn` does not affect `healthy`. */
   readonly lines: readonly string[];
   /** The results without the checks that do not apply to the stack, such as those of a component that it lacks. */
   readonly checks: readonly VerificationCheck[];
@@ -126,7 +127,9 @@ export async function verify(stack: string, options: VerifyOptions = {}): Promis
   // Kubernetes needs a few seconds to notice a failure, so a pod may have looked ready when the Job started.
   const unready =
     job?.succeeded === false && servers.failures.length === 0 ? (await inspectServers()).failures : servers.failures;
-  const log = (job?.log.split("\n") ?? [formatVerifySummary([])]).filter((line) => !isProgressLine(line));
+  const log = (job?.log.split("\n") ?? [formatVerifySummary([])])
+    .filter((line) => !isProgressLine(line))
+    .map((line) => completeCommands(line, stack, options.flags));
   const unenforced = log.filter(isUnenforcedPoliciesWarning);
   const { log: agentLines, outcome } = extractZoneReport(log.filter((line) => !unenforced.includes(line)));
   // Without the report of a Job that did not finish, the zone checks would blame an earlier release.

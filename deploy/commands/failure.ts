@@ -2,7 +2,9 @@
 import { SettingsError } from "../../components/shared/settings/problem.ts";
 import { colorsFor } from "../cli/colors.ts";
 import { EXIT_CODES } from "../cli/exitCodes.ts";
+import { wrapProse } from "../cli/wrapLines.ts";
 import * as errors from "../engine/errors.ts";
+import { formatOmittedProviderErrors } from "../engine/reports/resourceFailure.ts";
 import { DataLossNotAllowedError, DryRunEnd, NotConfirmedError } from "./confirm.ts";
 import { wasInterrupted } from "./engine/stopSignal.ts";
 import { printStderr } from "./output.ts";
@@ -37,21 +39,23 @@ export async function describeFailure(error: unknown): Promise<string> {
   return `A request to the cluster failed: ${describeApiError(error)}. Check the kubeconfig, its context and your permissions.`;
 }
 
-async function formatFailure(error: unknown): Promise<string> {
+async function formatFailure(error: unknown, verbose: boolean): Promise<string> {
   if (error instanceof SettingsError) return formatProblemsFor(process.stderr, error.problems);
   if (error instanceof errors.RefusedByRuleError)
     return `${error.message.split("\n")[0]}\n\n${formatProblemsFor(process.stderr, error.problems)}`;
   if (error instanceof NotConfirmedError || error instanceof errors.CancelledError) return error.message;
-  return `${colorsFor(process.stderr).danger("error:")} ${await describeFailure(error)}`;
+  const text = `${colorsFor(process.stderr).danger("error:")} ${await describeFailure(error)}`;
+  if (!(error instanceof errors.ResourceFailedError)) return text;
+  return wrapProse([text, ...(verbose ? formatOmittedProviderErrors(error.resources) : [])].join("\n"), process.stderr);
 }
 
 /** Prints a failure without its stack trace, and returns its exit code. */
-export async function reportCommandFailure(error: unknown, isReleasedForm: boolean): Promise<number> {
+export async function reportCommandFailure(error: unknown, isReleasedForm: boolean, verbose = false): Promise<number> {
   if (error instanceof DryRunEnd) {
     printStderr(error.message);
     return EXIT_CODES.done;
   }
-  printStderr(await formatFailure(error));
+  printStderr(await formatFailure(error, verbose));
   if (wasInterrupted()) return EXIT_CODES.interrupted;
   return error instanceof SettingsError && !isReleasedForm
     ? exitCodeForProblems(error.problems)

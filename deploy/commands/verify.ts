@@ -2,7 +2,7 @@
 
 import { colorsFor } from "../cli/colors.ts";
 import { EXIT_CODES } from "../cli/exitCodes.ts";
-import { wrapLines } from "../cli/wrapLines.ts";
+import { wrapProse } from "../cli/wrapLines.ts";
 import type { VerificationCheck } from "../cluster/verification/agentLog.ts";
 import { formatVerification, formatVerificationCheck } from "../cluster/verification/format.ts";
 import { verify } from "../cluster/verify.ts";
@@ -17,9 +17,9 @@ export async function runVerify(input: StackInput & OutputFlags): Promise<void> 
   const printed: VerificationCheck[] = [];
   const onUnreadyPod = (check: VerificationCheck): void => {
     printed.push(check);
-    if (!input.json) printStdout(wrapLines(formatVerificationCheck(check, colors), process.stdout));
+    if (!input.json) printStdout(wrapProse(formatVerificationCheck(check, colors), process.stdout));
   };
   const result = await verify(input.stack, { ...engine, flags: engine.target, onUnreadyPod, onProgress: printStderr });
-  printResult(result, wrapLines(formatVerification(result, colors, printed), process.stdout), input);
+  printResult(result, wrapProse(formatVerification(result, colors, printed), process.stdout), input);
   if (!result.healthy) process.exitCode = EXIT_CODES.unhealthy;
 }

@@ -21,6 +21,7 @@ import {
 } from "./errors.ts";
 import { parseBlockingRuleViolations } from "./parseProblems.ts";
 import { findRemediesForError } from "./remedies.ts";
+import { formatJobFailure, parseJobFailure } from "./reports/jobFailure.ts";
 import type { Message } from "./results.ts";
 
 export { parseBlockingRuleViolations };
@@ -42,6 +43,8 @@ export interface EngineFailureContext {
   readonly refusedWorkloads?: readonly FailedResource[];
   /** The URNs of the steps that had already failed at that stop. */
   readonly failedBeforeStop?: readonly string[];
+  /** The logs of the failed Jobs whose termination messages are incomplete, by pod. */
+  readonly jobLogs?: ReadonlyMap<string, string>;
   readonly clean: (text: string) => string;
 }
 
@@ -76,16 +79,22 @@ export function stripStackTrace(text: string): string {
     .trim();
 }
 
-function failedResources({ failed, messages }: EngineEventSummary): FailedResource[] {
+function failedResources({ collected: { failed, messages }, jobLogs, clean }: EngineFailureContext): FailedResource[] {
   const errorsForUrn = (urn: string): string[] =>
     messages.filter((message) => message.severity === "error" && message.urn === urn).map(({ text }) => text);
-  return failed.map(({ urn, type, name, namespace }) => ({
-    urn,
-    type,
-    name,
-    ...(namespace === undefined ? {} : { namespace }),
-    message: [...new Set(errorsForUrn(urn))].join("\n") || "The provider gave no reason.",
-  }));
+  return failed.map(({ urn, type, name, namespace, objectName }) => {
+    const errors = [...new Set(errorsForUrn(urn))];
+    const job = errors.flatMap((text) => parseJobFailure(text) ?? []).at(-1);
+    return {
+      urn,
+      type,
+      name,
+      ...(namespace === undefined ? {} : { namespace }),
+      ...(objectName === undefined ? {} : { objectName }),
+      message: errors.join("\n") || "The provider gave no reason.",
+      ...(job ? { jobMessage: formatJobFailure(job, clean(jobLogs?.get(job.pod) ?? "")) } : {}),
+    };
+  });
 }
 
 const joinErrorMessages = (messages: readonly Message[]): string =>
@@ -117,7 +126,7 @@ export function classifyEngineFailure(cause: unknown, context: EngineFailureCont
   }));
   if (refused.length > 0) {
     // The stop also interrupts all other running steps. They are left out, because nothing is wrong with them.
-    const earlier = failedResources(collected).filter(({ urn }) => context.failedBeforeStop?.includes(urn));
+    const earlier = failedResources(context).filter(({ urn }) => context.failedBeforeStop?.includes(urn));
     return new ResourceFailedError(stack, [...earlier, ...refused], context.stuckPods?.map(clean), context.target);
   }
   if (cause instanceof ConcurrentUpdateError) {
@@ -137,7 +146,7 @@ export function classifyEngineFailure(cause: unknown, context: EngineFailureCont
   const syntaxProblems =
     context.stackFile && /invalid YAML file/.test(stderr) ? findSyntaxProblems(context.stackFile) : [];
   if (syntaxProblems.length > 0) return new RefusedByRuleError(stack, syntaxProblems);
-  const failed = failedResources(collected);
+  const failed = failedResources(context);
   if (failed.length > 0) return new ResourceFailedError(stack, failed, context.stuckPods?.map(clean), context.target);
   if (context.expectNoChanges && /no changes were expected/i.test(stderr)) {
     const manualChanges = collected.messages.flatMap(({ text }) => MANUAL_CHANGE.exec(text)?.[1] ?? []);

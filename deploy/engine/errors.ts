@@ -2,12 +2,11 @@
 
 import { basename, dirname } from "node:path";
 import { formatProblems, type SettingsProblem } from "../../components/shared/settings/problem.ts";
-import { commandLine, completeCommands } from "../../kafka/values/commandLine.ts";
-import { pluralize } from "../../kafka/values/messageText.ts";
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import { listStackFileNames, stackNameOfFile, suggestStackName } from "../../stacks/settings/files/stackNames.ts";
 import { describeFingerprintDiff, type FingerprintPart } from "../plan/fingerprint.ts";
 import { formatObjectLabel, isKubernetesObject } from "../plan/objectChanges.ts";
-import { findRemediesForError } from "./remedies.ts";
+import { type FailedResource, formatResourceFailure } from "./reports/resourceFailure.ts";
 import type { OperationResult, Step } from "./results.ts";
 
 function didYouMean(stackName: string, known: readonly string[]): string {
@@ -91,10 +90,9 @@ export class RefusedByRuleError extends DeployError {
   }
 }
 
-/** A resource that could not be deployed, with the provider's error message. */
-export type FailedResource = Pick<Step, "urn" | "type" | "name" | "namespace"> & { readonly message: string };
+export type { FailedResource };
 
-/** One or more resources failed. Completed steps are kept, and running the operation again resumes it. */
+/** One or more resources failed. Completed steps are kept, so the operation can be resumed once the cause is fixed. */
 export class ResourceFailedError extends DeployError {
   readonly resources: readonly FailedResource[];
 
@@ -104,18 +102,7 @@ export class ResourceFailedError extends DeployError {
    * @param target the flags that suggested commands need, such as `--local`
    */
   constructor(stackName: string, resources: readonly FailedResource[], stuckPods: readonly string[] = [], target = "") {
-    const lines = resources.map(
-      ({ type, name, message }) => `  ${type} ${name}:\n${message.replace(/^/gm, "    ").trimEnd()}`,
-    );
-    const remedies = findRemediesForError(lines.join("\n")).map(
-      (remedy) => `${completeCommands(remedy, stackName, target)}\n`,
-    );
-    super(
-      stackName,
-      `${pluralize(resources.length, "resource")} of stack "${stackName}" failed:\n${lines.join("\n")}\n` +
-        [...remedies, ...stuckPods.map((line) => `${line}\n`)].join("") +
-        "The completed steps are kept. Run the same command again to continue.",
-    );
+    super(stackName, formatResourceFailure(stackName, resources, stuckPods, target));
     this.resources = resources;
   }
 }

@@ -30,6 +30,8 @@ export interface Step {
   readonly namespace?: string;
   /** Set if the object stays in the cluster when it is removed from the stack. */
   readonly retained?: true;
+  /** Set if the step applies a Deployment or a StatefulSet, and does not wait for its pods. */
+  readonly skipsAwait?: true;
   /** Set for a Deployment or a StatefulSet. */
   readonly pods?: StepPods;
   /** The property paths that differ. */

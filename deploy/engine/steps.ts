@@ -46,6 +46,9 @@ function describePods(op: string, old: ResourceState | undefined, next: Resource
   };
 }
 
+const skipsAwait = (state: ResourceState | undefined): boolean =>
+  getAtPath(state?.inputs, ["metadata", "annotations", "pulumi.com/skipAwait"]) === "true";
+
 export function toStep(metadata: StepEventMetadata): Step {
   const { op, urn, type, diffs, keys, detailedDiff } = metadata;
   const [old, next] = [metadata.old ?? undefined, metadata.new ?? undefined] as (ResourceState | undefined)[];
@@ -62,6 +65,7 @@ export function toStep(metadata: StepEventMetadata): Step {
     ...(namespace === undefined ? {} : { namespace }),
     ...(state?.retainOnDelete ? { retained: true } : {}),
     ...(WORKLOAD_TYPES.includes(type) ? { pods: describePods(op, old, next) } : {}),
+    ...(WORKLOAD_TYPES.includes(type) && skipsAwait(next) ? { skipsAwait: true } : {}),
     diff: detailedDiff ? Object.keys(detailedDiff) : (diffs ?? []),
     replaceKeys: keys ?? [],
   };

@@ -4,12 +4,13 @@
  */
 import { type Colors, NO_COLORS } from "../cli/colors.ts";
 import { findRemediesForError } from "../engine/remedies.ts";
+import { parseJobFailure } from "../engine/reports/jobFailure.ts";
 import type { DeployEvent, Message, Step } from "../engine/results.ts";
 import type { StepDurationCache } from "../engine/stepTimes.ts";
 import { formatDeployEvent } from "./eventText.ts";
 import { RunningStep } from "./runningStep.ts";
 import { createScreen, type ProgressStream } from "./screen.ts";
-import { describeStep, formatElapsed } from "./stepWords.ts";
+import { describeStep, formatElapsed, formatStepObject } from "./stepWords.ts";
 
 export interface ProgressOptions {
   /** Also prints every resource and every message of Pulumi and its providers. */
@@ -135,7 +136,7 @@ export function startProgressDisplay(
   const onMessage = (message: Message): void => {
     const { severity, text, urn = "", transient, activity } = message;
     if (severity === "error") {
-      if (!transient) errorByUrn.set(urn, text);
+      if (!transient) errorByUrn.set(urn, parseJobFailure(text)?.message ?? text);
     } else if (severity === "warning" && !transient) {
       printWarning(text);
       return;
@@ -173,7 +174,9 @@ export function startProgressDisplay(
     times.record(step, event.seconds);
     const resourceLine = verbose ? formatDeployEvent(event) : undefined;
     if (resourceLine !== undefined) printOnce(colors.faint(`  ${resourceLine}`));
-    if (words?.finished !== undefined) printFinished(words.finished, event.seconds);
+    if (words?.finished === undefined) return;
+    if (step.skipsAwait) printOnce(`- ${words.running} (${formatStepObject(step)}) in the background`);
+    else printFinished(words.finished, event.seconds);
   };
 
   const timer = setInterval(tick, TICK_MS).unref();

@@ -1,4 +1,5 @@
 /** Writes permanent lines, and on a terminal also a live area below them that is redrawn in place. */
+import { wrapProse } from "../cli/wrapLines.ts";
 
 export type ProgressStream = Pick<NodeJS.WriteStream, "isTTY" | "columns" | "write"> & { readonly rows?: number };
 
@@ -21,7 +22,7 @@ export function createScreen(stream: ProgressStream, env: NodeJS.ProcessEnv = pr
   return {
     isTerminal,
     print: (text) => {
-      stream.write(`${shown === "" ? "" : ERASE_DOWN}${text}\n`);
+      stream.write(`${shown === "" ? "" : ERASE_DOWN}${wrapProse(text, stream)}\n`);
       shown = "";
     },
     show: (lines) => {

@@ -73,6 +73,9 @@ export const formatStepObject = (step: Step): string => `${kindOfStep(step)} ${s
 /** Checks whether a step creates or updates its object. */
 export const isApplyingStep = ({ op }: Step): boolean => ["create", "update"].includes(CHANGE_BY_OP[op] ?? "");
 
+export const isReconcileJob = (step: Step): boolean =>
+  kindOfStep(step) === "Job" && step.urn.includes(":KafkaTopics$") && step.name.endsWith("-reconcile");
+
 function classifyUpdate({ pods }: Step): keyof typeof WORKLOAD_VERBS {
   if (pods?.before === 0) return "create";
   return pods?.after === 0 ? "stop" : "update";

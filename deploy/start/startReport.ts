@@ -17,7 +17,7 @@ import { type StartedStack, type StartRequest, startStack } from "./startStack.t
 /** This is longer than in other commands, so that a healthy start fits on one screen even on a slow machine. */
 const SILENCE_SECONDS = 60;
 
-/** Starts a stack, and shows the progress on standard error. If a resource fails, it also prints the unready pods. */
+/** Starts a stack, and shows the progress on standard error. If a failure is unexplained, it prints the unready pods. */
 export async function startWithProgress(request: StartRequest): Promise<StartedStack> {
   const display = startProgressDisplay(process.stderr, openStepDurationCache(request.stack), {
     verbose: request.verbose,
@@ -36,7 +36,8 @@ export async function startWithProgress(request: StartRequest): Promise<StartedS
     return await startStack({ ...request, onTarget }, display);
   } catch (error) {
     if (error instanceof ResourceFailedError && cluster) {
-      for (const namespace of new Set(error.resources.flatMap((resource) => resource.namespace ?? []))) {
+      const unexplained = error.resources.filter(({ jobMessage }) => jobMessage === undefined);
+      for (const namespace of new Set(unexplained.flatMap((resource) => resource.namespace ?? []))) {
         const pods = (await describeUnreadyPods(cluster, namespace).catch(() => [])).join("\n\n");
         if (pods !== "") display.print([pods, ...findRemediesForError(pods)].join("\n"));
       }

@@ -20,6 +20,7 @@ import {
 import type { EngineOptions } from "../engine/engine.ts";
 import { withGracefulStop } from "../engine/gracefulStop.ts";
 import * as operations from "../engine/operations.ts";
+import { readReconcileWarnings } from "../engine/reports/jobLogs.ts";
 import type { DeployEvent, UpResult } from "../engine/results.ts";
 import type { ProgressDisplay, ProgressTask } from "../progress/liveProgress.ts";
 import {
@@ -100,10 +101,14 @@ export async function startStack(request: StartRequest, display: ProgressDisplay
     target: formatClusterFlags({ ...access, local: isLocal }),
     create: true,
   });
-  const deploy = (options: operations.UpOptions): Promise<UpResult> =>
-    runWhileClusterIsHealthy(ready, (signal) =>
+  const deploy = async (options: operations.UpOptions): Promise<UpResult> => {
+    const deployed = await runWhileClusterIsHealthy(ready, (signal) =>
       retryWithRefresh((refresh) => operations.up(stack, { ...options, onEvent, refresh, signal }), display.print),
     );
+    for (const message of await readReconcileWarnings(stack, options, deployed.steps))
+      display.onEvent({ kind: "message", message });
+    return deployed;
+  };
 
   const result = await deploy({ ...engineOptions([...deferred, ...omitted]), dataLoss, checkPlan });
   let platform = parsePlatformOutputs(result.outputs);

@@ -25,10 +25,15 @@ type Counts = Readonly<Record<VerifyCheckResult["state"], number>>;
 
 const SUMMARY_PATTERN = /^verify: (\d+) ok, (\d+) failed, (\d+) skipped(?:, (\d+) warnings?)?$/;
 
-/** Formats a result as one line, such as `ok brokers registered: 3/3 (12 ms)`. */
+/** Marks the further lines of a result, and aligns them with its title. */
+export const DETAIL_INDENT = "      ";
+
+export const indentDetail = (detail: string): string => detail.replaceAll("\n", `\n${DETAIL_INDENT}`);
+
+/** Formats a result, such as `ok brokers registered: 3/3 (12 ms)`. The time ends the first line. */
 export function formatCheckResult({ state, title, detail, milliseconds }: UntimedCheckResult): string {
   const time = state === "skip" || milliseconds === undefined ? "" : `  (${milliseconds} ms)`;
-  return `${state.padEnd(4)}  ${title}: ${detail}${time}`;
+  return `${state.padEnd(4)}  ${title}: ${indentDetail(detail).replace(/$/m, time)}`;
 }
 
 /** @param earlier the counts of checks that have run elsewhere */

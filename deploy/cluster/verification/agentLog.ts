@@ -1,5 +1,5 @@
 /** Reads the results of the checks from the verification Job's log, whose format all releases of the agent share. */
-import type { VerifyCheckResult } from "../../../components/verify/job/results.ts";
+import { DETAIL_INDENT, type VerifyCheckResult } from "../../../components/verify/job/results.ts";
 
 /** The result of a check, as `verify` shows it. */
 export type VerificationCheck = Pick<VerifyCheckResult, "title" | "state" | "detail">;
@@ -14,17 +14,33 @@ const JOB_TITLE = "verification Job";
 
 export const isProgressLine = (line: string): boolean => PROGRESS_LINE.test(line);
 
+/** Returns each line of the log, together with the further lines of its result. */
+function groupLines(log: readonly string[]): { line: string; further: string[] }[] {
+  const entries: { line: string; further: string[] }[] = [];
+  for (const line of log) {
+    const last = entries.at(-1);
+    if (last && line.startsWith(DETAIL_INDENT) && RESULT_LINE.test(last.line))
+      last.further.push(line.slice(DETAIL_INDENT.length));
+    else entries.push({ line, further: [] });
+  }
+  return entries;
+}
+
 /** Returns the checks that apply to the stack. The agent skips a check only if it does not apply. */
 export function parseAgentChecks(log: readonly string[], succeeded: boolean): VerificationCheck[] {
-  const checks = log.flatMap((line): VerificationCheck[] => {
-    const [, state, title = "", detail = ""] = RESULT_LINE.exec(line) ?? [];
+  const entries = groupLines(log);
+  const checks = entries.flatMap(({ line, further }): VerificationCheck[] => {
+    const [, state, title = "", first = ""] = RESULT_LINE.exec(line) ?? [];
     if (state === undefined || state === "skip") return [];
-    return [{ title, state: state as VerificationCheck["state"], detail: detail.replace(RETRY_PREFIX, "") }];
+    const detail = [first.replace(RETRY_PREFIX, ""), ...further].join("\n");
+    return [{ title, state: state as VerificationCheck["state"], detail }];
   });
   const isExplained = log.some((line) => SUMMARY_LINE.test(line)) && checks.some(({ state }) => state === "FAIL");
   if (succeeded || isExplained) return checks;
   const known = [RESULT_LINE, SUMMARY_LINE, PROGRESS_LINE, POLICY_PROBE_LINE];
-  const rest = log.filter((line) => line !== "" && !known.some((pattern) => pattern.test(line)));
+  const rest = entries
+    .map(({ line }) => line)
+    .filter((line) => line !== "" && !known.some((pattern) => pattern.test(line)));
   return [
     ...checks,
     { title: JOB_TITLE, state: "FAIL", detail: rest.join("\n") || "the Job failed without a message" },

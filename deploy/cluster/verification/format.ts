@@ -1,4 +1,5 @@
 /** Formats the result of `verify` for a terminal. */
+import { indentDetail } from "../../../components/verify/job/results.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import { type Colors, NO_COLORS } from "../../cli/colors.ts";
@@ -14,7 +15,7 @@ export function formatVerificationCheck(
   const label = colors[COLOR_BY_STATE[state]](state) + " ".repeat("FAIL".length - state.length);
   // A title such as "no offline partition" would otherwise contradict the failure.
   const expectation = state === "FAIL" && title.startsWith("no ") ? `expected ${title}` : title;
-  return `${label}  ${expectation}: ${state === "ok" ? colors.faint(detail) : detail}`;
+  return `${label}  ${expectation}: ${indentDetail(state === "ok" ? colors.faint(detail) : detail)}`;
 }
 
 /**

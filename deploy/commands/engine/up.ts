@@ -1,7 +1,7 @@
 /** Implements `up`, which shows the plan, asks for confirmation and deploys. */
 import { formatAffected } from "../../affected/format.ts";
 import { colorsFor } from "../../cli/colors.ts";
-import { fitsOnScreen, wrapLines } from "../../cli/wrapLines.ts";
+import { fitsOnScreen, wrapLines, wrapProse } from "../../cli/wrapLines.ts";
 import {
   findFailingComponents,
   formatComponentProblems,
@@ -12,6 +12,7 @@ import { stackFilePath } from "../../engine/engine.ts";
 import { NotApprovedError } from "../../engine/errors.ts";
 import * as operations from "../../engine/operations.ts";
 import { withProgramProcess } from "../../engine/programProcess.ts";
+import { readReconcileWarnings } from "../../engine/reports/jobLogs.ts";
 import { DataLossError, losesData, type OperationResult, type UpOptions, type UpResult } from "../../index.ts";
 import { formatPlanDataLosses, losses } from "../../plan/notices.ts";
 import { formatOperationSummary, formatStackOutputs } from "../../plan/progress.ts";
@@ -92,6 +93,9 @@ async function printDeployment(input: UpInput, options: UpOptions, result: UpRes
     ...(await findFailingComponents(stack, options)),
     ...(await findNetworkWarnings(stack, options, result, printStderr)),
   ];
+  const jobWarnings = await readReconcileWarnings(stack, options, result.steps);
+  for (const { text } of jobWarnings)
+    printStderr(wrapProse(colorsFor(process.stderr).warning(`Warning: ${text}`), process.stderr));
   const colors = colorsFor(process.stdout);
   const lines = [
     // Scripts may read the outputs from the released form.
@@ -103,7 +107,7 @@ async function printDeployment(input: UpInput, options: UpOptions, result: UpRes
     ...(input.isReleasedForm ? [] : [formatDeployClosing(result, colors)]),
   ];
   printResult(
-    { ...losses(result), ...result, waiting: warnings },
+    { ...losses(result), ...result, warnings: [...result.warnings, ...jobWarnings], waiting: warnings },
     lines.join("\n") + formatComponentProblems(warnings),
     input,
   );

@@ -85,6 +85,8 @@ describe("topics of a running platform", function () {
       await assert.rejects(platform().up({ topics: { items } }), (error) => {
         assert.ok(error instanceof ResourceFailedError, String(error));
         assert.match(error.message, /order\.paid {2}INVALID_TOPIC_EXCEPTION: .*order_paid/);
+        assert.match(error.message, /^Job kafka-topics-init-\w+ of stack /);
+        assert.doesNotMatch(error.message, /BackoffLimitExceeded|same command again/);
         return true;
       });
       await withAdmin(client, (admin) => admin.deleteTopics({ topics: ["order_paid"] }));

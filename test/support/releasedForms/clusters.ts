@@ -15,6 +15,8 @@ export interface ClusterScenario {
   readonly podExitCode?: number;
   /** The report that each Job prints, instead of the report of a success. */
   readonly report?: object;
+  /** The log of a deployment's reconcile Job, or the status with which the request for it fails. */
+  readonly reconcileLog?: string | number;
   /** The environment in the brokers' labels. Defaults to dev. */
   readonly environment?: string;
 }
@@ -136,14 +138,14 @@ export class RecordingClusters {
     if (path === "cronjobs") return { items: CRON_JOBS };
     if (path.startsWith("cronjobs/")) return { spec: { jobTemplate: { spec: agentPod("balance", "{}") } } };
     if (path === "pods") return { items: this.listPods(selector, namespace) };
-    if (path.endsWith("/log")) return this.readLog(path.split("/")[1] ?? "");
+    if (path.endsWith("/log")) return this.scenario.reconcileLog ?? this.readLog(path.split("/")[1] ?? "");
     if (path.startsWith("secrets/")) return 403;
     return /\/[a-z]+s$/.test(url.pathname) ? { items: [] } : 404;
   }
 
   private listPods(selector: string, namespace: string | undefined): object[] {
     const { podExitCode: exitCode = 0, environment = "dev" } = this.scenario;
-    const [, job] = /kafka-platform\/run=([^,]+)/.exec(selector) ?? [];
+    const [, job] = /(?:kafka-platform\/run|job-name)=([^,]+)/.exec(selector) ?? [];
     if (job !== undefined) {
       const containerStatuses = [{ state: { terminated: { exitCode } } }];
       const status = { phase: exitCode === 0 ? "Succeeded" : "Failed", containerStatuses };

@@ -20,6 +20,8 @@ export interface EngineScenario {
   /** What the engine plans for the brokers' StatefulSet. Defaults to `update`. */
   readonly step?: "same" | "update" | "replace";
   readonly failure?: "missing" | "noStack" | "locked" | "resource";
+  /** Makes `up` run the reconcile Job, which fails if the provider's `error` is given. */
+  readonly reconcileJob?: { readonly error?: string };
   /** The provider's context in the state of a deployed stack. Null means that it uses the current context. */
   readonly storedContext?: string | null;
   /** Is called when a preview has made its plan. */
@@ -63,6 +65,21 @@ function describeTarget(env: NodeJS.ProcessEnv, configFile: string | undefined, 
   return `${cluster}, ${describeState(env)} state`;
 }
 
+function runReconcileJob(emit: (event: object) => void, error: string | undefined): void {
+  const type = "kubernetes:batch/v1:Job";
+  const urn = `urn:pulumi:shop::kafka-platform::kafka:index:KafkaTopics$${type}::topics-reconcile`;
+  const inputs = { metadata: { name: "kafka-topics-init-1", namespace: OUTPUTS.namespace } };
+  const metadata = { op: "create-replacement", type, urn, new: { inputs } };
+  emit({ resourcePreEvent: { metadata } });
+  if (error === undefined) {
+    emit({ resOutputsEvent: { metadata } });
+    return;
+  }
+  emit({ diagnosticEvent: { urn, severity: "error", message: error } });
+  emit({ resOpFailedEvent: { metadata } });
+  throw new Error("error: update failed");
+}
+
 function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScenario, record: (effect: string) => void) {
   const { step: op = "update", failure, storedContext, afterPreview } = scenario;
   const type = "kubernetes:apps/v1:StatefulSet";
@@ -88,6 +105,7 @@ function createStack(name: string, env: NodeJS.ProcessEnv, scenario: EngineScena
         emit({ resOpFailedEvent: { metadata } });
         throw new Error("error: update failed");
       }
+      if (scenario.reconcileJob && verb === "up") runReconcileJob(emit, scenario.reconcileJob.error);
       emit({ summaryEvent: { resourceChanges: { [op]: 1 } } });
       if (verb.startsWith("preview")) afterPreview?.();
       return await Promise.resolve({});

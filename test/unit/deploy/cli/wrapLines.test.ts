@@ -18,6 +18,13 @@ describe("wrapLines", () => {
     ]);
   });
 
+  it("wraps the sentence after a command", () => {
+    assert.deepEqual(wrap("Run kubectl get pods. Then fix the cause."), [
+      "Run kubectl get pods.",
+      "Then fix the cause.",
+    ]);
+  });
+
   it("does not wrap table rows or piped output", () => {
     const row = "kafka-0  broker  ready  0  35m  81% of 252 GiB";
     assert.deepEqual(wrap(row), [row]);

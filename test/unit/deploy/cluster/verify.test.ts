@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Settings } from "../../../../components/settings.ts";
 import { listWorkloads } from "../../../../components/shared/objects.ts";
+import { formatCheckResult } from "../../../../components/verify/job/results.ts";
 import { NO_COLORS } from "../../../../deploy/cli/colors.ts";
 import { formatVerification } from "../../../../deploy/cluster/verification/format.ts";
 import { type VerifyOptions, verify } from "../../../../deploy/cluster/verify.ts";
@@ -193,6 +194,17 @@ describe("deploy: verify", () => {
       "FAIL  d: 1 difference",
       "verify: 2 ok, 4 failed",
     ]);
+  });
+
+  it("shows every line of a result, and completes its commands", async () => {
+    const detail = "2 differences\nok  a: Kafka has 1h\nRun `npx kafka-platform up <stack>`.";
+    const result = formatCheckResult({ state: "FAIL", title: "topics", detail, milliseconds: 2 });
+    api.log = `${result}\nverify: 0 ok, 1 failed, 0 skipped`;
+    api.pod = () => ({ phase: "Failed" });
+    assert.match(
+      (await run()).shown.slice(2).join("\n"),
+      /^FAIL {2}topics: 2 differences\n {6}ok {2}a: Kafka has 1h\n {6}Run `npx kafka-platform up \w+.*\nverify: 2 ok, 1 failed$/,
+    );
   });
 
   it("fails with the Job's own message if the Job ends before its summary", async () => {

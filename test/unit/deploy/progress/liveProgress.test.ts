@@ -4,12 +4,15 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mock } from "node:test";
+import { SKIP_AWAIT_ANNOTATION } from "../../../../components/shared/commonObjects.ts";
 import type { Activity, Message, Step, UpResult } from "../../../../deploy/engine/results.ts";
+import { toStep } from "../../../../deploy/engine/steps.ts";
 import { openStepDurationCache } from "../../../../deploy/engine/stepTimes.ts";
 import { formatDeployClosing, formatDestroyClosing } from "../../../../deploy/progress/closing.ts";
 import { type ProgressOptions, startProgressDisplay } from "../../../../deploy/progress/liveProgress.ts";
 import { isAboutMissingNode, reportSetupTo } from "../../../../deploy/start/setupProgress.ts";
 import { clusterStartupSteps } from "../../../../local/cluster/up.ts";
+import { providerJobError } from "../../../support/engine/providerErrors.ts";
 import { renderTerminal } from "../../../support/processes/terminalScreen.ts";
 
 function stepOf(component: string, kind: string, name: string, objectName: string, op: Step["op"] = "create"): Step {
@@ -115,6 +118,15 @@ describe("the progress display", () => {
       "✓ Stopped the disk guard (Deployment guard)",
       "✓ Started the disk guard (Deployment guard)",
     ]);
+  });
+
+  it("prints no tick for a workload whose pods were not awaited", () => {
+    const { urn } = stepOf("KafkaBalance", "Deployment", "balance-guard", "guard");
+    const state = { inputs: { metadata: { name: "guard", annotations: SKIP_AWAIT_ANNOTATION } } };
+    const metadata: unknown = { op: "update", urn, type: "kubernetes:apps/v1:Deployment", old: state, new: state };
+    const shown = open(false);
+    shown.finish(toStep(metadata as Parameters<typeof toStep>[0]), 4);
+    assert.deepEqual(shown.lines(), ["- Updating the disk guard (Deployment guard) in the background"]);
   });
 
   it("distinguishes the Deployment that restarts connectors from the workers' Deployment", () => {
@@ -229,7 +241,7 @@ describe("the progress display", () => {
   it("prints the cause of a failure while other steps are still running", () => {
     const shown = open(false);
     for (const step of [BROKERS, TOPICS]) shown.start(step);
-    shown.say(TOPICS, { severity: "error", text: "refused: 1 change" });
+    shown.say(TOPICS, { severity: "error", text: providerJobError("refused: 1 change") });
     shown.onEvent({ kind: "failed", step: TOPICS, seconds: 4 });
     wait(3);
     assert.deepEqual(shown.lines(), [

@@ -1,0 +1,66 @@
+/** Reads the logs of a deployment's Jobs after the engine has finished. An unreadable log never fails the deployment. */
+
+import { completeCommands } from "../../../kafka/values/commandLine.ts";
+import type { KubernetesClient } from "../../../stacks/apiServer/client.ts";
+import { isApplyingStep, isReconcileJob } from "../../progress/stepWords.ts";
+import type { EngineOptions } from "../engine.ts";
+import { redactEngineOutput } from "../redact.ts";
+import type { Message, Step } from "../results.ts";
+import { isShortened, parseJobFailure } from "./jobFailure.ts";
+
+const WARNING_PREFIX = "warning: ";
+
+/** The imports are lazy, because the Kubernetes client takes half a second to load. */
+async function connect(stack: string, options: EngineOptions): Promise<KubernetesClient> {
+  const [{ resolveStackAccess }, { createKubernetesClient }] = await Promise.all([
+    import("../../cluster/stackAccess.ts"),
+    import("../../../stacks/apiServer/client.ts"),
+  ]);
+  return createKubernetesClient(resolveStackAccess(stack, options).access, { timeoutMs: 10_000, retryMs: 0 });
+}
+
+/** Returns the log of each failed Job whose termination message is incomplete, by the name of its pod. */
+export async function readFailedJobLogs(
+  stack: string,
+  options: EngineOptions,
+  messages: readonly Message[],
+): Promise<Map<string, string>> {
+  const shortened = messages.flatMap(({ text }) => parseJobFailure(text) ?? []).filter(isShortened);
+  const logs = shortened.map(async ({ namespace, pod }) => {
+    const log = connect(stack, options).then(({ core }) => core.readNamespacedPodLog({ namespace, name: pod }));
+    return [pod, await log.catch(() => "")] as const;
+  });
+  return new Map(await Promise.all(logs));
+}
+
+async function readSuccessfulLog({ core }: KubernetesClient, namespace: string, job: string): Promise<string> {
+  const { items } = await core.listNamespacedPod({ namespace, labelSelector: `job-name=${job}` });
+  // A Job has several pods if one was evicted.
+  const name = items.find(({ status }) => status?.phase === "Succeeded")?.metadata?.name;
+  return name === undefined ? "" : core.readNamespacedPodLog({ namespace, name });
+}
+
+/** Returns the warnings of the reconcile Job, if that Job is among the steps of a successful deployment. */
+export async function readReconcileWarnings(
+  stack: string,
+  options: EngineOptions,
+  steps: readonly Step[],
+): Promise<Message[]> {
+  const { urn, namespace, objectName: job } = steps.find((step) => isReconcileJob(step) && isApplyingStep(step)) ?? {};
+  if (urn === undefined || namespace === undefined || job === undefined) return [];
+  const toWarning = (line: string): Message => ({
+    severity: "warning",
+    text: completeCommands(redactEngineOutput(line, { ...process.env, ...options.env }), stack, options.target),
+    urn,
+  });
+  try {
+    const log = await readSuccessfulLog(await connect(stack, options), namespace, job);
+    // The Job may repeat a warning when it retries.
+    const lines = new Set(log.split("\n").filter((line) => line.startsWith(WARNING_PREFIX)));
+    return [...lines].map((line) => toWarning(line.slice(WARNING_PREFIX.length)));
+  } catch (error) {
+    const { describeApiError } = await import("../../../stacks/apiServer/retry.ts");
+    const problem = `The reconcile Job's log could not be checked for warnings (${describeApiError(error)}).`;
+    return [toWarning(`${problem} To read it, run: kubectl -n ${namespace} logs job/${job}`)];
+  }
+}
