@@ -18,6 +18,10 @@ export function parseChangelog(changelog: string): ChangelogEntry[] {
   });
 }
 
+/** Returns the commit that the entry's first sentence specifies. Only releases without a tag have such a sentence. */
+export const findReleaseCommit = ({ text }: ChangelogEntry): string | undefined =>
+  /^This release is commit `([0-9a-f]{7,40})`/.exec(text)?.[1];
+
 /** Matches the sections that require no action for a running stack. */
 const INFORMATIONAL_SECTION = /^### (?:Added|Fixed)$/m;
 

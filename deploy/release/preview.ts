@@ -7,10 +7,12 @@ import { existsSync, readFileSync, rmSync } from "node:fs";
 import { mkdtemp } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { type Screen, wrapLines } from "../cli/wrapLines.ts";
 import { parseBlockingRuleViolations } from "../engine/classify.ts";
-import { type ChangelogEntry, extractUpgradeNotes } from "./changelog.ts";
-import { runSubprocess, type SubprocessContext, type SubprocessResult, stripUrlCredentials } from "./run.ts";
+import { type ChangelogEntry, extractUpgradeNotes, findReleaseCommit } from "./changelog.ts";
+import { runGit, runSubprocess, type SubprocessContext, type SubprocessResult, stripUrlCredentials } from "./run.ts";
 import { createUpgradedProjectCopy } from "./updatedCopy.ts";
+import { wrapNotes } from "./wrapNotes.ts";
 
 export interface ReleasePreview extends SubprocessResult {
   readonly release: {
@@ -40,9 +42,16 @@ export async function previewRelease(
   process.once("exit", remove);
   try {
     say(`Installing ${stripUrlCredentials(release)} in a temporary copy of this project …`);
-    const { project: cwd, platform, installed, next } = await createUpgradedProjectCopy(project, release, scratch);
-    const changelog = join(platform, "CHANGELOG.md");
-    const notes = existsSync(changelog) ? extractUpgradeNotes(readFileSync(changelog, "utf8"), installed) : undefined;
+    const {
+      project: cwd,
+      platform,
+      installed: version,
+      next,
+    } = await createUpgradedProjectCopy(project, release, scratch);
+    const file = join(platform, "CHANGELOG.md");
+    const changelog = existsSync(file) ? readFileSync(file, "utf8") : "";
+    const installed = platform === cwd ? await findReleaseOfClone(project, changelog, version) : version;
+    const notes = extractUpgradeNotes(changelog, installed);
     say("Previewing with it …");
     const command = [join(platform, "deploy", "command.mjs"), "deploy", "preview", ...args];
     const result = await runSubprocess({ ...project, cwd }, process.execPath, command);
@@ -53,13 +62,35 @@ export async function previewRelease(
   }
 }
 
+/** Returns the newest release that a clone contains, because releases 0.1.0 to 0.4.0 all have the same `version`. */
+async function findReleaseOfClone(clone: SubprocessContext, changelog: string, version: string): Promise<string> {
+  const contains = (commit: string): Promise<boolean> =>
+    runGit(clone, "merge-base", "--is-ancestor", commit, "HEAD").then(
+      () => true,
+      () => false,
+    );
+  for (const entry of extractUpgradeNotes(changelog, version)?.toReversed() ?? []) {
+    const commit = findReleaseCommit(entry);
+    if (commit !== undefined && (await contains(commit))) return entry.version;
+  }
+  return version;
+}
+
 /** Formats the upgrade notes, followed by the plan. */
-export function formatReleasePreview({ release: { installed, next, notes }, stdout }: ReleasePreview): string {
+export function formatReleasePreview(
+  { release: { installed, next, notes }, stdout }: ReleasePreview,
+  screen: Screen = {},
+): string {
   const noteSections = notes?.map(({ version, text }) => `## Upgrade notes: ${version}\n\n${text}`) ?? [
     `The changelog of ${next} does not list ${installed}, so it may be an older release. Going back to an older release is not supported.`,
   ];
   const parts = noteSections.length > 0 ? noteSections : ["There are no upgrade notes."];
-  return [`# kafka-platform ${installed} → ${next}`, ...parts, "## Preview of this stack", stdout]
+  return [
+    `# kafka-platform ${installed} → ${next}`,
+    ...parts.map((part) => wrapNotes(part, screen)),
+    "## Preview of this stack",
+    wrapLines(stdout, screen),
+  ]
     .join("\n\n")
     .trimEnd();
 }

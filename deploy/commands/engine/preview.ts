@@ -59,7 +59,11 @@ async function runReleasePreview(release: string, input: PreviewInput): Promise<
     throw project.signal.aborted || wasInterrupted() ? new CancelledError(stack) : error;
   });
   process.stderr.write(result.stderr);
-  printResult(json && releasePreviewToJson(stack, result), formatReleasePreview(result), input);
+  printResult(
+    json && releasePreviewToJson(stack, result),
+    formatReleasePreview(result, markdown ? {} : process.stdout),
+    input,
+  );
   process.exitCode = wasInterrupted() ? EXIT_CODES.interrupted : result.code;
 }
 

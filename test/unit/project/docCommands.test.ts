@@ -46,8 +46,7 @@ describe("commands in the documentation", () => {
     const outdated = commands.filter(({ node, where }) => !isVisible(node) && !where.startsWith("docs/commands.md"));
     assert.deepEqual(
       outdated.map(({ where }) => where),
-      // The reader runs this command with release 0.4.0, which has no other name for it.
-      ["docs/upgrading.md: npx kafka-platform deploy preview shop --release"],
+      [],
     );
   });
 });

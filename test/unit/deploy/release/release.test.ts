@@ -184,6 +184,31 @@ describe("releases", function () {
         assert.deepEqual(releasePreviewToJson("prod", await preview(folder, name)), expected);
     });
 
+    it("omits the notes of a release whose commit the checkout contains, although its version is older", async () => {
+      const entry = async (version: string) =>
+        `## ${version}\n\nThis release is commit \`${await own("rev-parse", "--short", "HEAD")}\`.\n\n`;
+      const [folder, contained] = [await checkout(), await entry("0.9.1")];
+      await commit({ "later.txt": "" });
+      await commit({ "CHANGELOG.md": `${await entry("0.9.2")}${contained}## 0.9.0\n` });
+      const { installed, notes } = (await preview(folder, await own("branch", "--show-current"))).release;
+      assert.deepEqual([installed, notes?.map(({ version }) => version)], ["0.9.1", ["0.9.2"]]);
+    });
+
+    it("fits paragraphs, lists, tables and the plan to a terminal, but not code", () => {
+      const code = "```sh\necho this line is longer than the terminal\n```";
+      const text = `- The brokers restart once, one at\n  a time.\n- Jobs run.\n\n| Pods | Reason |\n|---|---|\n| UI | New image |\n\n${code}`;
+      const release = { installed: "1", next: "2", notes: [{ version: "2", text }] };
+      const result = { release, code: 0, stdout: "Three Kubernetes objects change.", stderr: "" };
+      assert.deepEqual(formatReleasePreview(result, { isTTY: true, columns: 28 }).split("\n\n").slice(2), [
+        "- The brokers restart once,\n  one at a time.\n- Jobs run.",
+        "- Pods: UI\n  - Reason: New image",
+        code,
+        "## Preview of this stack",
+        "Three Kubernetes objects\nchange.",
+      ]);
+      assert.ok(formatReleasePreview(result).includes(text));
+    });
+
     it("fetches a branch from the remote, and rejects a release that the checkout already contains", async () => {
       await own("tag", "v0.9.0");
       const folder = await checkout();
