@@ -5,6 +5,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
+import type { KubernetesObject } from "@kubernetes/client-node";
 import { isBackupId, PREVIOUS_CLUSTER_SUFFIX, parseBackupIdTime } from "../../components/backup/job/metadata/format.ts";
 import { findMissingBackupSetting } from "../../components/backup/location.ts";
 import type { Settings } from "../../components/settings.ts";
@@ -12,6 +13,7 @@ import { commandLine } from "../../kafka/values/commandLine.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { belongsToNodes } from "../../stacks/ownership/occupants.ts";
 import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { findFailingComponents, formatComponentProblems } from "../cluster/blockedComponents.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
@@ -170,11 +172,14 @@ async function assertNoBrokers(
     apps.listNamespacedStatefulSet({ namespace }),
     core.listNamespacedPersistentVolumeClaim({ namespace }),
   ]);
-  if (sets.some(({ metadata }) => metadata?.name === names.brokers))
+  // The labels also identify the brokers of pools, and those of another stack with other names.
+  const isOfBrokers = (object: KubernetesObject): boolean =>
+    belongsToNodes(object) && object.metadata?.labels?.["app"] === "kafka";
+  if (sets.some((set) => set.metadata?.name === names.brokers || isOfBrokers(set)))
     throw new Error(
       `Namespace ${namespace} already has brokers. To restore their metadata, run: ${commandLine(`backup restore ${stackArguments}`)}`,
     );
-  if (claims.some(({ metadata }) => metadata?.name?.startsWith(`data-${names.brokers}-`)))
+  if (claims.some((claim) => isOfBrokers(claim) || claim.metadata?.name?.startsWith(`data-${names.brokers}-`)))
     throw new Error(
       `Namespace ${namespace} still has the brokers' volumes. To recover from the bucket, delete these volumes first. To keep their records, run: ${commandLine(`up ${stackArguments}`)}`,
     );

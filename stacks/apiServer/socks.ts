@@ -42,9 +42,10 @@ export class SocksAwareKubeConfig extends KubeConfig {
     const options = super.createDispatcherOptions(cluster, agentOptions);
     if (options.type !== "socks" || !options.uri.startsWith("socks5") || !cluster?.server.startsWith("https:"))
       return options;
-    const connector = callbackify((_: unknown) =>
+    const connector = callbackify(() =>
       connectThroughSocks(new URL(options.uri), new URL(cluster.server), options.requestTls),
     );
+    // The connector ignores its destination, because the dispatcher serves only this cluster.
     // The client passes `connect` on to undici, which accepts a function as well as options.
     return { type: "agent", connect: connector as object };
   }

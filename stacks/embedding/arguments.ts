@@ -1,11 +1,14 @@
 /** The arguments of `kafkaPlatform` after the settings. */
 
+import type { Settings } from "../../components/settings.ts";
 import type { OccupantLookup } from "../ownership/deployment.ts";
 import type { VolumeLookup } from "../state/existingVolumes.ts";
 import type { OwnerLookup } from "../state/foreignObjects.ts";
-import type { RunningBrokersLookup } from "../state/runningPlatform.ts";
 import type { LookupOverrides } from "./lookups.ts";
 import type { PlatformOptions } from "./options.ts";
+
+/** Lists the StatefulSets of brokers in the namespace. */
+type RunningBrokersLookup = (settings: Settings) => Promise<readonly { readonly name: string; readonly uid: string }[]>;
 
 /**
  * Functions that tests pass to `kafkaPlatform` instead of options, to replace the queries to the Kubernetes cluster. If
@@ -34,13 +37,12 @@ export function parsePlatformOptions([first = {}, findOwners, findBrokers]: Plat
   if (typeof first !== "function")
     return {
       options: first,
-      lookups: { findOwners, findBrokers, findOccupants: findBrokers && toOccupantLookup(findBrokers) },
+      lookups: { findOwners, findOccupants: findBrokers && toOccupantLookup(findBrokers) },
     };
   const findNothing = () => Promise.resolve([]);
   const lookups = {
     findVolumes: first,
     findOwners: findOwners ?? findNothing,
-    findBrokers: findBrokers ?? findNothing,
     findOccupants: toOccupantLookup(findBrokers ?? findNothing),
     listLiveObjects: findNothing,
     findTraits: () => Promise.resolve({}),

@@ -16,7 +16,6 @@ import type { ProviderConfig } from "../state/engineCalls.ts";
 import { findVolumesInCluster, type VolumeLookup } from "../state/existingVolumes.ts";
 import { findOwnersInCluster, type OwnerLookup } from "../state/foreignObjects.ts";
 import { type LiveObjectLookup, listLiveObjectsInCluster } from "../state/manualChanges.ts";
-import { findBrokersInCluster, type RunningBrokersLookup } from "../state/runningPlatform.ts";
 
 /** The queries that the checks send to the cluster. */
 export interface KubernetesClusterLookups {
@@ -24,7 +23,6 @@ export interface KubernetesClusterLookups {
   readonly findVolumes: VolumeLookup;
   /** Finds the owners of objects that already exist. */
   readonly findOwners: OwnerLookup;
-  readonly findBrokers: RunningBrokersLookup;
   /** Finds what runs in the platform's place. */
   readonly findOccupants: OccupantLookup;
   readonly findTraits: ClusterTraitsLookup;
@@ -39,7 +37,6 @@ export type LookupOverrides = {
 const EMPTY_CLUSTER: LookupOverrides = {
   findVolumes: () => Promise.resolve({ claims: [] }),
   findOwners: (_, objects) => Promise.resolve(objects.map(() => undefined)),
-  findBrokers: () => Promise.resolve([]),
   findOccupants: () => Promise.resolve(undefined),
   findTraits: () => Promise.resolve({}),
   listLiveObjects: () => Promise.resolve([]),
@@ -64,7 +61,6 @@ export function createClusterLookups(
     findOwners:
       overrides.findOwners ??
       (async (settings, objects) => findOwnersInCluster(withProviderCluster(settings), objects)),
-    findBrokers: overrides.findBrokers ?? (async (settings) => findBrokersInCluster(withProviderCluster(settings))),
     findOccupants:
       overrides.findOccupants ??
       (async (settings, footprint) =>

@@ -69,7 +69,14 @@ async function assertNamespaceIsFree(
 ): Promise<void> {
   if (process.env[ADOPT_EXISTING_ENV] === "true") return;
   const namespace = settings.namespace.name;
-  const nothing = { namespace, clusterIds: [], isEstablished: false, identitySecret: undefined, objects: [] };
+  const nothing = {
+    namespace,
+    clusterIds: [],
+    isEstablished: false,
+    environments: [],
+    identitySecret: undefined,
+    objects: [],
+  };
   const occupants = await findOccupants(settings, nothing).catch((error: unknown) => {
     // Either there are no volumes, so no broker can be running, or the volume lookup failed too and has already warned.
     if (!hasVolumes) return undefined;
@@ -87,7 +94,7 @@ function findFirstDeploymentProblem(settings: Settings, occupants: Occupants): S
   const { names, namespace } = settings;
   const brokerSets = listBrokerSets(settings).map(({ statefulSet }) => statefulSet);
   const ownSets = [names.brokers, ...brokerSets, names.controllers, names.zookeeper];
-  const isOfOtherStack = (occupant: Occupant): boolean => isOfOtherEnvironment([settings], occupant);
+  const isOfOtherStack = (occupant: Occupant): boolean => isOfOtherEnvironment([settings.environment], occupant);
 
   // Controllers or ZooKeeper members without brokers may be what an interrupted `destroy` of this stack has left.
   const running = statefulSets.filter(

@@ -10,6 +10,7 @@ import {
   KUBERNETES_PROVIDER_NAME,
   PLATFORM_RESOURCE_TYPE,
   type PlatformLocation,
+  parseAppliedOutput,
   REUSED_VALUES_STASH_NAME,
   resourceNamePrefix,
   type StackState,
@@ -41,6 +42,8 @@ export interface Footprint {
   readonly clusterIds: readonly string[];
   /** Whether a finished deployment has recorded the id. Otherwise `clusterIds` may lack the id of adopted volumes. */
   readonly isEstablished: boolean;
+  /** The environments that the state records, in the applied settings or in labels. */
+  readonly environments: readonly string[];
   readonly identitySecret: string | undefined;
   readonly objects: readonly StoredObject[];
 }
@@ -110,7 +113,10 @@ export function extractFootprint(state: StackState, location: PlatformLocation):
     ([urn, resource]) => urn.includes(`${PLATFORM_RESOURCE_TYPE}::`) && resource.outputs?.["clusterId"] === exportedId,
   );
   const recordedId = name === undefined && isOfNamedPlatform ? undefined : exportedId;
-  const hasFinished = reused !== undefined && outputsOf("pulumi:index:Stash", FINISHED_UPDATE_STASH_NAME) !== undefined;
+  const finished = outputsOf("pulumi:index:Stash", FINISHED_UPDATE_STASH_NAME);
+  const appliedEnvironment =
+    readStoredText(finished, "input", "settings", "environment") ??
+    parseAppliedOutput(outputs?.["appliedShape"])?.["environment"];
   return {
     namespace:
       readStoredText(secret, "metadata", "namespace") ??
@@ -121,7 +127,10 @@ export function extractFootprint(state: StackState, location: PlatformLocation):
       readStoredText(reused, "input", CLUSTER_ID_KEY),
       readStoredText(outputsOf("kafka:index:KafkaClusterId$random:index/randomId:RandomId", CLUSTER_ID_KEY), "b64Url"),
     ].filter((id) => id !== undefined),
-    isEstablished: recordedId !== undefined || hasFinished,
+    isEstablished: recordedId !== undefined || (reused !== undefined && finished !== undefined),
+    environments: [appliedEnvironment?.replaceAll('"', ""), ...objects.map(({ environment }) => environment)].filter(
+      (environment) => environment !== undefined,
+    ),
     identitySecret: readStoredText(secret, "metadata", "name"),
     objects,
   };

@@ -43,13 +43,14 @@ const PLATFORM_LABELS = Object.entries(platformPodSelector({}));
 /** A stack with many teams has thousands of objects, and a few of each kind identify the cluster. */
 const MAX_OBJECTS_PER_GROUP = 20;
 
-const belongsToNodes = ({ metadata: { labels = {} } = {} }: KubernetesObject): boolean =>
-  NODE_APPS.includes(labels["app"] ?? "") && PLATFORM_LABELS.every(([key, value]) => labels[key] === value);
+export const belongsToNodes = ({ metadata }: KubernetesObject): boolean =>
+  NODE_APPS.includes(metadata?.labels?.["app"] ?? "") &&
+  PLATFORM_LABELS.every(([key, value]) => metadata?.labels?.[key] === value);
 
-const toOccupant = ({ metadata: { name = "", uid = "", labels } = {} }: KubernetesObject): Occupant => ({
-  name,
-  uid,
-  environment: labels?.[ENVIRONMENT_LABEL],
+const toOccupant = ({ metadata }: KubernetesObject): Occupant => ({
+  name: metadata?.name ?? "",
+  uid: metadata?.uid ?? "",
+  environment: metadata?.labels?.[ENVIRONMENT_LABEL],
 });
 
 function toLiveStatefulSet(set: V1StatefulSet): LiveStatefulSet {
@@ -58,21 +59,19 @@ function toLiveStatefulSet(set: V1StatefulSet): LiveStatefulSet {
   return { ...toOccupant(set), isNodeSet: belongsToNodes(set), clusterId };
 }
 
-export function isOwnStatefulSet({ clusterIds, isEstablished, objects }: Footprint, set: LiveStatefulSet): boolean {
+export function isOwnStatefulSet(
+  { clusterIds, isEstablished, environments, objects }: Footprint,
+  set: LiveStatefulSet,
+): boolean {
   const isInState = objects.some(({ uid }) => uid === set.uid);
   if (set.clusterId === undefined) return isInState;
   if (!clusterIds.includes(set.clusterId)) return isInState && !isEstablished;
   // Two stacks have the same id if `coordination.clusterId` was copied along with a stack file.
-  return isInState || !isEstablished || !isOfOtherEnvironment(objects, set);
+  return isInState || !isEstablished || !isOfOtherEnvironment(environments, set);
 }
 
-export function isOfOtherEnvironment(
-  own: readonly Pick<Occupant, "environment">[],
-  { environment }: Occupant,
-): boolean {
-  const known = own.flatMap((object) => object.environment ?? []);
-  return environment !== undefined && known.length > 0 && !known.includes(environment);
-}
+export const isOfOtherEnvironment = (own: readonly string[], { environment }: Occupant): boolean =>
+  environment !== undefined && own.length > 0 && !own.includes(environment);
 
 /** @throws Error if the API server does not answer, or does not allow listing the StatefulSets */
 export async function readOccupants(client: Client, footprint: Footprint): Promise<Occupants> {
@@ -85,8 +84,8 @@ export async function readOccupants(client: Client, footprint: Footprint): Promi
   if (statefulSets.some((set) => set.clusterId !== undefined && isOwnStatefulSet(footprint, set)))
     return { statefulSets };
   const [claims, services, secret, counterparts] = await Promise.all([
-    core.listNamespacedPersistentVolumeClaim({ namespace }),
-    core.listNamespacedService({ namespace }),
+    core.listNamespacedPersistentVolumeClaim({ namespace }).catch(ignoreStatus(403)),
+    core.listNamespacedService({ namespace }).catch(ignoreStatus(403)),
     identitySecret === undefined
       ? undefined
       : core.readNamespacedSecret({ namespace, name: identitySecret }).catch(ignoreStatus(403, 404)),
@@ -95,8 +94,8 @@ export async function readOccupants(client: Client, footprint: Footprint): Promi
   const encodedId = secret?.data?.[CLUSTER_ID_KEY];
   return {
     statefulSets,
-    claims: claims.items.filter(belongsToNodes).map(toOccupant),
-    services: services.items.filter(belongsToNodes).map(toOccupant),
+    claims: (claims?.items ?? []).filter(belongsToNodes).map(toOccupant),
+    services: (services?.items ?? []).filter(belongsToNodes).map(toOccupant),
     secretClusterId: encodedId && Buffer.from(encodedId, "base64").toString(),
     counterparts,
   };

@@ -33,7 +33,7 @@ export const findOtherKafka = (footprint: Footprint, { statefulSets }: Occupants
   statefulSets.filter((set) => set.isNodeSet && set.clusterId !== undefined && !isOwnStatefulSet(footprint, set));
 
 export function judgeCluster(footprint: Footprint, occupants: Occupants): Verdict {
-  const { clusterIds, isEstablished, objects, identitySecret, namespace } = footprint;
+  const { clusterIds, isEstablished, environments, objects, identitySecret, namespace } = footprint;
   const { statefulSets, claims = [], services = [], secretClusterId, counterparts = [] } = occupants;
   const setNames = objects.filter(({ kind }) => kind === "StatefulSet").map(({ name }) => name);
 
@@ -59,7 +59,7 @@ export function judgeCluster(footprint: Footprint, occupants: Occupants): Verdic
   if (services[0]) return foreign(describeOccupant("Service", services[0]));
   // Claims that fit the stack may have been restored from snapshots. Kafka nodes reject them if they were not.
   const fits = (claim: Occupant): boolean =>
-    !isOfOtherEnvironment(objects, claim) && (setNames.length === 0 || isClaimOfAny(setNames, claim));
+    !isOfOtherEnvironment(environments, claim) && (setNames.length === 0 || isClaimOfAny(setNames, claim));
   if (claims[0] && !claims.some(fits)) return foreign(describeOccupant("PersistentVolumeClaim", claims[0]));
   const client = counterparts.find(({ platform }) => platform !== undefined && platform !== namespace);
   if (client === undefined) return { kind: "absent" };

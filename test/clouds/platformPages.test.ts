@@ -48,7 +48,8 @@ describe("the stack file of a platform's page", function () {
       const warned = result.warnings.flatMap(({ text }) =>
         [...text.matchAll(/\[([a-z-]+)\] /g)].map(([, rule]) => rule),
       );
-      assert.deepEqual(warned, warnings, result.warnings.map(({ text }) => text).join("\n"));
+      // A page cannot know the name of the reader's context.
+      assert.deepEqual(warned, [...warnings, "context-not-set"], result.warnings.map(({ text }) => text).join("\n"));
     });
   }
 });

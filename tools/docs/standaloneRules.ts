@@ -109,4 +109,8 @@ export const SUBMITTED_REQUEST_RULES = [
   ),
   error("topic-loses-records", "A request must not change an existing topic in a way that would lose its records."),
   error("refused-by-brokers", "A request must contain only values that the brokers accept."),
+  warning(
+    "topic-keeps-records",
+    "A request should specify the retention that its topic has in Kafka. A higher retention is kept until the team lowers it.",
+  ),
 ];

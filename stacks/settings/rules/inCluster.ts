@@ -23,7 +23,7 @@ export const MANUAL_CHANGE_RULES = [
     id: "changed-by-hand",
     severity: "warning",
     summary:
-      "You should not manually change a field that the stack manages, for example with `kubectl scale`, because the next deployment overwrites your change.",
+      "You should not manually change an object of the stack, for example with `kubectl patch`, because the next update of that object undoes your change.",
   },
   {
     id: "manual-changes-not-checked",

@@ -326,7 +326,7 @@ describe("a first deployment into a namespace with running brokers", function ()
     await assert.rejects(beside("kafka"), /\[platform-runs-already\].*StatefulSet kafka runs.*The state is gone/s);
     await assert.rejects(
       beside("other", { preview: true }),
-      /StatefulSet other runs.*\n.*\n +Fix: +for a second platform, choose another namespace\.name$/m,
+      /StatefulSet other runs.*\n.*\n +Fix: +for another cluster, .*; for a second platform, choose another namespace\.name$/m,
     );
   });
 

@@ -99,6 +99,9 @@ describe("R-BKP-05 backup -- recover", () => {
   it("rejects a cluster that already has brokers or broker volumes", async () => {
     api.objects.set("statefulsets", [{ metadata: { name: "kafka" } }]);
     await assert.rejects(attempt(), /already has brokers\. .* npx kafka-platform backup restore \S+$/);
+    const labels = { app: "kafka", "app.kubernetes.io/part-of": "kafka-platform" };
+    api.objects.set("statefulsets", [{ metadata: { name: "other", labels } }]);
+    await assert.rejects(attempt(), /already has brokers/);
     api.objects.clear();
     api.objects.set("persistentvolumeclaims", [{ metadata: { name: "data-kafka-0" } }]);
     await assert.rejects(attempt(), /still has the brokers' volumes/);

@@ -52,6 +52,13 @@ describe("init", () => {
       assert.match(stderr, cause);
     });
 
+  it("writes the context that --context specifies, and otherwise asks for one", async () => {
+    const contextOf = (stack: string) => loadStackSettings(stack, { dir: folder }).settings.kubernetes.context;
+    assert.doesNotMatch((await init("shop --context arn:aws:eks:cluster/dev")).stdout, /set the context/);
+    assert.match((await init("billing")).stdout, /set the context in Pulumi\.billing\.yaml/);
+    assert.deepEqual([contextOf("shop"), contextOf("billing")], ["arn:aws:eks:cluster/dev", null]);
+  });
+
   it("creates a project in an empty folder below another project", async () => {
     write({ "Pulumi.yaml": "name: infra\nruntime: nodejs" });
     mkdirSync(join(folder, "kafka"));
