@@ -1,65 +1,67 @@
-/** Reads the settings of the last deployment from the Pulumi state, and the multi-step changes that are under way. */
-import { execFile } from "node:child_process";
-import { promisify } from "node:util";
-import { getErrorMessage } from "../../kafka/values/messageText.ts";
-import { formatDuration } from "../../kafka/values/units.ts";
-import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
+/** Reads the last deployment from the Pulumi state: its progress, settings and objects, and the multi-step changes under way. */
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { parseAppliedOutput } from "../../stacks/state/read.ts";
-import { defaultEngineEnvironment, type EngineOptions, requireStackFile } from "../engine/engine.ts";
-import { StackNotFoundError } from "../engine/errors.ts";
-import { redactEngineOutput } from "../engine/redact.ts";
+import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import { type ProcedureStatus, readProcedureStatuses, stepCommandOf } from "../next/statuses.ts";
 import type { StatusContext } from "./context.ts";
-import type { ChangeStatus } from "./report.ts";
+import { determineProgress } from "./deploymentProgress.ts";
+import { type ExportedResource, exportState, readHistory, stackOutputsOf } from "./pulumiState.ts";
+import type { ChangeStatus, DeploymentProgress } from "./report.ts";
 
-/** The outputs of a stack with thousands of topics exceed the default of 1 MiB. */
-const MAX_OUTPUT_BYTES = 2 ** 28;
+export interface ObjectReference {
+  readonly kind: string;
+  readonly namespace: string;
+  readonly name: string;
+}
 
 export interface Deployment {
-  readonly applied: AppliedSettings;
+  readonly progress: DeploymentProgress;
+  /** Absent if no deployment has finished yet. */
+  readonly applied?: AppliedSettings;
   readonly changes: readonly ChangeStatus[];
+  /** The namespaced Kubernetes objects that the stack has created. */
+  readonly objects: readonly ObjectReference[];
+  /** The names of the resources that a refresh has removed from the state, because their objects were missing. */
+  readonly droppedResources: readonly string[];
 }
 
-/** Returns undefined if no deployment has finished yet. */
-export async function readDeployment(context: StatusContext, options: EngineOptions): Promise<Deployment | undefined> {
-  const { stack, settings } = context;
-  const appliedShape = await readAppliedShape(context, options);
+export async function readDeployment(context: StatusContext, options: EngineOptions): Promise<Deployment> {
+  const { stack, settings, skip } = context;
+  const query = { ...options, timeoutMs: 2 * context.timeoutMs };
+  const state = await exportState(stack, query);
+  const history = await readHistory(stack, query).catch(skip("the history of deployments"));
+  const progress = determineProgress(state, history);
+  const { resources = [] } = state;
+  const droppedResources = progress === "finished" ? listDroppedResources(resources) : [];
+  const deployment = { progress, objects: listObjects(resources), droppedResources, changes: [] };
+  const { appliedShape } = stackOutputsOf(state);
   const values = parseAppliedOutput(appliedShape);
-  if (values === undefined) return undefined;
+  if (values === undefined) return deployment;
   const applied = restoreAppliedSettings(values, settings);
-  if (applied instanceof Error) throw applied;
+  if (applied instanceof Error) {
+    skip("multi-step changes")(applied);
+    return deployment;
+  }
   const procedures = readProcedureStatuses(stack, appliedShape, undefined, requireStackFile(stack, options.configFile));
   const underWay = procedures.filter(({ isUnderWay }) => isUnderWay);
-  return { applied, changes: underWay.map((procedure) => describeProcedure(procedure, context)) };
+  return { ...deployment, applied, changes: underWay.map((procedure) => describeProcedure(procedure, context)) };
 }
 
-/** Runs the CLI once and without the Automation API, which would start it four times and cannot abandon a read. */
-async function readAppliedShape({ stack, timeoutMs }: StatusContext, options: EngineOptions): Promise<unknown> {
-  const callerEnv = { ...process.env, ...options.env };
-  const env = { ...callerEnv, ...defaultEngineEnvironment(callerEnv), ...options.env };
-  const timeout = 2 * timeoutMs;
-  try {
-    const { stdout } = await promisify(execFile)(
-      "pulumi",
-      ["stack", "output", "--json", "--non-interactive", "--stack", stack],
-      { cwd: options.workDir ?? PROJECT_ROOT, env, timeout, killSignal: "SIGKILL", maxBuffer: MAX_OUTPUT_BYTES },
-    );
-    return (JSON.parse(stdout) as { readonly appliedShape?: unknown }).appliedShape;
-  } catch (error) {
-    const { code, killed, stderr = "" } = error as { code?: unknown; killed?: boolean; stderr?: string };
-    if (stderr.includes("no stack named")) {
-      const backend = callerEnv["PULUMI_BACKEND_URL"];
-      throw new StackNotFoundError(stack, backend && redactEngineOutput(backend, env), options.target);
-    }
-    const [, message = getErrorMessage(error)] = /^error: (.+)$/m.exec(stderr) ?? [];
-    const reason = killed
-      ? `no response within ${formatDuration(timeout)}`
-      : code === "ENOENT"
-        ? "pulumi is not on PATH"
-        : redactEngineOutput(message, env);
-    throw new Error(`Could not read the Pulumi state: ${reason}`, { cause: error });
-  }
+const listObjects = (resources: readonly ExportedResource[]): ObjectReference[] =>
+  resources.flatMap(({ type, id = "", external, delete: isReplaced }) => {
+    const [provider, , kind = ""] = type.split(":");
+    const [namespace = "", name] = id.split("/");
+    return provider !== "kubernetes" || name === undefined || external || isReplaced ? [] : [{ kind, namespace, name }];
+  });
+
+/** Each component lists its children in the output `objects`, which a refresh leaves unchanged. */
+function listDroppedResources(resources: readonly ExportedResource[]): string[] {
+  const nameOf = (urn: string): string => urn.slice(urn.lastIndexOf("::") + 2);
+  const stored = new Set(resources.map(({ urn }) => nameOf(urn)));
+  return resources
+    .filter(({ type }) => type.startsWith("kafka:index:"))
+    .flatMap(({ urn, outputs }) => ((outputs?.["objects"] ?? []) as string[]).map((id) => `${nameOf(urn)}-${id}`))
+    .filter((name) => !stored.has(name));
 }
 
 export function describeProcedure(

@@ -64,7 +64,7 @@ export function findProblems(facts: StatusFacts, { kubectl }: Commands): StatusF
 }
 
 export function findWarnings(facts: StatusFacts, { kubectl }: Commands): StatusFinding[] {
-  const { nodes, certificates, backups, components, checkedAt } = facts;
+  const { nodes, certificates, components, checkedAt } = facts;
   const now = Date.parse(checkedAt);
   const warnings: StatusFinding[] = [];
   // A server that crashes every few minutes is ready most of the time.
@@ -84,10 +84,6 @@ export function findWarnings(facts: StatusFacts, { kubectl }: Commands): StatusF
     if (expiresAt === null) warnings.push({ message: `Certificate ${name} has not been issued.`, command });
     else if (Date.parse(expiresAt) > now && renewsAt !== null && Date.parse(renewsAt) < now - HOUR_MS)
       warnings.push({ message: `The renewal of certificate ${name} is overdue.`, command });
-  }
-  for (const { kind, cronJob } of backups.filter(({ lastRunFailed, overdue }) => lastRunFailed && !overdue)) {
-    const command = kubectl(`describe cronjob ${cronJob}`);
-    warnings.push({ message: `The last scheduled ${BACKUP_TITLES[kind]} failed.`, command });
   }
   for (const { name, ready, replicas } of components) {
     if (ready > 0 && ready < replicas)

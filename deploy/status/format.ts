@@ -7,6 +7,7 @@ import { type Colors, NO_COLORS } from "../cli/colors.ts";
 import type {
   BackupStatus,
   CertificateStatus,
+  DeploymentProgress,
   DiskStatus,
   LagStatus,
   NodeStatus,
@@ -21,6 +22,14 @@ type Style = Colors["danger"];
 
 /** With more nodes than this, the output would no longer fit on one screen. */
 const MAX_SINGLE_NODES = 12;
+
+const DEPLOYMENT_TEXTS: Readonly<Record<DeploymentProgress, string>> = {
+  finished: "finished",
+  unfinished: "unfinished",
+  running: "running, or killed",
+  none: "none in the Pulumi state",
+  unknown: "unknown",
+};
 
 /** @param width the terminal's width, at which messages are wrapped */
 export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS, width?: number): string {
@@ -49,15 +58,21 @@ const oneLine = (text: string): string => printable(text.replace(/[\t\n]+/g, " "
 
 /** A command is never wrapped, so that it can be pasted. */
 const formatFindings = (findings: readonly StatusFinding[], { faint }: Colors, width: number | undefined): string[] =>
-  findings.flatMap(({ message, detail, command }) => [
+  findings.flatMap(({ message, output = [], detail, command }) => [
     wrap("  ", oneLine(message), 4, width),
+    ...output.map((line) => wrap("    > ", oneLine(line), 6, width)),
     ...(detail ? [wrap("    ", oneLine(detail), 6, width)] : []),
     ...(command ? [`    ${faint(command)}`] : []),
   ]);
 
-function formatVerdict({ stack, health }: PlatformStatus, { success, danger, warning }: Colors): string {
-  if (health === "healthy") return success(`Stack ${stack} is healthy.`);
+function formatVerdict(
+  { stack, health, partitions, unseen }: PlatformStatus,
+  { success, danger, warning }: Colors,
+): string {
+  const reservation = unseen.length > 0 ? ' The items under "Not seen" were not checked.' : "";
+  if (health === "healthy") return success(`Stack ${stack} is healthy.`) + reservation;
   if (health === "unhealthy") return danger(`Stack ${stack} is unhealthy:`);
+  if (partitions) return warning(`Kafka responds, but stack ${stack} may lack objects that its clients need.`);
   return warning(`The pods of stack ${stack} are ready, but Kafka could not be queried.`);
 }
 
@@ -132,10 +147,11 @@ function formatFullestDisk(nodes: readonly NodeStatus[]): string | undefined {
 function formatSummary(status: PlatformStatus, colors: Colors): string[] {
   const { version, security, quorums, partitions, throttling, lag, certificates, backups, components, checkedAt } =
     status;
-  const { nodes, changes, unseen } = status;
+  const { nodes, changes, unseen, deployment } = status;
   if (nodes.length === 0) return [];
   const hasSeen = (parts: RegExp): boolean => !unseen.some(({ what }) => parts.test(what));
-  const hasSeenChanges = partitions !== undefined && hasSeen(/restarts|Jobs|reassignments|changes/);
+  const hasSeenChanges =
+    partitions !== undefined && deployment !== "running" && hasSeen(/restarts|Jobs|reassignments|changes/);
   const rows: readonly (readonly [label: string, text: string | undefined])[] = [
     ["Kafka", version && `${version}, ${security}`],
     ...quorums.map(
@@ -152,6 +168,7 @@ function formatSummary(status: PlatformStatus, colors: Colors): string[] {
     ),
     ["Last backup", backups.length === 0 && hasSeen(/backups/) ? "none, backups are not enabled" : undefined],
     ["Components", components.map(({ name, ready, replicas }) => `${name} ${ready}/${replicas}`).join(", ")],
+    ["Deployment", DEPLOYMENT_TEXTS[deployment]],
     ["Under way", changes.length === 0 && hasSeenChanges ? "no changes" : undefined],
   ];
   return alignTableRows(rows.flatMap(([label, text]) => (text ? [[label, text]] : [])));
@@ -218,7 +235,7 @@ const formatBackup = ({ lastSuccessAt }: BackupStatus, now: string): string =>
   lastSuccessAt === null ? "no scheduled run has succeeded yet" : `${formatInterval(lastSuccessAt, now)} ago`;
 
 /** Formats the time between two dates in one unit, such as `45s` or `12d`. */
-function formatInterval(from: string, to: string): string {
+export function formatInterval(from: string, to: string): string {
   const ms = Math.max(0, Date.parse(to) - Date.parse(from));
   const units = [
     [DAY_MS, "d"],

@@ -6,9 +6,11 @@ export type NodeRole = "broker" | "controller" | "zookeeper";
 /** Something that needs attention. */
 export interface StatusFinding {
   readonly message: string;
+  /** The lines with which a failed Job explained its failure. */
+  readonly output?: readonly string[];
   /** A line from a log, or a remedy. */
   readonly detail?: string;
-  /** A command that shows more. */
+  /** A command that shows more, or that fixes the problem. */
   readonly command?: string;
 }
 
@@ -130,12 +132,20 @@ export interface UnseenPart {
   readonly reason: string;
 }
 
+/**
+ * - `running`: a deployment has started and recorded no result, which is also the case if it was killed.
+ * - `none`: the stack was never deployed, or was destroyed.
+ * - `unknown`: the Pulumi state could not be read.
+ */
+export type DeploymentProgress = "finished" | "unfinished" | "running" | "none" | "unknown";
+
 export interface PlatformStatus {
   readonly stack: string;
   readonly namespace: string;
   readonly checkedAt: string;
-  /** `unknown` means that no problem was found, but Kafka could not be asked. */
+  /** `unknown` means that no problem was found, but Kafka could not be asked or a missing object could not be judged. */
   readonly health: "healthy" | "unhealthy" | "unknown";
+  readonly deployment: DeploymentProgress;
   /** The Kafka version of the last deployment. */
   readonly version?: string | undefined;
   readonly security?: string | undefined;

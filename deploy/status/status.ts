@@ -2,7 +2,6 @@
 
 import type { V1Pod } from "@kubernetes/client-node";
 import { pluralize } from "../../kafka/values/messageText.ts";
-import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import { brokerIdOfPod, podOfBrokerHost, poolOfPod } from "../cluster/brokerPods.ts";
 import { readCertificateCopies } from "../cluster/clientCertificates/copies.ts";
 import { describeCertificateCopies, findExpiringCompanyCas } from "../cluster/clientCertificates/findings.ts";
@@ -12,8 +11,12 @@ import type { EngineOptions } from "../engine/engine.ts";
 import { StackNotFoundError } from "../engine/errors.ts";
 import { createStatusContext, describeFailure, type StatusContext } from "./context.ts";
 import { type Deployment, readDeployment } from "./deployed.ts";
+import { describeUnfinishedDeployment, explainAbsence } from "./deploymentFindings.ts";
+import { findFailedJobs } from "./failedJobs.ts";
 import { findProblems, findWarnings, type StatusFacts } from "./findings.ts";
 import { type KafkaView, readKafka } from "./kafka.ts";
+import { describeMissingObjects, findMissingObjects } from "./missingObjects.ts";
+import { listNeededObjects, type NeededObject } from "./neededObjects.ts";
 import { listMissingNodes, readNodes, ZONES } from "./nodes.ts";
 import { countReplicas, summarizePartitions } from "./partitions.ts";
 import { readZooKeeperQuorum, withMissingMembers } from "./quorum.ts";
@@ -71,7 +74,9 @@ export async function collectStatus(
   if (state.status === "rejected") {
     if (known.length === 0 && state.reason instanceof StackNotFoundError) throw state.reason;
     const isUnknown = state.reason instanceof StackNotFoundError;
-    skip("multi-step changes")(isUnknown ? new Error(`The Pulumi backend has no stack "${stack}".`) : state.reason);
+    skip("the last deployment and multi-step changes")(
+      isUnknown ? new Error(`The Pulumi backend has no stack "${stack}".`) : state.reason,
+    );
   }
   const pools = known.map(({ role, pod }) => (role === "broker" ? poolOfPod(context.settings, pod) : undefined));
   const nodes = known.map((node, index) => {
@@ -84,8 +89,9 @@ export async function collectStatus(
     stack,
     namespace,
     checkedAt: new Date().toISOString(),
-    version: deployment?.applied.kafka.version,
-    security: deployment?.applied.security.mode,
+    deployment: deployment?.progress ?? "unknown",
+    version: deployment?.applied?.kafka.version,
+    security: deployment?.applied?.security.mode,
     nodes,
     quorums: [kafka.quorum, withMissingMembers(ensemble, nodes)].filter((quorum) => quorum !== undefined),
     partitions: kafka.metadata && summarizePartitions(kafka.metadata, kafka.minIsr, kafka.reassignments),
@@ -98,12 +104,30 @@ export async function collectStatus(
     changes: [...workloads.changes, ...describeReassignments(kafka), ...(deployment?.changes ?? [])],
   };
   const delivery = describeCertificateCopies(isPresent ? copies : [], context);
+  // A missing copy of a client certificate is already one of the delivery's problems.
+  const isCopy = (object: NeededObject): boolean =>
+    object.kind === "Secret" &&
+    copies.some((copy) => copy.namespace === object.namespace && copy.secret === object.name);
+  const needed = isPresent
+    ? listNeededObjects(context.settings, workloads, deployment).filter((object) => !isCopy(object))
+    : [];
+  const missing = describeMissingObjects(await findMissingObjects(needed, context), workloads.certificates, context);
+  const failedJobs = findFailedJobs(workloads, deployment, context);
   const problems =
     nodes.length === 0
-      ? [await explainAbsence(context, deployment !== undefined)]
-      : [...findProblems(facts, context), ...delivery.problems, ...explainKafkaFailures(kafka, nodes, context)];
-  const health = problems.length > 0 ? "unhealthy" : kafka.metadata ? "healthy" : "unknown";
+      ? [await explainAbsence(facts.deployment, context), ...failedJobs]
+      : [
+          ...findProblems(facts, context),
+          ...delivery.problems,
+          ...explainKafkaFailures(kafka, nodes, context),
+          ...missing.problems,
+          ...failedJobs,
+          ...describeUnfinishedDeployment(facts.deployment, context),
+        ];
+  const health =
+    problems.length > 0 ? "unhealthy" : kafka.metadata && missing.warnings.length === 0 ? "healthy" : "unknown";
   const warnings = [
+    ...missing.warnings,
     ...findOtherEnvironment(pods, context),
     ...findWarnings(facts, context),
     ...delivery.warnings,
@@ -124,25 +148,6 @@ function findOtherEnvironment(pods: readonly V1Pod[], { stack, settings }: Statu
   return [{ message, detail: "Select the stack's cluster with --context or --local." }];
 }
 
-async function explainAbsence(
-  { kubernetes, namespace, command }: StatusContext,
-  wasDeployed: boolean,
-): Promise<StatusFinding> {
-  // Lists are also empty for a namespace that does not exist. Some accounts may not read the namespace itself.
-  const isGone = await kubernetes.core
-    .readNamespace({ name: namespace })
-    .catch(ignoreStatus(404))
-    .then(
-      (found) => found === undefined,
-      () => false,
-    );
-  const context = kubernetes.kubeconfig.getCurrentContext();
-  const message = `Namespace ${namespace} ${isGone ? "does not exist" : "has no brokers"} in context ${context}.`;
-  if (!wasDeployed) return { message, detail: "If the stack has not been deployed yet, run:", command: command("up") };
-  const detail = "The stack has been deployed before, so check the context and namespace.name. If both are right, run:";
-  return { message, detail, command: command("preview", "--refresh") };
-}
-
 const sortNodes = (nodes: readonly NodeStatus[]): NodeStatus[] =>
   nodes.toSorted(
     (a, b) =>
@@ -159,7 +164,9 @@ function findBrokerId(
   { settings }: StatusContext,
 ): number | undefined {
   const alive = metadata?.brokers.find(({ host }) => podOfBrokerHost(settings, host) === pod);
-  return alive?.nodeId ?? (deployment && brokerIdOfPod(deployment.applied, pod)) ?? brokerIdOfPod(settings, pod);
+  return (
+    alive?.nodeId ?? (deployment?.applied && brokerIdOfPod(deployment.applied, pod)) ?? brokerIdOfPod(settings, pod)
+  );
 }
 
 /** Adds what Kafka knows about a broker. Kubernetes takes about 20 seconds to notice a broker that hangs. */

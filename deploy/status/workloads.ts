@@ -18,13 +18,16 @@ const ROLE_BY_APP: Readonly<Partial<Record<string, NodeRole>>> = {
   zookeeper: "zookeeper",
 };
 
-/** Returns the role of a pod or StatefulSet, or undefined if it belongs to another component. */
+/** Returns the role of a pod, StatefulSet or claim, or undefined if it belongs to another component. */
 export const nodeRoleOf = ({ metadata }: Pick<V1Pod, "metadata">): NodeRole | undefined =>
   ROLE_BY_APP[metadata?.labels?.["app"] ?? ""];
 
 export interface Workloads {
   readonly pods: readonly V1Pod[];
   readonly statefulSets: readonly V1StatefulSet[];
+  readonly deployments: readonly V1Deployment[];
+  readonly jobs: readonly V1Job[];
+  readonly cronJobs: readonly V1CronJob[];
   readonly components: readonly ComponentStatus[];
   readonly certificates: readonly CertificateStatus[];
   readonly backups: readonly BackupStatus[];
@@ -53,8 +56,8 @@ export async function readWorkloads(context: StatusContext, pods: readonly V1Pod
   const [statefulSets, deployments, jobs, cronJobs, certificates] = await Promise.all([
     list("statefulsets", "rolling restarts", apps.listNamespacedStatefulSet(query)),
     list("deployments", "components", apps.listNamespacedDeployment(query)),
-    list("jobs", "running Jobs", batch.listNamespacedJob(query)),
-    list("cronjobs", "backups", batch.listNamespacedCronJob(query)),
+    list("jobs", "running and failed Jobs", batch.listNamespacedJob(query)),
+    list("cronjobs", "backups and other scheduled runs", batch.listNamespacedCronJob(query)),
     // Without cert-manager, the API server's 404 looks like that of a proxy and would be retried.
     usesTls(settings) || hasZooKeeperCertificate(settings)
       ? list("certificates.cert-manager.io", "certificates", listPlatformCertificates(custom, namespace))
@@ -63,6 +66,9 @@ export async function readWorkloads(context: StatusContext, pods: readonly V1Pod
   return {
     pods,
     statefulSets,
+    deployments,
+    jobs,
+    cronJobs,
     components: listComponents([...deployments, ...statefulSets]),
     certificates: certificates.map(({ metadata: { name }, status }) => ({
       name,

@@ -31,7 +31,7 @@ export interface KubernetesClient {
   readonly rbac: RbacAuthorizationV1Api;
   readonly custom: CustomObjectsApi;
   /** Lists objects with nothing but their metadata. The API server leaves out the rest, so no Secret's data is sent. */
-  readonly metadata: Pick<CoreV1Api, "listNamespacedSecret">;
+  readonly metadata: Pick<CoreV1Api, "listNamespacedSecret" | "listNamespacedConfigMap" | "listNamespacedService">;
 }
 
 export interface KubernetesClientOptions extends ApiRetryOptions {

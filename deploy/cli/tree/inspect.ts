@@ -8,9 +8,10 @@ const status: CommandDefinition = {
   name: "status",
   summary: "Show the platform's health and its problems",
   details:
-    "`status` shows the brokers and controllers, the quorum, partitions, disks, throttling, consumer lag, certificates, backups " +
-    "and changes that are under way. It changes nothing, and also works while brokers are down. " +
-    "It exits with 10 if the platform is unhealthy, and with 1 if the pods are ready but Kafka could not be queried.",
+    "`status` shows the brokers and controllers, the quorum, partitions, disks, throttling, consumer lag, certificates, backups, " +
+    "failed Jobs, missing objects, the last deployment and changes that are under way. " +
+    "It changes nothing, and also works while brokers are down. " +
+    "It exits with 10 if the platform is unhealthy, and with 1 if its health is unknown, for example because Kafka could not be queried.",
   stack: {},
   options: [
     countOption("--timeout <seconds>", "how long to wait for a broker's response (default: 4)"),

@@ -10,6 +10,7 @@ import type { PlatformStatus } from "../../../../deploy/status/report.ts";
 import { collectStatus } from "../../../../deploy/status/status.ts";
 import { listBrokerPods } from "../../../../kafka/brokers/ids.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { declaredServices, finishedDeployment } from "../../../support/fakes/deployedStack.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 import {
   type FakePortForwards,
@@ -37,6 +38,7 @@ describe("status with pools", () => {
     pods = new Map(listBrokerPods(settings).map(({ id, pod }) => [id, pod]));
     const controllers = [0, 1, 2].map((ordinal) => kafkaPod(`kafka-controller-${ordinal}`));
     api.objects["pods"] = [...[...pods.values()].map(brokerPod), ...controllers];
+    api.objects["services"] = declaredServices(settings);
     for (const id of pods.keys()) kafka.up.add(id);
   }
   async function call(target: unknown, name: string, ...args: unknown[]): Promise<unknown> {
@@ -51,7 +53,7 @@ describe("status with pools", () => {
   function read(settings = DEPLOYED, applied: Settings | null = DEPLOYED): Promise<PlatformStatus> {
     const context = createStatusContext({ stack: "shop", access: api.access, settings, timeoutMs: 5_000 });
     const client = { call, close: () => Promise.resolve() } as KafkaClusterClient;
-    const deployment = applied ? Promise.resolve({ applied, changes: [] }) : Promise.reject(new Error("no state"));
+    const deployment = applied ? finishedDeployment(applied) : Promise.reject(new Error("no state"));
     return collectStatus({ ...context, withBrokers: (work) => work(client) }, deployment);
   }
 

@@ -18,6 +18,7 @@ import type { PlatformStatus } from "../../../../deploy/status/report.ts";
 import { collectStatus } from "../../../../deploy/status/status.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { DAY_MS, HOUR_MS } from "../../../../kafka/values/units.ts";
+import { declaredServices, finishedDeployment } from "../../../support/fakes/deployedStack.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 import {
   type FakePortForwards,
@@ -56,7 +57,7 @@ describe("status", () => {
     (await responses[name]?.(typeof target === "string" ? undefined : target.port - 9092)) ??
     (kafka.cluster.call as (...all: unknown[]) => Promise<unknown>)(target, name, ...args);
   const read = (
-    deployment: Promise<Deployment | undefined> = Promise.resolve({ applied: settings, changes: [] }),
+    deployment: Promise<Deployment | undefined> = finishedDeployment(settings),
   ): Promise<PlatformStatus> => {
     const client = { call, close: () => Promise.resolve() } as KafkaClusterClient;
     return collectStatus({ ...contextOf(), withBrokers: (work) => work(client) }, deployment);
@@ -75,6 +76,7 @@ describe("status", () => {
     folder = mkdtempSync(join(tmpdir(), "status-"));
     pods = ["kafka", "kafka-controller"].flatMap((set) => [0, 1, 2].map((id) => kafkaPod(`${set}-${id}`)));
     api.objects["pods"] = pods;
+    api.objects["services"] = declaredServices(settings);
     kafka = fakeBrokers(3, { "orders-0": [0, 1, 2], "orders-1": [1, 2, 0], "logs-0": [2] });
     Object.assign(kafka, { volume: 100 * 2 ** 30, minIsr: 2 });
     responses = {
@@ -104,6 +106,7 @@ describe("status", () => {
       "Throttling   none",
       "Largest lag  none, no group has committed offsets",
       "Last backup  none, backups are not enabled",
+      "Deployment   finished",
       "Under way    no changes",
       "",
       "Stack shop is healthy.",
@@ -242,9 +245,14 @@ describe("status", () => {
     assert.deepEqual([nodes, messages(problems)], [[], ["Namespace kafka does not exist in context fake."]]);
     assert.match(problems[0]?.command ?? "", / preview shop --refresh --local$/);
     api.objects["namespaces"] = [named("kafka", {})];
-    const [problem] = (await readThroughPortForwards()).problems;
+    const [problem] = (await read(finishedDeployment(settings, { progress: "none" }))).problems;
     assert.equal(problem?.message, "Namespace kafka has no brokers in context fake.");
     assert.match(problem.command ?? "", / up shop --local$/);
+  });
+
+  it("is unhealthy until the last deployment has finished", async () => {
+    for (const progress of ["unfinished", "running"] as const)
+      assert.equal((await read(finishedDeployment(settings, { progress }))).health, "unhealthy");
   });
 
   it("warns if the brokers belong to another environment", async () => {
@@ -259,7 +267,10 @@ describe("status", () => {
     for (const { spec } of pods) Object.assign(spec ?? {}, { nodeName: "worker" });
     const text = formatStatus(await read());
     assert.doesNotMatch(text, /Last backup|Under way/);
-    assert.match(text, /^ {2}Backups\n {4}Your Kubernetes account needs the permission to list cronjobs/m);
+    assert.match(
+      text,
+      /^ {2}Backups and other scheduled runs\n {4}Your Kubernetes account needs the permission to list cronjobs/m,
+    );
     assert.match(text, /^ {2}Zones\n {4}Your Kubernetes account needs the permission to get nodes\.$/m);
   });
 
@@ -298,19 +309,19 @@ describe("status", () => {
 
   it("reports a broker that somebody scaled away, but not a broker that is not deployed yet", async () => {
     pods.splice(2, 1);
-    api.objects["statefulsets"] = [named("kafka", { spec: { replicas: 2 } })];
+    api.objects["statefulsets"] = [named("kafka", { spec: { template: {}, replicas: 2 } })];
     const [problem] = (await read()).problems;
     assert.equal(problem?.message, "kafka-2 is not ready: StatefulSet kafka is scaled to 2 pods.");
     assert.match(problem.command ?? "", /kafka-platform up shop --refresh --local$/);
     const applied = { ...settings, kafka: { ...settings.kafka, replicas: 2 } };
-    assert.deepEqual((await read(Promise.resolve({ applied, changes: [] }))).problems, []);
+    assert.deepEqual((await read(finishedDeployment(applied))).problems, []);
   });
 
   it("lists changes that are under way, and does not count a replica that is being copied as missing", async () => {
     for (const [id, pod] of pods.slice(0, 3).entries())
       Object.assign(pod.metadata?.labels ?? {}, { "controller-revision-hash": id === 2 ? "new" : "old" });
     const revisions = { currentRevision: "old", updateRevision: "new" };
-    api.objects["statefulsets"] = [named("kafka", { spec: { replicas: 3 }, status: revisions })];
+    api.objects["statefulsets"] = [named("kafka", { spec: { template: {}, replicas: 3 }, status: revisions })];
     api.objects["jobs"] = [named("kafka-settle-1", { status: { active: 1 } }), named("kafka-verify-1", { status: {} })];
     kafka.partitions.set("logs-0", { replicas: [0, 2], isr: [2], leader: 2, target: { replicas: [0], looks: 9 } });
     kafka.configs.set("broker:2", new Map([["leader.replication.throttled.rate", String(50 * 2 ** 20)]]));
@@ -345,16 +356,19 @@ describe("status", () => {
       named("late", { status: { notAfter: inMs(9 * DAY_MS), renewalTime: inMs(-DAY_MS) } }),
       named("old", { status: { notAfter: inMs(-3 * DAY_MS) } }),
     ];
-    const failedRun = { lastSuccessfulTime: inMs(-HOUR_MS / 2), lastScheduleTime: inMs(-1_000) };
+    const failedRun = { lastSuccessfulTime: inMs(-HOUR_MS / 2), lastScheduleTime: inMs(-HOUR_MS / 4) };
     api.objects["cronjobs"] = [
-      named("kafka-backup", { spec: { schedule: "0 2 * * *" }, status: { lastSuccessfulTime: inMs(-30 * HOUR_MS) } }),
-      named("kafka-archive", { spec: { schedule: "*/15 * * * *" }, status: failedRun }),
+      named("kafka-backup", {
+        spec: { jobTemplate: {}, schedule: "0 2 * * *" },
+        status: { lastSuccessfulTime: inMs(-30 * HOUR_MS) },
+      }),
+      named("kafka-archive", { spec: { jobTemplate: {}, schedule: "*/15 * * * *" }, status: failedRun }),
     ];
     api.objects["deployments"] = [
-      named("kafka-ui", { spec: { replicas: 1 } }),
-      named("kafka-connect-restarts", { spec: { replicas: 1 } }),
-      named("kafka-mirror-maker-restarts", { spec: { replicas: 0 } }),
-      named("schema-registry", { spec: { replicas: 2 }, status: { readyReplicas: 1 } }),
+      named("kafka-ui", { spec: { template: {}, replicas: 1 } }),
+      named("kafka-connect-restarts", { spec: { template: {}, replicas: 1 } }),
+      named("kafka-mirror-maker-restarts", { spec: { template: {}, replicas: 0 } }),
+      named("schema-registry", { spec: { template: {}, replicas: 2 }, status: { readyReplicas: 1 } }),
     ];
     const status = await read();
     assert.deepEqual(messages(status.problems), [
@@ -364,11 +378,11 @@ describe("status", () => {
       "The scheduled backup is overdue.",
       "kafka-ui has no ready pod.",
       "kafka-connect-restarts has no ready pod, so failed connectors are not restarted.",
+      "The last run of CronJob kafka-archive, which started 15m ago, did not succeed.",
     ]);
     assert.deepEqual(messages(status.warnings), [
       "The disk of kafka-1 is filling up.",
       "The renewal of certificate late is overdue.",
-      "The last scheduled archive of records failed.",
       "schema-registry has 1 of 2 pods ready.",
     ]);
     assert.match(
@@ -393,7 +407,7 @@ describe("status", () => {
 
   it("shows the disks and an ensemble without a leader if ZooKeeper is gone", async () => {
     pods.length = 3;
-    api.objects["statefulsets"] = [named("zookeeper", { spec: { replicas: 1 } })];
+    api.objects["statefulsets"] = [named("zookeeper", { spec: { template: {}, replicas: 1 } })];
     responses["DescribeQuorum"] = () => Promise.reject(new UnsupportedApiError("Unsupported API DescribeQuorum."));
     // The broker reads quotas from ZooKeeper, so the request times out and takes the connection with it.
     responses["DescribeClientQuotas"] = () => {
@@ -418,7 +432,16 @@ describe("status", () => {
       return rejected;
     };
     const { health, unseen } = await read(noStack());
-    assert.deepEqual([health, unseen[0]?.what], ["healthy", "multi-step changes"]);
+    assert.deepEqual([health, unseen[0]?.what], ["healthy", "the last deployment and multi-step changes"]);
+    assert.match(formatStatus(await read(noStack())), /^Deployment +unknown$[^]*"Not seen" were not checked\.$/m);
+    // The stack file may declare a broker that has not been deployed yet, but every stack has a bootstrap Service.
+    for (const [service, expected] of [
+      ["kafka-2", "unknown"],
+      ["kafka", "unhealthy"],
+    ]) {
+      api.objects["services"] = declaredServices(settings).filter(({ metadata }) => metadata.name !== service);
+      assert.equal((await read(noStack())).health, expected);
+    }
     pods.length = 0;
     await assert.rejects(read(noStack()), StackNotFoundError);
   });
