@@ -5,6 +5,7 @@ import type { PlatformCertsAndLogins } from "./access.ts";
 import type { Settings } from "./settings.ts";
 import type { ComponentContext, ComponentPods, InClusterProgramBundles } from "./shared/componentContext.ts";
 import type { AgentRuntime } from "./shared/jobs/agentPod.ts";
+import type { PlanApprovals } from "./topics/approvals.ts";
 import type { TopicJobObjects } from "./topics/objects.ts";
 
 /**
@@ -14,6 +15,10 @@ import type { TopicJobObjects } from "./topics/objects.ts";
 export interface RolloutState {
   /** The sequence number, which starts at 1 and increases whenever the record changes. */
   readonly number: number;
+  /** The losses of records that the plan listed. By default there are none. */
+  readonly approvals?: PlanApprovals;
+  /** Set for rendered manifests, which are applied without a plan. It is never stored. */
+  readonly isRendered?: true;
   /** The pod sets that the newest settings lead to, one per line. */
   readonly pods?: readonly string[];
   /** Set if no deployment of the stack has finished yet. */

@@ -308,6 +308,30 @@ const TYPED_SECTIONS = [
     defaults: true,
   }),
   defineSettingsSection({
+    key: "unattended",
+    description: "If true, every loss of data must be approved in allowDataLoss",
+    schema: z.boolean().meta({
+      description:
+        "Whether a deployment is refused unless `allowDataLoss` approves every loss of data in its plan. Set it if a pipeline or an operator deploys the stack without asking anybody",
+    }),
+    defaults: false,
+  }),
+  defineSettingsSection({
+    key: "allowDataLoss",
+    description: "Losses of data that the next deployment may cause",
+    schema: z
+      .array(
+        z
+          .string({ error: 'expected a line of the plan in quotes, such as "orders: deleted, with all its records"' })
+          .min(1),
+      )
+      .meta({
+        description:
+          "Losses of data that you approve, each copied from the plan or from a warning. An entry applies only to the deployment that adds it",
+      }),
+    defaults: [],
+  }),
+  defineSettingsSection({
     key: "allowUnsafe",
     description: "Safety rules that this stack deliberately overrides",
     schema: z

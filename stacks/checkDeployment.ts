@@ -6,6 +6,7 @@ import type { CertManagerRelease } from "../components/certificates/release.ts";
 import type { Settings } from "../components/settings.ts";
 import { formatProblemBlock, SettingsError, type SettingsProblem } from "../components/shared/settings/problem.ts";
 import { isUnitTest } from "../components/shared/testing/pulumiMocks.ts";
+import { planLosses } from "./approvals/plannedLosses.ts";
 import { findClusterProblems } from "./clusterCheck/index.ts";
 import { loadDeploymentSettings } from "./deploymentSettings.ts";
 import { type PlatformInput, resolveSettingInputs } from "./embedding/inputs.ts";
@@ -24,7 +25,6 @@ import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts"
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
 import { readRolledOutTemplates } from "./state/interruptedPods.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
-import { findDataAndAccessLosses } from "./state/notices.ts";
 import { formatLossNotices } from "./state/noticeText.ts";
 import {
   type PreviousUpdate,
@@ -113,7 +113,9 @@ async function runChecks(
     isWholeProgram,
     isPreview: pulumi.runtime.isDryRun(),
   };
+  const losses = planLosses(previous, settings, identity.claims?.length !== 0);
   const clusterWarnings = await assertNoErrors([
+    Promise.resolve(losses.problems),
     assertNoForeignObjects(previous, settings, lookups.findOwners, claims !== undefined),
     ...(queriesCluster ? [findClusterProblems(previous, settings, checkOptions)] : []),
     ...(queriesCluster && !options.kubernetes ? [findContextWarnings(settings)] : []),
@@ -121,7 +123,7 @@ async function runChecks(
   const manualChanges = await findManualChanges(previous, settings, lookups.listLiveObjects);
   const stash = stashReusedGeneratedValues(identity.former, scope);
 
-  const notices = formatLossNotices(findDataAndAccessLosses(previous, settings, identity.claims?.length !== 0));
+  const notices = formatLossNotices(losses.notices);
   const problems = [
     ...warnings,
     ...ownershipWarnings,
@@ -140,7 +142,10 @@ async function runChecks(
     previous,
     settings,
     identity,
-    rollout: createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
+    rollout: {
+      ...createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
+      ...(losses.approvals && { approvals: losses.approvals }),
+    },
     stash,
     overwrite: mayOverwriteFields(problems),
     rolledOut: readRolledOutTemplates(state, location),

@@ -9,6 +9,7 @@ import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId } from "../dependencies.ts";
 import { rebalanceOptions } from "../rollout/rebalanceOptions.ts";
+import type { PlanApprovals } from "./approvals.ts";
 import { type TopicJobObjects, topicsObjects } from "./objects.ts";
 import { TOPIC_RULES } from "./rules.ts";
 
@@ -32,12 +33,17 @@ export const topics = {
   objects: (context) => context.topics.objects,
 } satisfies ComponentDefinition;
 
+function selectApprovals({ stack, rollout }: Pick<PlatformContext, "stack" | "rollout">): PlanApprovals | undefined {
+  if (!rollout.isRendered) return rollout.approvals ?? { losses: [] };
+  return stack.unattended ? { losses: stack.allowDataLoss.map((loss) => ({ loss })) } : undefined;
+}
+
 /**
  * Builds the reconcile Job and the ConfigMaps that list the topics.
  * @param componentTopics the topics that components need in addition to the topics in the stack file
  */
 export function describeTopics(
-  { stack, labels, brokers, adminAgent, access, overrides }: Omit<PlatformContext, "topics" | "declared">,
+  { stack, labels, brokers, adminAgent, access, overrides, rollout }: Omit<PlatformContext, "topics" | "declared">,
   componentTopics: readonly TopicSpec[],
 ): TopicJobObjects {
   const { kafka } = stack;
@@ -59,6 +65,7 @@ export function describeTopics(
         }
       : undefined,
     endsCompaction: overrides.compactionEnd,
+    approvals: selectApprovals({ stack, rollout }),
     drift: stack.topics.drift,
   });
 }

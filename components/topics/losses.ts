@@ -121,3 +121,16 @@ export const topicOfLoss = (line: string): string => line.split(": ", 1)[0] ?? "
  * subject describe the same change, but may disagree about what Kafka has now.
  */
 export const subjectOfLoss = (line: string): string => /^[^:]+: [\w.]+/.exec(line)?.[0] ?? line;
+
+/** Removes what a line says about Kafka's current state, and keeps the topic, the change and the new value. */
+export const withoutCurrentValue = (line: string): string =>
+  line
+    .replace(/^([^:]+: [\w.]+) [^:→]+ → /, "$1 → ")
+    .replace(": deleted if it exists,", ": deleted,")
+    .replace(/: recreated (?:with|if it has more than) (\d+) .*/, ": recreated with $1");
+
+/** Returns the configs from which a change to `config` causes every loss that such a change can cause. */
+export const configsThatKeepMore = (config: TopicConfig): TopicConfig[] => [
+  { ...config, ...Object.fromEntries(LIMITS.map(({ key }) => [key, "-1"])), [TIERED_KEY]: "true" },
+  { ...config, [POLICY]: "" },
+];

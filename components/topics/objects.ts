@@ -21,6 +21,13 @@ import {
 import type { PlatformObject } from "../shared/objects.ts";
 import { shardConfigMapFiles } from "../shared/shards.ts";
 import type { UserVolumeSources } from "../users/objects.ts";
+import {
+  APPROVALS_CONFIG_MAP,
+  APPROVALS_ID_KEY,
+  type PlanApprovals,
+  renderApprovalFiles,
+  USED_APPROVALS_CONFIG_MAP,
+} from "./approvals.ts";
 import { BROKER_CONFIG_FILE, renderBrokerConfigFile } from "./brokerConfigFile.ts";
 import { type ReconcileInput, reconcileCommand } from "./job/index.ts";
 import { driftCronJobName } from "./names.ts";
@@ -49,6 +56,8 @@ export interface KafkaTopicsArgs {
   readonly copies?: ReplicationChangeArgs | undefined;
   /** If true, the Job may turn off compaction for a topic. By default it refuses that change. */
   readonly endsCompaction?: boolean;
+  /** The only losses of records that the Job may cause. By default it makes every declared change. */
+  readonly approvals?: PlanApprovals | undefined;
   readonly drift: {
     /** The cron schedule of the drift check, or null to disable it. */
     readonly schedule: string | null;
@@ -84,6 +93,7 @@ const BROKER_CONFIG_DIR = "/etc/kafka-platform/brokers";
 const USERS_DIR = "/etc/kafka-platform/users";
 const PASSWORDS_DIR = "/etc/kafka-platform/passwords";
 const SASL_CREDENTIALS_DIR = "/etc/kafka-platform/sasl-login";
+const APPROVAL_DIRS = { listed: "/etc/kafka-platform/approvals", used: "/etc/kafka-platform/used-approvals" };
 const PLATFORM_USER_NAMES = Object.values(PLATFORM_USERS);
 /**
  * The deadline allows for ten partitions per second, and even a slow broker is several times faster. The agent gives up
@@ -101,7 +111,7 @@ export interface TopicJobObjects {
 }
 
 export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "clusterId">): TopicJobObjects {
-  const { name, labels, users, copies, drift } = args;
+  const { name, labels, users, copies, drift, approvals } = args;
   const shards = shardConfigMapFiles(args.topics.map((topic) => [topic.name, renderTopicFile(topic)]));
   const shardSuffix = (index: number) => (index === 0 ? "" : `-${index + 1}`);
   const configMap = (id: string, mapName: string, data: Record<string, string>) =>
@@ -111,6 +121,18 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
   );
   const brokerFile = { [BROKER_CONFIG_FILE]: renderBrokerConfigFile(args.brokerConfig) };
   const brokerConfig = configMap("broker-config", `${name}-brokers`, brokerFile);
+  const approvalFiles = (approvals ? renderApprovalFiles(approvals) : []).map((data, index) =>
+    configMap(`approvals${shardSuffix(index)}`, `${APPROVALS_CONFIG_MAP}${shardSuffix(index)}`, data),
+  );
+  const usedApprovals =
+    approvals?.id === undefined
+      ? []
+      : [
+          {
+            ...configMap("used-approvals", USED_APPROVALS_CONFIG_MAP, { [APPROVALS_ID_KEY]: approvals.id }),
+            after: ["reconcile"],
+          },
+        ];
   const sasl = users?.door;
   const declared: ReconcileInput = {
     topics: TOPICS_DIR,
@@ -125,6 +147,7 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
     },
   };
   const reconcileJobSpec = (overrides: Partial<ReconcileInput>, rebalance?: RebalanceSettings) => {
+    const mountsApprovals = overrides.approvals !== undefined && approvalFiles.length > 0;
     const pod = agentPodSpec(args.agent, {
       ...reconcileCommand.withInput({ ...declared, ...overrides }, rebalance && reassignmentTimeoutMs(rebalance)),
       variables: CLUSTER_ID_ENV,
@@ -133,7 +156,9 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
         [TOPICS_DIR]: files.map((file) => file.name),
         [BROKER_CONFIG_DIR]: [brokerConfig.name],
         ...(users ? { [USERS_DIR]: users.sources.files } : {}),
+        ...(mountsApprovals ? { [APPROVAL_DIRS.listed]: approvalFiles.map((file) => file.name) } : {}),
       },
+      laterInputs: mountsApprovals ? { [APPROVAL_DIRS.used]: USED_APPROVALS_CONFIG_MAP } : {},
       secrets: {
         ...(users ? { [PASSWORDS_DIR]: users.sources.passwords } : {}),
         ...(sasl ? { [SASL_CREDENTIALS_DIR]: sasl.secret } : {}),
@@ -147,6 +172,7 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
   };
   // The CronJob never gets these permissions, because it runs unattended.
   const allowed = {
+    approvals: approvals && APPROVAL_DIRS,
     endOfCompaction: args.endsCompaction ?? false,
     replication: copies && {
       internal: copies.internal,
@@ -157,19 +183,27 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
     },
   };
   const spec = reconcileJobSpec(allowed, copies?.rebalance);
-  const digest = shortDigest({ shards, brokerFile, spec, users: users?.subject });
+  const digest = shortDigest({
+    shards,
+    brokerFile,
+    spec,
+    users: users?.subject,
+    approvals: approvals?.id ?? approvals?.losses,
+  });
   const scheduled = drift.action === "report" ? { check: true } : { unattended: true };
   const objects: PlatformObject[] = [
     ...files,
     brokerConfig,
+    ...approvalFiles,
     oneShotJobObject({
       id: "reconcile",
       labels,
       name,
       digest,
       spec,
-      after: [...files, brokerConfig].map(({ id }) => id),
+      after: [...files, brokerConfig, ...approvalFiles].map(({ id }) => id),
     }),
+    ...usedApprovals,
     ...(drift.schedule === null
       ? []
       : [

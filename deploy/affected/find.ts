@@ -7,7 +7,12 @@ import { commandLine } from "../../kafka/values/commandLine.ts";
 import { getErrorMessage, summarizeList } from "../../kafka/values/messageText.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
-import { type AppliedSettings, restoreAppliedSettings, toAppliedSettings } from "../../stacks/state/appliedSettings.ts";
+import {
+  type AppliedSettings,
+  type AppliedSettingsByPath,
+  restoreAppliedSettings,
+  toAppliedSettings,
+} from "../../stacks/state/appliedSettings.ts";
 import { interruptedDeploymentSettings, withUnmanagedTopics } from "../../stacks/state/history.ts";
 import { appliedUsers } from "../../stacks/state/rules/rule.ts";
 import type { EngineOptions } from "../engine/engine.ts";
@@ -21,12 +26,15 @@ const DEFAULT_TIMEOUT_SECONDS = 10;
 
 export interface AffectedOptions extends EngineOptions {
   /**
-   * How long a preview may ask the cluster who is affected. Defaults to 10. With 0 it does not contact the brokers, and
+   * How long a preview may take for each lookup in Kafka. Defaults to 10. With 0 it does not contact the brokers, and
    * reports their clients as unchecked.
    */
   readonly lookupSeconds?: number | undefined;
   readonly signal?: AbortSignal;
 }
+
+export const lookupTimeoutMs = ({ lookupSeconds = DEFAULT_TIMEOUT_SECONDS }: AffectedOptions): number =>
+  Math.ceil(lookupSeconds * 1000);
 
 type Lookup = (changes: readonly RiskyChange[], context: LookupContext) => Promise<LookupResult>;
 
@@ -74,7 +82,7 @@ export async function findAffected(
       const own = changes.filter(({ kind }) => kinds.includes(kind));
       if (own.length === 0) return { found: new Map(), notes: [] };
       try {
-        const timeoutMs = Math.ceil((options.lookupSeconds ?? DEFAULT_TIMEOUT_SECONDS) * 1000);
+        const timeoutMs = lookupTimeoutMs(options);
         if (timeoutMs <= 0) throw new Error("The lookup is switched off.");
         const [lookUp, access] = await Promise.all([load(), resolveAccess(stack, running, options)]);
         const command = (name: string, ...args: string[]): string =>
@@ -106,14 +114,25 @@ export async function findAffected(
   };
 }
 
-async function compareSettings({ previous, next }: PlannedSettings) {
-  const history = [previous.applied, ...interruptedDeploymentSettings(previous)];
-  if (history.every((values) => isDeepStrictEqual(values, next))) return undefined;
-  const planned = toAppliedSettings(next);
-  const earlier = history
-    .map((values) => restoreAppliedSettings(withUnmanagedTopics(values, previous), planned))
+const settingsHistory = ({ previous }: PlannedSettings): AppliedSettingsByPath[] => [
+  previous.applied,
+  ...interruptedDeploymentSettings(previous),
+];
+
+/** `earlier` contains the running settings, followed by those of interrupted deployments. */
+export function restorePlannedSettings(
+  settings: PlannedSettings,
+): Record<"running" | "planned", AppliedSettings> & { earlier: AppliedSettings[] } {
+  const planned = toAppliedSettings(settings.next);
+  const earlier = settingsHistory(settings)
+    .map((values) => restoreAppliedSettings(withUnmanagedTopics(values, settings.previous), planned))
     .filter((restored): restored is AppliedSettings => !(restored instanceof Error));
-  const [running = planned] = earlier;
+  return { earlier, running: earlier[0] ?? planned, planned };
+}
+
+async function compareSettings(settings: PlannedSettings) {
+  if (settingsHistory(settings).every((values) => isDeepStrictEqual(values, settings.next))) return undefined;
+  const { earlier, running, planned } = restorePlannedSettings(settings);
   const [{ findRiskyChanges }, { createOwnerLookup }] = await Promise.all([
     import("./changes.ts"),
     import("./owners.ts"),
@@ -137,7 +156,7 @@ function describeUser({ subject: user }: AccessChange, running: AppliedSettings,
 }
 
 /** The stored settings do not say which cluster the stack is on, so that comes from the stack file. */
-async function resolveAccess(
+export async function resolveAccess(
   stack: string,
   running: AppliedSettings,
   options: EngineOptions,

@@ -13,6 +13,7 @@ import { findAffected } from "../affected/find.ts";
 import { createSettingsRecorder } from "../affected/settingsRecorder.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import { diffFingerprints } from "../plan/fingerprint.ts";
+import { findLiveTopics, type PreviewRun, previewWithLiveTopics, withLiveTopics } from "../plan/livePlan.ts";
 import { type EngineOptions, requireStackFile } from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
 import { withProgramProcess } from "./programProcess.ts";
@@ -35,7 +36,7 @@ export interface UpOptions extends DeployOptions {
   readonly approved?: string;
   /**
    * A preview of the same settings that the caller has already run. If it found no changes, the engine does not run
-   * again.
+   * again. The deployment may also cause the losses that this preview found by reading Kafka.
    */
   readonly plan?: OperationResult;
   /** Receives the plan that `up` previews for its own checks. Throw an error to stop before anything changes. */
@@ -53,9 +54,7 @@ function assertStackFileExists(stack: string, { workDir, configFile }: DeployOpt
   if (workDir === undefined || configFile !== undefined) requireStackFile(stack, configFile);
 }
 
-/** Returns what a deployment would do, without changing anything. */
-export async function preview(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
-  assertStackFileExists(stack, options);
+async function runPreview(stack: string, options: DeployOptions): Promise<PreviewRun> {
   const recorder = createSettingsRecorder();
   const call = (opened: Stack, engine: EngineCall) => {
     const onEvent = (event: EngineEvent): void => {
@@ -64,11 +63,21 @@ export async function preview(stack: string, options: DeployOptions = {}): Promi
     };
     return opened.preview({ ...engine, onEvent });
   };
-  const { result } = await withProgramProcess(options, (programOptions) =>
-    runOperation(stack, "preview", programOptions, call),
+  const { result } = await runOperation(stack, "preview", options, call);
+  return { result, settings: recorder.settings() };
+}
+
+const previewAgainstKafka = (stack: string, options: DeployOptions): Promise<PreviewRun> =>
+  previewWithLiveTopics(options, (liveOptions) => runPreview(stack, liveOptions));
+
+/** Returns what a deployment would do, without changing anything. */
+export async function preview(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
+  assertStackFileExists(stack, options);
+  const { result, settings } = await withProgramProcess(options, (programOptions) =>
+    previewAgainstKafka(stack, programOptions),
   );
   // The fingerprint is already complete, so an approval does not depend on who happens to be connected.
-  const affected = await findAffected(stack, recorder.settings(), options);
+  const affected = await findAffected(stack, settings, options);
   // The result must remain the same object, because it is the key of the cached preview.
   return affected ? Object.assign(result, { affected }) : result;
 }
@@ -97,18 +106,27 @@ async function deployApprovedPlan(stack: string, options: UpOptions): Promise<Up
   }
 }
 
+/** `value` reports whether the engine really ran a preview. */
+async function previewForChecks(
+  stack: string,
+  options: UpOptions,
+): Promise<{ readonly result: OperationResult; readonly value: boolean }> {
+  // Kafka's values can add losses to a plan, so they are read only for a plan that somebody has seen.
+  if (options.approved !== undefined) return { ...(await previewAgainstKafka(stack, options)), value: true };
+  return runOperation(stack, "preview", options, async (opened, engine, isNew) => {
+    // A newly created stack has no data to lose.
+    const needsPreview = !isNew || options.expectNoChanges === true;
+    if (needsPreview) await opened.preview(engine);
+    return needsPreview;
+  });
+}
+
 async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResult> {
   // The engine detects unexpected changes only after making them, so a preview checks for them first.
   let { plan } = options;
   const { approved } = options;
   if (options.dataLoss !== "allow" || options.expectNoChanges || approved !== undefined) {
-    const quiet = { ...options, onEvent: () => undefined };
-    const previewed = await runOperation(stack, "preview", quiet, async (opened, engine, isNew) => {
-      // A newly created stack has no data to lose.
-      const needsPreview = !isNew || options.expectNoChanges === true || approved !== undefined;
-      if (needsPreview) await opened.preview(engine);
-      return needsPreview;
-    });
+    const previewed = await previewForChecks(stack, { ...options, onEvent: () => undefined });
     const { result } = previewed;
     const differs = approved === undefined ? [] : diffFingerprints(approved, result.fingerprint ?? "");
     if (differs.length > 0) throw new NotApprovedError(stack, differs, result);
@@ -123,14 +141,16 @@ async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResu
     return { ...plan, operation: "up", outputs: previewed?.outputs ?? (await outputs(stack, options)) };
   }
   const call = (opened: Stack, engine: EngineCall) => skipReadAfterUp(opened).up(engine);
-  const { result, ...deployed } = await runOperation(stack, "up", options, call, previewed?.opened).catch(
-    (error: unknown) => {
-      const isChanged =
-        error instanceof RefusedByRuleError &&
-        error.problems.some(({ rule }) => rule === CHANGED_SINCE_PREVIEW_RULE_ID);
-      throw isChanged && plan ? new NotApprovedError(stack, ["state"], plan) : error;
-    },
-  );
+  const confirmed = approved === undefined ? options.plan : plan;
+  const live = confirmed && findLiveTopics(confirmed);
+  const deployment = live
+    ? withLiveTopics(live, options, (liveOptions) => runOperation(stack, "up", liveOptions, call))
+    : runOperation(stack, "up", options, call, previewed?.opened);
+  const { result, ...deployed } = await deployment.catch((error: unknown) => {
+    const isChanged =
+      error instanceof RefusedByRuleError && error.problems.some(({ rule }) => rule === CHANGED_SINCE_PREVIEW_RULE_ID);
+    throw isChanged && plan ? new NotApprovedError(stack, ["state"], plan) : error;
+  });
   return { ...result, outputs: deployed.outputs ?? (await outputs(stack, options)) };
 }
 

@@ -1,4 +1,5 @@
 /** Collects what a plan removes, for all output formats: records, resources that hold data, access and safeguards. */
+import { withoutCurrentValue } from "../../components/topics/losses.ts";
 import { type DataAndAccessLossWarnings, isLossNotice, parseLossNotices } from "../../stacks/state/noticeText.ts";
 import { type Colors, NO_COLORS } from "../cli/colors.ts";
 import type { OperationResult, Step } from "../engine/results.ts";
@@ -48,11 +49,13 @@ export function planLinesWithoutLossNotices(
   plan: OperationResult,
 ): Readonly<Record<"warnings" | "topics" | "users", string[]>> {
   const listed = new Set(planDataLossSections(plan).flatMap(({ lines }) => lines));
+  // The topic plan compares only the settings, so it may have the same loss with a value that Kafka does not have.
+  const listedChanges = new Set([...listed].map(withoutCurrentValue));
   return {
     warnings: [...new Set(plan.warnings.map(({ text }) => text))]
       .filter((text) => !isLossNotice(text))
       .flatMap((text) => text.split(/\n\s*/).map((line, index) => (index === 0 ? line : `  ${line}`))),
-    topics: plan.topicPlan.filter((line) => !listed.has(line)),
+    topics: plan.topicPlan.filter((line) => !listedChanges.has(withoutCurrentValue(line))),
     users: (plan.userPlan ?? []).filter((line) => !listed.has(line)),
   };
 }

@@ -73,7 +73,10 @@ function projectConfigEntry({ key, description, schema, defaults }: SettingsSect
   const choices =
     schema instanceof z.ZodEnum ? schema.options : schema instanceof z.ZodObject ? Object.keys(schema.shape) : [];
   const text = choices.length > 0 ? `${description}: ${choices.join(", ")}` : description;
-  if (Array.isArray(defaults)) return { type: "array", items: { type: "object" }, description: text, default: [] };
+  if (schema instanceof z.ZodArray) {
+    const items = { type: schema.element instanceof z.ZodString ? "string" : "object" };
+    return { type: "array", items, description: text, default: [] };
+  }
   if (isJsonObject(defaults)) return { type: "object", description: text, default: {} };
   // Declare every scalar as a string whose default is "", meaning "not set". That includes booleans, which have no
   // empty value. `preset` and `environment` get their real defaults, because there is no preset value to hide.

@@ -16,6 +16,8 @@ export interface DataAndAccessLossWarnings {
   readonly disabledSafeguards: readonly string[];
 }
 
+export const DELETION_PROTECTION_OFF = "deletionProtection: switched off, so the stack can be destroyed";
+
 /** The heading of each kind of notice, in the order in which they are printed. */
 const HEADINGS: Readonly<Record<keyof DataAndAccessLossWarnings, string>> = {
   lostData: "This deployment deletes data:",

@@ -6,7 +6,7 @@ import type { Settings } from "../../components/settings.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import { type AppliedSettings, restoreAppliedSettings } from "./appliedSettings.ts";
 import { interruptedDeploymentSettings, withUnmanagedTopics } from "./history.ts";
-import type { DataAndAccessLossWarnings } from "./noticeText.ts";
+import { type DataAndAccessLossWarnings, DELETION_PROTECTION_OFF } from "./noticeText.ts";
 import type { PreviousUpdate } from "./read.ts";
 import { findBrokerConfigLosses } from "./recordLoss.ts";
 import { findTieredStoreChange, findUnreadableSegments } from "./rules/tieredStorage.ts";
@@ -22,7 +22,8 @@ const SAFEGUARDS: readonly (readonly [isOn: (settings: AppliedSettings) => boole
     ({ kafka }) => kafka.restartTogether !== true,
     "kafka.restartTogether: pools no longer wait for each other, so one broker of each pool can be down at the same time",
   ],
-  [({ deletionProtection }) => deletionProtection, "deletionProtection: switched off, so the stack can be destroyed"],
+  [({ deletionProtection }) => deletionProtection, DELETION_PROTECTION_OFF],
+  [({ unattended }) => unattended, "unattended: switched off, so a loss of data needs no entry in allowDataLoss"],
   [({ backup }) => backup.enabled, "backup.enabled: switched off, so no more backups are made"],
 ];
 

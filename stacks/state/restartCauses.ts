@@ -4,7 +4,7 @@ import { parseSettingPath } from "../../components/shared/settings/path.ts";
 import { type AppliedSettingsByPath, formatSettingChange, toAppliedSettings } from "./appliedSettings.ts";
 import { findPodSet } from "./pools/podSetLabels.ts";
 
-const SECTIONS_WITHOUT_PODS: readonly string[] = ["topics", "users", "allowUnsafe"];
+const SECTIONS_WITHOUT_PODS: readonly string[] = ["topics", "users", "allowUnsafe", "unattended", "allowDataLoss"];
 
 /** The stored values of an empty map and of a disabled section. */
 const PLACEHOLDERS: readonly string[] = ["{}", "null"];

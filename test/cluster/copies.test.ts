@@ -103,7 +103,7 @@ describe("changing the replication factor on three real brokers", function () {
   it("R-OPS-02 is refused unless reassignments are allowed", async () => {
     const { code, lines } = await reconcile(3, 2);
     assert.equal(code, 3);
-    assert.match(lines.join("\n"), /! refuse orders {2}replication\.factor 1 → 3/);
+    assert.match(lines.join("\n"), /orders: replication\.factor: Kafka has 1, the stack file says 3/);
   });
 
   it("R-OPS-02 R-PRG-15 does not raise min.insync.replicas while an interrupted change is unfinished", async () => {

@@ -65,6 +65,14 @@ export const EXISTING_OBJECT_RULES = [
 /** The rules that protect the review of a plan. */
 export const APPROVAL_RULES = [
   error(
+    "data-loss-unapproved",
+    "If a stack is `unattended`, each loss of data in the plan must have a new entry in `allowDataLoss`.",
+  ),
+  warning(
+    "data-loss-approval-unused",
+    "A new entry of `allowDataLoss` should match a loss of the same deployment, because it cannot approve a later loss.",
+  ),
+  error(
     "changed-meanwhile",
     "The stack's state and settings must not change between the preview and the deployment, because the deployment would differ from the approved plan.",
   ),

@@ -14,9 +14,9 @@ import { getErrorMessage, pluralize, summarizeList } from "../../../kafka/values
 import { ConnectRestClient } from "../../connect/job/rest.ts";
 import { SchemaRegistryClient } from "../../schemaRegistry/job/api.ts";
 import { SHARED_SERVICES } from "../../shared/services.ts";
-import { formatReconcileAction } from "../../topics/job/format.ts";
+import { planApprovedChanges } from "../../topics/job/approvedPlan.ts";
+import { formatDifferences, formatUnapprovedLoss } from "../../topics/job/differences.ts";
 import { readActualTopics } from "../../topics/job/observe.ts";
-import { planTopics } from "../../topics/job/plan.ts";
 import type { VerifySpec } from "../spec.ts";
 import { produceAndReadBack } from "./roundTrip.ts";
 import { ensureRoundTripTopic, findVerifyGroupCoordinator } from "./setup.ts";
@@ -42,6 +42,9 @@ export interface VerifyCheck {
    */
   readonly run: (context: VerifyContext) => Promise<string>;
 }
+
+/** A check throws this for a finding that does not fail the verification. */
+export class CheckWarning extends Error {}
 
 const MIN_ISR = "min.insync.replicas";
 const MAX_VOTER_LAG_MS = 30_000;
@@ -118,11 +121,13 @@ async function checkAdvertisedAddresses({ cluster }: VerifyContext): Promise<str
 }
 
 async function checkDeclaredTopics({ cluster, topics = [] }: VerifyContext): Promise<string> {
-  const { topics: actual } = await readActualTopics(cluster, new Set(topics.map((topic) => topic.name)));
-  const { actions } = planTopics(topics, actual);
-  const [first] = actions;
-  if (first) throw new Error(`${pluralize(actions.length, "difference")}, such as ${formatReconcileAction(first)}`);
-  return `${topics.length}/${topics.length}`;
+  const observed = await readActualTopics(cluster, new Set(topics.map((topic) => topic.name)));
+  const { plan, unapproved } = await planApprovedChanges(cluster, { topics, observed, approvals: [] });
+  const lines = [...plan.actions.flatMap(formatDifferences), ...unapproved.map(formatUnapprovedLoss)];
+  if (lines.length === 0) return `${topics.length}/${topics.length}`;
+  const detail = [pluralize(lines.length, "difference"), ...lines].join("\n");
+  const onlyKeepsMore = plan.actions.length === 0 && !unapproved.some(({ isRefused }) => isRefused);
+  throw onlyKeepsMore ? new CheckWarning(detail) : new Error(detail);
 }
 
 async function checkCriticalTopics({ cluster, spec }: VerifyContext): Promise<string> {

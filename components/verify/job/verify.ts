@@ -6,7 +6,7 @@
 import { describeError, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
-import { VERIFY_CHECKS, type VerifyCheck, type VerifyContext } from "./checks.ts";
+import { CheckWarning, VERIFY_CHECKS, type VerifyCheck, type VerifyContext } from "./checks.ts";
 import { formatCheckResult, formatVerifySummary, type VerifyCheckResult } from "./results.ts";
 import { produceAndReadBack } from "./roundTrip.ts";
 
@@ -62,7 +62,8 @@ async function runCheck(check: VerifyCheck, context: VerifyContext): Promise<Ver
     const detail = await retryUntilDeadline(title, retry, () => check.run({ ...context, retry }));
     return { id, title, state: "ok", detail, milliseconds: Date.now() - start };
   } catch (error) {
-    return { id, title, state: "FAIL", detail: describeError(error), milliseconds: Date.now() - start };
+    const state = error instanceof CheckWarning ? "warn" : "FAIL";
+    return { id, title, state, detail: describeError(error), milliseconds: Date.now() - start };
   }
 }
 

@@ -11,6 +11,9 @@ import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
+/** Rules that earlier releases had. Stack files may still override them. */
+const REMOVED_RULES: readonly string[] = ["recreate-kept"];
+
 type Override = ParsedSettings["allowUnsafe"][number];
 
 /** The entry that `--local` adds to its copy of the stack file. */
@@ -87,6 +90,7 @@ function validateOverride(
   rules: readonly OverridableRule[],
   today: string,
 ): SettingsProblem | undefined {
+  if (REMOVED_RULES.includes(id)) return undefined;
   const path = `allowUnsafe[${index}]`;
   const rule = rules.find((candidate) => candidate.id === id);
   if (!rule) {

@@ -290,23 +290,6 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
   },
   {
     ...CHANGE_RULE_DEFAULTS,
-    id: "recreate-kept",
-    severity: ALWAYS_WARNING,
-    summary:
-      "You should remove a topic's `recreate` after one deployment. Otherwise, if somebody adds partitions manually, the next deployment deletes the topic's records.",
-    check: (previous, next) =>
-      remainingTopics(previous, next)
-        .filter(({ before, after }) => before.recreate && after.recreate)
-        .map(({ after: { name } }) => ({
-          message: `Topic ${name} still has recreate: true, so a later deployment deletes its records if somebody adds partitions by hand.`,
-          path: topicSettingPath(name, "recreate"),
-          found: "true, as in the previous deployment",
-          expected: "no value",
-          remedy: "remove recreate, which does not change the topic",
-        })),
-  },
-  {
-    ...CHANGE_RULE_DEFAULTS,
     id: REPLICATION_CHANGED_RULE_ID,
     severity: ALWAYS_ERROR,
     summary:

@@ -68,18 +68,18 @@ describe("topics of a running platform", function () {
       const allowUnsafe = [{ rule: "partitions-decreased", reason: "the agent is to refuse it too", until }];
       await assert.rejects(platform().up({ topics: { items }, allowUnsafe }), (error) => {
         assert.ok(error instanceof ResourceFailedError, String(error));
-        assert.match(error.message, /refuse system\.events {2}partitions 6 → 4/);
+        assert.match(error.message, /system\.events: partitions: Kafka has 6, the stack file says 4/);
         return true;
       });
       assert.equal((await topicFacts(platform().client, ["system.events"]))["system.events"]?.partitions, 6);
     });
 
-    it("R-TOP-05 a topic that the broker rejects fails the deployment with the broker's error, and no topic is changed", async () => {
+    it("R-TOP-05 a topic that the broker rejects fails the deployment with the broker's error, and other topics still change", async () => {
       const { client } = platform();
       await withAdmin(client, (admin) => admin.createTopics({ topics: ["order_paid"], partitions: 1, replicas: 1 }));
       const items = {
         ...EDIT.topics.items,
-        "audit.events": { retention: "30d" },
+        "audit.events": { retention: "400d" },
         "order.paid": { partitions: 3 },
       };
       await assert.rejects(platform().up({ topics: { items } }), (error) => {
@@ -92,7 +92,7 @@ describe("topics of a running platform", function () {
       await withAdmin(client, (admin) => admin.deleteTopics({ topics: ["order_paid"] }));
       assert.ok(!(await topicNames(platform().client)).includes("order.paid"));
       const { config } = (await topicFacts(platform().client, ["audit.events"]))["audit.events"] ?? {};
-      assert.equal(config?.["retention.ms"], "31536000000");
+      assert.equal(config?.["retention.ms"], "34560000000");
     });
 
     it("R-TOP-11 a topic that is removed from the stack file is kept, with its records", async () => {

@@ -71,10 +71,7 @@ describe("verify", () => {
       "R-VAL-13",
     ]);
     assert.equal(code, 1);
-    assert.match(
-      lines[0] ?? "",
-      /^FAIL {2}topics as declared: 1 difference, such as ~ grow billing {2}1 → 2 partitions/,
-    );
+    assert.match(lines[0] ?? "", /^FAIL {2}topics as declared: 1 difference/);
     assert.match(lines[1] ?? "", /^ok/);
     assert.deepEqual(
       out.terminationMessage.map((line) => line.slice(0, 24)),

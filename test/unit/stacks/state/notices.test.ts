@@ -5,8 +5,6 @@
 import assert from "node:assert/strict";
 import { describePodSets } from "../../../../components/podSets.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
-import type { Settings } from "../../../../components/settings.ts";
-import { memoizeByValue } from "../../../../components/shared/memoize.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
 import { flattenAppliedSettings, settingsDigest } from "../../../../stacks/state/appliedSettings.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
@@ -18,34 +16,17 @@ import {
 import { findDataAndAccessLosses } from "../../../../stacks/state/notices.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan, podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
+import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
 import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
 
 type Topic = NonNullable<NonNullable<SettingsInput["topics"]>["items"]>[string];
 type User = NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string];
 
-const settings = memoizeByValue((input: SettingsInput): Settings => loadTestSettings(input).settings);
 const orders = (topic: Topic, more: SettingsInput = {}): SettingsInput => ({
   topics: { items: { orders: topic } },
   ...more,
 });
 
-/** The state after a deployment that was interrupted. */
-function begun(last: PreviousUpdate, input: SettingsInput): PreviousUpdate {
-  const next = settings(input);
-  return { ...last, record: { ...createRolloutRecord(next, last), settings: settingsDigest(next) } };
-}
-
-function finished(last: PreviousUpdate, input: SettingsInput): PreviousUpdate {
-  const [{ record }, next] = [begun(last, input), settings(input)];
-  return {
-    record,
-    stepsFinished: record?.number,
-    applied: flattenAppliedSettings(next),
-    podTemplates: podTemplateDigests(next),
-  };
-}
-
-const deployed = (...inputs: readonly SettingsInput[]): PreviousUpdate => inputs.reduce(finished, {});
 const lost = (last: PreviousUpdate, next: SettingsInput): readonly string[] =>
   findDataAndAccessLosses(last, settings(next)).lostData;
 

@@ -38,6 +38,19 @@ export const PRODUCTION: CasesByRule = {
       says: "planned removal",
     },
   ],
+  "unattended-without-protection": [
+    {
+      what: "an unattended stack without deletion protection",
+      bad: { unattended: true, deletionProtection: false },
+      good: {
+        unattended: true,
+        deletionProtection: false,
+        allowDataLoss: ["deletionProtection: switched off, so the stack can be destroyed"],
+      },
+      at: "deletionProtection",
+      says: "allowDataLoss",
+    },
+  ],
   "prod-shared-hosts": [
     {
       what: "production brokers that may share a Kubernetes node",

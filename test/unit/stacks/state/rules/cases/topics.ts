@@ -33,17 +33,6 @@ export const TOPICS: ChangeCases = {
       says: "for this deployment",
     },
   ],
-  "recreate-kept": [
-    {
-      what: "a recreate that is left over from the previous deployment",
-      rows: "R-TOP-11",
-      from: events({ partitions: 6, recreate: true }),
-      bad: events({ partitions: 6, recreate: true }),
-      good: events({ partitions: 6 }),
-      at: 'topics.items["user.events"].recreate',
-      says: "remove recreate",
-    },
-  ],
   "topic-keeps-less": [
     {
       what: "a shorter default retention that affects automatically created topics",

@@ -1,0 +1,77 @@
+/** Decides which losses a plan lists, and turns those lines into the approvals of the reconcile Job. */
+import { isDeepStrictEqual } from "node:util";
+import type { Settings } from "../../components/settings.ts";
+import { shortDigest } from "../../components/shared/digest.ts";
+import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
+import type { LossApproval, PlanApprovals } from "../../components/topics/approvals.ts";
+import { topicOfLoss, withoutCurrentValue } from "../../components/topics/losses.ts";
+import { settingsDigest } from "../state/appliedSettings.ts";
+import { isInterrupted } from "../state/history.ts";
+import { findDataAndAccessLosses } from "../state/notices.ts";
+import type { DataAndAccessLossWarnings } from "../state/noticeText.ts";
+import type { PreviousUpdate } from "../state/read.ts";
+import { findApprovalProblems, findNewEntries } from "./allowDataLoss.ts";
+import { type LiveTopics, NO_LIVE_TOPICS, readLiveTopicsFile } from "./liveTopics.ts";
+import { possibleLossMatcher } from "./possibleLosses.ts";
+
+export interface PlannedLosses {
+  readonly notices: DataAndAccessLossWarnings;
+  /** The approvals for the rollout record, or undefined if no plan of the stack has ever had any. */
+  readonly approvals: PlanApprovals | undefined;
+  readonly problems: readonly SettingsProblem[];
+}
+
+/** Adds `corrections`, and drops the lines that describe the same changes with other current values. */
+function correctLines(lines: readonly string[], corrections: readonly string[]): string[] {
+  const [exact, changes] = [new Set(corrections), new Set(corrections.map(withoutCurrentValue))];
+  return [
+    ...new Set([...lines.filter((line) => exact.has(line) || !changes.has(withoutCurrentValue(line))), ...corrections]),
+  ];
+}
+
+/** A new id runs the reconcile Job, so a plan without losses keeps the id. */
+function nextApprovals(
+  previous: PreviousUpdate,
+  settings: Settings,
+  losses: readonly LossApproval[],
+): PlanApprovals | undefined {
+  const last = previous.record?.approvals;
+  if (losses.length > 0) {
+    const isRetry = isInterrupted(previous) && isDeepStrictEqual(last?.losses, losses);
+    return isRetry ? last : { id: shortDigest([last?.id, losses.map(({ loss }) => loss)]), losses };
+  }
+  const isUnchanged = !isInterrupted(previous) && previous.record?.settings === settingsDigest(settings);
+  return last === undefined || isUnchanged ? last : { ...last, losses };
+}
+
+/**
+ * The comparison of the settings assumes that nobody has changed Kafka by hand. A new entry of `allowDataLoss` can state
+ * another current value, and a value that the preview has read from Kafka overrides both.
+ * @param hasVolumes see {@link findDataAndAccessLosses}
+ * @param live the deploy library reads Kafka only for the unnamed platform
+ */
+export function planLosses(
+  previous: PreviousUpdate,
+  settings: Settings,
+  hasVolumes: boolean,
+  live: LiveTopics = previous.name === undefined ? readLiveTopicsFile() : NO_LIVE_TOPICS,
+): PlannedLosses {
+  const notices = findDataAndAccessLosses(previous, settings, hasVolumes);
+  const isPossible = possibleLossMatcher(settings);
+  // A new cluster has nothing to lose, even if its stack file was copied together with old entries.
+  const entries = previous.applied !== undefined || hasVolumes ? findNewEntries(previous.applied, settings) : [];
+  const lostData = correctLines(
+    correctLines(notices.lostData, entries.filter(isPossible)),
+    live.corrections.filter(isPossible),
+  );
+  const topicIds = new Map(live.topicIds);
+  const losses = lostData.filter(isPossible).map((loss): LossApproval => {
+    const topicId = topicIds.get(topicOfLoss(loss));
+    return topicId === undefined ? { loss } : { loss, topicId };
+  });
+  return {
+    notices: { ...notices, lostData },
+    approvals: nextApprovals(previous, settings, losses),
+    problems: findApprovalProblems(lostData, entries, settings),
+  };
+}

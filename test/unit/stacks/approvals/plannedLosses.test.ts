@@ -1,0 +1,100 @@
+import assert from "node:assert/strict";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import { renderStackManifests } from "../../../../deploy/render/objects.ts";
+import { planLosses } from "../../../../stacks/approvals/plannedLosses.ts";
+import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
+import { begun, deployed, settings } from "../../../support/settings/deployments.ts";
+import { allowUntilTomorrow } from "../../../support/settings/overrides.ts";
+
+const orders = (topic: object, more: SettingsInput = {}): SettingsInput => ({
+  topics: { items: { orders: topic } },
+  ...more,
+});
+const unattended = (...allowDataLoss: string[]) => ({ unattended: true, deletionProtection: true, allowDataLoss });
+const plan = (last: PreviousUpdate, next: SettingsInput, ...corrections: string[]) =>
+  planLosses(last, settings(next), false, { corrections, topicIds: [] });
+const rules = (...args: Parameters<typeof plan>) => plan(...args).problems.map(({ rule }) => rule);
+const lowered = (from: string) => `orders: retention.ms ${from} → 1d: older records are deleted`;
+const [WEEK, DAY, ABSENT] = [{ retention: "7d" }, { retention: "1d" }, { state: "absent" }];
+const DELETED = "orders: deleted, with all its records";
+
+describe("the approvals of a plan", () => {
+  const changes: Record<string, readonly [SettingsInput, SettingsInput]> = {
+    "a deletion": [orders({}), orders(ABSENT)],
+    "a deletion of an undeclared topic": [{}, orders(ABSENT)],
+    "a recreation": [orders({ partitions: 3 }), orders({ partitions: 2, recreate: true })],
+    "a lower retention": [orders(WEEK), orders({ ...DAY, retentionBytes: "1500M" })],
+    "a switch to compaction": [orders({}), orders({ cleanupPolicy: "compact" })],
+    "an end of compaction": [orders({ cleanupPolicy: "compact" }), orders({})],
+    "a lower default": [orders({}), orders({}, { kafka: { retention: "1d" } })],
+  };
+  for (const [change, [before, after]] of Object.entries(changes)) {
+    it(`are the lines that it lists for ${change}`, () => {
+      const { notices, approvals } = plan(deployed(before), after);
+      assert.deepEqual(
+        approvals?.losses.map(({ loss }) => loss),
+        notices.lostData,
+      );
+    });
+  }
+
+  it("stay the same in a run without changes, and are removed by the next change without running the Job", () => {
+    const last = deployed(orders(WEEK), orders(DAY));
+    const { id } = last.record?.approvals ?? assert.fail();
+    assert.deepEqual(plan(last, orders(DAY)).approvals, last.record?.approvals);
+    assert.deepEqual(plan(last, orders(DAY, { verify: { enabled: false } })).approvals, { id, losses: [] });
+  });
+
+  it("keep their id in a retry, and get a new id if the same loss is approved again", () => {
+    const interrupted = begun(deployed(orders(WEEK)), orders(DAY));
+    const { id } = interrupted.record?.approvals ?? assert.fail();
+    assert.equal(plan(interrupted, orders(DAY)).approvals?.id, id);
+    assert.deepEqual(plan(interrupted, orders(WEEK)).approvals?.losses, []);
+    assert.notEqual(
+      plan(deployed(orders(WEEK), orders(DAY)), orders(DAY, { allowDataLoss: [lowered("7d")] })).approvals?.id,
+      id,
+    );
+  });
+
+  it("use Kafka's value instead of the value in the settings or in allowDataLoss", () => {
+    const [last, next] = [deployed(orders(WEEK)), orders(DAY, unattended(lowered("9d")))];
+    assert.deepEqual(plan(last, next).notices.lostData, [lowered("9d")]);
+    assert.deepEqual(plan(last, next, lowered("30d")).notices.lostData, [lowered("30d")]);
+    assert.ok(rules(last, next, lowered("30d")).includes("data-loss-unapproved"));
+  });
+});
+
+describe("allowDataLoss", () => {
+  it("is required only in an unattended stack", () => {
+    const last = deployed(orders({}));
+    assert.deepEqual(rules(last, orders(ABSENT)), []);
+    assert.deepEqual(rules(last, orders(ABSENT, unattended())), ["data-loss-unapproved"]);
+    assert.deepEqual(rules(last, orders(ABSENT, unattended(DELETED))), []);
+  });
+
+  it("does not approve a second deletion, unless the entry is added once more", () => {
+    const last = deployed(orders({}), orders(ABSENT, unattended(DELETED)), orders({}, unattended(DELETED)));
+    assert.match(plan(last, orders(ABSENT, unattended(DELETED))).problems[0]?.remedy ?? "", /once more/);
+    assert.deepEqual(rules(last, orders(ABSENT, unattended(DELETED, DELETED))), []);
+  });
+
+  it("warns about an entry that the settings cannot lead to, and lists no loss for it", () => {
+    const [last, next] = [deployed(orders(WEEK)), orders(WEEK, unattended(DELETED, lowered("7d")))];
+    assert.deepEqual(plan(last, next).notices.lostData, []);
+    assert.deepEqual(rules(last, next), ["data-loss-approval-unused", "data-loss-approval-unused"]);
+  });
+
+  it("limits the Job of rendered manifests only if the stack is unattended", async () => {
+    const render = async (input: SettingsInput) =>
+      (await renderStackManifests(settings(input))).filter(({ file }) => /topics-init|approved-losses/.test(file));
+    assert.doesNotMatch(JSON.stringify(await render(orders(ABSENT))), /approvals/);
+    assert.match(JSON.stringify(await render(orders(ABSENT, unattended(DELETED)))), /orders: deleted.*approvals/);
+  });
+
+  it("replaces the rule recreate-kept, whose overrides are still accepted", () => {
+    assert.equal(
+      settings(allowUntilTomorrow("as released", "recreate-kept")).allowUnsafe.at(-1)?.rule,
+      "recreate-kept",
+    );
+  });
+});
