@@ -155,6 +155,16 @@ config:
     type: string
     description: If true, Pulumi does not delete resources that hold data. If empty, the environment decides
     default: ""
+  unattended:
+    type: string
+    description: If true, every loss of data must be approved in allowDataLoss
+    default: ""
+  allowDataLoss:
+    type: array
+    items:
+      type: string
+    description: Losses of data that the next deployment may cause
+    default: []
   allowUnsafe:
     type: array
     items:

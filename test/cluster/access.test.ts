@@ -246,4 +246,22 @@ describe("reconciling users, ACLs and quotas on a real broker", function () {
     const again = await reconcile([...left, READER]);
     assert.deepEqual([again.report.outcome, again.report.plan.actions], ["unchanged", []], again.lines);
   });
+
+  it("removes an undeclared ACL while a topic is refused because of a partition that was added by hand", async () => {
+    await reconcile([
+      userWithRole("reader", { role: "consumer", topics: ["orders", "payments"], groups: ["billing"] }),
+    ]);
+    await admin.call(
+      "controller",
+      "CreatePartitions",
+      [{ name: "orders", count: 2, assignments: null }],
+      10_000,
+      false,
+    );
+    const { code, lines } = await reconcile([READER]);
+    assert.equal(code, 3, lines);
+    assert.match(lines, /- allow Read on topic "payments"/);
+    assert.deepEqual(kinds((await reconcile([READER], undefined, { check: true })).report), ["refuse"]);
+    assert.match(lines, /^orders: partitions: Kafka has 2, the stack file says 1\./m);
+  });
 });
