@@ -14,6 +14,7 @@ import { createSettingsRecorder } from "../affected/settingsRecorder.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import { diffFingerprints } from "../plan/fingerprint.ts";
 import { findLiveTopics, type PreviewRun, previewWithLiveTopics, withLiveTopics } from "../plan/livePlan.ts";
+import { findRunningDeploymentWarnings } from "../status/deploymentProgress.ts";
 import { type EngineOptions, requireStackFile } from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
 import { withProgramProcess } from "./programProcess.ts";
@@ -73,13 +74,15 @@ const previewAgainstKafka = (stack: string, options: DeployOptions): Promise<Pre
 /** Returns what a deployment would do, without changing anything. */
 export async function preview(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
   assertStackFileExists(stack, options);
+  const runningDeployment = findRunningDeploymentWarnings(stack, options);
   const { result, settings } = await withProgramProcess(options, (programOptions) =>
     previewAgainstKafka(stack, programOptions),
   );
   // The fingerprint is already complete, so an approval does not depend on who happens to be connected.
   const affected = await findAffected(stack, settings, options);
+  const warnings = [...result.warnings, ...(await runningDeployment)];
   // The result must remain the same object, because it is the key of the cached preview.
-  return affected ? Object.assign(result, { affected }) : result;
+  return Object.assign(result, { warnings }, affected && { affected });
 }
 
 /** Deploys the stack so that it matches its settings. */

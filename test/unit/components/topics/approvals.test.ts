@@ -133,8 +133,8 @@ describe("changes that wait for a refused topic", () => {
     const [first, second] = passwordRotationUsernames("shop");
     const waiting = [
       { kind: "finalise", features: [] },
-      { kind: "credential", login: first ?? "", change: "lock" },
-      { kind: "credential", login: second ?? "", change: "create" },
+      { kind: "credential", login: first, change: "lock" },
+      { kind: "credential", login: second, change: "create" },
     ] as const;
     const applicable = [{ kind: "credential", login: "billing", change: "lock" }] as const;
     const select = (...refused: string[]) =>

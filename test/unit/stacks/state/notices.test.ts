@@ -6,8 +6,7 @@ import assert from "node:assert/strict";
 import { describePodSets } from "../../../../components/podSets.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
-import { flattenAppliedSettings, settingsDigest } from "../../../../stacks/state/appliedSettings.ts";
-import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import {
   planPodChangesWithHistory,
   type RolledOutTemplates,
@@ -15,9 +14,9 @@ import {
 } from "../../../../stacks/state/interruptedPods.ts";
 import { findDataAndAccessLosses } from "../../../../stacks/state/notices.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
-import { formatRestartPlan, podTemplateDigests } from "../../../../stacks/state/restartPlan.ts";
+import { formatRestartPlan } from "../../../../stacks/state/restartPlan.ts";
 import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
-import { loadTestSettings, TODAY } from "../../../support/settings/load.ts";
+import { TODAY } from "../../../support/settings/load.ts";
 
 type Topic = NonNullable<NonNullable<SettingsInput["topics"]>["items"]>[string];
 type User = NonNullable<NonNullable<SettingsInput["users"]>["items"]>[string];
@@ -97,6 +96,7 @@ describe("the plan's notice of lost records", () => {
       orders(COMPACTED, { kafka: { config: { "log.cleaner.min.compaction.lag.ms": "3600000" } } }),
       orders(COMPACTED),
       /^orders: min.compaction.lag.ms 1h → 0ms/,
+      /^undeclared topics .*: min.compaction.lag.ms 1h → 0ms/,
     ],
     "a shorter retention of consumer offsets": [
       {},
