@@ -8,9 +8,11 @@ import { type Acl, formatAcl, parseAcl } from "../../../../kafka/access/acl.ts";
 import type { CommittedOffset, ConsumerGroupOffsets } from "../../../../kafka/client/groupOffsets.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { redactPropertyValue } from "../../../../kafka/values/redaction.ts";
+import type { ConfigChange } from "../../../topics/job/configChange.ts";
 import { mayDeleteRecords } from "../../../topics/job/dataLoss.ts";
 import { formatReconcileAction } from "../../../topics/job/format.ts";
 import { type ActualTopic, planTopics, type ReconcilePlan, type TopicAction } from "../../../topics/job/plan.ts";
+import { findTopicConfigLosses, retentionDefaults } from "../../../topics/losses.ts";
 import { USER_PRINCIPAL_PREFIX } from "../../../users/job/observe.ts";
 import { findChangedSchemaIds, formatChangedSchemaId } from "../schemas/compare.ts";
 import { formatQuotaEntity } from "./diff.ts";
@@ -123,6 +125,14 @@ function planSchemas(
   return { schemas: [], refused };
 }
 
+/** In addition to a lower retention, this finds the limits of compacted topics and the end of tiered storage. */
+function losesRecords(change: ConfigChange, topic: ActualTopic | undefined): boolean {
+  const defaults = { ...retentionDefaults(new Map()), ...topic?.defaults };
+  const before = { ...defaults, ...topic?.config };
+  const after = { ...before, [change.key]: change.to ?? defaults[change.key] ?? "" };
+  return mayDeleteRecords(change) || findTopicConfigLosses(before, after).length > 0;
+}
+
 function planTopicRestore(
   wanted: readonly TopicBackupEntry[],
   actual: ReadonlyMap<string, ActualTopic>,
@@ -147,7 +157,7 @@ function planTopicRestore(
       return [];
     }
     if (action.kind !== "alter") return [action];
-    const lossyChanges = action.changes.filter(mayDeleteRecords);
+    const lossyChanges = action.changes.filter((change) => losesRecords(change, actual.get(action.topic)));
     for (const { key, from, to } of lossyChanges)
       skipped.push(
         `topic ${action.topic}: ${key} stays ${from ?? "default"}, because ${to ?? "default"} could delete records`,

@@ -79,6 +79,22 @@ describe("a restore", () => {
     });
   });
 
+  it("neither deletes tombstones sooner nor switches tiered storage off", () => {
+    const compact = { "cleanup.policy": "compact" };
+    const backup = { topics: [topic("a", { config: compact }), topic("b")] };
+    const topics = [
+      topic("a", { config: { ...compact, "delete.retention.ms": "604800000" } }),
+      topic("b", { config: { "remote.storage.enable": "true" } }),
+    ];
+    assert.deepEqual(planned(backup, { topics }), {
+      does: [],
+      left: [
+        "topic a: delete.retention.ms stays 604800000, because default could delete records",
+        "topic b: remote.storage.enable stays true, because default could delete records",
+      ],
+    });
+  });
+
   it("restores ACLs and quotas, and keeps ACLs that were added after the backup", () => {
     const limit = (value: number) => ({ entity: { user: null }, quotas: { producer_byte_rate: value } });
     const backup = { rights: [{ principal: "User:x", acls: [READ] }], limits: [limit(1)] };
