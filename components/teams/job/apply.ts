@@ -6,16 +6,18 @@
 import { passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
 import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
-import { describeError } from "../../../kafka/client/retry.ts";
+import { describeError, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import { defaultMinInSyncReplicas } from "../../../kafka/topicSettings.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
+import type { LossApproval } from "../../topics/approvals.ts";
 import { formatReconcileAction } from "../../topics/job/format.ts";
 import type { ReconcileAction, TopicAction } from "../../topics/job/plan.ts";
 import { type ReconcileReport, reconcileCluster } from "../../topics/job/reconcile.ts";
 import type { Team } from "../request/owner.ts";
 import { type RequestProblem, requestProblem } from "../request/problem.ts";
 import { applyCrossTeamAcls, type CrossTeamAcl } from "./crossTeamAcls.ts";
+import { keptRecordsProblem } from "./keptRecords.ts";
 import type { TeamServiceAccounts } from "./plan.ts";
 
 export interface DesiredTeamState {
@@ -35,17 +37,19 @@ export interface TeamApplyOptions {
   readonly brokerEndpoint: KafkaClusterClientOptions;
   readonly clusterId: string | undefined;
   /**
-   * Whether this is a periodic check without any new request. Changes that would lose records then wait for the next
-   * request.
+   * Returns the only losses of records that may happen. It is called again after a change, to record which approvals
+   * were used. If it is omitted, every loss is allowed.
    */
-  readonly unattended: boolean;
+  readonly approveLosses?: () => Promise<readonly LossApproval[]>;
+  /** If true, no change may lose records. */
+  readonly unattended?: boolean;
   /** The contact for changes that a team cannot make itself. */
   readonly contact: string | null;
   readonly say: (line: string) => void;
 }
 
 export interface TeamApplyResult {
-  /** The items that the brokers rejected, keyed by team name. */
+  /** The items that were rejected or that keep more records than requested, keyed by team name. */
   readonly problems: ReadonlyMap<string, readonly RequestProblem[]>;
   /** The topics that are no longer requested but still exist. */
   readonly others: ReadonlySet<string>;
@@ -68,21 +72,26 @@ export async function applyTeamChanges(
   const items = indexItemsBySubject(teams);
   let [topics, users] = [teams.flatMap((state) => state.topics), teams.flatMap((state) => state.users)];
   let others: ReadonlySet<string> = new Set();
+  const retry = () => ({ deadline: Date.now() + TIMEOUT_MS, say: () => undefined });
+  const approve = async () =>
+    options.approveLosses && retryUntilDeadline("the edited topics", retry(), options.approveLosses);
   try {
+    let approvals = await approve();
     for (let round = 0; round < MAX_ROUNDS; round += 1) {
-      const report = await reconcileQuietly(cluster, teams, { topics, users }, options);
+      const report = await reconcileQuietly(cluster, teams, { topics, users }, options, approvals);
       others = new Set(report.plan.unmanaged);
-      if (report.outcome === "applied")
-        for (const action of report.plan.actions) {
-          const team = items.get(actionSubject(action))?.team;
-          options.say(`${team === undefined ? "" : `${team}: `}${formatReconcileAction(action)}`);
-        }
+      for (const action of listAppliedActions(report)) {
+        const team = items.get(actionSubject(action))?.team;
+        options.say(`${team === undefined ? "" : `${team}: `}${formatReconcileAction(action)}`);
+      }
+      if (approvals?.length) approvals = await approve();
       if (["applied", "unchanged", "drift"].includes(report.outcome)) {
-        const retry = { deadline: Date.now() + TIMEOUT_MS, say: () => undefined };
+        for (const loss of report.unapproved ?? [])
+          problems.get(items.get(loss.topic)?.team ?? "")?.push(keptRecordsProblem(loss, options.contact));
         const [failed] = await applyCrossTeamAcls(
           cluster,
           teams.flatMap(({ lent }) => lent),
-          retry,
+          retry(),
         );
         return { problems, others, failure: failed && `${failed.topic}: ${failed.message}` };
       }
@@ -102,7 +111,9 @@ export async function applyTeamChanges(
       for (const action of refusals)
         if (action.field !== "replication.factor") refuse(action.topic, () => problemFromPlan(action, options.contact));
       for (const { topic, message } of report.failures) refuse(topic, (at) => problemFromBroker(at, message));
-      if (refused.size + existingFactors.size === 0) return { problems, others, failure: report.reason };
+      // Somebody changed the topic just after its edit was approved. The next round no longer has that approval.
+      const isOutdated = report.unapproved?.some(({ isRefused }) => isRefused);
+      if (refused.size + existingFactors.size === 0 && !isOutdated) return { problems, others, failure: report.reason };
       topics = topics
         .filter(({ name }) => !refused.has(name))
         .map((topic) => withReplicationFactor(topic, existingFactors.get(topic.name)));
@@ -146,6 +157,12 @@ function indexItemsBySubject(teams: readonly DesiredTeamState[]): Map<string, Te
 const actionSubject = (action: ReconcileAction): string =>
   "login" in action ? `user ${action.login}` : "topic" in action ? action.topic : "";
 
+/** A run that rejects some items still applies the others. */
+function listAppliedActions({ plan, failures, waiting = [] }: ReconcileReport): ReconcileAction[] {
+  const skipped = new Set([...failures.map(({ topic }) => topic), ...waiting.map(actionSubject)]);
+  return plan.actions.filter((action) => action.kind !== "refuse" && !skipped.has(actionSubject(action)));
+}
+
 /** Keeps the replication factor of an existing topic, because teams cannot specify it. */
 function withReplicationFactor(topic: TopicSpec, replicationFactor = topic.replicationFactor): TopicSpec {
   if (replicationFactor === topic.replicationFactor) return topic;
@@ -186,7 +203,8 @@ async function reconcileQuietly(
   cluster: KafkaClusterClient,
   teams: readonly DesiredTeamState[],
   { topics, users }: Pick<DesiredTeamState, "topics" | "users">,
-  { brokerEndpoint, clusterId, unattended }: TeamApplyOptions,
+  { brokerEndpoint, clusterId, unattended = false }: TeamApplyOptions,
+  approvals: readonly LossApproval[] | undefined,
 ): Promise<ReconcileReport & { readonly reason: string }> {
   let report: ReconcileReport | undefined;
   const errors: string[] = [];
@@ -215,6 +233,7 @@ async function reconcileQuietly(
     brokers,
     clusterId,
     unattended,
+    approvals,
     others,
     check: false,
     wait: true,

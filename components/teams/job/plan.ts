@@ -22,13 +22,20 @@ import {
   type SubmittedRequest,
   type SubmittedTeamRequests,
 } from "./draft.ts";
-import { passwordRotationProblem, type TeamUserLogin, toTeamTopicSpec, toTeamUserSpec } from "./specs.ts";
+import {
+  passwordRotationProblem,
+  type TeamUserLogin,
+  toTeamTopicSpec,
+  toTeamUserSpec,
+  withOwnSizeLimit,
+} from "./specs.ts";
 import {
   type AppliedTeamState,
   EMPTY_TEAM_STATE,
   pickTopicLimitFields,
   type StoredTeamTopic,
   withAppliedTopics,
+  withFinishedDeletion,
   worstCaseTopicUsage,
 } from "./state.ts";
 
@@ -160,6 +167,8 @@ function planForTeam(
       by: by.id,
       spec: countedSpec,
       ...(absent === undefined ? {} : { absent }),
+      ...(absent === undefined || known?.idToDelete === undefined ? {} : { idToDelete: known.idToDelete }),
+      ...(known?.usedLosses && { usedLosses: known.usedLosses }),
     };
   }
   const deletions = withinLimits.flatMap(({ by, spec, absent }) =>
@@ -195,7 +204,7 @@ function planForTeam(
     logins.push(...own);
   }
   const outcome = {
-    topics: dueTopics.map(({ spec }) => spec),
+    topics: dueTopics.map(({ spec }) => withOwnSizeLimit(spec, platform)),
     users: specs,
     logins,
     ...(platform.acceptsTokens ? { accounts: teamServiceAccounts(team, memory, specs) } : {}),
@@ -242,10 +251,10 @@ function markUnrequestedItems(
   };
   const topics = Object.entries(memory.topics)
     .filter(([name]) => owners(name)?.name === teamDraft.team.name && !platform.topics.has(name))
-    .map(
-      ([name, known]) =>
-        [name, since(teamDraft.topics.has(name) ? known : cancelDeletion(known), teamDraft.topics.has(name))] as const,
-    );
+    .map(([name, stored]) => {
+      const [known, isRequested] = [withFinishedDeletion(stored), teamDraft.topics.has(name)];
+      return [name, since(isRequested ? known : cancelDeletion(known), isRequested)] as const;
+    });
   const users = Object.entries(memory.users)
     .filter(([name]) => !platform.users.has(teamUserName(teamDraft.team.name, name)))
     .map(([name, known]) => [name, since(known, teamDraft.users.has(name))] as const);

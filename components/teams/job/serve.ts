@@ -2,6 +2,7 @@
  * Serves the teams' requests until it is stopped. Each round reads all requests, plans the changes and applies them in
  * batches of teams.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { chunkByWeight } from "../../../kafka/client/chunks.ts";
 import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
@@ -14,6 +15,7 @@ import { deriveTeamPasswords, teamSecretEntries } from "./credentials.ts";
 import type { TeamObjectsClient } from "./objects.ts";
 import { planTeamChanges, type TeamPlan } from "./plan.ts";
 import { publishTeamResults } from "./publish.ts";
+import { approveRequestedLosses } from "./requestedLosses.ts";
 import { TeamRequestReader } from "./requestReader.ts";
 import { type AppliedTeamState, EMPTY_TEAM_STATE } from "./state.ts";
 import { TeamStateStore } from "./stateStore.ts";
@@ -29,7 +31,7 @@ export interface TeamRequestServerOptions {
   readonly say: (line: string) => void;
 }
 
-/** Unchanged teams are reconciled again after this time, which reverts manual changes. */
+/** Unchanged teams are reconciled again after this time, which reverts manual changes unless that would delete records. */
 const RECHECK_INTERVAL_MS = 300_000;
 /**
  * The maximum number of topics and users in one batch of teams. A new topic counts once per partition, and brokers
@@ -84,7 +86,9 @@ export class TeamRequestServer {
       }
       for (const [name, failure] of failures) if (failure !== BATCH_FAILURE) this.#options.say(`${name}: ${failure}`);
       batches.push(
-        ...batch.filter(({ team }) => failures.get(team.name) === BATCH_FAILURE).map((decision) => [decision]),
+        ...batch
+          .filter(({ team }) => failures.get(team.name) === BATCH_FAILURE)
+          .map((decision) => [this.#withStoredState(decision)]),
       );
     }
     if (due.length === 0) return true;
@@ -92,6 +96,11 @@ export class TeamRequestServer {
     // over a limit.
     const next = planTeamChanges(platform, requestsByTeam, this.#states.known, start);
     return next.every((decision) => !isNew(decision) || this.#failed.has(decision.team.name));
+  }
+
+  /** Applying a plan stores which approvals are used up, and the plan's older state must not overwrite that. */
+  #withStoredState(decision: TeamPlan): TeamPlan {
+    return { ...decision, memory: this.#states.known.get(decision.team.name) ?? decision.memory };
   }
 
   #lastServedTime(decision: TeamPlan | undefined): number {
@@ -110,7 +119,10 @@ export class TeamRequestServer {
     const inOrder = due.toSorted((one, other) => this.#lastServedTime(one) - this.#lastServedTime(other));
     const failed = inOrder.filter(({ team }) => this.#failed.has(team.name)).map((decision) => [decision]);
     const others = inOrder.filter(({ team }) => !this.#failed.has(team.name));
-    const [changed, checked] = [others.filter((decision) => !isUnattended(decision)), others.filter(isUnattended)];
+    const [changed, checked] = [
+      others.filter((decision) => !isPeriodicCheck(decision)),
+      others.filter(isPeriodicCheck),
+    ];
     const waiting = [...chunkByWeight(changed, weight, MAX_BATCH_WEIGHT), ...failed];
     return [
       ...waiting.sort(([one], [other]) => this.#lastServedTime(one) - this.#lastServedTime(other)),
@@ -152,8 +164,8 @@ export class TeamRequestServer {
       .filter(({ team }) => !failures.has(team.name))
       .map((decision) => ({ ...decision, passwords: deriveTeamPasswords(secret, decision.logins) }));
     if (wanted.length === 0) return failures;
-    const unattended = wanted.every(isUnattended);
-    const options = { brokerEndpoint, clusterId, unattended, contact: platform.contact, say };
+    const approveLosses = () => approveRequestedLosses(cluster, platform, wanted, this.#states);
+    const options = { brokerEndpoint, clusterId, approveLosses, contact: platform.contact, say };
     const { problems, others, failure } = await this.#apply(cluster, wanted, options);
     if (failure !== undefined && wanted.length > 1) {
       say(`processing ${wanted.length} teams one at a time, because processing them together failed: ${failure}`);
@@ -166,7 +178,7 @@ export class TeamRequestServer {
       const logins = failure === undefined ? teamSecretEntries(decision.logins, passwords, brokerEndpoint) : undefined;
       await publishTeamResults({ ...publishContext, decision, outcome, logins });
       if (failure !== undefined) throw new Error(failure);
-      const memory = teamStateAfterApply(decision, outcome, before.get(team.name));
+      const memory = teamStateAfterApply(this.#withStoredState(decision), outcome, before.get(team.name));
       await this.#states.keep(platform, team, { ...memory, applied: digest });
     });
     return failures;
@@ -179,7 +191,7 @@ export class TeamRequestServer {
  */
 const BATCH_FAILURE = Symbol("untold");
 
-const isUnattended = ({ memory, digest }: TeamPlan): boolean => memory.applied === digest;
+const isPeriodicCheck = ({ memory, digest }: TeamPlan): boolean => memory.applied === digest;
 
 /**
  * Returns the state to store after a plan was applied. It drops locked users and topics that no longer exist. A topic
@@ -191,10 +203,14 @@ export function teamStateAfterApply(
   before = EMPTY_TEAM_STATE,
 ): AppliedTeamState {
   const stays = (name: string) => !left.includes(name) || others.has(name);
-  const refused = new Set(problems.flatMap(({ at: [map, name] }) => (map === "topics" ? [name] : [])));
+  const refused = new Set(
+    problems.flatMap(({ at: [map, name], severity }) => (map === "topics" && severity === "error" ? [name] : [])),
+  );
   const topics = Object.entries(memory.topics).map(([name, known]) => {
     const change = refused.has(name) ? { spec: before.topics[name]?.spec ?? known.spec } : changes[name];
-    return [name, { ...known, ...change }] as const;
+    const topic = { ...known, ...change };
+    if (change && !refused.has(name)) delete topic.usedLosses;
+    return [name, topic] as const;
   });
   return {
     topics: Object.fromEntries(topics.filter(([name]) => stays(name))),

@@ -1,10 +1,12 @@
 /** Converts the topics and users of a request into Kafka specs, applying the platform's and the team's defaults. */
+
 import { usernameForGeneration, validPasswordGenerations } from "../../../kafka/access/logins.ts";
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
 import { resolveUserSettings } from "../../../kafka/access/userSettings.ts";
 import { tokenPrincipals } from "../../../kafka/security/tokens.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import { resolveTopicSettings } from "../../../kafka/topicSettings.ts";
+import { parseQuantityBytes } from "../../../kafka/values/units.ts";
 import { teamUserName, toStackUserEntry, toTopicDeclaration } from "../request/items.ts";
 import type { Team } from "../request/owner.ts";
 import { type RequestProblem, requestProblem } from "../request/problem.ts";
@@ -23,6 +25,15 @@ export interface TeamUserLogin {
 
 export const toTeamTopicSpec = (name: string, topic: RequestedTopic, { defaults }: RequestServerConfig): TopicSpec =>
   resolveTopicSettings(name, toTopicDeclaration(topic), defaults);
+
+/**
+ * Sets the default size limit on the topic itself. If the topic inherited it from the brokers, a lower
+ * `kafka.retentionBytes` would delete the team's records without any request.
+ */
+export function withOwnSizeLimit(spec: TopicSpec, { defaults }: RequestServerConfig): TopicSpec {
+  const bytes = Math.floor(parseQuantityBytes(defaults.retentionBytes) ?? -1);
+  return { ...spec, config: { "retention.bytes": String(bytes), ...spec.config } };
+}
 
 /**
  * Returns a problem if a credential change would invalidate the password that running applications use, or undefined if

@@ -32,7 +32,20 @@ export interface StoredTeamTopic extends StoredItem<RequestedTopic> {
   readonly spec: TopicLimitFields;
   /** The time at which the topic was marked for deletion. */
   readonly absent?: number;
+  /**
+   * The id of the topic that `state: absent` refers to, or null if that topic is gone. It is forgotten only when the team
+   * requests the topic as present, so that sending the same request again cannot delete a newer topic.
+   */
+  readonly idToDelete?: string | null;
+  /** The losses that the edit since `item` no longer approves, because Kafka has had another value in the meantime. */
+  readonly usedLosses?: readonly string[];
 }
+
+/** Release 0.5.0 and earlier stored no topic id, but accepted the item only after they had deleted the topic. */
+export const withFinishedDeletion = (known: StoredTeamTopic): StoredTeamTopic =>
+  known.item.state === "absent" && known.absent !== undefined && known.idToDelete === undefined
+    ? { ...known, idToDelete: null }
+    : known;
 
 export interface AppliedTeamState {
   readonly topics: Readonly<Record<string, StoredTeamTopic>>;

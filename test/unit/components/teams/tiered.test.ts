@@ -86,7 +86,10 @@ describe("tiered topics of teams", () => {
     ] as const) {
       const fromFile = loadFile(stack({}, false), fields).topics.items.find(({ name }) => name === "shop.clicks");
       assert.equal(fromFile?.config["local.retention.ms"], local);
-      assert.deepEqual(plan(stack({}, true), fields).topics[0]?.config, fromFile.config);
+      assert.deepEqual(plan(stack({}, true), fields).topics[0]?.config, {
+        "retention.bytes": "-1",
+        ...fromFile.config,
+      });
     }
   });
 
