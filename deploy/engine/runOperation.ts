@@ -16,6 +16,7 @@ import { type OpenedPulumiStack, openPulumiStack, stackFilePath } from "./engine
 import { readEscDefinition } from "./esc.ts";
 import { connectStackToProgram, type ProgramProcess } from "./programProcess.ts";
 import { redactEngineOutput } from "./redact.ts";
+import { readFailedJobLogs } from "./reports/jobLogs.ts";
 import type { Operation, OperationResult, Outputs } from "./results.ts";
 import { forwardFirstAbortSignal } from "./stopOnce.ts";
 
@@ -179,6 +180,7 @@ export async function runOperation<T>(
       target: options.target,
       stackFile: stackFilePath(name, options),
       stackFiles: listStackFileNames(dirname(stackFilePath(name, options))),
+      jobLogs: await readFailedJobLogs(name, options, events.collected().messages),
       stuckPods: pods?.stuckPods() ?? [],
       refusedWorkloads: admission?.refused() ?? [],
       failedBeforeStop: admission?.failedBeforeStop() ?? [],

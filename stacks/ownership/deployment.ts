@@ -2,15 +2,13 @@
  * Refuses a preview or a deployment that would change another stack's Kafka. It runs before any resource is registered,
  * so a refusal leaves no record in the state. deploy/engine/clusterGuard.ts covers the operations that run no program.
  */
-import * as pulumi from "@pulumi/pulumi";
 import type { Settings } from "../../components/settings.ts";
 import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { isUnitTest } from "../../components/shared/testing/pulumiMocks.ts";
 import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
-import { fetchStateResources } from "../state/engineCalls.ts";
 import { identitySecretName } from "../state/identity.ts";
-import type { PlatformLocation, StackState } from "../state/read.ts";
+import { type PlatformLocation, readStackState, type StackState } from "../state/read.ts";
 import { extractFootprint, type Footprint } from "./footprint.ts";
 import { isOfOtherEnvironment, type Occupant, type Occupants } from "./occupants.ts";
 import { CONTEXT_PATH, describeOwnKafka, wrongClusterError } from "./problems.ts";
@@ -34,7 +32,9 @@ export async function assertOwnCluster(
   findOccupants: OccupantLookup,
   hasVolumes: boolean,
 ): Promise<SettingsProblem[]> {
-  const stored = extractFootprint(await withUnfinishedResources(state), location);
+  // The state of a stack without outputs is read without its resources, but an unfinished first deployment has some.
+  const hasResources = Object.keys(state.resources).length > 0 || isUnitTest();
+  const stored = extractFootprint(hasResources ? state : await readStackState(false), location);
   const { namespace = settings.namespace.name, identitySecret = identitySecretName(settings.names.brokers) } = stored;
   const isNew = !stored.isEstablished && stored.objects.length === 0;
   // The namespace may still change while the first deployment is unfinished.
@@ -52,13 +52,6 @@ export async function assertOwnCluster(
   if (verdict?.kind === "foreign")
     throw new SettingsError([wrongClusterError(footprint, verdict.evidence, SELECT_CLUSTER)], "with the change");
   return verdict?.kind === "absent" && footprint.objects.length > 0 ? [absentWarning(footprint)] : [];
-}
-
-/** `readStackState` skips the resources of a stack without outputs, but an unfinished first deployment has some. */
-async function withUnfinishedResources(state: StackState): Promise<StackState> {
-  if (Object.keys(state.resources).length > 0 || isUnitTest()) return state;
-  const stack = `${pulumi.getOrganization()}/${pulumi.getProject()}/${pulumi.getStack()}`;
-  return { ...state, resources: await fetchStateResources(stack) };
 }
 
 /** A second platform in a namespace would overwrite the first, or share its labels, Services and team requests. */

@@ -74,7 +74,7 @@ describe("a stack that is run against another stack's cluster", function () {
     await assertRefused("wrong-cluster", () => dev.destroy(inProd()));
   });
 
-  it("finishes that deployment in its own cluster, and replaces nothing to fix the context", async () => {
+  it("finishes that deployment in its own cluster, and replaces nothing when the context is set", async () => {
     const { warnings } = await dev.up();
     const [, context] =
       /\[context-not-set\].*\n.*set kubernetes\.context=(\S+)/.exec(warnings.map(({ text }) => text).join("\n")) ?? [];

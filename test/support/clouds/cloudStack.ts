@@ -72,7 +72,10 @@ export class CloudStack {
     const config = Object.fromEntries(Object.entries(this.#settings).map(([key, value]) => [KEY_PREFIX + key, value]));
     const { configFile } = this.options;
     const previous = existsSync(configFile) ? readFileSync(configFile, "utf8") : "";
-    writeFileSync(configFile, buildStackWorkingCopy(stringify({ config }), previous));
+    writeFileSync(
+      configFile,
+      buildStackWorkingCopy(stringify({ config }), previous, this.#settings.kubernetes?.context ?? undefined),
+    );
   }
 
   /** Sets the first `set key=value` of each remedy, and reads it as the flag `--set` would. */
