@@ -38,6 +38,12 @@ export interface RolloutState {
    * cluster is lost and starts again.
    */
   readonly firstVoters?: readonly number[];
+  /** The StatefulSets whose pod templates had manual edits, and what the rollout with this number did with the edits. */
+  readonly manualEdits?: {
+    readonly number: number;
+    readonly kept: readonly string[];
+    readonly reverted: readonly string[];
+  };
 }
 
 /** The safety rules that `allowUnsafe` overrides and that change what a Job does. */

@@ -25,6 +25,8 @@ import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts"
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
 import { readRolledOutTemplates } from "./state/interruptedPods.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
+import { readStoredWorkloads } from "./state/manualEdits/objects.ts";
+import { REFRESH_ENV } from "./state/manualEdits/refresh.ts";
 import { formatLossNotices } from "./state/noticeText.ts";
 import {
   type PreviousUpdate,
@@ -33,6 +35,7 @@ import {
   readPreviousUpdate,
   readStackState,
 } from "./state/read.ts";
+import type { EditedNodeSets } from "./state/restartPlan.ts";
 import { assertSafeChange } from "./state/rules/check.ts";
 import { stashReusedGeneratedValues } from "./state/write.ts";
 
@@ -49,6 +52,7 @@ export interface CheckedDeployment {
   readonly overwrite: boolean;
   /** The pod template of each StatefulSet whose rollout was complete according to Pulumi's state. */
   readonly rolledOut: ReturnType<typeof readRolledOutTemplates>;
+  readonly edited: EditedNodeSets;
   /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
   readonly certManager: CertManagerRelease | undefined;
 }
@@ -120,7 +124,12 @@ async function runChecks(
     ...(queriesCluster ? [findClusterProblems(previous, settings, checkOptions)] : []),
     ...(queriesCluster && !options.kubernetes ? [findContextWarnings(settings)] : []),
   ]);
-  const manualChanges = await findManualChanges(previous, settings, lookups.listLiveObjects);
+  const rolledOut = readRolledOutTemplates(state, location);
+  const manualChanges = await findManualChanges(previous, settings, lookups.listLiveObjects, {
+    stored: readStoredWorkloads(state, location),
+    rolledOut,
+    isRefreshing: process.env[REFRESH_ENV] === "true",
+  });
   const stash = stashReusedGeneratedValues(identity.former, scope);
 
   const notices = formatLossNotices(losses.notices);
@@ -143,12 +152,18 @@ async function runChecks(
     settings,
     identity,
     rollout: {
-      ...createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
+      ...createRolloutRecord(
+        settings,
+        rolloutBase,
+        chooseInitialVoters(settings, identity, previous.record),
+        manualChanges,
+      ),
       ...(losses.approvals && { approvals: losses.approvals }),
     },
     stash,
     overwrite: mayOverwriteFields(problems),
-    rolledOut: readRolledOutTemplates(state, location),
+    rolledOut,
+    edited: manualChanges,
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

@@ -6,7 +6,7 @@ import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
 import { sum } from "../../kafka/values/lists.ts";
 import { formatVoterEndpoints } from "../brokers/config/voterEndpoints.ts";
-import type { PlatformContext } from "../context.ts";
+import type { PlatformContext, RolloutState } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId } from "../dependencies.ts";
 import { listExternalListeners } from "../externalAccess/externalListeners.ts";
@@ -44,7 +44,7 @@ export const preflight = {
       isNew: rollout.isNew,
       formerBrokers: rollout.formerBrokers,
       leavingIds: rollout.leavingBrokers?.map(({ id }) => id),
-      sets: plannedNodeSets(stack),
+      sets: plannedNodeSets(stack, rollout),
     });
   },
 } satisfies ComponentDefinition;
@@ -152,17 +152,20 @@ const jobArgs = ({ labels, adminAgent, imagePullSecrets }: PlatformContext) => (
   imagePullSecrets,
 });
 
+const rollDigest = ({ pods = [], manualEdits }: RolloutState): string =>
+  shortDigest(manualEdits ? [pods, manualEdits] : pods);
+
 /** Returns the arguments of the Jobs that surround a rolling restart. These Jobs run again whenever the arguments change. */
 const rollingRestartJobArgs = (context: PlatformContext) => ({
   ...jobArgs(context),
-  roll: shortDigest(context.rollout.pods ?? []),
+  roll: rollDigest(context.rollout),
   rebalance: rebalanceOptions(context.stack),
 });
 
 /**
  * Returns the StatefulSets of the nodes with their final templates, in the order in which a deployment updates them.
  */
-function plannedNodeSets(settings: Settings): NodeSetTemplate[] {
+function plannedNodeSets(settings: Settings, { manualEdits }: RolloutState): NodeSetTemplate[] {
   const sets = describePodTemplates(settings);
   const pools = new Map(
     listBrokerSets(settings).flatMap(({ statefulSet, name, firstId }) =>
@@ -174,6 +177,8 @@ function plannedNodeSets(settings: Settings): NodeSetTemplate[] {
     role: role as NodeSetTemplate["role"],
     replicas,
     ...(pools.has(name) && { pool: pools.get(name) }),
+    ...(manualEdits?.kept.includes(name) && { keepsEdits: true }),
+    ...(manualEdits?.reverted.includes(name) && { revertsEditsIn: manualEdits.number }),
     // Brokers are the voters if the stack has neither dedicated controllers nor ZooKeeper.
     votes: role !== "brokers" || sets.length === 1,
     template: template as NodeSetTemplate["template"],

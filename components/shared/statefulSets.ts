@@ -50,12 +50,14 @@ export const deletionPolicyAnnotation = (deletionProtection: boolean): Record<st
   "pulumi.com/deletionPropagationPolicy": deletionProtection ? "orphan" : "background",
 });
 
+export const VOLUME_SIZES_ANNOTATION = "kafka-platform/volumes";
+
 /**
  * Returns an annotation with the configured volume sizes, so that a change shows up in the plan even though claim
  * templates are ignored.
  */
 export const volumeSizesAnnotation = (storage: NodeStorageSettings): Record<string, string> => ({
-  "kafka-platform/volumes": listVolumeSizes(storage)
+  [VOLUME_SIZES_ANNOTATION]: listVolumeSizes(storage)
     .map(([name, size]) => `${name}=${size}`)
     .join(","),
 });

@@ -7,6 +7,7 @@ import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { Connection } from "../cluster/connections.ts";
 import type { RefusedProblem } from "../engine/errors.ts";
 import type { OperationResult } from "../engine/results.ts";
+import { formatUndoneChanges } from "./manualChanges.ts";
 import { planDataLossSections, planLinesWithoutLossNotices } from "./notices.ts";
 import {
   changedResources,
@@ -63,6 +64,7 @@ export function summaryParts(plan: OperationResult, isShort: boolean): PlanPart[
     ...planDataLossSections(plan).map((section) => ({ kind: "danger" as const, ...section })),
     { kind: "change", title: "New stack", lines: newStackLines(plan) },
     { kind: "change", title: PART_TITLES.pods, lines: formatPodChanges(plan) },
+    { kind: "change", title: "Manual changes that are undone", lines: formatUndoneChanges(plan) },
     { kind: "change", title: "Topics", lines: rest.topics },
     { kind: "change", title: "Users", lines: rest.users },
     { kind: "change", title: "Volumes", lines: plan.volumePlan },

@@ -4,9 +4,11 @@
  * new code of the agent.
  */
 import { pluralize } from "../../kafka/values/messageText.ts";
+import { isInPodTemplate } from "../../stacks/apiServer/fieldConflicts.ts";
 import { poolLabel } from "../../stacks/state/pools/podSetLabels.ts";
 import type { OperationResult, Step, StepPods } from "../engine/results.ts";
 import { poolOfStep } from "./dataLoss.ts";
+import { findUndoneChanges } from "./manualChanges.ts";
 import { changedResources, formatObjectLabel } from "./objectChanges.ts";
 
 const IMAGE_PATH = /ontainers\[\d+\]\.image$/;
@@ -29,15 +31,17 @@ function formatScaling({ before, after }: StepPods): string[] {
   return [`${pluralize(count, "pod")} ${count === 1 ? "is" : "are"} ${after > before ? "added" : "removed"}${total}`];
 }
 
-function formatRestart({ op, diff }: Step, pods: StepPods): string[] {
+function formatRestart({ op, diff }: Step, pods: StepPods, undoesEdits: boolean): string[] {
   const count = Math.min(pods.before, pods.after);
   if (count === 0) return [];
   const subject = pluralize(count, "pod");
   const verb = count === 1 ? "restarts" : "restart";
   if (op === "replace") return [`${subject} ${verb} at once, because the object is replaced`];
   const paths = diff.filter((path) => path.startsWith("spec.template"));
-  if (paths.length === 0) return [];
   const reasons = restartReasons(paths, pods);
+  if (undoesEdits)
+    return [`${subject} ${verb} because of ${reasons && `${reasons} and `}a manual change that is undone`];
+  if (paths.length === 0) return [];
   return pods.hasUnknownValues && reasons === "a new configuration"
     ? [`${subject} may restart, because the preview cannot know all of the configuration`]
     : [`${subject} ${verb} because of ${reasons}`];
@@ -60,15 +64,17 @@ function planLabel(step: Step): string {
 /** Whether a line of the section announces a restart. */
 export const isRestartLine = (line: string): boolean => /^\S.*(?<!\bno) restarts?\b/.test(line);
 
-export function formatPodChanges({ restartPlan, steps }: OperationResult): string[] {
+export function formatPodChanges(plan: OperationResult): string[] {
+  const { restartPlan, steps } = plan;
   const unpredicted = changedResources(steps).flatMap((step) => {
     if (step.pods === undefined) return [];
     const predicted = predictedLines(restartPlan, step);
-    const restart = predicted.some(isRestartLine) ? [] : formatRestart(step, step.pods);
+    const undoesEdits = findUndoneChanges(plan, step).some(isInPodTemplate);
+    const restart = predicted.some(isRestartLine) ? [] : formatRestart(step, step.pods, undoesEdits);
     const scaling = predicted.some((line) => /added|removed/.test(line)) ? [] : formatScaling(step.pods);
     return restart.length + scaling.length === 0 ? [] : [{ step, restart, changes: [...restart, ...scaling] }];
   });
-  // The settings predict no restart if, for example, a refresh finds that somebody has edited the pod template.
+  // The settings predict no restart if, for example, a refresh finds an edit that the program could not look up.
   const contradicted = unpredicted
     .filter(({ restart }) => restart.length > 0)
     .map(({ step }) => `${planLabel(step)}: no restart`);

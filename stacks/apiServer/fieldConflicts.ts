@@ -1,72 +1,128 @@
-/** Computes the conflicts that a server-side apply would report, from the `managedFields` of the live object. */
-import type { KubernetesObject } from "@kubernetes/client-node";
+/**
+ * Computes which changes of other field managers an update undoes, from the `managedFields` of the live object.
+ *
+ * The provider's server-side apply overwrites every field that the program specifies. Before each update, the provider
+ * also takes over all fields of kubectl (`fixCSAFieldManagers` in pulumi-kubernetes), so the apply removes the fields
+ * that kubectl added. A preview skips that step, which is why Pulumi's own diff never shows the removal.
+ */
+import type { KubernetesObject, V1ManagedFieldsEntry } from "@kubernetes/client-node";
 import { DeferredValue } from "../../components/shared/deferred.ts";
+import { containsValue, getField, hasExtraValue, isFilledIn, isNested, isOmittable } from "./fieldValues.ts";
 
 export interface FieldConflict {
   /** The path of the field, for example `spec.template.spec.containers[name=kafka].image`. */
   readonly path: string;
-  /** The field manager that owns the field now, for example `kubectl`. */
-  readonly manager: string;
+  /** The field manager that made the change, for example `kubectl-edit`, if Kubernetes has a record of it. */
+  readonly manager?: string;
+  /** Undefined if the field was removed by hand. */
   readonly found: unknown;
+  /** Undefined if the field was added by hand. */
   readonly wanted: unknown;
 }
 
-/** Kubernetes' FieldsV1: `f:<name>` is a field, `k:<json>` is the list item with these keys, and a node without children is a value. */
+/**
+ * Kubernetes' FieldsV1. `f:<name>` is a field, `k:<json>` is the list item with these keys, `v:<json>` is a member of a
+ * set, and `.` is the node itself. A node without children is a value that is replaced as a whole.
+ */
 type FieldSet = { readonly [key: string]: FieldSet };
-type Difference = Omit<FieldConflict, "manager">;
 
-const PROVIDER_MANAGER = /^pulumi-(resource-)?kubernetes/;
+const isProvider = ({ manager = "" }: V1ManagedFieldsEntry): boolean => /^pulumi-(resource-)?kubernetes/.test(manager);
 
-/** Returns the fields that a manager other than Pulumi owns, and for which `desired` has a different value. */
+const isTakenOver = ({ manager = "", subresource }: V1ManagedFieldsEntry): boolean =>
+  /^(kubectl|before-first-apply)/.test(manager) && !subresource;
+
+const differencesOf = ({ fieldsV1 = {} }: V1ManagedFieldsEntry, live: object, desired: object): FieldConflict[] =>
+  findDifferences(fieldsV1 as FieldSet, { path: "", found: live, wanted: desired }, "");
+
+/** Returns the fields of other managers that an update to `desired` overwrites or removes. */
 export function findFieldConflicts(live: KubernetesObject, desired: object): FieldConflict[] {
-  const conflicts = (live.metadata?.managedFields ?? []).flatMap(({ manager = "", fieldsV1 = {} }) =>
-    PROVIDER_MANAGER.test(manager)
-      ? []
-      : findDifferences(fieldsV1 as FieldSet, live, desired, "").map((difference) => ({ ...difference, manager })),
-  );
+  const owned = (live.metadata?.managedFields ?? [])
+    .filter((entry) => !isProvider(entry))
+    .flatMap((entry) => differencesOf(entry, live, desired).map((difference) => ({ difference, entry })));
+  // An added field stays for as long as it has an owner that the provider does not take over.
+  const staying = new Set(owned.flatMap(({ difference, entry }) => (isTakenOver(entry) ? [] : difference.path)));
+  const conflicts = owned
+    .filter(({ difference: { path, wanted } }) => wanted !== undefined || !staying.has(path))
+    .map(({ difference, entry: { manager = "" } }) => ({ ...difference, manager }));
   // Report each field once. A field can appear several times, because all managers that applied the same value own it.
   return [...new Map(conflicts.map((conflict) => [conflict.path, conflict])).values()];
 }
 
-function findDifferences(fields: FieldSet, found: unknown, wanted: unknown, path: string): Difference[] {
-  if (found === undefined || wanted === undefined) return [];
+/**
+ * Returns the manual changes to a pod template that the provider owns. If the provider updates an object whose `spec`
+ * is ignored, it applies a copy of the live `spec`. Only such a copy includes the deprecated field `serviceAccount`.
+ */
+export const findCopiedFields = (live: KubernetesObject, desired: object): FieldConflict[] =>
+  (live.metadata?.managedFields ?? [])
+    .filter((entry) => isProvider(entry) && entry.operation === "Apply")
+    .filter(({ fieldsV1 }) =>
+      ["f:spec", "f:template", "f:spec", "f:serviceAccount"].reduce<unknown>(getField, fieldsV1),
+    )
+    .flatMap((entry) => differencesOf(entry, live, desired))
+    .filter(isInPodTemplate);
+
+export const isInPodTemplate = ({ path }: Pick<FieldConflict, "path">): boolean => path.startsWith("spec.template.");
+
+function findDifferences(fields: FieldSet, field: FieldConflict, name: string): FieldConflict[] {
+  const { path, found, wanted } = field;
+  if (found === undefined || wanted instanceof DeferredValue || path === "status") return [];
   const children = Object.entries(fields);
-  if (children.length === 0) return path === "" || matches(found, wanted) ? [] : [{ path, found, wanted }];
+  if (children.length === 0)
+    return path === "" || (containsValue(found, wanted, name) && !hasExtraValue(found, wanted, name)) ? [] : [field];
   return children.flatMap(([key, child]) => {
-    const name = key.slice(2);
-    if (key.startsWith("f:"))
-      return findDifferences(
-        child,
-        getField(found, name),
-        getField(wanted, name),
-        path === "" ? name : `${path}.${name}`,
-      );
+    const text = key.slice(2);
+    if (key.startsWith("f:")) return findDifferences(child, childField(field, text), text);
+    if (key.startsWith("v:")) {
+      const member: unknown = JSON.parse(text);
+      const isWanted = Array.isArray(wanted) && wanted.includes(member);
+      return isWanted ? [] : [{ path: `${path}[${text}]`, found: member, wanted: undefined }];
+    }
     if (!key.startsWith("k:")) return [];
-    const keys = Object.entries(JSON.parse(name) as Record<string, string | number>);
-    const selector = keys.map((pair) => pair.join("=")).join();
-    return findDifferences(child, findListItem(found, keys), findListItem(wanted, keys), `${path}[${selector}]`);
+    const item = listItem(field, Object.entries(JSON.parse(text) as Record<string, unknown>));
+    const isAdded = item.wanted === undefined && "." in child && !isFilledIn("", item.found);
+    return isAdded ? [item] : findDifferences(child, item, "");
   });
 }
 
-const getField = (object: unknown, name: string): unknown =>
-  typeof object === "object" && object !== null ? (object as Record<string, unknown>)[name] : undefined;
+/** Returns the fields of the desired pod template that an object lacks. Kubernetes does not record who removes a field. */
+export const findMissingTemplateFields = (object: unknown, desired: object): FieldConflict[] =>
+  findMissing(["spec", "template"].reduce(childField, { path: "", found: object, wanted: desired }));
+
+function findMissing(field: FieldConflict): FieldConflict[] {
+  const { found, wanted } = field;
+  if (found === undefined) return isOmittable(wanted) ? [] : [field];
+  if (!isNested(wanted)) return [];
+  if (!Array.isArray(wanted)) return Object.keys(wanted).flatMap((name) => findMissing(childField(field, name)));
+  // A list without such keys is replaced as a whole, so whoever removes an item becomes the list's owner.
+  return wanted.flatMap((item) => {
+    const key = ["mountPath", "name", "topologyKey", "ip"].find((name) => typeof getField(item, name) === "string");
+    if (key === undefined) return [];
+    const isUnique = wanted.every((other) => other === item || getField(other, key) !== getField(item, key));
+    return isUnique ? findMissing(listItem(field, [[key, getField(item, key)]])) : [];
+  });
+}
+
+const childField = ({ path, found, wanted }: FieldConflict, name: string): FieldConflict => ({
+  path: path === "" ? name : `${path}.${name}`,
+  found: getField(found, name),
+  wanted: getField(wanted, name),
+});
 
 /**
- * Finds the list item that has these key values. If the item omits a key, such as a port's `protocol`, that key counts
+ * Selects the list item that has these key values. If the item omits a key, such as a port's `protocol`, that key counts
  * as a match, because the API server fills in a default.
  */
-const findListItem = (list: unknown, keys: readonly (readonly [string, unknown])[]): unknown =>
-  Array.isArray(list)
-    ? list.find((item) => keys.every(([key, value]) => (getField(item, key) ?? value) === value))
-    : undefined;
-
-/**
- * Whether the live value `found` contains everything in `wanted`. Extra fields are ignored, because the API server adds
- * defaults. A DeferredValue always matches, because its value is not known until the deployment runs.
- */
-function matches(found: unknown, wanted: unknown): boolean {
-  if (wanted === undefined || wanted instanceof DeferredValue) return true;
-  if (typeof wanted !== "object" || wanted === null) return found === wanted;
-  if (Array.isArray(wanted) && getField(found, "length") !== wanted.length) return false;
-  return Object.entries(wanted).every(([key, value]) => matches(getField(found, key), value));
+function listItem(
+  { path, found, wanted }: FieldConflict,
+  keys: readonly (readonly [string, unknown])[],
+): FieldConflict {
+  const select = (list: unknown): unknown =>
+    Array.isArray(list)
+      ? list.find((item) => keys.every(([key, value]) => (getField(item, key) ?? value) === value))
+      : undefined;
+  return {
+    path: `${path}[${keys.map((pair) => pair.join("=")).join()}]`,
+    found: select(found),
+    wanted: select(wanted),
+  };
 }

@@ -1,63 +1,56 @@
 /**
- * Finds fields that somebody changed outside the stack file, for example with `kubectl scale`. The provider overwrites
- * such fields (see stacks/provider.ts), so the plan has to report them first.
+ * Finds fields that somebody added, changed or removed outside the stack file, for example with `kubectl patch`. An
+ * update undoes such changes (see stacks/apiServer/fieldConflicts.ts), so the plan has to report them first.
  */
-import type { KubernetesObject } from "@kubernetes/client-node";
 import { describePodSets } from "../../components/podSets.ts";
 import type { Settings } from "../../components/settings.ts";
-import { platformPodSelector } from "../../components/shared/labels.ts";
-import { type KubernetesKind, listKubernetesObjects } from "../../components/shared/objects.ts";
 import { formatSettingPath, getAtPath } from "../../components/shared/settings/path.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
-import { type FieldConflict, findFieldConflicts } from "../apiServer/fieldConflicts.ts";
-import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
-import { componentSpecsForSettings } from "../contents.ts";
-import { MANUAL_CHANGE_RULES } from "../settings/rules/inCluster.ts";
+import {
+  type FieldConflict,
+  findCopiedFields,
+  findFieldConflicts,
+  findMissingTemplateFields,
+  isInPodTemplate,
+} from "../apiServer/fieldConflicts.ts";
 import { readAppliedValue } from "./appliedSettings.ts";
+import { previousSettings } from "./foreignObjects.ts";
+import { isUnfinished } from "./interrupted.ts";
+import { planPodChangesWithHistory, type RolledOutTemplates } from "./interruptedPods.ts";
+import { type ComparedObject, needsUpdate } from "./manualEdits/nodeSets.ts";
+import {
+  type DesiredObject,
+  type LiveKubernetesObject,
+  type LiveObjectLookup,
+  listDesiredObjects,
+} from "./manualEdits/objects.ts";
+import {
+  formatRestartCause,
+  lookupFailedWarning,
+  type ManualChangeOutcome,
+  manualChangeWarning,
+} from "./manualEdits/warnings.ts";
 import type { PreviousUpdate } from "./read.ts";
+import type { EditedNodeSets } from "./restartPlan.ts";
 
-/** An object as the API server returns it. */
-export type LiveKubernetesObject = KubernetesObject & { readonly kind: KubernetesKind };
-export type LiveObjectLookup = (settings: Settings) => Promise<readonly LiveKubernetesObject[]>;
+export { type LiveKubernetesObject, type LiveObjectLookup, listLiveObjectsInCluster } from "./manualEdits/objects.ts";
 
-export interface ManualChanges {
+export interface ManualChanges extends EditedNodeSets {
   readonly warnings: readonly SettingsProblem[];
   /** Whether brokers or controllers were added by hand. They must be drained before their StatefulSet is scaled down again. */
   readonly hasExtraNodes: boolean;
 }
 
-const NO_MANUAL_CHANGES: ManualChanges = { warnings: [], hasExtraNodes: false };
-const [CHANGED_BY_HAND, NOT_CHECKED] = MANUAL_CHANGE_RULES;
-const MAX_VALUE_LENGTH = 60;
+/** What Pulumi knows about the running objects. */
+export interface EngineView {
+  readonly stored?: readonly LiveKubernetesObject[];
+  readonly rolledOut?: RolledOutTemplates;
+  readonly isRefreshing?: boolean;
+}
 
-/**
- * Lists the platform's running objects of the kinds that people edit in an emergency. Secrets are left out, so that
- * their values cannot appear in a plan.
- */
-export const listLiveObjectsInCluster: LiveObjectLookup = async ({ kubernetes, namespace }) => {
-  const { apps, batch, core, policy } = await loadKubernetesClient(kubernetes);
-  const labelSelector = Object.entries(platformPodSelector({}))
-    .map((label) => label.join("="))
-    .join();
-  const query = { namespace: namespace.name, labelSelector };
-  const list = async (
-    kind: KubernetesKind,
-    request: Promise<{ items: KubernetesObject[] }>,
-  ): Promise<LiveKubernetesObject[]> => (await request).items.map((item) => ({ ...item, kind }));
-  // Send the first request alone, so that the others can reuse its token. Otherwise each parallel request would start
-  // the kubeconfig's credential plugin.
-  const statefulSets = await list("StatefulSet", apps.listNamespacedStatefulSet(query));
-  const others = await Promise.all([
-    list("Deployment", apps.listNamespacedDeployment(query)),
-    list("CronJob", batch.listNamespacedCronJob(query)),
-    list("PodDisruptionBudget", policy.listNamespacedPodDisruptionBudget(query)),
-    list("Service", core.listNamespacedService(query)),
-    list("ConfigMap", core.listNamespacedConfigMap(query)),
-  ]);
-  return [...statefulSets, ...others.flat()];
-};
+const NO_MANUAL_CHANGES: ManualChanges = { warnings: [], hasExtraNodes: false, kept: [], reverted: new Map() };
 
 /**
  * Finds the fields that were changed by hand, by comparing the running objects with those that the settings describe. A
@@ -67,89 +60,117 @@ export async function findManualChanges(
   previous: PreviousUpdate,
   settings: Settings,
   list: LiveObjectLookup,
+  { stored = [], rolledOut, isRefreshing = false }: EngineView = {},
 ): Promise<ManualChanges> {
-  if (previous.applied === undefined) return NO_MANUAL_CHANGES;
+  const { applied } = previous;
+  if (applied === undefined) return NO_MANUAL_CHANGES;
   let live: readonly LiveKubernetesObject[];
   try {
     live = await list(settings);
   } catch (error) {
     return { ...NO_MANUAL_CHANGES, warnings: [lookupFailedWarning(getErrorMessage(error))] };
   }
-  const liveByName = new Map(live.map((object) => [`${object.kind} ${object.metadata?.name ?? ""}`, object]));
-  const extra = setsWithExtraNodes(previous, settings, liveByName);
-  const warnings = listKubernetesObjects(componentSpecsForSettings(settings)).flatMap((wanted) => {
-    const title = `${wanted.kind} ${wanted.name}`;
-    const found = liveByName.get(title);
-    if (found === undefined || wanted.kind === "Namespace" || wanted.namespace !== undefined) return [];
-    const desired = { metadata: { labels: wanted.labels, annotations: wanted.annotations }, ...wanted.body };
-    const ignored = wanted.options?.ignoreChanges ?? [];
-    return findFieldConflicts(found, desired)
-      .filter(({ path }) => !ignored.some((prefix) => path.startsWith(prefix)))
-      .map((conflict) => overwriteWarning(title, conflict, extra.has(title)));
-  });
-  return { warnings, hasExtraNodes: extra.size > 0 };
+  const extra = setsWithExtraNodes(previous, settings, live);
+  const context = { previous, settings, isRefreshing, isFullUpdate: extra.size > 0 || isUnfinished(previous) };
+  const nodeSets = previousSettings(previous, settings)
+    ? planPodChangesWithHistory(previous, applied, settings, rolledOut)
+    : [];
+  const desired = listDesiredObjects(settings);
+  const warnings: SettingsProblem[] = [];
+  const kept: string[] = [];
+  const reverted = new Map<string, string[]>();
+  for (const object of pairObjects(desired, live, stored)) {
+    const { kind, name } = object.desired;
+    const nodeSet = nodeSets.find((set) => kind === "StatefulSet" && set.name === name);
+    const conflicts = findConflicts(object, nodeSet?.restart === false, isUnfinished(previous));
+    let outcome: ManualChangeOutcome = "unknown";
+    if (nodeSet && conflicts.some(isInPodTemplate)) {
+      outcome = nodeSet.restart || needsUpdate(object, context) ? "reverted" : "kept";
+      if (outcome === "kept") kept.push(name);
+      else reverted.set(name, conflicts.filter(isInPodTemplate).map(formatRestartCause));
+    }
+    for (const conflict of conflicts) {
+      const isDrained = kind === "StatefulSet" && extra.has(name) && conflict.path === "spec.replicas";
+      warnings.push(
+        manualChangeWarning(formatTitle(object.desired, desired, settings), conflict, isDrained ? "drained" : outcome),
+      );
+    }
+  }
+  return { warnings, hasExtraNodes: extra.size > 0, kept, reverted };
 }
+
+function pairObjects(
+  objects: readonly DesiredObject[],
+  ...forms: [live: readonly LiveKubernetesObject[], stored: readonly LiveKubernetesObject[]]
+): ComparedObject[] {
+  const [liveByKey, storedByKey] = forms.map(
+    (form) =>
+      new Map(form.map((object) => [[object.kind, object.metadata?.namespace, object.metadata?.name].join(), object])),
+  );
+  return objects.flatMap((desired) => {
+    const key = [desired.kind, desired.namespace, desired.name].join();
+    const live = liveByKey?.get(key);
+    return live ? [{ desired, live, stored: storedByKey?.get(key) }] : [];
+  });
+}
+
+/** Includes the namespace, unless only the platform's namespace has an object of this kind and name. */
+function formatTitle(
+  { kind, name, namespace }: DesiredObject,
+  all: readonly DesiredObject[],
+  settings: Settings,
+): string {
+  const isElsewhere = all.some(
+    (other) => other.kind === kind && other.name === name && other.namespace !== settings.namespace.name,
+  );
+  return namespace !== undefined && isElsewhere ? `${kind} ${name} in namespace ${namespace}` : `${kind} ${name}`;
+}
+
+/**
+ * @param isTemplateApplied whether an earlier deployment is known to have applied the desired pod template, so that
+ * every difference from that template is a manual change
+ * @param isInterrupted whether an interrupted deployment may have changed the object without storing it
+ */
+function findConflicts(
+  { desired, live, stored }: ComparedObject,
+  isTemplateApplied: boolean,
+  isInterrupted: boolean,
+): FieldConflict[] {
+  const { manifest, ignoredPaths } = desired;
+  const owned = [...findFieldConflicts(live, manifest), ...(isTemplateApplied ? findCopiedFields(live, manifest) : [])];
+  const has = (object: unknown, path: string): boolean =>
+    !findMissingTemplateFields(object, manifest).some((missing) => isAtOrBelow(path, missing.path));
+  // A field that Pulumi sent but never saw was dropped by the API server. A refresh, however, deletes a removed field
+  // from the stored inputs too.
+  const wasRemoved = ({ path }: FieldConflict): boolean =>
+    isTemplateApplied
+      ? has(stored, path) || !has(getAtPath(stored, ["__inputs"]), path)
+      : has(stored, path) && !isInterrupted;
+  const removed = (stored ? findMissingTemplateFields(live, manifest) : [])
+    .filter(wasRemoved)
+    .filter(({ path }) => !owned.some((conflict) => isAtOrBelow(path, conflict.path)));
+  return [...owned, ...removed].filter(({ path }) => !ignoredPaths.some((ignored) => isAtOrBelow(path, ignored)));
+}
+
+const isAtOrBelow = (path: string, parent: string): boolean =>
+  path === parent || path.startsWith(`${parent}.`) || path.startsWith(`${parent}[`);
 
 /** Returns the Kafka StatefulSets that have more pods than both the previous and the new settings specify. */
 function setsWithExtraNodes(
   previous: PreviousUpdate,
   settings: Settings,
-  live: ReadonlyMap<string, LiveKubernetesObject>,
+  live: readonly LiveKubernetesObject[],
 ): Set<string> {
   const extra = new Set<string>();
   const pools = listBrokerSets(settings);
   for (const { role, name, replicas } of describePodSets(settings)) {
     if (role === "zookeeper") continue;
-    const title = `StatefulSet ${name}`;
+    const set = live.find(({ kind, metadata }) => kind === "StatefulSet" && metadata?.name === name);
     const pool = pools.find(({ statefulSet }) => statefulSet === name)?.name;
     const section = role !== "brokers" ? ["controllers"] : pool === undefined ? ["kafka"] : ["kafka", "pools", pool];
     const applied = Number(readAppliedValue(previous.applied, formatSettingPath([...section, "replicas"])));
-    const running = Number(getAtPath({ ...live.get(title) }, ["spec", "replicas"]));
-    if (running > Math.max(replicas, applied || 0)) extra.add(title);
+    const running = Number(getAtPath(set, ["spec", "replicas"]));
+    if (running > Math.max(replicas, applied || 0)) extra.add(name);
   }
   return extra;
 }
-
-function overwriteWarning(
-  title: string,
-  { path, manager, found, wanted }: FieldConflict,
-  hasExtraNodes: boolean,
-): SettingsProblem {
-  const restart = path.startsWith("spec.template.") ? ", which restarts its pods" : "";
-  const effect =
-    hasExtraNodes && path === "spec.replicas"
-      ? "this deployment drains the extra nodes and then removes them"
-      : `\`up --refresh\`, or any update of this object, overwrites the field${restart}`;
-  const [foundText, wantedText] = [displayValue(path, found) ?? "another value", displayValue(path, wanted)];
-  const difference = wantedText === undefined ? "" : `, but the stack file specifies ${wantedText}`;
-  return {
-    rule: CHANGED_BY_HAND.id,
-    severity: "warning",
-    message: `${manager} set ${path} of ${title} to ${foundText}${difference}.`,
-    path: `${title}, ${path}`,
-    found: `${foundText} (set by ${manager})`,
-    expected: wantedText ?? "the value from the stack file",
-    remedy: `to keep the change, make it in the stack file; otherwise ${effect}`,
-  };
-}
-
-/**
- * Formats a value for a warning. Returns undefined if the value is long or comes from a field that may contain a
- * password.
- */
-function displayValue(path: string, value: unknown): string | undefined {
-  if (typeof value === "object" || /^data\b|\.env\[/.test(path)) return undefined;
-  const text = JSON.stringify(value);
-  return text.length <= MAX_VALUE_LENGTH ? text : undefined;
-}
-
-const lookupFailedWarning = (reason: string): SettingsProblem => ({
-  rule: NOT_CHECKED.id,
-  severity: "warning",
-  message: `The running objects could not be listed (${reason}), so changes that were made by hand are not shown.`,
-  path: "kubernetes",
-  found: `no list of the running objects (${reason})`,
-  expected: "an answer from the API server",
-  remedy:
-    "check the kubeconfig and its context; until then, updating a field that was changed by hand fails with a conflict",
-});

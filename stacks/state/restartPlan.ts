@@ -49,6 +49,22 @@ export interface PodSetChange {
   readonly interruption?: "done" | "continued" | "undone";
 }
 
+/** The StatefulSets whose pod templates were edited by hand (see stacks/state/manualEdits/nodeSets.ts). */
+export interface EditedNodeSets {
+  /** The StatefulSets that the deployment leaves as they are. */
+  readonly kept: readonly string[];
+  /** The StatefulSets whose edits the deployment reverts, each with one restart reason for each field. */
+  readonly reverted: ReadonlyMap<string, readonly string[]>;
+}
+
+/** Adds the restart that follows from reverting manual edits, which happens whatever an interrupted deployment did. */
+export function withRevertedEdits(change: PodSetChange, edited: EditedNodeSets | undefined): PodSetChange {
+  const causes = edited?.reverted.get(change.name);
+  if (causes === undefined || change.replicas.includes(0)) return change;
+  const { interruption, reasons, ...set } = change;
+  return { ...set, restart: true, reasons: [...(interruption === "done" ? [] : reasons), ...causes], live: [] };
+}
+
 export const podTemplateDigests = (settings: AppliedSettings): PodTemplateDigests =>
   Object.fromEntries(describePodSets(settings).map(({ name, digest }) => [name, digest]));
 

@@ -26,6 +26,10 @@ export interface PlannedStatefulSet {
   readonly template: string;
   /** The keys of the labels and annotations in that template. */
   readonly metadataKeys: TemplateMetadataKeys;
+  /** Set if the template was edited by hand and the deployment leaves it as it is, so that `template` does not apply. */
+  readonly keepsEdits?: boolean;
+  /** The number of the rollout, if it reverts manual edits. Unlike a flag, the number makes the Jobs run each time. */
+  readonly revertsEditsIn?: number;
 }
 
 export interface ObservedNodePod {
@@ -76,6 +80,8 @@ async function readStatefulSet(api: ApiServerClient, planned: PlannedStatefulSet
   const answer = await api.send<StatefulSetResponse>("GET", { api: APPS_API_PATH, plural: "statefulsets", name });
   const set = bodyOrUndefined(answer, `StatefulSet ${name}`);
   if (set === undefined) return { ...planned, pods: [], plannedRevision: undefined };
+  const current = podTemplateFingerprint(set.spec.template, metadataKeys);
+  const target = planned.keepsEdits ? current : planned.template;
   const templates = new Map<string, NodePodTemplate | undefined>();
   const pods: ObservedNodePod[] = [];
   for (let ordinal = 0; ordinal < set.spec.replicas; ordinal += 1) {
@@ -87,13 +93,18 @@ async function readStatefulSet(api: ApiServerClient, planned: PlannedStatefulSet
       templates.set(revision, await readRevisionTemplate(api, revision));
     // A pod that is missing will be created from the template that the StatefulSet has now.
     const template = templates.get(revision ?? "") ?? set.spec.template;
-    const outdated = podTemplateFingerprint(template, metadataKeys) !== planned.template;
-    const mayRestart = outdated || !keepsMetadata(template, set.spec.template, metadataKeys);
+    const outdated = podTemplateFingerprint(template, metadataKeys) !== target;
     const awaitsRestart = revision !== undefined && revision !== (set.status?.updateRevision ?? revision);
+    // The fingerprint does not cover every field that can be edited, so each pod with the edited template counts.
+    const mayRestart =
+      outdated ||
+      (planned.revertsEditsIn === undefined
+        ? !keepsMetadata(template, set.spec.template, metadataKeys)
+        : !awaitsRestart || Object.keys(unfingerprintedPodMetadata(template, metadataKeys)).length > 0);
     pods.push({ name: podName, ordinal, revision, outdated, mayRestart, awaitsRestart, ...podState(pod, template) });
   }
   const isObserved = (set.status?.observedGeneration ?? 0) >= set.metadata.generation;
-  const isApplied = isObserved && podTemplateFingerprint(set.spec.template, metadataKeys) === planned.template;
+  const isApplied = isObserved && current === target;
   return { ...planned, pods, plannedRevision: isApplied ? set.status?.updateRevision : undefined };
 }
 

@@ -109,7 +109,7 @@ export const unfingerprintedPodMetadata = (
 
 /**
  * A digest of the fields that a stack file can change.
- * @param keys the keys of the planned template. Keys that others have added, as `kubectl rollout restart` does, survive a deployment.
+ * @param keys the keys of the planned template. Other keys are left out, because those that a controller has added survive a deployment.
  */
 export function podTemplateFingerprint(
   template: NodePodTemplate,

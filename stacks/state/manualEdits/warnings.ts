@@ -1,0 +1,95 @@
+/** Writes the warnings about manual changes, and reads them back for the plan. */
+import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import { type FieldConflict, isInPodTemplate } from "../../apiServer/fieldConflicts.ts";
+import { MANUAL_CHANGE_RULES } from "../../settings/rules/inCluster.ts";
+
+const [CHANGED_BY_HAND, NOT_CHECKED] = MANUAL_CHANGE_RULES;
+const MAX_VALUE_LENGTH = 60;
+const KEPT = "this deployment leaves the StatefulSet as it is";
+
+/** What the deployment does to a manual change. With `unknown`, that depends on whether Pulumi updates the object. */
+export type ManualChangeOutcome = "drained" | "reverted" | "kept" | "unknown";
+
+const undoVerb = ({ found, wanted }: FieldConflict): string =>
+  wanted === undefined ? "removes" : found === undefined ? "restores" : "overwrites";
+
+function describeEffect(conflict: FieldConflict, outcome: ManualChangeOutcome): string {
+  if (outcome === "drained") return "this deployment drains the extra nodes and then removes them";
+  const effect = `${undoVerb(conflict)} the field${isInPodTemplate(conflict) ? ", which restarts its pods" : ""}`;
+  if (outcome === "reverted") return `this deployment ${effect}`;
+  if (outcome === "kept") return `a later update of this object ${effect} (${KEPT})`;
+  // A refresh compares only the fields that the program specifies.
+  return conflict.wanted === undefined
+    ? `any update of this object ${effect}`
+    : `\`up --refresh\`, or any update of this object, ${effect}`;
+}
+
+/** @param title the kind and name of the object, and its namespace unless that is the platform's */
+export function manualChangeWarning(
+  title: string,
+  conflict: FieldConflict,
+  outcome: ManualChangeOutcome,
+): SettingsProblem {
+  const { path, manager = "Somebody", found, wanted } = conflict;
+  const [foundText, wantedText] = [found, wanted].map((value) =>
+    title.startsWith("Secret ") ? undefined : displayValue(path, value),
+  );
+  const author = conflict.manager === undefined ? "" : ` (set by ${manager})`;
+  const problem = {
+    rule: CHANGED_BY_HAND.id,
+    severity: "warning",
+    path: `${title}, ${path}`,
+    expected: wanted === undefined ? "no such field" : (wantedText ?? "the value from the stack file"),
+    remedy: `to keep the change, make it in the stack file; otherwise ${describeEffect(conflict, outcome)}`,
+  } as const;
+  if (found === undefined)
+    return { ...problem, message: `${manager} removed ${path} from ${title}.`, found: "no such field" };
+  if (wanted === undefined)
+    return { ...problem, message: `${manager} added ${path} to ${title}.`, found: (foundText ?? "a value") + author };
+  const value = foundText ?? "another value";
+  const difference = wantedText === undefined ? "" : `, but the stack file specifies ${wantedText}`;
+  return { ...problem, message: `${manager} set ${path} of ${title} to ${value}${difference}.`, found: value + author };
+}
+
+/** Returns the line of the restart plan for a reverted field. */
+export const formatRestartCause = (conflict: FieldConflict): string =>
+  `a manual change: the deployment ${undoVerb(conflict)} ${conflict.path}`;
+
+/**
+ * Formats a value for a warning. Returns undefined if the value is long or comes from a field that may contain a
+ * password.
+ */
+function displayValue(path: string, value: unknown): string | undefined {
+  if (value === undefined || typeof value === "object" || /^(binaryD|d)ata\b|\.env\[/.test(path)) return undefined;
+  const text = JSON.stringify(value);
+  return text.length <= MAX_VALUE_LENGTH ? text : undefined;
+}
+
+export const lookupFailedWarning = (reason: string): SettingsProblem => ({
+  rule: NOT_CHECKED.id,
+  severity: "warning",
+  message: `The running objects could not be listed (${reason}), so changes that were made by hand are not shown.`,
+  path: "kubernetes",
+  found: `no list of the running objects (${reason})`,
+  expected: "an answer from the API server",
+  remedy:
+    "check the kubeconfig and its context; until then, an update can undo a manual change without notice, or fail with a conflict",
+});
+
+/** A manual change that the deployment undoes if it updates the object. */
+export interface ReportedManualChange {
+  readonly kind: string;
+  readonly name: string;
+  /** Undefined for the platform's namespace and for a cluster-scoped object. */
+  readonly namespace: string | undefined;
+  readonly path: string;
+  readonly verb: string;
+}
+
+const LOCATION = /^\s*\[changed-by-hand\] (\w+) (\S+)(?: in namespace (\S+))?, (\S+)/m;
+
+export function parseManualChangeWarning(text: string): ReportedManualChange | undefined {
+  const [, kind, name = "", namespace, path = ""] = LOCATION.exec(text) ?? [];
+  if (kind === undefined || text.includes(KEPT)) return undefined;
+  return { kind, name, namespace, path, verb: /(removes|restores) the field/.exec(text)?.[1] ?? "overwrites" };
+}
