@@ -19,7 +19,7 @@ import { readAppliedValue } from "./appliedSettings.ts";
 import { previousSettings } from "./foreignObjects.ts";
 import { isUnfinished } from "./interrupted.ts";
 import { planPodChangesWithHistory, type RolledOutTemplates } from "./interruptedPods.ts";
-import { type ComparedObject, needsUpdate } from "./manualEdits/nodeSets.ts";
+import { type ComparedObject, mayHaveCurrentPods, needsUpdate } from "./manualEdits/nodeSets.ts";
 import {
   type DesiredObject,
   type LiveKubernetesObject,
@@ -50,7 +50,13 @@ export interface EngineView {
   readonly isRefreshing?: boolean;
 }
 
-const NO_MANUAL_CHANGES: ManualChanges = { warnings: [], hasExtraNodes: false, kept: [], reverted: new Map() };
+const NO_MANUAL_CHANGES: ManualChanges = {
+  warnings: [],
+  hasExtraNodes: false,
+  kept: [],
+  reverted: new Map(),
+  partlyCurrent: [],
+};
 
 /**
  * Finds the fields that were changed by hand, by comparing the running objects with those that the settings describe. A
@@ -78,6 +84,7 @@ export async function findManualChanges(
   const desired = listDesiredObjects(settings);
   const warnings: SettingsProblem[] = [];
   const kept: string[] = [];
+  const partlyCurrent: string[] = [];
   const reverted = new Map<string, string[]>();
   for (const object of pairObjects(desired, live, stored)) {
     const { kind, name } = object.desired;
@@ -89,6 +96,7 @@ export async function findManualChanges(
       if (outcome === "kept") kept.push(name);
       else reverted.set(name, conflicts.filter(isInPodTemplate).map(formatRestartCause));
     }
+    if (nodeSet && mayHaveCurrentPods(object, nodeSet.restart)) partlyCurrent.push(name);
     for (const conflict of conflicts) {
       const isDrained = kind === "StatefulSet" && extra.has(name) && conflict.path === "spec.replicas";
       warnings.push(
@@ -96,7 +104,7 @@ export async function findManualChanges(
       );
     }
   }
-  return { warnings, hasExtraNodes: extra.size > 0, kept, reverted };
+  return { warnings, hasExtraNodes: extra.size > 0, kept, reverted, partlyCurrent };
 }
 
 function pairObjects(

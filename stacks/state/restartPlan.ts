@@ -47,6 +47,8 @@ export interface PodSetChange {
    * - `undone`: this deployment returns the restarted pods to the previous template.
    */
   readonly interruption?: "done" | "continued" | "undone";
+  /** See {@link EditedNodeSets.partlyCurrent}. */
+  readonly isPartlyCurrent?: boolean;
 }
 
 /** The StatefulSets whose pod templates were edited by hand (see stacks/state/manualEdits/nodeSets.ts). */
@@ -55,13 +57,16 @@ export interface EditedNodeSets {
   readonly kept: readonly string[];
   /** The StatefulSets whose edits the deployment reverts, each with one restart reason for each field. */
   readonly reverted: ReadonlyMap<string, readonly string[]>;
+  /** The StatefulSets in which some pods may already have the template that the deployment applies. */
+  readonly partlyCurrent: readonly string[];
 }
 
 /** Adds the restart that follows from reverting manual edits, which happens whatever an interrupted deployment did. */
 export function withRevertedEdits(change: PodSetChange, edited: EditedNodeSets | undefined): PodSetChange {
   const causes = edited?.reverted.get(change.name);
-  if (causes === undefined || change.replicas.includes(0)) return change;
-  const { interruption, reasons, ...set } = change;
+  const marked = edited?.partlyCurrent.includes(change.name) ? { ...change, isPartlyCurrent: true } : change;
+  if (causes === undefined || change.replicas.includes(0)) return marked;
+  const { interruption, reasons, ...set } = marked;
   return { ...set, restart: true, reasons: [...(interruption === "done" ? [] : reasons), ...causes], live: [] };
 }
 
@@ -190,6 +195,7 @@ function formatPodSetChange({
   reasons: because,
   live,
   interruption,
+  isPartlyCurrent,
 }: PodSetChange): string[] {
   if (before === 0 && after === 0) return [];
   const podRange = (from: number, to: number) =>
@@ -197,7 +203,8 @@ function formatPodSetChange({
   const remaining = Math.min(before, after);
   const how = remaining > 1 ? "restart, one at a time" : hasOtherPools ? "restarts" : "restarts, with downtime";
   const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
-  const condition = interruption === undefined ? "" : CONDITIONS[interruption];
+  const exception = isPartlyCurrent ? ", except for any pod that already has the new template" : "";
+  const condition = interruption === undefined ? exception : CONDITIONS[interruption];
   const reasons = because.map((reason) => `  ${reason}`);
   return [
     ...(after > before ? [`${label}: ${podRange(before, after)} ${after - before === 1 ? "is" : "are"} added`] : []),

@@ -9,7 +9,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { shortDigest } from "../../../components/shared/digest.ts";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { VOLUME_SIZES_ANNOTATION } from "../../../components/shared/statefulSets.ts";
-import { containsValue, getField } from "../../apiServer/fieldValues.ts";
+import { containsValue, getField, hasExtraValue } from "../../apiServer/fieldValues.ts";
 import { ignoreObjectGenerationError } from "../../contents.ts";
 import { previousSettings } from "../foreignObjects.ts";
 import type { PreviousUpdate } from "../read.ts";
@@ -57,6 +57,17 @@ export function needsUpdate(
   const comparable = { ...wanted, spec: { ...wanted.spec, minReadySeconds: undefined } };
   const seenByPulumi = isRefreshing ? live : stored;
   return seenByPulumi !== undefined && !containsValue(seenByPulumi, comparable);
+}
+
+/**
+ * Whether Kubernetes may keep some pods when the desired template is applied. That happens if a manual edit has not
+ * reached all pods, or if the settings now specify exactly what was edited by hand.
+ */
+export function mayHaveCurrentPods({ desired, live }: ComparedObject, changesTemplate: boolean): boolean {
+  if (!changesTemplate)
+    return getAtPath(live, ["status", "currentRevision"]) !== getAtPath(live, ["status", "updateRevision"]);
+  const [found, wanted] = [live, desired.manifest].map((object) => getAtPath(object, ["spec", "template"]));
+  return containsValue(found, wanted) && !hasExtraValue(found, wanted);
 }
 
 /** Returns a transformation that makes Pulumi leave these StatefulSets as they are, even after a refresh. */

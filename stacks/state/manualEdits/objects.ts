@@ -75,6 +75,15 @@ function unwrapSecrets(stored: unknown): unknown {
     : value;
 }
 
+/** The kinds that people edit in an emergency. The check counts as failed if one of them cannot be listed. */
+const REQUIRED_KINDS: readonly string[] = [
+  "StatefulSet",
+  "Deployment",
+  "CronJob",
+  "PodDisruptionBudget",
+  "Service",
+  "ConfigMap",
+];
 const PARALLEL_REQUESTS = 16;
 
 /** Lists the platform's running objects, with one request for each kind and namespace. */
@@ -89,8 +98,9 @@ export const listLiveObjectsInCluster: LiveObjectLookup = async (settings) => {
     } catch (error) {
       // This deployment may be about to install the kind. Outside its own namespace, a deployer may have permissions
       // only for objects with certain names, and an account for previews may have none for Secrets and roles.
+      const isRequired = sample.namespace === settings.namespace.name && REQUIRED_KINDS.includes(sample.kind);
       const code = getField(error, "code");
-      if (code === 404 || (code === 403 && sample.kind !== "StatefulSet")) return [];
+      if (code === 404 || (code === 403 && !isRequired)) return [];
       throw error;
     }
   };

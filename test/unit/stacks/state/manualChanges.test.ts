@@ -20,7 +20,11 @@ const live = (
   fieldsV1: object,
   body: object,
 ): LiveKubernetesObject => {
-  const object: unknown = { kind, metadata: { name, managedFields: [{ manager, fieldsV1 }] }, ...body };
+  const object: unknown = {
+    kind,
+    metadata: { name, namespace: "kafka", managedFields: [{ manager, fieldsV1 }] },
+    ...body,
+  };
   return object as LiveKubernetesObject;
 };
 const brokers = (replicas: number, manager = "kubectl") =>
@@ -62,10 +66,12 @@ describe("changes made by hand", () => {
     assert.doesNotMatch(lines.join(), /hunter2/);
   });
 
-  it("are ignored in a field that the stack file does not specify", async () => {
+  it("include a field that kubectl added, but not a field that a controller added", async () => {
     const fields = { "f:spec": { "f:template": { "f:metadata": { "f:annotations": { "f:restartedAt": {} } } } } };
     const spec = { replicas: 3, template: { metadata: { annotations: { restartedAt: "today" } } } };
-    assert.deepEqual((await find([live("StatefulSet", "kafka", "kubectl-rollout", fields, { spec })])).lines, []);
+    const { lines } = await find([live("StatefulSet", "kafka", "kubectl-rollout", fields, { spec })]);
+    assert.match(lines.join(), /restartedAt: found "today".*removes the field, which restarts its pods/);
+    assert.deepEqual((await find([live("StatefulSet", "kafka", "reloader", fields, { spec })])).lines, []);
   });
 
   it("make the deployment drain brokers that were added by hand", async () => {

@@ -197,6 +197,20 @@ describe("the preflight while nodes are down", function () {
     });
   }
 
+  it("expects a healthy pod to stop if the deployment reverts `kubectl rollout restart`", async () => {
+    const fake = fakeNodePods({ controllers: GOOD, brokers: ["restarted ready", "bad crashing", "restarted ready"] });
+    fake.applied = "restarted";
+    const planned = fake.planned.map((set) => ({ ...set, revertsEditsIn: 2 }));
+    assert.match(planPodRepair(await readStatefulSets(fake.api, planned)).obstacles.join(), /would stop brokers-2/);
+  });
+
+  it("expects no repair of a pod whose edited template the deployment keeps", async () => {
+    const fake = fakeNodePods({ controllers: GOOD, brokers: ["bad ready", "bad ready", "bad crashing"] });
+    fake.applied = "bad";
+    const planned = fake.planned.map((set) => ({ ...set, keepsEdits: set.role === "brokers" }));
+    assert.deepEqual(planPodRepair(await readStatefulSets(fake.api, planned)).pods, []);
+  });
+
   it("expects a healthy pod to stop if `kubectl rollout restart` has not reached it yet", async () => {
     const fake = fakeNodePods({ controllers: GOOD, brokers: ["good ready", "bad crashing", "good ready"] });
     fake.applied = "restarted";

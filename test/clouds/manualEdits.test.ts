@@ -1,0 +1,123 @@
+/** Tests that the plan lists what the real provider does to objects that were edited with kubectl. */
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { promisify } from "node:util";
+import type { V1StatefulSet } from "@kubernetes/client-node";
+import { type OperationResult, planParts } from "../../deploy/index.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { findKubectl } from "../../local/embedded.ts";
+import { CloudStack } from "../support/clouds/cloudStack.ts";
+import { type ImitatedCloud, sharedCloud } from "../support/clouds/imitatedCloud.ts";
+
+const UNDONE = "Manual changes that are undone";
+const RESTARTED_AT = "spec.template.metadata.annotations.kubectl.kubernetes.io/restartedAt";
+const BROKER_RESTART = "brokers: kafka-0 to kafka-2 restart, one at a time, because of";
+
+const section = (plan: OperationResult, title: string): readonly string[] =>
+  planParts(plan).find((part) => part.title === title)?.lines ?? [];
+const runsPreflight = ({ steps }: OperationResult): boolean => steps.some(({ name }) => name === "preflight-check");
+
+describe("a stack whose objects were edited with kubectl", () => {
+  let cloud: ImitatedCloud;
+  let stack: CloudStack;
+  async function kubectl(...args: string[]): Promise<string> {
+    const target = ["--kubeconfig", cloud.kubeconfigPath(), "--namespace", stack.namespace];
+    return (await promisify(execFile)(findKubectl(cacheFolder()), [...target, ...args])).stdout;
+  }
+  const readBrokers = (): Promise<V1StatefulSet> =>
+    cloud.api.get(`/apis/apps/v1/namespaces/${stack.namespace}/statefulsets/kafka`);
+  const patchTemplate = (template: object, ...flags: string[]): Promise<string> =>
+    kubectl("patch", "sts/kafka", "--patch", JSON.stringify({ spec: { template } }), ...flags);
+  /** Waits for a rolling restart to finish, and returns the brokers' uids. */
+  async function brokerUids(): Promise<string[]> {
+    await kubectl("rollout", "status", "sts/kafka", "--timeout=180s");
+    return (
+      await kubectl("get", "pod", "kafka-0", "kafka-1", "kafka-2", "-o", "jsonpath={.items[*].metadata.uid}")
+    ).split(" ");
+  }
+
+  before(async () => {
+    cloud = await sharedCloud();
+    stack = await CloudStack.open(cloud, "edits", {
+      preset: "none",
+      kafka: { replicas: 3, storage: { data: "10Gi" } },
+      controllers: { mode: "dedicated", replicas: 1 },
+      verify: { enabled: false },
+      deletionProtection: false,
+    });
+    await stack.up();
+    await kubectl("rollout", "restart", "sts/kafka", "deploy/kafka-disk-guard");
+    await patchTemplate({ spec: { tolerations: [{ key: "incident", operator: "Exists" }] } });
+    await patchTemplate({ metadata: { annotations: { reloaded: "1" } } }, "--field-manager=reloader");
+  });
+  after(() => stack.remove());
+
+  it("expands its volumes without restarting a broker and without the preflight Job", async () => {
+    const before = await brokerUids();
+    stack.configure({ kafka: { storage: { data: "20Gi" } } });
+    const result = await stack.up();
+    assert.deepEqual(await brokerUids(), before);
+    assert.ok(result.steps.some(({ name, type }) => name.startsWith("volumes-") && type.endsWith(":Job")));
+    assert.equal(runsPreflight(result), false);
+    assert.deepEqual(section(result, UNDONE), []);
+    assert.equal(result.outputs["restartPlan"], undefined);
+  });
+
+  it("lists each field that a refreshing deployment undoes, announces the restarts and runs the preflight Job", async () => {
+    await patchTemplate({ spec: { terminationGracePeriodSeconds: 999 } });
+    await kubectl("set", "env", "sts/kafka", "--containers=kafka", "LOG_DIR-");
+    await kubectl("scale", "deploy/kafka-disk-guard", "--replicas=2");
+    await kubectl("annotate", "service/kafka-0", "role/kafka-repair", "note=1");
+    await kubectl("label", "--overwrite", "role/kafka-repair", "app=other");
+    const before = await brokerUids();
+    assert.equal((await stack.preview()).isUpToDate, true);
+
+    const plan = await stack.preview({ refresh: true });
+    assert.deepEqual(section(plan, UNDONE).toSorted(), [
+      "Deployment kafka-disk-guard: the deployment overwrites spec.replicas",
+      `Deployment kafka-disk-guard: the deployment removes ${RESTARTED_AT}`,
+      "Role kafka-repair: the deployment overwrites metadata.labels.app",
+      "Role kafka-repair: the deployment removes metadata.annotations.note",
+      "StatefulSet kafka: the deployment overwrites spec.template.spec.terminationGracePeriodSeconds",
+      `StatefulSet kafka: the deployment removes ${RESTARTED_AT}`,
+      "StatefulSet kafka: the deployment removes spec.template.spec.tolerations",
+      "StatefulSet kafka: the deployment restores spec.template.spec.containers[name=kafka].env[name=LOG_DIR]",
+    ]);
+    assert.deepEqual(
+      section(plan, "Pods").filter((line) => !line.startsWith(" ")),
+      [
+        "controllers: no restart",
+        BROKER_RESTART,
+        "Deployment kafka-disk-guard: 1 pod restarts because of a manual change that is undone; 1 pod is removed (2 → 1)",
+      ],
+    );
+
+    assert.equal(runsPreflight(await stack.up({ refresh: true })), true);
+    assert.deepEqual(
+      (await brokerUids()).filter((uid) => before.includes(uid)),
+      [],
+    );
+    const updated = await kubectl("get", "sts/kafka", "deploy/kafka-disk-guard", "role/kafka-repair", "-o", "yaml");
+    assert.doesNotMatch(updated, /restartedAt|incident|note:|Seconds: 999/);
+    assert.equal((await readBrokers()).spec?.template.metadata?.annotations?.["reloaded"], "1");
+
+    const next = await stack.preview();
+    assert.deepEqual([next.steps, next.isUpToDate], [[], true]);
+    assert.deepEqual(
+      next.warnings.flatMap(({ text }) => /(?<=\[changed-by-hand\] ).*?, \S+/.exec(text)?.[0] ?? []),
+      ["Service kafka-0, metadata.annotations.note"],
+    );
+  });
+
+  it("announces the restart if a setting updates the StatefulSet without changing its pod template", async () => {
+    await kubectl("rollout", "restart", "sts/kafka");
+    await brokerUids();
+    stack.configure({ deletionProtection: true });
+    const plan = await stack.preview();
+    assert.deepEqual(plan.restartPlan.slice(1), [
+      BROKER_RESTART,
+      `  a manual change: the deployment removes ${RESTARTED_AT}`,
+    ]);
+    assert.equal(runsPreflight(plan), true);
+  });
+});
