@@ -20,7 +20,7 @@ const poolStep = (op: Step["op"], before: number, after: number, diff: string[] 
 });
 
 const podLines = (restartPlan: string[], step: Step): string[] =>
-  formatPodChanges({ restartPlan, steps: [step] } as Partial<OperationResult> as OperationResult);
+  formatPodChanges({ warnings: [], restartPlan, steps: [step] } as Partial<OperationResult> as OperationResult);
 
 describe("a plan with broker pools", () => {
   it("does not count the deletion of an empty pool as data loss, unlike that of other StatefulSets", () => {
