@@ -46,7 +46,7 @@ describe("a stack whose objects were edited with kubectl", () => {
       deletionProtection: false,
     });
     await stack.up();
-    await kubectl("rollout", "restart", "sts/kafka", "deploy/kafka-disk-guard");
+    await kubectl("rollout", "restart", "sts/kafka");
     await patchTemplate({ spec: { tolerations: [{ key: "incident", operator: "Exists" }] } });
     await patchTemplate({ metadata: { annotations: { reloaded: "1" } } }, "--field-manager=reloader");
   });
@@ -66,6 +66,7 @@ describe("a stack whose objects were edited with kubectl", () => {
   it("lists each field that a refreshing deployment undoes, announces the restarts and runs the preflight Job", async () => {
     await patchTemplate({ spec: { terminationGracePeriodSeconds: 999 } });
     await kubectl("set", "env", "sts/kafka", "--containers=kafka", "LOG_DIR-");
+    await kubectl("rollout", "restart", "deploy/kafka-disk-guard");
     await kubectl("scale", "deploy/kafka-disk-guard", "--replicas=2");
     await kubectl("annotate", "service/kafka-0", "role/kafka-repair", "note=1");
     await kubectl("label", "--overwrite", "role/kafka-repair", "app=other");
