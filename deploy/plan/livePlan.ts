@@ -78,12 +78,15 @@ export async function withLiveTopics<T>(
 
 /** Runs a preview, and runs it again with Kafka's values if they lead to other losses. */
 export async function previewWithLiveTopics(
-  options: DeployOptions,
+  options: DeployOptions & { readonly approved?: string },
   runPreview: (options: DeployOptions) => Promise<PreviewRun>,
 ): Promise<PreviewRun> {
   const first = await runPreview(options);
-  const { warnings, ...live } = await readKafka(first, options);
-  // The ids are left out of the plan and its fingerprint, because an approver may have no access to Kafka.
+  const { warnings, corrections, topicIds } = await readKafka(first, options);
+  // An approver who could not reach Kafka has approved the plan without corrections.
+  const isApprovedAsItIs = options.approved !== undefined && options.approved === first.result.fingerprint;
+  const live = { corrections: isApprovedAsItIs ? [] : corrections, topicIds };
+  // The ids are left out of the plan and its fingerprint, for the same reason.
   const run =
     live.corrections.length === 0 ? first : await withLiveTopics({ ...live, topicIds: [] }, options, runPreview);
   if (live.corrections.length + live.topicIds.length > 0) liveTopicsByPlan.set(run.result, live);

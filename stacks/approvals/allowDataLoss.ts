@@ -12,7 +12,7 @@ const PATH = "allowDataLoss";
  * Returns the entries that the last finished deployment did not have. Entries are counted, so that a second copy of a
  * used entry approves the same loss once more.
  */
-export function findNewEntries(applied: AppliedSettingsByPath | undefined, { allowDataLoss }: Settings): string[] {
+export function findNewEntries(applied: AppliedSettingsByPath, { allowDataLoss }: Settings): string[] {
   const used = new Map<string, number>();
   for (const entry of (readAppliedValue(applied, PATH) ?? []) as string[]) used.set(entry, (used.get(entry) ?? 0) + 1);
   return allowDataLoss.filter((entry) => {

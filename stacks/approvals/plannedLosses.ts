@@ -6,7 +6,6 @@ import type { SettingsProblem } from "../../components/shared/settings/problem.t
 import type { LossApproval, PlanApprovals } from "../../components/topics/approvals.ts";
 import { topicOfLoss, withoutCurrentValue } from "../../components/topics/losses.ts";
 import { settingsDigest } from "../state/appliedSettings.ts";
-import { isInterrupted } from "../state/history.ts";
 import { findDataAndAccessLosses } from "../state/notices.ts";
 import type { DataAndAccessLossWarnings } from "../state/noticeText.ts";
 import type { PreviousUpdate } from "../state/read.ts";
@@ -36,11 +35,12 @@ function nextApprovals(
   losses: readonly LossApproval[],
 ): PlanApprovals | undefined {
   const last = previous.record?.approvals;
+  const isUsed = last?.id === previous.usedApprovals;
   if (losses.length > 0) {
-    const isRetry = isInterrupted(previous) && isDeepStrictEqual(last?.losses, losses);
+    const isRetry = !isUsed && isDeepStrictEqual(last?.losses, losses);
     return isRetry ? last : { id: shortDigest([last?.id, losses.map(({ loss }) => loss)]), losses };
   }
-  const isUnchanged = !isInterrupted(previous) && previous.record?.settings === settingsDigest(settings);
+  const isUnchanged = isUsed && previous.record?.settings === settingsDigest(settings);
   return last === undefined || isUnchanged ? last : { ...last, losses };
 }
 
@@ -58,10 +58,13 @@ export function planLosses(
 ): PlannedLosses {
   const notices = findDataAndAccessLosses(previous, settings, hasVolumes);
   const isPossible = possibleLossMatcher(settings);
-  // A new cluster has nothing to lose, even if its stack file was copied together with old entries.
-  const entries = previous.applied !== undefined || hasVolumes ? findNewEntries(previous.applied, settings) : [];
+  // Without applied settings nothing shows which entries were used before, for example before a reinstall. An unattended
+  // first deployment therefore deletes nothing.
+  const { applied } = previous;
+  const entries = applied ? findNewEntries(applied, settings) : [];
+  const declared = applied === undefined && settings.unattended ? [] : notices.lostData;
   const lostData = correctLines(
-    correctLines(notices.lostData, entries.filter(isPossible)),
+    correctLines(declared, entries.filter(isPossible)),
     live.corrections.filter(isPossible),
   );
   const topicIds = new Map(live.topicIds);

@@ -7,6 +7,8 @@ import {
   describeRecreation,
   findDefaultLosses,
   findTopicConfigLosses,
+  INHERITED_CONFIGS,
+  subjectOfLoss,
   topicOfLoss,
   UNDECLARED_TOPICS,
   withoutCurrentValue,
@@ -30,6 +32,11 @@ export function possibleLossMatcher(settings: Settings): (line: string) => boole
   };
   return (line) => {
     const name = topicOfLoss(line);
+    const topic = topics.get(name);
+    // The new value of an inherited limit is the brokers' real default, which somebody may have changed by hand.
+    const isInherited = (key: string): boolean =>
+      topic?.state === "present" && !(key in topic.config) && subjectOfLoss(line) === `${name}: ${key}`;
+    if (Object.keys(INHERITED_CONFIGS).some(isInherited)) return true;
     return lossesOf(name).some((text) => withoutCurrentValue(`${name}: ${text}`) === withoutCurrentValue(line));
   };
 }

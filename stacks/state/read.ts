@@ -96,6 +96,8 @@ export interface FinishedUpdateRecord {
   readonly number: number;
   readonly settings: AppliedSettingsByPath;
   readonly podTemplates: PodTemplateDigests;
+  /** The id of the approvals in the rollout record, if it has any. */
+  readonly usedApprovals?: string;
 }
 
 /**
@@ -119,6 +121,8 @@ export interface PreviousUpdate extends PlanOutputs {
   /** The number of the rollout record of the last complete deployment. */
   readonly stepsFinished?: number | undefined;
   readonly clusterId?: string;
+  /** See {@link FinishedUpdateRecord.usedApprovals}. */
+  readonly usedApprovals?: string | undefined;
   readonly drawn?: GeneratedState;
   readonly deployed?: DeployedObjects;
 }
@@ -212,6 +216,7 @@ export async function readPreviousUpdate(state: StackState, location: PlatformLo
     name: location.name,
     ...(typeof clusterId === "string" && { clusterId }),
     applied,
+    usedApprovals: finished?.usedApprovals,
     podTemplates: finished?.podTemplates ?? podTemplates,
     deployed: extractDeployedObjects(resources, location.urnStart, resourceNamePrefix(location.name)),
     drawn: {

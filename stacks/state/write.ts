@@ -79,6 +79,7 @@ export function writeFinishedUpdateRecord(
     number,
     settings: flattenAppliedSettings(settings),
     podTemplates: podTemplateDigests(settings),
+    ...(record.approvals?.id !== undefined && { usedApprovals: record.approvals.id }),
   } as const;
   const isApplied = stashAfterDeploymentCompletes(finished satisfies FinishedUpdateRecord, dependencies, scope);
   // Waiting for both Stashes here delays all of the stack's outputs until the deployment has finished, because Pulumi

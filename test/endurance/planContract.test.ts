@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { BatchV1Api } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
-import { losses, NotApprovedError } from "../../deploy/index.ts";
+import { losses } from "../../deploy/index.ts";
 import { setTopicConfig, topicFacts, topicNames, withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 
@@ -51,9 +51,8 @@ describe("a plan as a contract", function () {
     platform.keep(topics({ orders: { retention: "2d" } }));
     const outdated = await platform.preview();
     await keepDays("orders", 30);
-    await assert.rejects(platform.up({}, { approved: outdated.fingerprint ?? "" }), NotApprovedError);
     await assert.rejects(
-      platform.up({}, { plan: outdated, dataLoss: "allow" }),
+      platform.up({}, { approved: outdated.fingerprint ?? "" }),
       /orders: retention\.ms: Kafka has 30d, the stack file says 2d/,
     );
     assert.equal(await keptDays("orders"), 30);

@@ -30,9 +30,8 @@ export async function planApprovedChanges(
   cluster: KafkaClusterClient,
   { topics, observed, brokerChanges = [], allowed = {}, approvals }: ApprovedPlanInput,
 ): Promise<ApprovedPlan> {
-  const subjects = new Set(approvals?.map(({ loss }) => subjectOfLoss(loss)));
-  const keepsPolicy = (topic: string): boolean => approvals !== undefined && !subjects.has(`${topic}: cleanup.policy`);
-  const topicPlan = planTopics(topics, observed.topics, { ...allowed, keepsPolicy });
+  const approvedSubjects = approvals && new Set(approvals.map(({ loss }) => subjectOfLoss(loss)));
+  const topicPlan = planTopics(topics, observed.topics, { ...allowed, approvedSubjects });
   const planned: ReconcileAction[] = [
     ...(brokerChanges.length > 0 ? [{ kind: "configure", changes: brokerChanges } as const] : []),
     ...topicPlan.actions,

@@ -4,13 +4,6 @@ import type { BrokerTarget, KafkaClusterClient } from "../../../kafka/client/con
 import { describeErrorCode, TransientError } from "../../../kafka/client/retry.ts";
 import { INHERITED_CONFIGS, retentionDefaults, type TopicConfig } from "../losses.ts";
 
-const RETENTION_MS = "log.retention.ms";
-/** The properties that apply if `log.retention.ms` is not set, in Kafka's order, with their unit in milliseconds. */
-const COARSER_RETENTIONS = [
-  ["log.retention.minutes", 60_000],
-  ["log.retention.hours", 3_600_000],
-] as const;
-
 /**
  * Reads the defaults from the synonyms of a topic's or a broker's configs. Both list the same broker properties, but
  * only an admin may describe a broker.
@@ -48,10 +41,6 @@ export async function readBrokerDefaults(
   for (const { name, value, source: origin } of result.configs.flatMap(({ synonyms }) => synonyms)) {
     if (typeof value === "string" && origin !== ConfigSources.DYNAMIC_BROKER_CONFIG && !properties.has(name))
       properties.set(name, value);
-  }
-  for (const [name, unit] of COARSER_RETENTIONS) {
-    if (properties.has(name) && !properties.has(RETENTION_MS))
-      properties.set(RETENTION_MS, String(Number(properties.get(name)) * unit));
   }
   return retentionDefaults(properties);
 }

@@ -17,6 +17,7 @@ import type { ObservedTopics } from "./observe.ts";
 import type { FeatureLevelChange, ReconcileAction, ReconcilePlan } from "./plan.ts";
 import type { DesiredClusterState, ReconcileOptions } from "./reconcileTypes.ts";
 import { splitAroundReplicaMoves } from "./stages.ts";
+import { mayLowerDefault } from "./unapproved.ts";
 
 /**
  * Brokers join one by one, so a topic may need more brokers than are up yet. The wait is limited, because a stack may
@@ -48,7 +49,7 @@ const replicationFactors = (actions: readonly ReconcileAction[]): Map<string, nu
 
 /** Finds out which actions can be applied, without changing anything. */
 export async function validatePlan(
-  { cluster, desired, options: { replication }, retry }: ReconcileRun,
+  { cluster, desired, options: { replication, approvals, unattended }, retry }: ReconcileRun,
   { plan, unapproved }: ApprovedPlan,
   observed: ObservedTopics,
 ): Promise<ValidatedPlan> {
@@ -70,9 +71,13 @@ export async function validatePlan(
     ...topics.failures.map(({ topic }) => topic),
     ...(replicationBlocker === undefined ? [] : factors.keys()),
   ]);
+  // The request server has no broker configs. It delivers passwords itself, and keeps its own record of approvals.
+  const isPlatformRun = desired.brokerConfig !== undefined;
   const selected = selectApplicableActions(plan.actions, {
     refusedTopics,
     isConfigRejected: configs.failures.length > 0,
+    keepsApprovalsOnFailure: isPlatformRun && approvals !== undefined,
+    isDriftCheck: isPlatformRun && unattended,
     declared: desired.topics,
     actual: observed.topics,
     users: desired.access?.users ?? [],
@@ -86,9 +91,11 @@ export async function executePlan(
   plan: ReconcilePlan,
   observed: ObservedTopics,
 ): Promise<AdminRequestOutcome> {
+  const configure = (changes: readonly ConfigChange[]): Promise<AdminRequestOutcome> =>
+    applyBrokerConfigChanges(cluster, changes, observed.brokers, retry);
   const execute = async (actions: readonly ReconcileAction[]): Promise<AdminRequestOutcome> =>
     mergeApplyOutcomes([
-      await applyBrokerConfigChanges(cluster, brokerConfigChanges(actions), observed.brokers, retry),
+      await configure(brokerConfigChanges(actions).filter((change) => !mayLowerDefault(change))),
       await applyTopicPlan(cluster, { ...plan, actions }, retry, progress),
       ...(access ? [await applyAccessPlan(cluster, { actions }, access, retry)] : []),
     ]);
@@ -96,6 +103,8 @@ export async function executePlan(
   const { before, after } = splitAroundReplicaMoves(plan.actions, observed.topics);
   let applied = await execute(before);
   const isDone = (): boolean => applied.failures.length === 0 && !applied.raced;
+  // Lower defaults come after the topics, so that they never apply to a topic that gets its own value.
+  if (isDone()) applied = await configure(brokerConfigChanges(before).filter(mayLowerDefault));
   if (isDone() && wait) await waitForPartitionLeaders(cluster, plan, observed.brokers, retry);
   if (isDone() && factors.size + after.length > 0) {
     const asTheyAre = replication?.room === false;

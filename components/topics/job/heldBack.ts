@@ -1,18 +1,23 @@
 /** Pure functions that decide which changes must wait while a topic is refused. All other changes are applied. */
-import { passwordRotationUsernames } from "../../../kafka/access/logins.ts";
+
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
+import { findSwitchingLogins } from "../../users/job/switchingLogins.ts";
 import { INHERITED_CONFIGS } from "../losses.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { ActualTopic, ReconcileAction } from "./plan.ts";
-import { MIN_ISR_KEY } from "./stages.ts";
-import { inheritedKeyOf } from "./unapproved.ts";
+import { MIN_ISR_KEY, raisesMinIsr } from "./stages.ts";
+import { inheritedKeyOf, mayLowerDefault } from "./unapproved.ts";
 
 export interface HeldBackInput {
   /** The topics that get none of their changes. */
   readonly refusedTopics: ReadonlySet<string>;
   /** Whether the brokers rejected the change of their configs. */
   readonly isConfigRejected: boolean;
+  /** Whether a failed run would leave its approvals unused, as the run of a deployment does. */
+  readonly keepsApprovalsOnFailure: boolean;
+  /** Whether this is the drift check, which also sees the users of a deployment that has failed. */
+  readonly isDriftCheck: boolean;
   readonly declared: readonly TopicSpec[];
   readonly actual: ReadonlyMap<string, ActualTopic>;
   readonly users: readonly UserSpec[];
@@ -22,23 +27,6 @@ export interface ApplicableActions {
   readonly applicable: readonly ReconcileAction[];
   /** The changes that are acceptable in themselves, but are unsafe without a change that is not made. */
   readonly waiting: readonly ReconcileAction[];
-}
-
-/**
- * Returns the logins of the users that switch to a new password in one step. Their applications get that password only
- * from a successful deployment, so the old password must keep working until then.
- */
-function findSwitchingLogins(actions: readonly ReconcileAction[], users: readonly UserSpec[]): Set<string> {
-  const changes = new Map(
-    actions.flatMap((action) => (action.kind === "credential" ? [[action.login, action.change]] : [])),
-  );
-  return new Set(
-    users.flatMap(({ name }) => {
-      const logins = passwordRotationUsernames(name);
-      const own = logins.flatMap((login) => changes.get(login) ?? []);
-      return own.includes("lock") && own.some((change) => change !== "lock") ? logins : [];
-    }),
-  );
 }
 
 /** Returns the retention configs that a topic still inherits after `actions`, although it declares its own value. */
@@ -73,26 +61,31 @@ export function selectApplicableActions(planned: readonly ReconcileAction[], inp
       : action.kind === "replicationFactor" && isRefused(action),
   );
   const brokerChanges = planned.flatMap((action) => (action.kind === "configure" ? action.changes : []));
-  // A higher min.insync.replicas would stop the writes to topics that did not get their new replicas.
-  const keepsMinIsr = (isConfigRejected || keepsReplicas) && brokerChanges.some(({ key }) => key === MIN_ISR_KEY);
-  // A new default must not reach a topic that is still waiting for its own value.
-  const keepsRetention = brokerChanges
-    .flatMap((change) => inheritedKeyOf(change) ?? [])
-    .some((key) => isConfigRejected || keepsMinIsr || stillInherited.has(key));
+  // A higher min.insync.replicas would stop the writes to topics that did not get their new replicas, and a lower
+  // default must not reach a topic that did not get its own value.
   const defaultWaits = (change: ConfigChange): boolean =>
-    change.key === MIN_ISR_KEY ? keepsMinIsr : keepsRetention && inheritedKeyOf(change) !== undefined;
+    (keepsReplicas && raisesMinIsr(change)) ||
+    (mayLowerDefault(change) && stillInherited.has(inheritedKeyOf(change) ?? ""));
   // A topic's losses were computed for the new defaults, and fewer replicas may need the new min.insync.replicas.
-  const needsNewDefaults = (action: ReconcileAction): boolean =>
+  const rejected = isConfigRejected ? brokerChanges : [];
+  const needsRejectedConfig = (action: ReconcileAction): boolean =>
     action.kind === "alter"
-      ? keepsRetention && action.changes.some(exposesTopicToDefaults)
-      : keepsMinIsr && action.kind === "replicationFactor";
-  const waitingTopics = new Set(accepted.filter(needsNewDefaults).map((action) => "topic" in action && action.topic));
-  const fails = refusedTopics.size > 0 || isConfigRejected || keepsRetention;
-  const switching = findSwitchingLogins(accepted, fails ? input.users : []);
+      ? rejected.some(inheritedKeyOf) && action.changes.some(exposesTopicToDefaults)
+      : action.kind === "replicationFactor" && rejected.some(({ key }) => key === MIN_ISR_KEY);
+  const waitingTopics = new Set(
+    accepted.filter(needsRejectedConfig).map((action) => "topic" in action && action.topic),
+  );
+  const fails = refusedTopics.size > 0 || isConfigRejected || brokerChanges.some(defaultWaits);
+  const switching = findSwitchingLogins(
+    accepted.filter((action) => "login" in action),
+    fails || input.isDriftCheck ? input.users : [],
+  );
   const waits = (action: ReconcileAction): boolean => {
-    if ("topic" in action) return waitingTopics.has(action.topic);
+    // Otherwise every retry could use the same approval for a new topic with that name.
+    if (action.kind === "delete" || action.kind === "recreate") return fails && input.keepsApprovalsOnFailure;
     // Finalised features cannot be lowered, so the user could no longer undo the failed deployment.
-    return "login" in action ? switching.has(action.login) : fails;
+    if (action.kind === "finalise") return fails;
+    return "login" in action ? switching.has(action.login) : "topic" in action && waitingTopics.has(action.topic);
   };
   const select = (isWaiting: boolean): ReconcileAction[] =>
     accepted.flatMap((action): ReconcileAction[] => {

@@ -3,6 +3,7 @@ import { ConfigSources } from "@platformatic/kafka";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { describeTopicConfigs } from "../../../kafka/client/topicConfigs.ts";
 import { type ClusterState, readClusterState } from "../../rollout/job/reassign/state.ts";
+import { INHERITED_CONFIGS } from "../losses.ts";
 import type { ActualTopic } from "./plan.ts";
 
 export interface ObservedTopics {
@@ -52,12 +53,17 @@ export async function readActualTopics(
     const topic = topics.get(resourceName);
     const set = configs.filter((config) => config.configSource === ConfigSources.DYNAMIC_TOPIC_CONFIG);
     const config = Object.fromEntries(set.map(({ name, value }) => [name, value ?? ""]));
-    const defaults = Object.fromEntries(
-      configs
-        .filter(({ name }) => RETENTION_DEFAULT_KEYS.includes(name) && !(name in config))
-        .map(({ name, value }) => [name, value ?? ""]),
-    );
-    if (topic) topics.set(resourceName, { ...topic, config, defaults });
+    const inheritedValues = (keys: readonly string[]): Record<string, string> =>
+      Object.fromEntries(
+        configs
+          .filter(({ name }) => keys.includes(name) && !(name in config))
+          .map(({ name, value }) => [name, value ?? ""]),
+      );
+    const [defaults, inherited] = [
+      inheritedValues(RETENTION_DEFAULT_KEYS),
+      inheritedValues(Object.keys(INHERITED_CONFIGS)),
+    ];
+    if (topic) topics.set(resourceName, { ...topic, config, defaults, inherited });
   }
   return { brokers: state.brokers, topics };
 }

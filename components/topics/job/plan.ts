@@ -31,8 +31,10 @@ export interface ActualTopic {
   readonly inSync?: number;
   /** The configs that are set on the topic itself, without defaults. */
   readonly config: Readonly<Record<string, string>>;
-  /** The retention and cleanup configs that the topic inherits from the brokers. It is absent if they were not read. */
+  /** The size limit and cleanup policy that the topic inherits from the brokers. It is absent if they were not read. */
   readonly defaults?: Config;
+  /** All inherited configs that decide which records are kept, as the responding broker applies them. */
+  readonly inherited?: Config;
 }
 
 type Config = Readonly<Record<string, string>>;
@@ -114,8 +116,11 @@ export interface AllowedTopicChanges {
   readonly movesReplicas?: boolean;
   /** Whether a compacted topic may switch to deletion by age, which also deletes the last record of each key. */
   readonly endOfCompaction?: boolean;
-  /** Whether the caller leaves a topic's cleanup policy as it is, so that the end of compaction needs no refusal. */
-  readonly keepsPolicy?: (topic: string) => boolean;
+  /**
+   * The subjects of the approved losses, if the caller removes all other losses from the plan. A manual change to one of
+   * the stack's own topics then needs no refusal.
+   */
+  readonly approvedSubjects?: ReadonlySet<string> | undefined;
   /** Whether the retention may be lowered on a topic that somebody else created. */
   readonly lessRetention?: boolean;
   /** The retention size per partition, in bytes, for topics that do not set their own. By default there is no limit. */
@@ -153,7 +158,7 @@ function planTopic(
     endOfCompaction = false,
     lessRetention = false,
     sizeLimit = "-1",
-    keepsPolicy,
+    approvedSubjects,
   }: AllowedTopicChanges,
 ): TopicAction[] {
   const topic = spec.name;
@@ -191,8 +196,9 @@ function planTopic(
   ];
   const changes = diffConfigs(spec.config, actual.config);
   const missingManagedConfigs = changes.filter(suggestsPreexistingTopic).length;
-  const takesOver = missingManagedConfigs > 0;
-  if (startsDeletingCompactedRecords(previous, next) && !endOfCompaction && (takesOver || !keepsPolicy?.(topic))) {
+  const takesOver = missingManagedConfigs > (approvedSubjects ? 1 : 0);
+  const mayChangePolicy = approvedSubjects?.has(`${topic}: ${CLEANUP_POLICY_KEY}`) ?? true;
+  if (startsDeletingCompactedRecords(previous, next) && !endOfCompaction && (takesOver || mayChangePolicy)) {
     refusals.push({
       kind: "refuse",
       topic,

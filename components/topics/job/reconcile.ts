@@ -219,8 +219,9 @@ async function applyChanges(
   if (failures.length > 0)
     return end("failed", `failed: the brokers do not accept ${pluralize(failures.length, "change")}; ${done}`);
   if (refused > 0) return end("refused", `refused: ${pluralize(refused, "change")}; ${done}`);
-  if (unapproved.length > 0 && run.options.unattended)
-    return end("drift", `drift: ${pluralize(unapproved.length, "change")} that only a deployment may make; ${done}`);
+  const left = unapproved.length + waiting.length;
+  if (left > 0 && run.options.unattended)
+    return end("drift", `drift: ${pluralize(left, "change")} that only a deployment may make; ${done}`);
   return end(applicable.length === 0 ? "unchanged" : "applied", done);
 }
 
@@ -234,7 +235,7 @@ function printRemainingDifferences(
   out: Reporter,
 ): void {
   for (const action of waiting)
-    out.error(`not applied until the differences below are resolved: ${formatReconcileAction(action)}`);
+    out.error(`not applied until a deployment can succeed: ${formatReconcileAction(action)}`);
   for (const loss of unapproved) {
     const isWarning = isDeployment(options) && !loss.isRefused && waiting.length === 0;
     if (isWarning) out.line(`warning: ${formatUnapprovedLoss(loss)}`);

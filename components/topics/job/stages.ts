@@ -53,6 +53,10 @@ export function desiredInternalTopics(
   });
 }
 
+/** If either value is the brokers' default, which is unknown here, the change counts as an increase. */
+export const raisesMinIsr = ({ key, from, to }: ConfigChange): boolean =>
+  key === MIN_ISR_KEY && Number(to ?? Infinity) > Number(from ?? 0);
+
 export interface ActionsAroundReplicaMoves {
   readonly before: readonly ReconcileAction[];
   /** The actions that must wait until all moving replicas are in sync. The list is empty if nothing has to wait. */
@@ -66,9 +70,6 @@ export function splitAroundReplicaMoves(
 ): ActionsAroundReplicaMoves {
   const movesReplicas = actions.some(({ kind }) => kind === "replicationFactor");
   const fewestInSync = Math.min(...[...topics.values()].map(({ inSync = Infinity }) => inSync));
-  // If either value is the brokers' default, which is unknown here, the change counts as an increase.
-  const raisesMinIsr = ({ key, from, to }: ConfigChange) =>
-    key === MIN_ISR_KEY && Number(to ?? Infinity) > Number(from ?? 0);
   const mustWait = (change: ConfigChange, inSync: number) =>
     raisesMinIsr(change) && (movesReplicas || inSync < Number(change.to ?? Infinity));
   const actionsForStage = (isAfter: boolean) =>

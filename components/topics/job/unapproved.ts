@@ -10,6 +10,7 @@ import {
   findDefaultLosses,
   findTopicConfigLosses,
   INHERITED_CONFIGS,
+  retentionDefaults,
   subjectOfLoss,
   type TopicConfig,
   type TopicConfigLoss,
@@ -55,6 +56,21 @@ const TOPIC_KEY_BY_PROPERTY = new Map(Object.entries(INHERITED_CONFIGS).map(([ke
 
 /** Returns the topic config whose default a change of the brokers sets, if that config decides which records are kept. */
 export const inheritedKeyOf = ({ key }: ConfigChange): string | undefined => TOPIC_KEY_BY_PROPERTY.get(key);
+
+/** Whether a change of the brokers' configs may delete records. An unset value comes from a file, so it is unknown. */
+export function mayLowerDefault(change: ConfigChange): boolean {
+  const key = inheritedKeyOf(change);
+  if (key === undefined) return false;
+  if (change.from === null) return Number(change.to) !== -1;
+  const before = { ...retentionDefaults(new Map()), [key]: change.from };
+  return findDefaultLosses(before, defaultsAfter(before, [change])).length > 0;
+}
+
+/** A value that is set on single brokers overrides the cluster's default, so the higher of the two limits counts. */
+function inheritedConfig(defaults: TopicConfig, onOneBroker: TopicConfig = {}): TopicConfig {
+  const higher = findDefaultLosses({ ...defaults, ...onOneBroker }, defaults).map(({ key }) => key);
+  return { ...defaults, ...Object.fromEntries(Object.entries(onOneBroker).filter(([key]) => higher.includes(key))) };
+}
 
 function withChanges(config: TopicConfig, changes: readonly ConfigChange[]): TopicConfig {
   const entries = new Map<string, string | null>([
@@ -176,11 +192,11 @@ export function removeUnapprovedLosses(planned: readonly ReconcileAction[], chec
       if (deletion) unapproved.push(deletion);
       return deletion ? [] : [action];
     }
-    const own = topics.get(action.topic)?.config ?? {};
+    const { config: own = {}, inherited } = topics.get(action.topic) ?? {};
     const result = approveEdit(
       {
         ...action,
-        before: { ...defaults, ...own },
+        before: { ...inheritedConfig(defaults, inherited), ...own },
         after: (changes) => ({ ...nextDefaults, ...withChanges(own, changes) }),
         keyOf: ({ key }) => key,
         findLosses: findTopicConfigLosses,

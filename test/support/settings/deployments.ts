@@ -25,6 +25,7 @@ export function finished(last: PreviousUpdate, input: SettingsInput): PreviousUp
   const [{ record }, next] = [begun(last, input), settings(input)];
   return {
     record,
+    usedApprovals: record?.approvals?.id,
     stepsFinished: record?.number,
     applied: flattenAppliedSettings(next),
     podTemplates: podTemplateDigests(next),

@@ -116,6 +116,15 @@ describe("reconcile with the approvals of a plan", () => {
       assert.equal(kafka.brokerConfig.size, 1);
     });
 
+    it("is applied after a topic has got its own limit", async () => {
+      const kafka = fakeKafka({ a: existing(keeping(1)) });
+      kafka.before = () => {
+        if (kafka.brokerConfig.size > 0) assert.equal(kafka.topics.get("a")?.config["retention.bytes"], "-1");
+      };
+      await run(kafka, [topic("a", keeping(1, { "retention.bytes": "-1" }))], { brokerConfig, ...approving(approval) });
+      assert.equal(kafka.brokerConfig.size, 1);
+    });
+
     it("waits for a refused topic that should get its own limit", async () => {
       const kafka = fakeKafka({ a: existing({ ...keeping(1), partitions: 4 }) });
       const { code } = await run(kafka, [topic("a", keeping(1, { "retention.bytes": "-1" }))], {
@@ -127,25 +136,41 @@ describe("reconcile with the approvals of a plan", () => {
   });
 });
 
-describe("changes that wait for a refused topic", () => {
-  it("are a switch of passwords and finalised features, but no other change of a user", () => {
-    const user = (name: string) => ({ name, state: "present", logins: [name], acls: [], quotas: {} }) as const;
-    const [first, second] = passwordRotationUsernames("shop");
-    const waiting = [
-      { kind: "finalise", features: [] },
-      { kind: "credential", login: first, change: "lock" },
-      { kind: "credential", login: second, change: "create" },
-    ] as const;
-    const applicable = [{ kind: "credential", login: "billing", change: "lock" }] as const;
-    const select = (...refused: string[]) =>
-      selectApplicableActions([...waiting, ...applicable], {
-        refusedTopics: new Set(refused),
-        isConfigRejected: false,
-        declared: [],
-        actual: new Map(),
-        users: [user("shop"), user("billing")],
-      });
-    assert.deepEqual(select("a"), { applicable, waiting });
-    assert.deepEqual(select().waiting, []);
+describe("changes that wait for a successful deployment", () => {
+  const user = (name: string) =>
+    ({ name, state: "present", logins: [name], accounts: [`cert:${name}:2`], acls: [], quotas: {} }) as const;
+  const [first, second] = passwordRotationUsernames("shop");
+  const irreversible = [
+    { kind: "finalise", features: [] },
+    { kind: "delete", topic: "old", partitions: 1 },
+  ] as const;
+  const switches = [
+    { kind: "rights", login: "cert:shop:1", add: [], remove: [] },
+    { kind: "rights", login: "cert:shop:2", add: [], remove: [] },
+    { kind: "credential", login: first, change: "lock" },
+    { kind: "credential", login: second, change: "create" },
+  ] as const;
+  const revocations = [
+    { kind: "credential", login: "billing", change: "lock" },
+    { kind: "rights", login: "cert:billing:1", add: [], remove: [] },
+  ] as const;
+  const select = (refused: string[], isDriftCheck = false) =>
+    selectApplicableActions([...irreversible, ...switches, ...revocations], {
+      refusedTopics: new Set(refused),
+      isConfigRejected: false,
+      keepsApprovalsOnFailure: true,
+      isDriftCheck,
+      declared: [],
+      actual: new Map(),
+      users: [user("shop"), user("billing")],
+    });
+
+  it("are irreversible changes and switches of credentials, if a topic is refused", () => {
+    assert.deepEqual(select(["a"]), { applicable: revocations, waiting: [...irreversible, ...switches] });
+    assert.deepEqual(select([]).waiting, []);
+  });
+
+  it("are switches of credentials in every drift check", () => {
+    assert.deepEqual(select([], true).waiting, switches);
   });
 });

@@ -78,6 +78,11 @@ describe("allowDataLoss", () => {
     assert.deepEqual(rules(last, orders(ABSENT, unattended(DELETED, DELETED))), []);
   });
 
+  it("approves nothing in a reinstall, which cannot tell whether an entry has been used", () => {
+    const { approvals, problems } = planLosses({}, settings(orders(ABSENT, unattended(DELETED))), true);
+    assert.deepEqual([approvals, problems], [undefined, []]);
+  });
+
   it("warns about an entry that the settings cannot lead to, and lists no loss for it", () => {
     const [last, next] = [deployed(orders(WEEK)), orders(WEEK, unattended(DELETED, lowered("7d")))];
     assert.deepEqual(plan(last, next).notices.lostData, []);
