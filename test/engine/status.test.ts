@@ -138,7 +138,7 @@ describe("status on a real API server and Pulumi engine", function () {
     kubectl("create secret generic provided");
   });
   after(() => {
-    kubectl(`delete namespace ${namespace} --wait=false`);
+    shell(`kubectl delete namespace ${namespace} --wait=false`);
     process.env["PATH"] = path;
     rmSync(folder, { recursive: true });
   });

@@ -124,10 +124,12 @@ describe("three brokers: SelfMonitor's staging case", function () {
     await platform().pods.core.deleteNamespacedService({ namespace: platform().stack.namespace, name: "kafka-1" });
     await setTopicConfig(platform().client, "fraud.alerts", "retention.ms", "1000000");
     const after = await platform().stack.verify();
+    const { problems } = await platform().stack.status();
     await setTopicConfig(platform().client, "fraud.alerts", "retention.ms", "7776000000");
     await platform().up({}, { refresh: true });
     await platform().pods.core.readNamespacedService({ namespace: platform().stack.namespace, name: "kafka-1" });
     assert.equal(after.healthy, false);
+    assert.equal(problems[0]?.message, "Service kafka-1 is missing.");
     assert.match(after.lines.join("\n"), /^FAIL +Services of the brokers exist: found no Service kafka-1\./m);
     assert.match(after.lines.join("\n"), /^FAIL +topics as declared: .*fraud\.alerts/m);
   });

@@ -34,6 +34,7 @@ export function describeReleasedStack(commit: string): void {
       const load = await startLoad({ ...platform.client, topic: TOPIC });
       await load.more(300);
       const pods = await uids();
+      assert.equal((await platform.stack.status()).deployment, "finished");
       const { steps, restartPlan } = await platform.preview();
       const destructive = steps.filter(
         ({ op, type }) => /replace|delete/.test(op) && !/:(?:Job|ConfigMap)$/.test(type),
