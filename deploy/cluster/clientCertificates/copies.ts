@@ -63,7 +63,8 @@ export async function readCertificateCopies(
     const { items } = await kubernetes.metadata
       .listNamespacedSecret({ namespace, labelSelector: PLATFORM_SELECTOR })
       .catch(explainForbidden("list secrets", namespace));
-    const targets = new Map(items.map(({ metadata }) => [metadata?.name, metadata]));
+    // An empty list of metadata has null as its items.
+    const targets = new Map((items as typeof items | null)?.map(({ metadata }) => [metadata?.name, metadata]));
     return deliveries
       .filter(({ namespaces }) => namespaces.includes(namespace))
       .map((delivery) =>

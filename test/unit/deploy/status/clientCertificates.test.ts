@@ -60,7 +60,9 @@ describe("the copies of users' certificates", function () {
       if (key.endsWith("/secrets")) secretRequests.push(headers.accept ?? "");
       const items = lists[key] ?? [];
       response.writeHead(typeof items === "number" ? items : 200, { "content-type": "application/json" });
-      response.end(JSON.stringify(typeof items === "number" ? { kind: "Status" } : { items }));
+      // The API server sends an empty list of metadata as null.
+      const isNull = key.endsWith("/secrets") && typeof items !== "number" && items.length === 0;
+      response.end(JSON.stringify(typeof items === "number" ? { kind: "Status" } : { items: isNull ? null : items }));
     });
     await once(server.listen(0, "127.0.0.1"), "listening");
     const address = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
