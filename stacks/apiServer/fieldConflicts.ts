@@ -49,8 +49,8 @@ export function findFieldConflicts(live: KubernetesObject, desired: object): Fie
 }
 
 /**
- * Returns the manual changes to a pod template that the provider owns. If the provider updates an object whose `spec`
- * is ignored, it applies a copy of the live `spec`. Only such a copy includes the deprecated field `serviceAccount`.
+ * Returns the manual changes to a pod template that the provider owns. If the provider updates an object whose template
+ * is ignored, it applies a copy of the live template. Only such a copy includes the deprecated field `serviceAccount`.
  */
 export const findCopiedFields = (live: KubernetesObject, desired: object): FieldConflict[] =>
   (live.metadata?.managedFields ?? [])

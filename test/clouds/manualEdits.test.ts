@@ -110,9 +110,30 @@ describe("a stack whose objects were edited with kubectl", () => {
     );
   });
 
-  it("announces the restart if a setting updates the StatefulSet without changing its pod template", async () => {
+  it("expands its volumes with a refresh while a broker is down, and restarts no other broker", async () => {
     await kubectl("rollout", "restart", "sts/kafka");
-    await brokerUids();
+    const before = await brokerUids();
+    const setReady = (status: string): Promise<string> =>
+      kubectl(
+        "patch",
+        "pod/kafka-0",
+        "--subresource=status",
+        "--patch",
+        JSON.stringify({ status: { conditions: [{ type: "Ready", status }] } }),
+      );
+    await setReady("False");
+    stack.configure({ kafka: { storage: { data: "30Gi" } } });
+    const result = await stack.up({
+      refresh: true,
+      onEvent: (event) => {
+        if (event.kind === "done" && event.step.name === "volumes-grow") void setReady("True");
+      },
+    });
+    assert.deepEqual([await brokerUids(), runsPreflight(result)], [before, false]);
+    assert.deepEqual((await stack.preview()).steps, []);
+  });
+
+  it("announces the restart if a setting updates the StatefulSet without changing its pod template", async () => {
     stack.configure({ deletionProtection: true });
     const plan = await stack.preview();
     assert.deepEqual(plan.restartPlan.slice(1), [
@@ -120,5 +141,9 @@ describe("a stack whose objects were edited with kubectl", () => {
       `  a manual change: the deployment removes ${RESTARTED_AT}`,
     ]);
     assert.equal(runsPreflight(plan), true);
+    assert.deepEqual(
+      plan.steps.filter(({ name }) => name === "brokers-nodes").map(({ op }) => op),
+      ["update"],
+    );
   });
 });

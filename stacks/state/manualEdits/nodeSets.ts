@@ -70,10 +70,25 @@ export function mayHaveCurrentPods({ desired, live }: ComparedObject, changesTem
   return containsValue(found, wanted) && !hasExtraValue(found, wanted);
 }
 
+/**
+ * The fields that can be updated in place. If a refresh finds a pod that is not ready, Pulumi updates the StatefulSet
+ * anyway, and stores the live values of these fields as its inputs. The list must therefore not cover all of `spec`,
+ * because the next deployment would replace the StatefulSet to remove the default of `revisionHistoryLimit`.
+ */
+const KEPT_PATHS: readonly string[] = [
+  "metadata.annotations",
+  "metadata.labels",
+  "spec.minReadySeconds",
+  "spec.persistentVolumeClaimRetentionPolicy",
+  "spec.replicas",
+  "spec.template",
+  "spec.updateStrategy",
+];
+
 /** Returns a transformation that makes Pulumi leave these StatefulSets as they are, even after a refresh. */
 export const keepStatefulSets =
   (names: readonly string[]): pulumi.ResourceTransformation =>
   ({ type, props, opts }) =>
     type === "kubernetes:apps/v1:StatefulSet" && names.some((name) => name === getField(props["metadata"], "name"))
-      ? { props, opts: { ...opts, ignoreChanges: ["spec", "metadata.labels", "metadata.annotations"] } }
+      ? { props, opts: { ...opts, ignoreChanges: [...(opts.ignoreChanges ?? []), ...KEPT_PATHS] } }
       : undefined;
