@@ -49,17 +49,20 @@ export function findFieldConflicts(live: KubernetesObject, desired: object): Fie
 }
 
 /**
- * Returns the manual changes to a pod template that the provider owns. If the provider updates an object whose template
+ * Returns the manual changes to a pod template that only the provider owns. If the provider updates an object whose template
  * is ignored, it applies a copy of the live template. Only such a copy includes the deprecated field `serviceAccount`.
  */
-export const findCopiedFields = (live: KubernetesObject, desired: object): FieldConflict[] =>
-  (live.metadata?.managedFields ?? [])
+export function findCopiedFields(live: KubernetesObject, desired: object): FieldConflict[] {
+  const entries = live.metadata?.managedFields ?? [];
+  const ownedByOthers = entries.flatMap((entry) => (isProvider(entry) ? [] : differencesOf(entry, live, desired)));
+  return entries
     .filter((entry) => isProvider(entry) && entry.operation === "Apply")
     .filter(({ fieldsV1 }) =>
       ["f:spec", "f:template", "f:spec", "f:serviceAccount"].reduce<unknown>(getField, fieldsV1),
     )
     .flatMap((entry) => differencesOf(entry, live, desired))
-    .filter(isInPodTemplate);
+    .filter((field) => isInPodTemplate(field) && !ownedByOthers.some(({ path }) => path === field.path));
+}
 
 export const isInPodTemplate = ({ path }: Pick<FieldConflict, "path">): boolean => path.startsWith("spec.template.");
 
