@@ -42,6 +42,7 @@ describe("a stack whose objects were edited with kubectl", () => {
       preset: "none",
       kafka: { replicas: 3, storage: { data: "10Gi" } },
       controllers: { mode: "dedicated", replicas: 1 },
+      security: { mode: "scram-tls" },
       verify: { enabled: false },
       deletionProtection: false,
     });
@@ -134,6 +135,7 @@ describe("a stack whose objects were edited with kubectl", () => {
   });
 
   it("announces the restart if a setting updates the StatefulSet without changing its pod template", async () => {
+    await kubectl("annotate", "--all", "certificates", "note=1");
     stack.configure({ deletionProtection: true });
     const plan = await stack.preview();
     assert.deepEqual(plan.restartPlan.slice(1), [
@@ -141,6 +143,7 @@ describe("a stack whose objects were edited with kubectl", () => {
       `  a manual change: the deployment removes ${RESTARTED_AT}`,
     ]);
     assert.equal(runsPreflight(plan), true);
+    assert.ok(plan.warnings.some(({ text }) => text.includes("added metadata.annotations.note to Certificate")));
     assert.deepEqual(
       plan.steps.filter(({ name }) => name === "brokers-nodes").map(({ op }) => op),
       ["update"],
