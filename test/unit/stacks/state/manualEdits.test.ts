@@ -1,11 +1,11 @@
 /** Tests when an edited pod template is reverted. test/clouds/manualEdits.test.ts tests this with the real provider. */
 import assert from "node:assert/strict";
-import type { V1PodSpec, V1StatefulSet } from "@kubernetes/client-node";
+import type { V1PodSpec } from "@kubernetes/client-node";
 import type { Settings } from "../../../../components/settings.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
 import { type EngineView, findManualChanges } from "../../../../stacks/state/manualChanges.ts";
-import { listDesiredObjects } from "../../../../stacks/state/manualEdits/objects.ts";
+import { type LiveKubernetesObject, listDesiredObjects } from "../../../../stacks/state/manualEdits/objects.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan, planPodChanges, withRevertedEdits } from "../../../../stacks/state/restartPlan.ts";
 import { loadTestSettings } from "../../../support/settings/load.ts";
@@ -18,20 +18,24 @@ const APPLIED = flattenAppliedSettings(SETTINGS);
 const FINISHED: PreviousUpdate = { applied: APPLIED, record: createRolloutRecord(SETTINGS), stepsFinished: 1 };
 const UNFINISHED: PreviousUpdate = { ...FINISHED, stepsFinished: 0 };
 
-type Brokers = V1StatefulSet & { readonly kind: string };
+type Brokers = LiveKubernetesObject & { readonly status?: object };
 
 function edited(edits: Partial<V1PodSpec>, managers = ["kubectl-patch"], settings = SETTINGS): Brokers {
   const desired = listDesiredObjects(settings).find(({ kind, name }) => kind === "StatefulSet" && name === "kafka");
-  const set = JSON.parse(JSON.stringify(desired?.manifest)) as V1StatefulSet;
-  Object.assign(set.spec?.template.spec ?? {}, edits);
+  const set = JSON.parse(JSON.stringify(desired?.manifest)) as {
+    metadata: object;
+    spec: { template: { spec: object } };
+  };
+  Object.assign(set.spec.template.spec, edits);
   const fields = Object.fromEntries(Object.keys(edits).map((key) => [`f:${key}`, {}]));
   const fieldsV1 = { "f:spec": { "f:template": { "f:spec": fields } } };
   const managedFields = managers.map((manager) => ({ manager, operation: "Apply", fieldsV1 }));
-  return {
+  const live: unknown = {
     ...set,
     kind: "StatefulSet",
     metadata: { ...set.metadata, name: "kafka", namespace: "kafka", managedFields },
   };
+  return live as Brokers;
 }
 const ADDITION = { runtimeClassName: "other" };
 const [ADDED, CHANGED] = [edited(ADDITION), edited({ terminationGracePeriodSeconds: 1 })];
