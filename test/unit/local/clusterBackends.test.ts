@@ -492,10 +492,8 @@ chmod +x ${to}/pulumi && cp ${to}/pulumi ${to}/pulumi-language-nodejs`,
       assert.deepEqual(laptop.takeCalls(), [`cmd.exe /d /c npx ${NPX_ARGUMENTS}`]);
     });
   });
-});
 
-describe("the first deployment to the local cluster", () => {
-  it("defers the optional components, such as ksqlDB and the web UI, to a later deployment", () => {
+  it("defers optional components, such as ksqlDB and the web UI, in a stack's first deployment", () => {
     assert.deepEqual(componentsToDeployLater("dev"), ["schemaRegistry", "connect", "ksqldb", "ui"]);
   });
 });
