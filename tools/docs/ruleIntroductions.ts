@@ -45,6 +45,8 @@ export const SUBJECT_INTRODUCTIONS: Readonly<Record<string, string>> = {
   Teams: "These rules keep [teams](teams.md) apart from each other, and within their limits.",
   "Tiered storage": "These rules check the plugin and the remote store of [tiered storage](tiered-storage.md).",
   Topics: "These rules check the names, partitions and retention of [topics](topics.md).",
+  "Unattended deployments":
+    "This rule applies to stacks whose [losses of data are approved in git](data-loss.md#approve-losses-in-git).",
   "Unused settings": "These rules find settings that have no effect, usually because another setting is missing.",
   "Users and ACLs":
     "These rules check [users, roles and ACLs](security/authentication.md), and [tokens](security/tokens.md). A *generation* is the version number of a password or certificate, and a *subject* is the name by which a token identifies its client.",

@@ -1963,7 +1963,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-c4c58d0f
+        name: kafka-topics-init-72c1bf52
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2005,7 +2005,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","endOfCompaction":false}'
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","approvals":{"listed":"/etc/kafka-platform/approvals","used":"/etc/kafka-platform/used-approvals"},"endOfCompaction":false}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-1.kafka-headless.amazon-api.svc.cluster.local:9092,kafka-2.kafka-headless.amazon-api.svc.cluster.local:9092

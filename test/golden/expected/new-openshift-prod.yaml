@@ -6293,7 +6293,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-e11b07d7
+        name: kafka-topics-init-cb70261d
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -6335,7 +6335,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"endOfCompaction":false}'
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"approvals":{"listed":"/etc/kafka-platform/approvals","used":"/etc/kafka-platform/used-approvals"},"endOfCompaction":false}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:

@@ -5239,7 +5239,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-d5862aef
+        name: kafka-topics-init-b6efb038
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5281,7 +5281,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"endOfCompaction":false}'
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","users":{"files":"/etc/kafka-platform/users","passwords":"/etc/kafka-platform/passwords","kept":["kafka-broker","kafka-admin","kafka-verify"]},"approvals":{"listed":"/etc/kafka-platform/approvals","used":"/etc/kafka-platform/used-approvals"},"endOfCompaction":false}'
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:

@@ -3498,7 +3498,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-topics-init-26cbb871
+        name: kafka-topics-init-8574a37b
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3540,7 +3540,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - reconcile
-                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","endOfCompaction":false}'
+                  - '{"topics":"/etc/kafka-platform/topics","brokerConfig":"/etc/kafka-platform/brokers/broker-config.json","metadataVersion":"4.3-IV0","approvals":{"listed":"/etc/kafka-platform/approvals","used":"/etc/kafka-platform/used-approvals"},"endOfCompaction":false}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
