@@ -179,7 +179,7 @@ async function assertNoBrokers(
     throw new Error(
       `Namespace ${namespace} already has brokers. To restore their metadata, run: ${commandLine(`backup restore ${stackArguments}`)}`,
     );
-  if (claims.some((claim) => isOfBrokers(claim) || claim.metadata?.name?.startsWith(`data-${names.brokers}-`)))
+  if (claims.some(({ metadata }) => metadata?.name?.startsWith(`data-${names.brokers}-`)))
     throw new Error(
       `Namespace ${namespace} still has the brokers' volumes. To recover from the bucket, delete these volumes first. To keep their records, run: ${commandLine(`up ${stackArguments}`)}`,
     );

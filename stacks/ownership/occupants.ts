@@ -28,8 +28,9 @@ export interface Counterpart {
 /** Only `statefulSets` is read if the stack's own Kafka is among them, which is the usual case. */
 export interface Occupants {
   readonly statefulSets: readonly LiveStatefulSet[];
-  /** The claims and Services of any platform's nodes. */
+  /** The claims of any platform's nodes. Claims have no environment label, so they get that of their namespace. */
   readonly claims?: readonly Occupant[];
+  /** The Services of any platform's nodes. */
   readonly services?: readonly Occupant[];
   /** The cluster id in the identity Secret. */
   readonly secretClusterId?: string | undefined;
@@ -40,12 +41,22 @@ type Client = Pick<Awaited<ReturnType<typeof loadKubernetesClient>>, "apps" | "c
 
 const NODE_APPS = ["kafka", "kafka-controller", "zookeeper"];
 const PLATFORM_LABELS = Object.entries(platformPodSelector({}));
+const HELM_RELEASE_LABELS = ["release", "app.kubernetes.io/instance"];
 /** A stack with many teams has thousands of objects, and a few of each kind identify the cluster. */
 const MAX_OBJECTS_PER_GROUP = 20;
 
 export const belongsToNodes = ({ metadata }: KubernetesObject): boolean =>
   NODE_APPS.includes(metadata?.labels?.["app"] ?? "") &&
   PLATFORM_LABELS.every(([key, value]) => metadata?.labels?.[key] === value);
+
+/**
+ * A claim has only the labels of its StatefulSet's selector, which lacks the platform's label. Helm charts may use the
+ * same `app` label, but their selectors also contain the release.
+ */
+const isNodeClaim = ({ metadata: { name = "", labels = {} } = {} }: KubernetesObject): boolean =>
+  NODE_APPS.includes(labels["app"] ?? "") &&
+  /^(?:data|logs)-.+-\d+$/.test(name) &&
+  !HELM_RELEASE_LABELS.some((label) => label in labels);
 
 const toOccupant = ({ metadata }: KubernetesObject): Occupant => ({
   name: metadata?.name ?? "",
@@ -83,7 +94,8 @@ export async function readOccupants(client: Client, footprint: Footprint): Promi
     .map(toLiveStatefulSet);
   if (statefulSets.some((set) => set.clusterId !== undefined && isOwnStatefulSet(footprint, set)))
     return { statefulSets };
-  const [claims, services, secret, counterparts] = await Promise.all([
+  const [namespaceObject, claims, services, secret, counterparts] = await Promise.all([
+    core.readNamespace({ name: namespace }).catch(ignoreStatus(403, 404)),
     core.listNamespacedPersistentVolumeClaim({ namespace }).catch(ignoreStatus(403)),
     core.listNamespacedService({ namespace }).catch(ignoreStatus(403)),
     identitySecret === undefined
@@ -92,9 +104,10 @@ export async function readOccupants(client: Client, footprint: Footprint): Promi
     readCounterparts(client, footprint),
   ]);
   const encodedId = secret?.data?.[CLUSTER_ID_KEY];
+  const environment = namespaceObject?.metadata?.labels?.[ENVIRONMENT_LABEL];
   return {
     statefulSets,
-    claims: (claims?.items ?? []).filter(belongsToNodes).map(toOccupant),
+    claims: (claims?.items ?? []).filter(isNodeClaim).map((claim) => ({ ...toOccupant(claim), environment })),
     services: (services?.items ?? []).filter(belongsToNodes).map(toOccupant),
     secretClusterId: encodedId && Buffer.from(encodedId, "base64").toString(),
     counterparts,

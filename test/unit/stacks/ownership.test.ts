@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { SettingsInput } from "../../../components/schema.ts";
-import { platformLabels } from "../../../components/shared/labels.ts";
+import { appSelector, platformLabels } from "../../../components/shared/labels.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { assertStoredClusterIsOwn, type ClusterGuardOptions } from "../../../deploy/engine/clusterGuard.ts";
 import { RefusedByRuleError } from "../../../deploy/engine/errors.ts";
@@ -33,13 +33,15 @@ function objectsOf(
     },
     ...body,
   });
+  const claim = object("PersistentVolumeClaim", `data-${brokers}-0`);
   const containers = [{ name: "kafka", env: [{ name: "CLUSTER_ID", value: clusterId }] }];
   return {
     namespace: object("Namespace", namespace, {}, ""),
     set: object("StatefulSet", brokers, { spec: { template: { spec: { containers } } } }),
     zookeeper: object("StatefulSet", "zookeeper", {}, namespace, "zookeeper"),
     service: object("Service", brokers),
-    claim: object("PersistentVolumeClaim", `data-${brokers}-0`),
+    // A claim has only the labels of its StatefulSet's selector.
+    claim: { ...claim, metadata: { ...claim.metadata, labels: appSelector("kafka") } },
     secret: object("Secret", `${brokers}-identity`, { data: { "cluster-id": btoa(clusterId) } }),
     client: object(
       "ConfigMap",
@@ -144,6 +146,10 @@ describe("the check that a cluster is the stack's own", () => {
   const [own, twin] = [objectsOf("own"), objectsOf("twin")];
   const prod = objectsOf("prod", { environment: "prod" });
   const renamed = objectsOf("renamed", { brokers: "kafka-a" });
+  const helmClaim = {
+    ...renamed.claim,
+    metadata: { ...renamed.claim.metadata, labels: { app: "kafka", release: "old" } },
+  };
   const state = stateOf(own, "own");
   const [deployed, unfinished, fresh] = [without(state), without(state, "outputs"), [state.provider, state.id]];
   const [WRONG, ABSENT, RUNS] = ["wrong-cluster", "stack-not-in-cluster", "platform-runs-already"];
@@ -177,7 +183,8 @@ describe("the check that a cluster is the stack's own", () => {
     ["another stack's volumes and Secret", deployed, [twin.claim, twin.secret], WRONG, WRONG],
     ["another stack's volumes and Services", deployed, [twin.claim, twin.service], WRONG, WRONG],
     ["volumes with other names", deployed, [renamed.claim, renamed.secret], WRONG, WRONG],
-    ["volumes of another environment", deployed, [prod.claim], WRONG, WRONG],
+    ["volumes of another environment", deployed, [prod.namespace, prod.claim], WRONG, WRONG],
+    ["a Helm chart's volumes", deployed, [helmClaim], "warns", ABSENT],
     ["another platform's client ConfigMap", deployed, without(objectsOf("far", { namespace: "far" })), WRONG, WRONG],
     ["volumes that may be restored snapshots", deployed, [twin.claim], "warns", ABSENT],
     ["an empty cluster", deployed, [], "warns", ABSENT],
@@ -197,7 +204,8 @@ describe("the check that a cluster is the stack's own", () => {
     ["a Kafka, as a new stack", fresh, without(twin), RUNS, "ok"],
     ["a Kafka with other names, as a new stack", fresh, [renamed.set], RUNS, "ok"],
     ["another environment without StatefulSet, as a new stack", fresh, [prod.service, prod.claim], RUNS, "ok"],
-    ["another environment's volumes, as a new stack", fresh, [prod.claim, prod.secret], WRONG, "ok"],
+    ["another environment's volumes, as a new stack", fresh, [prod.namespace, prod.claim, prod.secret], WRONG, "ok"],
+    ["volumes with other names, as a new stack", fresh, [renamed.claim, renamed.secret], WRONG, "ok"],
     ["volumes to adopt, as a new stack", fresh, without(twin, "set"), "ok", "ok"],
   ];
   for (const [what, resources, objects, up, destroy] of CASES) {
@@ -208,7 +216,7 @@ describe("the check that a cluster is the stack's own", () => {
   }
 
   it("lets a new stack adopt any volumes in a namespace that it will not delete", async () => {
-    live = [prod.claim, prod.secret];
+    live = [prod.namespace, prod.claim, prod.secret];
     assert.equal(await deploy(fresh, { namespace: { create: false } }), "ok");
   });
 
