@@ -36,6 +36,8 @@ interface ExportedResource {
   readonly urn: string;
   readonly type?: string;
   readonly retainOnDelete?: boolean;
+  /** Whether the stack only reads the resource, such as a namespace with `create: false`. */
+  readonly external?: boolean;
   readonly inputs?: Readonly<Record<string, unknown>>;
   readonly outputs?: Readonly<Record<string, unknown>>;
 }
@@ -54,7 +56,8 @@ export async function assertStoredClusterIsOwn(
     outputs: resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs ?? {},
     resources: Object.fromEntries(resources.map((resource) => [resource.urn, resource])),
   };
-  const isDeleted = (urn: string): boolean => operation === "destroy" && !state.resources[urn]?.retainOnDelete;
+  const isDeleted = (urn: string): boolean =>
+    operation === "destroy" && !state.resources[urn]?.retainOnDelete && !state.resources[urn]?.external;
   for (const platform of listPlatformProviders(state)) {
     const footprint = extractFootprint(state, platform);
     const provider = state.resources[platform.urn]?.inputs;

@@ -53,7 +53,7 @@ function objectsOf(
 }
 type Objects = ReturnType<typeof objectsOf>;
 type LiveObject = Objects["set"];
-type Resource = { urn: string; type?: string; inputs?: object; outputs?: Record<string, unknown> };
+type Resource = { urn: string; type?: string; external?: boolean; inputs?: object; outputs?: Record<string, unknown> };
 
 function stateOf(objects: Objects, clusterId: string, name?: string) {
   const urn = (type: string, id: string): string =>
@@ -231,6 +231,15 @@ describe("the check that a cluster is the stack's own", () => {
     assert.equal(await guard("refresh", deployed), ABSENT);
     assert.equal(await guard("refresh", deployed, { clusterIsGone: true }), "ok");
     assert.equal(await guard("destroy", deployed, { clusterIsGone: true }), WRONG);
+  });
+
+  it("does not expect `destroy` to delete a namespace that the stack only uses", async () => {
+    const resources = [...without(state, "namespace"), { ...state.namespace, external: true }];
+    live = [...without(own), renamed.set];
+    assert.equal(await guard("destroy", resources), "ok");
+    live = [twin.namespace];
+    assert.equal(await guard("destroy", resources), ABSENT);
+    assert.equal(await guard("destroy", resources, { clusterIsGone: true }), "ok");
   });
 
   it("checks each named platform by itself, even if one name begins with the other", async () => {
