@@ -11,6 +11,7 @@ import {
   extractFootprint,
   type Footprint,
   listPlatformProviders,
+  readStoredKubeconfig,
   readStoredText,
 } from "../../stacks/ownership/footprint.ts";
 import { type Occupants, readOccupants } from "../../stacks/ownership/occupants.ts";
@@ -78,10 +79,13 @@ export async function assertStoredClusterIsOwn(
 }
 
 /** Returns the access that the provider has, which runs in the project's folder and with the engine's variables. */
-function providerAccess(provider: unknown, env: NodeJS.ProcessEnv, workDir: string): KubeconfigSource {
-  const [source = defaultKubeconfigPath(env), context, cluster] = ["kubeconfig", "context", "cluster"].map((key) =>
-    readStoredText(provider, key),
-  );
+function providerAccess(
+  provider: ExportedResource["inputs"],
+  env: NodeJS.ProcessEnv,
+  workDir: string,
+): KubeconfigSource {
+  const source = readStoredKubeconfig(provider) ?? defaultKubeconfigPath(env);
+  const [context, cluster] = ["context", "cluster"].map((key) => readStoredText(provider, key));
   const toAbsolute = (path: string): string => (path === "" || path.startsWith("~") ? path : resolve(workDir, path));
   const kubeconfig = isInlineKubeconfig(source) ? source : source.split(delimiter).map(toAbsolute).join(delimiter);
   return { kubeconfig, env, ...(context ? { context } : {}), ...(cluster ? { cluster } : {}) };

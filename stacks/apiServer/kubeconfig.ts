@@ -2,10 +2,11 @@
  * Loads the kubeconfig that commands use to connect to a cluster. If $KUBECONFIG lists several files, they are merged
  * in the same way as kubectl merges them.
  */
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { delimiter, join } from "node:path";
+import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { type Cluster, KubeConfig, type User } from "@kubernetes/client-node";
+import { parseDocument } from "yaml";
 import { proxyForServer } from "./proxy.ts";
 import { SocksAwareKubeConfig } from "./socks.ts";
 
@@ -35,6 +36,28 @@ export const resolveKubeconfigSource = (
 
 export const isInlineKubeconfig = (kubeconfig: string): boolean => /[\n{]/.test(kubeconfig);
 
+interface KubeconfigText {
+  readonly users?: readonly { readonly name: string; readonly user?: { readonly tokenFile?: string } }[];
+}
+
+/**
+ * Adds two ways to log in that kubectl and the provider support, but the client does not: `tokenFile`, and a credential
+ * plugin whose path is relative to the kubeconfig.
+ */
+function completeLogins(config: KubeConfig, text: string, folder: string): KubeConfig {
+  const { users }: KubeconfigText = text.includes("tokenFile") ? (parseDocument(text).toJS() as KubeconfigText) : {};
+  config.users = config.users.map((user) => {
+    const tokenFile = users?.find(({ name }) => name === user.name)?.user?.tokenFile;
+    if (tokenFile)
+      return { ...user, authProvider: { name: "tokenFile", config: { tokenFile: resolve(folder, tokenFile) } } };
+    const plugin = user.exec as { readonly command?: string } | undefined;
+    if (!plugin?.command || basename(plugin.command) === plugin.command) return user;
+    const command = resolve(folder, plugin.command);
+    return existsSync(command) ? { ...user, exec: { ...plugin, command } } : user;
+  });
+  return config;
+}
+
 /** Loads each kubeconfig file. A pod without a kubeconfig uses its ServiceAccount, as kubectl and the provider do. */
 function loadKubeconfigFiles(kubeconfig: string): KubeConfig[] {
   const config = new KubeConfig();
@@ -45,7 +68,7 @@ function loadKubeconfigFiles(kubeconfig: string): KubeConfig[] {
       // Drop the parser's message, because it quotes the kubeconfig, which contains credentials.
       throw new Error("The text given as kubeconfig can't be read. Check it with `kubectl config view`.");
     }
-    return [config];
+    return [completeLogins(config, kubeconfig, ".")];
   }
   const expanded = kubeconfig.replace(/^~(?=[/\\])/, homedir());
   const paths = (existsSync(expanded) ? [expanded] : expanded.split(delimiter)).filter((path) => existsSync(path));
@@ -56,7 +79,7 @@ function loadKubeconfigFiles(kubeconfig: string): KubeConfig[] {
   return paths.map((path) => {
     const file = new KubeConfig();
     file.loadFromFile(path);
-    return file;
+    return completeLogins(file, readFileSync(path, "utf8"), dirname(path));
   });
 }
 

@@ -64,6 +64,13 @@ export function readStoredText(stored: unknown, ...[key, ...rest]: readonly stri
   return typeof value === "string" && value !== "" ? value : undefined;
 }
 
+/** Returns a provider's kubeconfig as a path or text. The provider also accepts an object, as EKS programs pass it. */
+export function readStoredKubeconfig(provider: Readonly<Record<string, unknown>> | undefined): string | undefined {
+  const kubeconfig = revealSecret(provider?.["kubeconfig"]);
+  if (!isJsonObject(kubeconfig)) return readStoredText(kubeconfig);
+  return JSON.stringify(kubeconfig, (_, value: unknown) => revealSecret(value));
+}
+
 const PROVIDER_URN = new RegExp(`^(.*)pulumi:providers:kubernetes::(?:(.+)-)?${KUBERNETES_PROVIDER_NAME}$`);
 
 /** Finds the platforms by their Kubernetes providers, which stay in the state for as long as any object does. */

@@ -1,8 +1,11 @@
 /** Which operations are allowed for which state and cluster. test/clouds/wrongCluster.test.ts runs the real engine. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { appSelector, platformLabels } from "../../../components/shared/labels.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
@@ -17,6 +20,7 @@ import { loadTestSettings } from "../../support/settings/load.ts";
 
 const ROOT = "urn:pulumi:dev::shop::";
 const NAMED = `${ROOT}kafka-platform:index:KafkaPlatform$`;
+const [SECRET_SIGNATURE, SECRET_MARKER] = ["4dabf18193072939515e22adb298388d", "1b47061264138c4ac30d75fd1eb44270"];
 
 /** Returns the objects of a platform. The owner's name serves as cluster id and in each uid. */
 function objectsOf(
@@ -108,6 +112,8 @@ describe("the check that a cluster is the stack's own", () => {
 
   const kubeconfig = (user: object = {}): string =>
     JSON.stringify({
+      apiVersion: "v1",
+      kind: "Config",
       clusters: [
         {
           name: "test",
@@ -266,11 +272,41 @@ describe("the check that a cluster is the stack's own", () => {
     const script = "JSON.stringify({ status: { token: process.env.PROFILE } })";
     const plaintext = JSON.stringify(kubeconfig({ exec: { command: process.execPath, args: ["-p", script] } }));
     const inputs = {
-      kubeconfig: { "4dabf18193072939515e22adb298388d": "1b47061264138c4ac30d75fd1eb44270", plaintext },
+      kubeconfig: { [SECRET_SIGNATURE]: SECRET_MARKER, plaintext },
     };
     const resources = [...without(state, "provider"), { ...state.provider, inputs }];
     assert.equal(await guard("destroy", resources, { env: { PROFILE: "shop" } }), "ok");
     assert.equal(authorization, "Bearer shop");
+  });
+
+  it("uses a provider's kubeconfig that is an object, instead of the default kubeconfig", async () => {
+    live = without(own);
+    const token = { [SECRET_SIGNATURE]: SECRET_MARKER, plaintext: '"stored"' };
+    const inputs = { kubeconfig: JSON.parse(kubeconfig({ token })) as object };
+    assert.equal(await guard("destroy", [...without(state, "provider"), { ...state.provider, inputs }]), "ok");
+    assert.equal(authorization, "Bearer stored");
+  });
+
+  it("logs in like the provider if the kubeconfig refers to a token file or to a plugin beside it", async () => {
+    live = without(own);
+    const folder = mkdtempSync(join(tmpdir(), "kafka-platform-ownership-"));
+    const login = async (user: object): Promise<unknown[]> => {
+      writeFileSync(join(folder, "config"), kubeconfig(user));
+      return [await guard("destroy", deployed, { env: { KUBECONFIG: join(folder, "config") } }), authorization];
+    };
+    try {
+      writeFileSync(join(folder, "token"), "from-file\n");
+      writeFileSync(join(folder, "plugin"), `#!/bin/sh\necho '{"status":{"token":"from-plugin"}}'`, { mode: 0o700 });
+      assert.deepEqual(
+        [await login({ tokenFile: "token" }), await login({ exec: { command: "./plugin" } })],
+        [
+          ["ok", "Bearer from-file"],
+          ["ok", "Bearer from-plugin"],
+        ],
+      );
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
   });
 
   it("asks for a fixed context, unless the rule is overridden or `start` selects the cluster", async () => {
