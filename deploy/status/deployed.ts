@@ -19,7 +19,7 @@ export interface Deployment {
   /** Absent if no deployment has finished yet. */
   readonly applied?: AppliedSettings;
   readonly changes: readonly ChangeStatus[];
-  /** The namespaced Kubernetes objects that the stack has created. */
+  /** The namespaced Kubernetes objects that the stack has created for the platform. */
   readonly objects: readonly ObjectReference[];
   /** The names of the resources that a refresh has removed from the state, because their objects were missing. */
   readonly droppedResources: readonly string[];
@@ -33,7 +33,7 @@ export async function readDeployment(context: StatusContext, options: EngineOpti
   const progress = determineProgress(state, history);
   const { resources = [] } = state;
   const droppedResources = progress === "finished" ? listDroppedResources(resources) : [];
-  const deployment = { progress, objects: listObjects(resources), droppedResources, changes: [] };
+  const deployment = { progress, objects: listPlatformObjects(resources), droppedResources, changes: [] };
   const { appliedShape } = stackOutputsOf(state);
   const values = parseAppliedOutput(appliedShape);
   if (values === undefined) return deployment;
@@ -47,8 +47,12 @@ export async function readDeployment(context: StatusContext, options: EngineOpti
   return { ...deployment, applied, changes: underWay.map((procedure) => describeProcedure(procedure, context)) };
 }
 
-const listObjects = (resources: readonly ExportedResource[]): ObjectReference[] =>
-  resources.flatMap(({ type, id = "", external, delete: isReplaced }) => {
+/** A custom program may have other resources and named platforms, and those may be in another Kubernetes cluster. */
+const isInPlatformComponent = ({ urn }: ExportedResource): boolean =>
+  urn.split("::")[2]?.startsWith("kafka:index:") === true;
+
+export const listPlatformObjects = (resources: readonly ExportedResource[]): ObjectReference[] =>
+  resources.filter(isInPlatformComponent).flatMap(({ type, id = "", external, delete: isReplaced }) => {
     const [provider, , kind = ""] = type.split(":");
     const [namespace = "", name] = id.split("/");
     return provider !== "kubernetes" || name === undefined || external || isReplaced ? [] : [{ kind, namespace, name }];
