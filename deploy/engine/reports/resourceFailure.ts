@@ -15,11 +15,14 @@ export type FailedResource = Pick<Step, "urn" | "type" | "name" | "namespace" | 
 /** Matches a failure of the agent or the provider that may be over by the next attempt. */
 const TEMPORARY_FAILURE =
   /gave up after \d+ s|did not start in time|timed out|the object has been modified|connection reset/i;
+/** Matches the provider's report of a container that crashed or could not be created, which also ends in a timeout. */
+const FAILED_CONTAINER =
+  /\[(?:CrashLoopBackOff|Error|CreateContainer(?:Config)?Error)\]|Container "[^"]+" (?:terminated at|completed with)/;
 
 const indent = (text: string, spaces: number): string => text.trimEnd().replace(/^(?=.)/gm, " ".repeat(spaces));
 
 function isTemporary({ message, jobMessage }: FailedResource): boolean {
-  if (jobMessage === undefined) return TEMPORARY_FAILURE.test(message);
+  if (jobMessage === undefined) return TEMPORARY_FAILURE.test(message) && !FAILED_CONTAINER.test(message);
   // Each line that is not indented is a separate problem.
   return jobMessage.split(/\n(?=\S)/).every((problem) => TEMPORARY_FAILURE.test(problem));
 }

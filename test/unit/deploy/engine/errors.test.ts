@@ -108,6 +108,22 @@ describe("deploy: the classification of engine failures", () => {
     assert.equal(failed.resources[0]?.namespace, "kafka");
   });
 
+  it("advises a repetition after a timeout only if no container has failed", () => {
+    const failWith = (state: string): string => {
+      const text = `2 errors occurred:\n\t* 'kafka' timed out waiting to be Ready\n\t* [Pod kafka/kafka-2]: ${state}`;
+      return classifyEngineFailure(new Error("code: 255"), context({}, [error(text, STEP.urn)], [STEP])).message;
+    };
+    assert.match(failWith("containers with unready status: [kafka]"), /run the same command again/);
+    for (const state of [
+      "[CrashLoopBackOff] back-off 5m0s restarting failed container=kafka",
+      'Container "kafka" terminated at 2026-01-01T12:00:00Z (Error: exit code 1)',
+      'Container "kafka" completed with exit code 1',
+      "[Error] ConfigException: Invalid value 0 for configuration num.io.threads",
+      "[CreateContainerConfigError] couldn't find key password in Secret kafka/provided",
+    ])
+      assert.match(failWith(state), /Fix the cause before you try again\.$/, state);
+  });
+
   it("adds a remedy to known error messages", () => {
     const said = "0/1 nodes are available: 1 Insufficient memory.";
     const failed = classifyEngineFailure(new Error("code: 255"), context({}, [error(said, STEP.urn)], [STEP]));
