@@ -17,7 +17,7 @@ import { type ReconcileReport, reconcileCluster } from "../../topics/job/reconci
 import type { Team } from "../request/owner.ts";
 import { type RequestProblem, requestProblem } from "../request/problem.ts";
 import { applyCrossTeamAcls, type CrossTeamAcl } from "./crossTeamAcls.ts";
-import { keptRecordsProblem } from "./keptRecords.ts";
+import { findKeptSizeLimits, keptRecordsProblem } from "./keptRecords.ts";
 import type { TeamServiceAccounts } from "./plan.ts";
 
 export interface DesiredTeamState {
@@ -53,6 +53,8 @@ export interface TeamApplyResult {
   readonly problems: ReadonlyMap<string, readonly RequestProblem[]>;
   /** The topics that are no longer requested but still exist. */
   readonly others: ReadonlySet<string>;
+  /** The `retention.bytes` of each topic whose size limit in Kafka stays higher than requested. */
+  readonly keptSizeLimits?: ReadonlyMap<string, string>;
   /** The error that stopped the run. It may mention an item of any team in the batch. */
   readonly failure?: string | undefined;
 }
@@ -93,7 +95,8 @@ export async function applyTeamChanges(
           teams.flatMap(({ lent }) => lent),
           retry(),
         );
-        return { problems, others, failure: failed && `${failed.topic}: ${failed.message}` };
+        const keptSizeLimits = findKeptSizeLimits(report.unapproved ?? []);
+        return { problems, others, keptSizeLimits, failure: failed && `${failed.topic}: ${failed.message}` };
       }
       const refusals = report.plan.actions.filter((action): action is RefusedAction => action.kind === "refuse");
       const existingFactors = new Map(

@@ -1,4 +1,4 @@
-/** Explains to a team why Kafka keeps more records than its request specifies, and how the team can delete them. */
+/** Describes the topics for which Kafka keeps more records than a request specifies, and how a team can delete them. */
 
 import type { UnapprovedLoss } from "../../topics/job/unapproved.ts";
 import { formatLimit } from "../../topics/losses.ts";
@@ -20,6 +20,14 @@ function formatRequestEntry(key: string, value: string): string {
       return `config: { ${key}: ${value} }`;
   }
 }
+
+/** Topics without any size limit are left out, because the team's limits would then allow every size for them. */
+export const findKeptSizeLimits = (losses: readonly UnapprovedLoss[]): Map<string, string> =>
+  new Map(
+    losses
+      .filter(({ key, found }) => key === "retention.bytes" && Number(found) >= 0)
+      .map(({ topic, found }) => [topic, found]),
+  );
 
 export function keptRecordsProblem(
   { topic, key, found, wanted, endsCompaction }: UnapprovedLoss,

@@ -166,7 +166,7 @@ export class TeamRequestServer {
     if (wanted.length === 0) return failures;
     const approveLosses = () => approveRequestedLosses(cluster, platform, wanted, this.#states);
     const options = { brokerEndpoint, clusterId, approveLosses, contact: platform.contact, say };
-    const { problems, others, failure } = await this.#apply(cluster, wanted, options);
+    const { problems, failure, ...result } = await this.#apply(cluster, wanted, options);
     if (failure !== undefined && wanted.length > 1) {
       say(`processing ${wanted.length} teams one at a time, because processing them together failed: ${failure}`);
       for (const { team } of wanted) failures.set(team.name, BATCH_FAILURE);
@@ -174,7 +174,7 @@ export class TeamRequestServer {
     }
     await forEach(wanted, async (decision) => {
       const { team, digest, passwords } = decision;
-      const outcome = { problems: problems.get(team.name) ?? [], others, failure };
+      const outcome = { ...result, problems: problems.get(team.name) ?? [], failure };
       const logins = failure === undefined ? teamSecretEntries(decision.logins, passwords, brokerEndpoint) : undefined;
       await publishTeamResults({ ...publishContext, decision, outcome, logins });
       if (failure !== undefined) throw new Error(failure);
@@ -195,11 +195,16 @@ const isPeriodicCheck = ({ memory, digest }: TeamPlan): boolean => memory.applie
 
 /**
  * Returns the state to store after a plan was applied. It drops locked users and topics that no longer exist. A topic
- * whose change the brokers rejected keeps its previous usage and sharing.
+ * whose change the brokers rejected keeps its previous usage and sharing. If Kafka keeps a higher size limit than
+ * requested, that size counts towards the team's limits, because no storage was freed.
  */
 export function teamStateAfterApply(
   { memory, changes, expired, left }: TeamPlan,
-  { others, problems }: Pick<TeamApplyResult, "others"> & Pick<TeamApplyOutcome, "problems">,
+  {
+    others,
+    keptSizeLimits,
+    problems,
+  }: Pick<TeamApplyResult, "others" | "keptSizeLimits"> & Pick<TeamApplyOutcome, "problems">,
   before = EMPTY_TEAM_STATE,
 ): AppliedTeamState {
   const stays = (name: string) => !left.includes(name) || others.has(name);
@@ -210,6 +215,9 @@ export function teamStateAfterApply(
     const change = refused.has(name) ? { spec: before.topics[name]?.spec ?? known.spec } : changes[name];
     const topic = { ...known, ...change };
     if (change && !refused.has(name)) delete topic.usedLosses;
+    const keptBytes = keptSizeLimits?.get(name);
+    if (keptBytes !== undefined)
+      topic.spec = { ...topic.spec, config: { ...topic.spec.config, "retention.bytes": keptBytes } };
     return [name, topic] as const;
   });
   return {
