@@ -90,11 +90,12 @@ export async function runFailback(failover: FailoverContext, options: FailbackOp
   const { topics, own } = await selectFailbackTopics(failover, options.topics);
   const connector = withExcludedTopics(options.connector, own);
   const change = failbackCutoverPlan(failover, connector, topics, within);
-  const forks = await findForks(failover, topics, await change.noted());
+  const running = found.get(connector.name);
+  const isCopyingBack = running !== undefined && running.state !== "STOPPED";
+  const forks = await findForks(failover, topics, await change.noted(), isCopyingBack);
   printFailbackPlan(failover, forks, topics);
   for (const topic of own)
     out.line(`  ${topic}  stays at ${flow.to}, because ${flow.from} never had it. To include it, add it to --topics`);
-  const running = found.get(connector.name);
   const hasDifferentTopics = running && running.config["topics.exclude"] !== connector.config["topics.exclude"];
   const blockers = await findCutoverBlockers(change);
   if (sharedHost)
@@ -200,11 +201,14 @@ function withExcludedTopics(connector: ConnectorSpec, excluded: readonly string[
 /**
  * Finds, for each local partition, the point at which the two clusters diverged.
  * @param mirroredBack the offsets up to which an earlier run has replicated back
+ * @param isCopyingBack whether an earlier run has started the connector. The connector commits its offsets only
+ * periodically, so it may have copied the first records of a partition that `mirroredBack` does not list.
  */
 async function findForks(
   { flow, from: old, to: here, workers, retry }: FailoverContext,
   topics: readonly string[],
   mirroredBack: ReadonlyMap<string, number>,
+  isCopyingBack: boolean,
 ): Promise<PartitionFork[]> {
   const [ended, sourceOffsets] = [
     await readCutoverPoints(here, flow.from, retry()),
@@ -226,7 +230,7 @@ async function findForks(
     const first = Math.max(next, resumeOffset ?? 0);
     // Once replication back has begun, the original log also contains those records, so its end no longer marks this
     // range.
-    const alone = [copied, resumeOffset === undefined ? (originalLog?.end ?? 0) : copied] as const;
+    const alone = [copied, isCopyingBack || resumeOffset !== undefined ? copied : (originalLog?.end ?? 0)] as const;
     forks.push({ topic, index: log.index, next: first, fresh: log.end - first, alone });
   });
   return forks.toSorted((a, b) => a.topic.localeCompare(b.topic) || a.index - b.index);

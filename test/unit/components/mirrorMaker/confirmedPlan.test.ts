@@ -1,6 +1,7 @@
 /** A move of clients must stay within the plan that the user confirmed, whatever happened in the meantime. */
 import assert from "node:assert/strict";
 import { Command } from "commander";
+import { toMirrorSourceOffsets } from "../../../../components/mirrorMaker/job/connectorControl.ts";
 import { runFailback } from "../../../../components/mirrorMaker/job/failback.ts";
 import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
 import type { MoveDetails } from "../../../../components/mirrorMaker/job/moveReport.ts";
@@ -70,6 +71,34 @@ describe("a confirmed plan to move clients", () => {
     here.write("refunds", "a");
     old.write("payments", "stray");
     await failback.assertRefused("leave refunds behind at eu", "leave records of payments/0 unreplicated at old");
+  });
+
+  it("does not mistake the first records that a running failback has copied for unreplicated records", async () => {
+    const { old, here, workers, scene, said, confirm } = await setUp();
+    old.write("refunds");
+    here.write("refunds");
+    await runSwitchover(scene, NOW);
+    const config = {
+      "connector.class": "MirrorSourceConnector",
+      "source.cluster.alias": "eu",
+      "target.cluster.alias": "old",
+    };
+    const connector = { name: "eu-to-old.Source", state: "running", config } as const;
+    await workers.api.create(connector.name, config, "stopped");
+    await workers.api.setOffsets(connector.name, toMirrorSourceOffsets("eu", "orders", 0, 2));
+    await workers.api.change(connector.name, "resume");
+    const failback = await confirm((context, options) => runFailback(context, { ...options, connector }));
+
+    // MirrorMaker commits its offsets only periodically, so the connector has none yet for this partition.
+    const offsets = workers.api.offsets.bind(workers.api);
+    workers.api.offsets = async (name) => {
+      if (name !== connector.name) return offsets(name);
+      workers.api.offsets = offsets;
+      return (await offsets(name)).filter(({ partition }) => partition["topic"] !== "refunds");
+    };
+    here.write("refunds", "a");
+    assert.equal(await failback.run(), 0, said.join("\n"));
+    assert.deepEqual(old.valuesOf("refunds"), ["a"]);
   });
 
   it("stops a failover if the source has accepted records in the meantime, but ignores local topics", async function () {
