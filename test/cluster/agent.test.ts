@@ -146,43 +146,44 @@ describe("agent against real brokers", function () {
     assert.match(second.lines.at(-1) ?? "", /^no drift: 2 topics as declared/);
   });
 
-  it("R-TOP-09 adds partitions, and refuses the whole change if it would remove partitions", async () => {
+  it("R-TOP-09 adds partitions, and refuses only the topic that would lose partitions", async () => {
     const grown = await reconcile(declare({ name: "a", partitions: 6, config: {} }, { name: "b" }));
     assert.equal(grown.code, 0, grown.stdout);
     assert.ok(ownLines(grown).includes(`~ grow ${PREFIX}.a  3 → 6 partitions`));
-    const refused = await reconcile(declare({ name: "a" }, { name: "b", partitions: 9 }));
+    const refused = await reconcile(declare({ name: "a" }, { name: "b", partitions: 4 }));
     assert.equal(refused.code, 3, refused.stdout);
-    assert.match(readFileSync(join(folder, "termination-log"), "utf8"), /! refuse .*\.a {2}partitions 6 → 3/);
-    const unchanged = await reconcile(declare({ name: "a", partitions: 6 }, { name: "b" }), { check: true });
-    assert.equal(unchanged.code, 0, unchanged.stdout);
+    assert.match(
+      readFileSync(join(folder, "termination-log"), "utf8"),
+      /\.a: partitions: Kafka has 6, the stack file says 3\./,
+    );
+    const after = await reconcile(declare({ name: "a", partitions: 6 }, { name: "b", partitions: 4 }), { check: true });
+    assert.equal(after.code, 0, after.stdout);
   });
 
   it("R-TOP-10 applies changed configs to an existing topic, and resets undeclared configs", async () => {
     const config = { "compression.type": "snappy", "retention.ms": "86400000" };
-    const altered = await reconcile(declare({ name: "b", config }));
+    const altered = await reconcile(declare({ name: "b", partitions: 4, config }));
     assert.deepEqual(ownLines(altered), [
       `~ alter ${PREFIX}.b  compression.type default → snappy, retention.ms default → 86400000`,
     ]);
-    const reset = await reconcile(declare({ name: "b", config: { "retention.ms": "86400000" } }));
+    const fewerConfigs = declare({ name: "b", partitions: 4, config: { "retention.ms": "86400000" } });
+    const reset = await reconcile(fewerConfigs);
     assert.deepEqual(ownLines(reset), [`~ alter ${PREFIX}.b  compression.type snappy → default`]);
-    assert.equal(
-      (await reconcile(declare({ name: "b", config: { "retention.ms": "86400000" } }), { check: true })).code,
-      0,
-    );
+    assert.equal((await reconcile(fewerConfigs, { check: true })).code, 0);
   });
 
-  it("fails with the broker's error message if one topic is invalid, and does not apply the valid changes", async () => {
+  it("fails with the broker's error message if one topic is invalid, and applies the changes to other topics", async () => {
     const failed = await reconcile(
-      declare({ name: "b", partitions: 4, config: {} }, { name: "c", config: { nonsense: "1" } }),
+      declare({ name: "b", partitions: 5, config: {} }, { name: "c", config: { nonsense: "1" } }),
     );
     assert.equal(failed.code, 1, failed.stdout);
     assert.match(failed.stdout, /^x .*\.c {2}INVALID_CONFIG: Unknown topic config name: nonsense$/m);
     assert.match(readFileSync(join(folder, "termination-log"), "utf8"), /Unknown topic config name: nonsense/);
-    const document = await reconcile(declare({ name: "b", partitions: 3 }), { check: true }, "--json");
+    const document = await reconcile(declare({ name: "b", partitions: 5 }, { name: "c" }), { check: true }, "--json");
     const { plan } = JSON.parse(document.stdout) as { plan: { actions: { kind: string }[] } };
     assert.deepEqual(
       plan.actions.map((action) => action.kind),
-      ["alter"],
+      ["create"],
     );
   });
 
@@ -192,7 +193,7 @@ describe("agent against real brokers", function () {
     const recreated = await reconcile(declare({ name: "a", partitions: 2, recreate: true }));
     assert.equal(recreated.code, 0, recreated.stdout);
     const deleted = await reconcile(declare({ name: "a", partitions: 2 }, { name: "b", state: "absent" }));
-    assert.deepEqual([deleted.code, ownLines(deleted)], [0, [`- delete ${PREFIX}.b  3 partitions and their records`]]);
+    assert.deepEqual([deleted.code, ownLines(deleted)], [0, [`- delete ${PREFIX}.b  5 partitions and their records`]]);
   });
 
   it("sets and resets cluster-wide dynamic broker configs, and changes thread counts in steps", async function () {

@@ -72,7 +72,8 @@ describe("verify", () => {
     ]);
     assert.equal(code, 1);
     assert.match(lines[0] ?? "", /^FAIL {2}topics as declared: 1 difference/);
-    assert.match(lines[1] ?? "", /^ok/);
+    assert.match(lines[1] ?? "", /^ +billing: partitions: Kafka has 1, the stack file says 2\./);
+    assert.match(lines[2] ?? "", /^ok/);
     assert.deepEqual(
       out.terminationMessage.map((line) => line.slice(0, 24)),
       ["FAIL  topics as declared"],
