@@ -49,6 +49,10 @@ const formatPolicy = (config: TopicConfig): string => config[POLICY]?.replaceAll
 const hasPolicy = (config: TopicConfig, policy: string): boolean =>
   (config[POLICY] ?? "").split(",").some((entry) => entry.trim() === policy);
 
+/** Returns the limits that delete records under a config's cleanup policy. */
+export const activeLimitKeys = (config: TopicConfig): string[] =>
+  LIMITS.filter(({ policy }) => hasPolicy(config, policy)).map(({ key }) => key);
+
 /** Kafka writes "no limit" as a negative number. */
 const limitValue = (config: TopicConfig, key: string): number =>
   Number(config[key]) < 0 ? Infinity : Number(config[key]);

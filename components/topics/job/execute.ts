@@ -9,6 +9,7 @@ import { waitForCredentialPropagation } from "../../users/job/credentialPropagat
 import { applyTopicPlan, dryRunTopicPlan, mergeApplyOutcomes } from "./apply.ts";
 import { applyBrokerConfigChanges } from "./applyBrokerConfig.ts";
 import type { ApprovedPlan } from "./approvedPlan.ts";
+import { readBrokerDefaults } from "./brokerDefaults.ts";
 import type { ConfigChange } from "./configChange.ts";
 import { applyFeatureUpgrades } from "./features.ts";
 import { type ApplicableActions, selectApplicableActions } from "./heldBack.ts";
@@ -16,8 +17,9 @@ import { waitForPartitionLeaders } from "./leaders.ts";
 import type { ObservedTopics } from "./observe.ts";
 import type { FeatureLevelChange, ReconcileAction, ReconcilePlan } from "./plan.ts";
 import type { DesiredClusterState, ReconcileOptions } from "./reconcileTypes.ts";
+import { unlimitedRemoteLogMetadataSpec } from "./remoteLogMetadata.ts";
 import { splitAroundReplicaMoves } from "./stages.ts";
-import { mayLowerDefault } from "./unapproved.ts";
+import { inheritedKeyOf, mayLowerDefault } from "./unapproved.ts";
 
 /**
  * Brokers join one by one, so a topic may need more brokers than are up yet. The wait is limited, because a stack may
@@ -73,13 +75,19 @@ export async function validatePlan(
   ]);
   // The request server has no broker configs. It delivers passwords itself, and keeps its own record of approvals.
   const isPlatformRun = desired.brokerConfig !== undefined;
+  const [broker] = observed.brokers;
+  const defaults =
+    broker !== undefined && brokerConfigChanges(plan.actions).some(inheritedKeyOf)
+      ? await retryUntilDeadline("the brokers' defaults", retry, () => readBrokerDefaults(cluster, { broker }))
+      : {};
   const selected = selectApplicableActions(plan.actions, {
     refusedTopics,
     isConfigRejected: configs.failures.length > 0,
     keepsApprovalsOnFailure: isPlatformRun && approvals !== undefined,
     isDriftCheck: isPlatformRun && unattended,
-    declared: desired.topics,
+    declared: [...desired.topics, ...unlimitedRemoteLogMetadataSpec(observed.topics, false)],
     actual: observed.topics,
+    defaults,
     users: desired.access?.users ?? [],
   });
   return { ...selected, ...mergeApplyOutcomes([configs, topics]), replicationBlocker };

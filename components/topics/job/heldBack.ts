@@ -3,11 +3,11 @@
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
 import { findSwitchingLogins } from "../../users/job/switchingLogins.ts";
-import { INHERITED_CONFIGS } from "../losses.ts";
+import { activeLimitKeys, INHERITED_CONFIGS, type TopicConfig } from "../losses.ts";
 import type { ConfigChange } from "./configChange.ts";
 import type { ActualTopic, ReconcileAction } from "./plan.ts";
 import { MIN_ISR_KEY, raisesMinIsr } from "./stages.ts";
-import { inheritedKeyOf, mayLowerDefault } from "./unapproved.ts";
+import { inheritedKeyOf, mayLowerDefault, withChanges } from "./unapproved.ts";
 
 export interface HeldBackInput {
   /** The topics that get none of their changes. */
@@ -20,6 +20,8 @@ export interface HeldBackInput {
   readonly isDriftCheck: boolean;
   readonly declared: readonly TopicSpec[];
   readonly actual: ReadonlyMap<string, ActualTopic>;
+  /** The values that topics inherit from the brokers now. They are needed only if the plan changes one of them. */
+  readonly defaults: TopicConfig;
   readonly users: readonly UserSpec[];
 }
 
@@ -29,18 +31,24 @@ export interface ApplicableActions {
   readonly waiting: readonly ReconcileAction[];
 }
 
-/** Returns the retention configs that a topic still inherits after `actions`, although it declares its own value. */
-function findKeysStillInherited(actions: readonly ReconcileAction[], { declared, actual }: HeldBackInput): Set<string> {
+/**
+ * Returns the defaults that still apply to a topic after `actions`, although the topic declares its own value, or a
+ * cleanup policy that ignores the default.
+ */
+function findKeysStillInherited(actions: readonly ReconcileAction[], input: HeldBackInput): Set<string> {
   const altered = new Map(
     actions.flatMap((action) => (action.kind === "alter" ? [[action.topic, action.changes]] : [])),
   );
   const recreated = new Set(actions.flatMap((action) => (action.kind === "recreate" ? [action.topic] : [])));
   return new Set(
-    declared.flatMap(({ name, state, config }) => {
-      const found = actual.get(name)?.config;
+    input.declared.flatMap(({ name, state, config }) => {
+      const found = input.actual.get(name)?.config;
       if (found === undefined || state === "absent" || recreated.has(name)) return [];
+      const own = withChanges(found, altered.get(name) ?? []);
+      const declaredLimits = activeLimitKeys({ ...input.defaults, ...config });
+      const otherLimits = activeLimitKeys({ ...input.defaults, ...own }).filter((key) => !declaredLimits.includes(key));
       return Object.keys(INHERITED_CONFIGS).filter(
-        (key) => key in config && !(key in found) && !altered.get(name)?.some((change) => change.key === key),
+        (key) => !(key in own) && (key in config || otherLimits.includes(key)),
       );
     }),
   );
@@ -63,9 +71,11 @@ export function selectApplicableActions(planned: readonly ReconcileAction[], inp
   const brokerChanges = planned.flatMap((action) => (action.kind === "configure" ? action.changes : []));
   // A higher min.insync.replicas would stop the writes to topics that did not get their new replicas, and a lower
   // default must not reach a topic that did not get its own value.
-  const defaultWaits = (change: ConfigChange): boolean =>
-    (keepsReplicas && raisesMinIsr(change)) ||
-    (mayLowerDefault(change) && stillInherited.has(inheritedKeyOf(change) ?? ""));
+  const defaultWaits = (change: ConfigChange): boolean => {
+    const key = inheritedKeyOf(change);
+    if (key === undefined) return keepsReplicas && raisesMinIsr(change);
+    return stillInherited.has(key) && mayLowerDefault({ ...change, from: input.defaults[key] ?? change.from });
+  };
   // A topic's losses were computed for the new defaults, and fewer replicas may need the new min.insync.replicas.
   const rejected = isConfigRejected ? brokerChanges : [];
   const needsRejectedConfig = (action: ReconcileAction): boolean =>

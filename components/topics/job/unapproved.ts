@@ -72,7 +72,7 @@ function inheritedConfig(defaults: TopicConfig, onOneBroker: TopicConfig = {}): 
   return { ...defaults, ...Object.fromEntries(Object.entries(onOneBroker).filter(([key]) => higher.includes(key))) };
 }
 
-function withChanges(config: TopicConfig, changes: readonly ConfigChange[]): TopicConfig {
+export function withChanges(config: TopicConfig, changes: readonly ConfigChange[]): TopicConfig {
   const entries = new Map<string, string | null>([
     ...Object.entries(config),
     ...changes.map(({ key, to }) => [key, to] as const),

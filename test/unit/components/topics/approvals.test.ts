@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { selectApplicableActions } from "../../../../components/topics/job/heldBack.ts";
+import { REMOTE_LOG_METADATA_TOPIC } from "../../../../components/topics/job/remoteLogMetadata.ts";
 import { UNDECLARED_TOPICS } from "../../../../components/topics/losses.ts";
 import { passwordRotationUsernames } from "../../../../kafka/access/logins.ts";
 import { changes, existing, run, topic } from "../../../support/agent/reconcileRun.ts";
@@ -11,6 +12,7 @@ const keeping = (count: number, more: Record<string, string> = {}) => ({
 });
 const approving = (...lines: string[]) => ({ approvals: lines.map((loss) => ({ loss })) });
 const suggestedApproval = (lines: readonly string[]) => /add "(.*)" to allowDataLoss/.exec(lines.join("\n"))?.[1] ?? "";
+const POLICY_VIOLATION = 44;
 const DELETED = "a: deleted, with all its records";
 
 describe("reconcile with the approvals of a plan", () => {
@@ -133,6 +135,38 @@ describe("reconcile with the approvals of a plan", () => {
       });
       assert.deepEqual([code, changes(kafka)], [3, []]);
     });
+
+    it("waits for a refused topic that should become compacted, because the plan lists no limit for it", async () => {
+      const kafka = fakeKafka({ a: existing({ ...keeping(1), partitions: 4 }) });
+      const compaction = "a: cleanup.policy delete → compact: all but the last record of each key are deleted";
+      const { code } = await run(kafka, [topic("a", keeping(1, { "cleanup.policy": "compact" }))], {
+        brokerConfig,
+        ...approving(approval, compaction),
+      });
+      assert.deepEqual([code, changes(kafka)], [3, []]);
+    });
+
+    it("does not wait for a topic that was compacted by hand, to which the limit does not apply", async () => {
+      const kafka = fakeKafka({ a: existing(keeping(1, { "cleanup.policy": "compact" })) });
+      const { code } = await run(kafka, [topic("a", keeping(1))], { brokerConfig, ...approving(approval) });
+      assert.deepEqual([code, kafka.brokerConfig.size], [0, 1]);
+    });
+
+    it("waits for the index of tiered storage, if the index cannot get its own limit", async () => {
+      const kafka = fakeKafka({ [REMOTE_LOG_METADATA_TOPIC]: existing({ config: { "retention.ms": "-1" } }) });
+      kafka.answer = (_call, name) => (name === REMOTE_LOG_METADATA_TOPIC ? POLICY_VIOLATION : 0);
+      const { code } = await run(kafka, [], { brokerConfig, ...approving(approval) });
+      assert.deepEqual([code, changes(kafka)], [1, []]);
+    });
+
+    it("does not fail an adoption, in which the brokers already have the default from their file", async () => {
+      const kafka = fakeKafka({ a: existing(keeping(1)) });
+      kafka.brokerFile.set("log.retention.bytes", "1024");
+      const declared = [topic("a", keeping(1, { "retention.bytes": "512" }))];
+      const { code, lines } = await run(kafka, declared, { brokerConfig, ...approving() });
+      assert.deepEqual([code, kafka.brokerConfig.size], [0, 1], lines.join("\n"));
+      assert.deepEqual(kafka.topics.get("a")?.config, keeping(1).config);
+    });
   });
 });
 
@@ -162,6 +196,7 @@ describe("changes that wait for a successful deployment", () => {
       isDriftCheck,
       declared: [],
       actual: new Map(),
+      defaults: {},
       users: [user("shop"), user("billing")],
     });
 
