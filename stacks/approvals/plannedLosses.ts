@@ -4,12 +4,13 @@ import type { Settings } from "../../components/settings.ts";
 import { shortDigest } from "../../components/shared/digest.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import type { LossApproval, PlanApprovals } from "../../components/topics/approvals.ts";
-import { topicOfLoss, withoutCurrentValue } from "../../components/topics/losses.ts";
+import { subjectOfLoss, topicOfLoss, withoutCurrentValue } from "../../components/topics/losses.ts";
 import { settingsDigest } from "../state/appliedSettings.ts";
 import { findDataAndAccessLosses } from "../state/notices.ts";
 import type { DataAndAccessLossWarnings } from "../state/noticeText.ts";
 import type { PreviousUpdate } from "../state/read.ts";
 import { findApprovalProblems, findNewEntries } from "./allowDataLoss.ts";
+import { findInheritedLosses } from "./inheritedLosses.ts";
 import { type LiveTopics, NO_LIVE_TOPICS, readLiveTopicsFile } from "./liveTopics.ts";
 import { possibleLossMatcher } from "./possibleLosses.ts";
 
@@ -63,12 +64,23 @@ export function planLosses(
   const { applied } = previous;
   const entries = applied ? findNewEntries(applied, settings) : [];
   const declared = applied === undefined && settings.unattended ? [] : notices.lostData;
-  const lostData = correctLines(
-    correctLines(declared, entries.filter(isPossible)),
-    live.corrections.filter(isPossible),
+  const corrections = live.corrections.filter(isPossible);
+  const corrected = correctLines(correctLines(declared, entries.filter(isPossible)), corrections);
+  // If the preview has corrected a topic's line, the topic has its own value in Kafka and does not inherit the default.
+  const correctedSubjects = new Set(corrections.map(subjectOfLoss));
+  const declaredLines = new Set(declared);
+  const inherited = new Set(
+    findInheritedLosses(
+      previous,
+      settings,
+      corrected.filter((line) => !declaredLines.has(line)),
+    ).filter((line) => !correctedSubjects.has(subjectOfLoss(line))),
   );
+  const lostData = correctLines(corrected, [...inherited]);
+  // The Job checks an inherited loss only once, with the line about the default.
+  const checked = lostData.filter((line) => isPossible(line) && !inherited.has(line));
   const topicIds = new Map(live.topicIds);
-  const losses = lostData.filter(isPossible).map((loss): LossApproval => {
+  const losses = checked.map((loss): LossApproval => {
     const topicId = topicIds.get(topicOfLoss(loss));
     return topicId === undefined ? { loss } : { loss, topicId };
   });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../../components/schema.ts";
+import { UNDECLARED_TOPICS } from "../../../../components/topics/losses.ts";
 import { renderStackManifests } from "../../../../deploy/render/objects.ts";
 import { planLosses } from "../../../../stacks/approvals/plannedLosses.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
@@ -61,6 +62,36 @@ describe("the approvals of a plan", () => {
     assert.deepEqual(plan(last, next).notices.lostData, [lowered("9d")]);
     assert.deepEqual(plan(last, next, lowered("30d")).notices.lostData, [lowered("30d")]);
     assert.ok(rules(last, next, lowered("30d")).includes("data-loss-unapproved"));
+  });
+});
+
+describe("a default size limit that somebody has raised by hand", () => {
+  const limited = (subject: string, from: string) =>
+    `${subject}: retention.bytes ${from} → 1 GiB: the oldest records of larger partitions are deleted`;
+  const withLimit = (retentionBytes: string, more: SettingsInput = {}): SettingsInput => ({
+    kafka: { retentionBytes },
+    topics: { items: { orders: {}, audit: { retentionBytes: "5Gi" }, profiles: { cleanupPolicy: "compact" } } },
+    ...more,
+  });
+  const [DEFAULT, INHERITED] = [limited(UNDECLARED_TOPICS, "unlimited"), limited("orders", "unlimited")];
+
+  it("is reverted with a line for each declared topic that inherits it", () => {
+    const { notices, approvals } = plan(deployed(withLimit("1Gi")), withLimit("1Gi", { allowDataLoss: [DEFAULT] }));
+    assert.deepEqual(notices.lostData, [DEFAULT, INHERITED]);
+    assert.deepEqual(approvals?.losses, [{ loss: DEFAULT }]);
+  });
+
+  it("is the value in these lines if the deployment lowers the default, unless a topic has its own value", () => {
+    const [last, next] = [deployed(withLimit("2Gi")), withLimit("1Gi")];
+    assert.deepEqual(plan(last, next, DEFAULT).notices.lostData, [DEFAULT, INHERITED]);
+    const own = limited("orders", "9 GiB");
+    assert.deepEqual(plan(last, next, DEFAULT, own).notices.lostData, [DEFAULT, own]);
+  });
+
+  it("needs an entry for each of these topics in an unattended stack", () => {
+    const last = deployed(withLimit("1Gi"));
+    assert.deepEqual(rules(last, withLimit("1Gi", unattended(DEFAULT))), ["data-loss-unapproved"]);
+    assert.deepEqual(rules(last, withLimit("1Gi", unattended(DEFAULT, INHERITED))), []);
   });
 });
 
