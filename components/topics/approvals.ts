@@ -15,6 +15,8 @@ export interface LossApproval {
    * topic that has the name when the Job starts.
    */
   readonly topicId?: string;
+  /** The ids of the unfinished deployments that had this approval too. The Job of any of them may have used it. */
+  readonly earlierIds?: readonly string[];
 }
 
 /** Stands for a topic that did not exist. */

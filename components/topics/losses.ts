@@ -46,6 +46,9 @@ export const retentionDefaults = (properties: ReadonlyMap<string, string>): Topi
 
 const formatPolicy = (config: TopicConfig): string => config[POLICY]?.replaceAll(" ", "") || "none";
 
+const formatPolicyChange = (before: TopicConfig, after: TopicConfig): string =>
+  `${POLICY} ${formatPolicy(before)} → ${formatPolicy(after)}`;
+
 const hasPolicy = (config: TopicConfig, policy: string): boolean =>
   (config[POLICY] ?? "").split(",").some((entry) => entry.trim() === policy);
 
@@ -74,7 +77,7 @@ export interface TopicConfigLoss {
 
 /** Compares two configs that include the inherited values, and returns the changes that delete records. */
 export function findTopicConfigLosses(before: TopicConfig, after: TopicConfig): TopicConfigLoss[] {
-  const policyChange = `${POLICY} ${formatPolicy(before)} → ${formatPolicy(after)}`;
+  const policyChange = formatPolicyChange(before, after);
   const gainsPolicy = (policy: string): boolean => !hasPolicy(before, policy) && hasPolicy(after, policy);
   const limitLosses = LIMITS.filter(({ policy }) => hasPolicy(after, policy)).flatMap(({ policy, key, effect }) => {
     const limit = formatLimit(after, key);
@@ -101,9 +104,17 @@ export function findTopicConfigLosses(before: TopicConfig, after: TopicConfig): 
  */
 export function findDefaultLosses(before: TopicConfig, after: TopicConfig): TopicConfigLoss[] {
   const bothPolicies = { [POLICY]: "compact,delete" };
+  // Likewise, a topic with its own limits inherits the policy, so the policy matters even if no default limit is set.
+  const isUnlimited = activeLimitKeys({ [POLICY]: "delete" }).every((key) => limitValue(after, key) === Infinity);
+  const ownLimitsApply = isUnlimited && !hasPolicy(before, "delete") && hasPolicy(after, "delete");
+  const ownLimits = {
+    key: POLICY,
+    text: `${formatPolicyChange(before, after)}: records beyond a topic's own limits are deleted`,
+  };
   return [
     ...findTopicConfigLosses({ ...before, ...bothPolicies }, { ...after, ...bothPolicies }),
     ...findTopicConfigLosses(before, after).filter(({ key }) => key === POLICY),
+    ...(ownLimitsApply ? [ownLimits] : []),
   ];
 }
 

@@ -1,17 +1,15 @@
 /** Decides which losses a plan lists, and turns those lines into the approvals of the reconcile Job. */
-import { isDeepStrictEqual } from "node:util";
 import type { Settings } from "../../components/settings.ts";
-import { shortDigest } from "../../components/shared/digest.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import type { LossApproval, PlanApprovals } from "../../components/topics/approvals.ts";
 import { subjectOfLoss, topicOfLoss, withoutCurrentValue } from "../../components/topics/losses.ts";
-import { settingsDigest } from "../state/appliedSettings.ts";
 import { findDataAndAccessLosses } from "../state/notices.ts";
 import type { DataAndAccessLossWarnings } from "../state/noticeText.ts";
 import type { PreviousUpdate } from "../state/read.ts";
 import { findApprovalProblems, findNewEntries } from "./allowDataLoss.ts";
 import { findInheritedLosses } from "./inheritedLosses.ts";
 import { type LiveTopics, NO_LIVE_TOPICS, readLiveTopicsFile } from "./liveTopics.ts";
+import { nextApprovals } from "./nextApprovals.ts";
 import { possibleLossMatcher } from "./possibleLosses.ts";
 
 export interface PlannedLosses {
@@ -27,22 +25,6 @@ function correctLines(lines: readonly string[], corrections: readonly string[]):
   return [
     ...new Set([...lines.filter((line) => exact.has(line) || !changes.has(withoutCurrentValue(line))), ...corrections]),
   ];
-}
-
-/** A new id runs the reconcile Job, so a plan without losses keeps the id. */
-function nextApprovals(
-  previous: PreviousUpdate,
-  settings: Settings,
-  losses: readonly LossApproval[],
-): PlanApprovals | undefined {
-  const last = previous.record?.approvals;
-  const isUsed = last?.id === previous.usedApprovals;
-  if (losses.length > 0) {
-    const isRetry = !isUsed && isDeepStrictEqual(last?.losses, losses);
-    return isRetry ? last : { id: shortDigest([last?.id, losses.map(({ loss }) => loss)]), losses };
-  }
-  const isUnchanged = isUsed && previous.record?.settings === settingsDigest(settings);
-  return last === undefined || isUnchanged ? last : { ...last, losses };
 }
 
 /**

@@ -15,9 +15,10 @@ function readId(folder: string): string | undefined {
 }
 
 export function readUnusedApprovals({ listed, used }: ApprovalFolders): LossApproval[] {
-  const id = readId(listed);
-  if (!existsSync(listed) || (id !== undefined && id === readId(used))) return [];
+  const usedId = readId(used);
+  if (!existsSync(listed) || (usedId !== undefined && usedId === readId(listed))) return [];
   return readdirSync(listed)
     .filter((name) => /^\d+$/.test(name))
-    .map((name) => JSON.parse(readFileSync(join(listed, name), "utf8")) as LossApproval);
+    .map((name) => JSON.parse(readFileSync(join(listed, name), "utf8")) as LossApproval)
+    .filter(({ earlierIds = [] }) => !earlierIds.some((id) => id === usedId));
 }

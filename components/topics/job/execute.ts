@@ -6,6 +6,8 @@ import { backoffDelayMs, type RetryOptions, retryUntilDeadline } from "../../../
 import { applyReplicationFactors, findReplicationFactorBlocker } from "../../rollout/job/reassign/replicationFactor.ts";
 import { applyAccessPlan } from "../../users/job/apply.ts";
 import { waitForCredentialPropagation } from "../../users/job/credentialPropagation.ts";
+import type { LossApproval } from "../approvals.ts";
+import { topicOfLoss } from "../losses.ts";
 import { applyTopicPlan, dryRunTopicPlan, mergeApplyOutcomes } from "./apply.ts";
 import { applyBrokerConfigChanges } from "./applyBrokerConfig.ts";
 import type { ApprovedPlan } from "./approvedPlan.ts";
@@ -49,6 +51,9 @@ const brokerConfigChanges = (actions: readonly ReconcileAction[]): ConfigChange[
 const replicationFactors = (actions: readonly ReconcileAction[]): Map<string, number> =>
   new Map(actions.flatMap((action) => (action.kind === "replicationFactor" ? [[action.topic, action.to]] : [])));
 
+const topicsApprovedByName = (approvals: readonly LossApproval[]): string[] =>
+  approvals.flatMap(({ loss, topicId }) => (topicId === undefined ? [topicOfLoss(loss)] : []));
+
 /** Finds out which actions can be applied, without changing anything. */
 export async function validatePlan(
   { cluster, desired, options: { replication, approvals, unattended }, retry }: ReconcileRun,
@@ -83,7 +88,7 @@ export async function validatePlan(
   const selected = selectApplicableActions(plan.actions, {
     refusedTopics,
     isConfigRejected: configs.failures.length > 0,
-    keepsApprovalsOnFailure: isPlatformRun && approvals !== undefined,
+    approvedByName: new Set(isPlatformRun ? topicsApprovedByName(approvals ?? []) : []),
     isDriftCheck: isPlatformRun && unattended,
     declared: [...desired.topics, ...unlimitedRemoteLogMetadataSpec(observed.topics, false)],
     actual: observed.topics,

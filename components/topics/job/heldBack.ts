@@ -14,8 +14,8 @@ export interface HeldBackInput {
   readonly refusedTopics: ReadonlySet<string>;
   /** Whether the brokers rejected the change of their configs. */
   readonly isConfigRejected: boolean;
-  /** Whether a failed run would leave its approvals unused, as the run of a deployment does. */
-  readonly keepsApprovalsOnFailure: boolean;
+  /** The topics whose approvals a retry could use for another topic with the same name, if this run fails. */
+  readonly approvedByName: ReadonlySet<string>;
   /** Whether this is the drift check, which also sees the users of a deployment that has failed. */
   readonly isDriftCheck: boolean;
   readonly declared: readonly TopicSpec[];
@@ -91,8 +91,7 @@ export function selectApplicableActions(planned: readonly ReconcileAction[], inp
     fails || input.isDriftCheck ? input.users : [],
   );
   const waits = (action: ReconcileAction): boolean => {
-    // Otherwise every retry could use the same approval for a new topic with that name.
-    if (action.kind === "delete" || action.kind === "recreate") return fails && input.keepsApprovalsOnFailure;
+    if (action.kind === "delete" || action.kind === "recreate") return fails && input.approvedByName.has(action.topic);
     // Finalised features cannot be lowered, so the user could no longer undo the failed deployment.
     if (action.kind === "finalise") return fails;
     return "login" in action ? switching.has(action.login) : "topic" in action && waitingTopics.has(action.topic);

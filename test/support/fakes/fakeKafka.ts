@@ -65,6 +65,7 @@ const BROKER_FILE = 4;
 const BROKER_DEFAULTS: Record<string, string> = {
   "num.io.threads": "8",
   "log.cleaner.threads": "1",
+  "log.cleanup.policy": "delete",
   "log.retention.bytes": "-1",
   "message.max.bytes": "1048588",
   "min.insync.replicas": "1",

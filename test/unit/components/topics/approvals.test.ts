@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { selectApplicableActions } from "../../../../components/topics/job/heldBack.ts";
+import { readActualTopics } from "../../../../components/topics/job/observe.ts";
 import { REMOTE_LOG_METADATA_TOPIC } from "../../../../components/topics/job/remoteLogMetadata.ts";
 import { UNDECLARED_TOPICS } from "../../../../components/topics/losses.ts";
 import { passwordRotationUsernames } from "../../../../kafka/access/logins.ts";
@@ -82,6 +83,26 @@ describe("reconcile with the approvals of a plan", () => {
     };
     await run(kafka, [topic("a", { state: "absent" })], approving(DELETED));
     assert.ok(kafka.topics.has("a"));
+  });
+
+  it("deletes the topic that the preview saw while another topic is refused", async () => {
+    const kafka = fakeKafka({ a: existing(), b: existing({ partitions: 4 }) });
+    const declared = [topic("a", { state: "absent" }), topic("b")];
+    await run(kafka, declared, { brokerConfig: {}, ...approving(DELETED) });
+    assert.ok(kafka.topics.has("a"), "a retry could use an approval without an id for another topic");
+    const topicId = (await readActualTopics(kafka.cluster, new Set(["a"]))).topics.get("a")?.topicId ?? assert.fail();
+    const { code } = await run(kafka, declared, { brokerConfig: {}, approvals: [{ loss: DELETED, topicId }] });
+    assert.deepEqual([code, kafka.topics.has("a")], [3, false]);
+  });
+
+  it("keeps a compacted default, because a topic with its own retention would lose records without it", async () => {
+    const kafka = fakeKafka();
+    kafka.brokerConfig.set("log.cleanup.policy", "compact").set("log.retention.ms", "-1");
+    const brokerConfig = { "log.cleanup.policy": "delete", "log.retention.ms": "-1" };
+    const { lines } = await run(kafka, [], { brokerConfig, ...approving() });
+    assert.equal(kafka.brokerConfig.get("log.cleanup.policy"), "compact");
+    await run(kafka, [], { brokerConfig, ...approving(suggestedApproval(lines)) });
+    assert.equal(kafka.brokerConfig.get("log.cleanup.policy"), "delete");
   });
 
   it("refuses to recreate a topic whose partitions were added by hand", async () => {
@@ -192,7 +213,7 @@ describe("changes that wait for a successful deployment", () => {
     selectApplicableActions([...irreversible, ...switches, ...revocations], {
       refusedTopics: new Set(refused),
       isConfigRejected: false,
-      keepsApprovalsOnFailure: true,
+      approvedByName: new Set(["old"]),
       isDriftCheck,
       declared: [],
       actual: new Map(),

@@ -1,6 +1,11 @@
 import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import type { SettingsInput } from "../../../../components/schema.ts";
-import { UNDECLARED_TOPICS } from "../../../../components/topics/losses.ts";
+import { APPROVALS_ID_KEY, renderApprovalFiles } from "../../../../components/topics/approvals.ts";
+import { readUnusedApprovals } from "../../../../components/topics/job/approvalFolder.ts";
+import { topicOfLoss, UNDECLARED_TOPICS } from "../../../../components/topics/losses.ts";
 import { renderStackManifests } from "../../../../deploy/render/objects.ts";
 import { planLosses } from "../../../../stacks/approvals/plannedLosses.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
@@ -20,6 +25,14 @@ const [WEEK, DAY, ABSENT] = [{ retention: "7d" }, { retention: "1d" }, { state: 
 const DELETED = "orders: deleted, with all its records";
 
 describe("the approvals of a plan", () => {
+  let folder: string;
+  before(() => {
+    folder = mkdtempSync(join(tmpdir(), "approvals-"));
+  });
+  after(() => {
+    rmSync(folder, { recursive: true });
+  });
+
   const changes: Record<string, readonly [SettingsInput, SettingsInput]> = {
     "a deletion": [orders({}), orders(ABSENT)],
     "a deletion of an undeclared topic": [{}, orders(ABSENT)],
@@ -55,6 +68,39 @@ describe("the approvals of a plan", () => {
       plan(deployed(orders(WEEK), orders(DAY)), orders(DAY, { allowDataLoss: [lowered("7d")] })).approvals?.id,
       id,
     );
+  });
+
+  it("are not used again by a retry that lists further losses", () => {
+    const interrupted = begun(deployed(orders({})), orders(ABSENT));
+    const first = interrupted.record?.approvals?.id ?? assert.fail();
+    const both = { topics: { items: { orders: ABSENT, refunds: ABSENT } } };
+    const approvals = plan(interrupted, both).approvals ?? assert.fail();
+    const listed = mkdtempSync(join(folder, "listed-"));
+    for (const [name, text] of renderApprovalFiles(approvals).flatMap(Object.entries))
+      writeFileSync(join(listed, name), text as string);
+    const unusedAfter = (id: string) => {
+      const used = mkdtempSync(join(folder, "used-"));
+      writeFileSync(join(used, APPROVALS_ID_KEY), id);
+      return readUnusedApprovals({ listed, used }).map(({ loss }) => topicOfLoss(loss));
+    };
+    assert.deepEqual(unusedAfter("an older plan"), ["orders", "refunds"]);
+    assert.deepEqual(unusedAfter(first), ["refunds"]);
+    assert.deepEqual(unusedAfter(approvals.id ?? ""), []);
+    assert.deepEqual(plan(begun(interrupted, both), both).approvals, approvals);
+  });
+
+  it("stay with the topic of the first attempt, unless somebody confirms a preview that saw its successor", () => {
+    const interrupted = begun(deployed(orders({})), orders(ABSENT));
+    const record = interrupted.record ?? assert.fail();
+    const approvals = { id: "first", losses: [{ loss: DELETED, topicId: "old" }] };
+    const retry = (more: SettingsInput, topicIds: [string, string][]) =>
+      planLosses({ ...interrupted, record: { ...record, approvals } }, settings(orders(ABSENT, more)), false, {
+        corrections: [],
+        topicIds,
+      }).approvals?.losses;
+    assert.deepEqual(retry({}, []), approvals.losses);
+    assert.deepEqual(retry(unattended(DELETED), [["orders", "new"]]), approvals.losses);
+    assert.deepEqual(retry({}, [["orders", "new"]]), [{ loss: DELETED, topicId: "new" }]);
   });
 
   it("use Kafka's value instead of the value in the settings or in allowDataLoss", () => {
