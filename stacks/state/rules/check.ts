@@ -137,7 +137,7 @@ function changeProblems(
       const severity = rule.severity[next.profile];
       if (severity === "off") return [];
       return rule
-        .check(previous, next, deployed)
+        .check(previous, next, deployed, values)
         .map((finding) => ({ rule: rule.id, severity, summary: rule.summary, ...finding }));
     })
     .map(teamProblemRelocator(next));

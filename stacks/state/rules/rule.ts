@@ -8,7 +8,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { formatSettingPath, getAtPath } from "../../../components/shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { type MigrationPhase, migrationPhaseLayout } from "../../../kafka/coordination.ts";
-import type { AppliedSettings } from "../appliedSettings.ts";
+import type { AppliedSettings, AppliedSettingsByPath } from "../appliedSettings.ts";
 import type { DeployedObjects } from "../deployedObjects.ts";
 
 export { ALWAYS_ERROR, ALWAYS_WARNING, WARN_IN_DEV_ERROR_IN_PROD } from "../../../components/rule.ts";
@@ -29,8 +29,14 @@ export interface ChangeRule extends Omit<SettingsRule, "check"> {
   /**
    * @param previous the settings of the previous deployment, without any setting that was introduced since then
    * @param deployed the objects in the state, if they are known
+   * @param stored the previous settings as they were stored, which shows the settings that their release did not have
    */
-  check(previous: AppliedSettings, next: Settings, deployed?: DeployedObjects): readonly RuleFinding[];
+  check(
+    previous: AppliedSettings,
+    next: Settings,
+    deployed?: DeployedObjects,
+    stored?: AppliedSettingsByPath,
+  ): readonly RuleFinding[];
   /**
    * Replaces `check` for the settings of an interrupted deployment. Its remedies must work without finishing that
    * deployment, which may be impossible.

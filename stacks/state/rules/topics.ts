@@ -9,11 +9,12 @@ import type { Settings, TopicSettings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { createTeamOwnerLookup } from "../../../components/teams/request/owner.ts";
+import { selfServiceTeams } from "../../../components/teams/settingsView.ts";
 import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { enablesCompaction, startsDeletingCompactedRecords } from "../../../kafka/cleanupPolicy.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { formatBytes, formatDuration, parseQuantityBytes } from "../../../kafka/values/units.ts";
-import type { AppliedSettings } from "../appliedSettings.ts";
+import { type AppliedSettings, type AppliedSettingsByPath, toAppliedSettings } from "../appliedSettings.ts";
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
@@ -159,6 +160,29 @@ function defaultRetentionFindings(previous: AppliedSettings, next: Settings): Ru
   );
 }
 
+/**
+ * Whether the deployed request server lets topics inherit the brokers' size limit. The release that gave each requested
+ * topic its own limit also introduced `unattended`, which every deployment has stored since then.
+ */
+const requestedTopicsInheritSize = (stored: AppliedSettingsByPath): boolean => !Object.hasOwn(stored, "unattended");
+
+/** A deployment changes the brokers' defaults before it replaces the request server, which is too late for the topics. */
+function inheritedSizeFindings(previous: AppliedSettings, next: Settings): RuleFinding[] {
+  const teams = selfServiceTeams(previous).filter(({ name }) => next.teams?.items[name]?.requests === true);
+  const sizeLimit = (settings: AppliedSettings): number => retentionLimit(settings, { config: {} }, "retention.bytes");
+  if (teams.length === 0 || sizeLimit(next) >= sizeLimit(previous)) return [];
+  const [path, old] = ["kafka.retentionBytes", previous.kafka.retentionBytes];
+  return [
+    {
+      message: `The topics requested by ${teams.map(({ name }) => name).join(", ")} follow ${path} until this release has been deployed, unless their requests set a size. A lower value would delete their oldest records.`,
+      path,
+      found: formatNewAndAppliedValue(next.kafka.retentionBytes, old),
+      expected: `at least ${old}`,
+      remedy: `${keepAppliedValueRemedy(path, old)} for this deployment, and lower it in a later deployment`,
+    },
+  ];
+}
+
 export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
   {
     ...CHANGE_RULE_DEFAULTS,
@@ -184,6 +208,19 @@ export const TOPIC_CHANGE_RULES: readonly ChangeRule[] = [
         }),
       ),
     ],
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "requested-topics-keep-less",
+    severity: ALWAYS_ERROR,
+    ignoresInterrupted: true,
+    summary:
+      "If the topics that teams requested under an earlier release still follow `kafka.retentionBytes`, you must deploy this release once before you lower that setting. Otherwise the teams would lose records.",
+    // `previous` is not used, because it is completed from `next` and may contain teams that were never deployed.
+    check: (_previous, next, _deployed, stored) =>
+      stored !== undefined && requestedTopicsInheritSize(stored)
+        ? inheritedSizeFindings(toAppliedSettings(stored), next)
+        : [],
   },
   {
     ...CHANGE_RULE_DEFAULTS,
