@@ -24,6 +24,7 @@ import { VolumeChangeRejectedError } from "../engine/errors.ts";
 import * as operations from "../engine/operations.ts";
 import type { OperationResult } from "../engine/results.ts";
 import { withOverriddenSettings } from "../settingsOverrides.ts";
+import { findTemplateEditBlockers } from "./templateEdits.ts";
 
 export interface UserPrompts {
   readonly say: (line: string) => void;
@@ -156,6 +157,7 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   if (!isDue) return [];
 
   const isOutdated = !claimTemplatesMatch(set?.spec?.volumeClaimTemplates ?? [], wanted);
+  if (isOutdated && set) refuse(findTemplateEditBlockers(set, settings));
   if (isOutdated) say(`StatefulSet ${wanted.set} is recreated with new claim templates. Its pods keep running.`);
   if (plan.claims.length > 0) say(formatVolumePlan(plan, wanted));
   await change.confirm("Replace the brokers' volumes like this?");

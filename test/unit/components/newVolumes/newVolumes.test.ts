@@ -220,7 +220,18 @@ describe("`next volumes`", () => {
         },
       },
     });
-    return { state, steps, brokers, run: () => replaceBrokerVolumes(own()) };
+    /** Adds a pod annotation as `kubectl rollout restart` does. */
+    const annotate = (manager: string, more: object = {}, operation = "Update") => {
+      const template = { metadata: { annotations: { restartedAt: "today" } } };
+      const owned = { "f:metadata": { "f:annotations": { "f:restartedAt": {} } }, ...more };
+      const managedFields = [{ manager, operation, fieldsV1: { "f:spec": { "f:template": owned } } }];
+      set = { metadata: { managedFields }, spec: { ...setOf(state.applied).spec, template } };
+    };
+    const scale = () => {
+      const managedFields = [{ manager: "kubectl-edit", fieldsV1: { "f:spec": { "f:replicas": {} } } }];
+      set = { metadata: { managedFields }, spec: { ...setOf(state.applied).spec, replicas: 4 } };
+    };
+    return { state, steps, brokers, annotate, scale, run: () => replaceBrokerVolumes(own()) };
   }
 
   it("asks for confirmation, recreates the StatefulSet, replaces the claims, and then has nothing to do", async () => {
@@ -234,6 +245,30 @@ describe("`next volumes`", () => {
         [2, 1, 0],
       ],
     );
+  });
+
+  it("refuses to recreate a StatefulSet whose pod template was edited, because its pods would restart", async () => {
+    const [restarted, copied, byTool] = [stack(), stack(), stack()];
+    restarted.annotate("kubectl-rollout");
+    copied.annotate("pulumi-kubernetes", { "f:spec": { "f:serviceAccount": {} } }, "Apply");
+    byTool.annotate("reloader");
+    const cases = [
+      [restarted, /annotations\.restartedAt.*additions\.kafka\.annotations/s],
+      [copied, /annotations\.restartedAt.*additions\.kafka\.annotations/s],
+      [byTool, /annotations\.restartedAt.*`kubectl -n kafka edit statefulset kafka`/s],
+    ] as const;
+    for (const [{ run, steps }, reason] of cases) {
+      await assert.rejects(run(), reason);
+      assert.deepEqual(steps, []);
+    }
+  });
+
+  it("accepts an edit outside the pod template, and any edit if the StatefulSet is not recreated", async () => {
+    const { run, annotate, scale } = stack();
+    scale();
+    assert.equal((await run()).length, 3);
+    annotate("kubectl-rollout");
+    assert.deepEqual(await run(), []);
   });
 
   it("resumes after a failure of any step", async () => {
