@@ -3,9 +3,10 @@
  * before it, and with the providers in the state. This check therefore follows the state instead of the stack file.
  */
 import { delimiter, resolve } from "node:path";
+import { ApiException } from "@kubernetes/client-node";
 import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
-import { defaultKubeconfigPath, isInlineKubeconfig, type KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { homeKubeconfigPath, isInlineKubeconfig, type KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { describeApiError, ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import {
   extractFootprint,
@@ -69,8 +70,10 @@ export async function assertStoredClusterIsOwn(
       const client = createKubernetesClient(providerAccess(provider, env, options.workDir ?? PROJECT_ROOT));
       occupants = await readOccupants({ ...client, ignoreStatus }, footprint);
     } catch (error) {
-      if (toleratesUnreachable(provider, env, operation)) continue;
-      throw new RefusedByRuleError(name, [notIdentifiedError(describeApiError(error))]);
+      // A cluster that rejects this query may still accept the provider's deletions.
+      const hasAnswered = error instanceof ApiException;
+      if (!hasAnswered && toleratesUnreachable(provider, env, operation)) continue;
+      throw new RefusedByRuleError(name, [notIdentifiedError(describeApiError(error), hasAnswered)]);
     }
     const mayBeAbsent = operation === "up" || options.clusterIsGone === true;
     const problem = findProblem(footprint, occupants, isDeleted, mayBeAbsent);
@@ -84,7 +87,7 @@ function providerAccess(
   env: NodeJS.ProcessEnv,
   workDir: string,
 ): KubeconfigSource {
-  const source = readStoredKubeconfig(provider) ?? defaultKubeconfigPath(env);
+  const source = readStoredKubeconfig(provider) || env["KUBECONFIG"] || homeKubeconfigPath(env);
   const [context, cluster] = ["context", "cluster"].map((key) => readStoredText(provider, key));
   const toAbsolute = (path: string): string => (path === "" || path.startsWith("~") ? path : resolve(workDir, path));
   const kubeconfig = isInlineKubeconfig(source) ? source : source.split(delimiter).map(toAbsolute).join(delimiter);
@@ -140,11 +143,13 @@ function findProblem(
   };
 }
 
-const notIdentifiedError = (reason: string): RefusedProblem => ({
+const notIdentifiedError = (reason: string, hasAnswered: boolean): RefusedProblem => ({
   rule: "cluster-not-identified",
   message: "The selected Kubernetes cluster could not be read, so it may be another stack's cluster.",
   path: CONTEXT_PATH,
   found: `no way to identify the cluster (${reason})`,
   expected: "an answer from the API server",
-  remedy: "check the kubeconfig and its context; if the cluster was deleted, export PULUMI_K8S_DELETE_UNREACHABLE=true",
+  remedy: hasAnswered
+    ? 'check the kubeconfig, its context and your permission to list StatefulSets; if the cluster was deleted, discard the state as in "If the platform is gone" in docs/choosing-the-cluster.md'
+    : "check the kubeconfig and its context; if the cluster was deleted, export PULUMI_K8S_DELETE_UNREACHABLE=true",
 });

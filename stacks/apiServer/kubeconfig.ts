@@ -24,9 +24,13 @@ export interface KubeconfigSource {
   readonly env?: NodeJS.ProcessEnv;
 }
 
+/** Returns `~/.kube/config` for a process that has these variables. */
+export const homeKubeconfigPath = (env: NodeJS.ProcessEnv = {}): string =>
+  join(env["HOME"] || homedir(), ".kube", "config");
+
 /** Returns the value of $KUBECONFIG, which may list several paths, or `~/.kube/config` if the variable is not set. */
 export const defaultKubeconfigPath = (env: Readonly<Record<string, string | undefined>> = process.env): string =>
-  env["KUBECONFIG"] || join(homedir(), ".kube", "config");
+  env["KUBECONFIG"] || homeKubeconfigPath();
 
 /** Returns the kubeconfig and context from the settings or flags. Omitted values default to those that kubectl uses. */
 export const resolveKubeconfigSource = (
@@ -59,7 +63,7 @@ function completeLogins(config: KubeConfig, text: string, folder: string): KubeC
 }
 
 /** Loads each kubeconfig file. A pod without a kubeconfig uses its ServiceAccount, as kubectl and the provider do. */
-function loadKubeconfigFiles(kubeconfig: string): KubeConfig[] {
+function loadKubeconfigFiles(kubeconfig: string, env: NodeJS.ProcessEnv | undefined): KubeConfig[] {
   const config = new KubeConfig();
   if (isInlineKubeconfig(kubeconfig)) {
     try {
@@ -72,7 +76,7 @@ function loadKubeconfigFiles(kubeconfig: string): KubeConfig[] {
   }
   const expanded = kubeconfig.replace(/^~(?=[/\\])/, homedir());
   const paths = (existsSync(expanded) ? [expanded] : expanded.split(delimiter)).filter((path) => existsSync(path));
-  if (paths.length === 0 && kubeconfig === defaultKubeconfigPath({}) && process.env["KUBERNETES_SERVICE_HOST"]) {
+  if (paths.length === 0 && kubeconfig === homeKubeconfigPath(env) && process.env["KUBERNETES_SERVICE_HOST"]) {
     config.loadFromCluster();
     return [config];
   }
@@ -110,7 +114,7 @@ function withPluginEnvironment(user: User, env: NodeJS.ProcessEnv | undefined): 
  * exist
  */
 export function loadKubeconfig({ kubeconfig, context, cluster, env }: KubeconfigSource): KubeConfig {
-  const files = loadKubeconfigFiles(kubeconfig);
+  const files = loadKubeconfigFiles(kubeconfig, env);
   if (files.length === 0)
     throw new Error(`No kubeconfig at ${kubeconfig}. Specify one with --kubeconfig or $KUBECONFIG.`);
   const contexts = mergeByName(files.map((file) => file.contexts));

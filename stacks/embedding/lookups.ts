@@ -88,8 +88,10 @@ const clusterKeyValues = (config: ProviderConfig): unknown[] =>
  */
 function clusterSettings(config: ProviderConfig): Settings["kubernetes"] {
   const values = clusterKeyValues(config);
-  if (values.some(pulumi.isUnknown)) throw new Error("the provider's cluster is not known before the deployment");
-  const [kubeconfig = null, context = null, cluster, folder] = values as (string | null)[];
+  if (pulumi.containsUnknowns(values)) throw new Error("the provider's cluster is not known before the deployment");
+  // The provider also accepts a kubeconfig as an object, which is how an EKS cluster outputs it.
+  const texts = values.map((value) => (value === null || typeof value === "string" ? value : JSON.stringify(value)));
+  const [kubeconfig = null, context = null, cluster, folder] = texts;
   if (folder) throw new Error("the provider writes files and has no cluster");
   if (cluster) throw new Error("the provider sets `cluster`; the checks follow only `kubeconfig` and `context`");
   return { kubeconfig, context };

@@ -1,7 +1,7 @@
 /** Which operations are allowed for which state and cluster. test/clouds/wrongCluster.test.ts runs the real engine. */
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -262,9 +262,61 @@ describe("the check that a cluster is the stack's own", () => {
   it("destroys and forces nothing if it cannot read the cluster", async () => {
     live = "forbidden";
     assert.equal(await guard("destroy", deployed, { clusterIsGone: true }), "cluster-not-identified");
-    assert.equal(await guard("destroy", deployed, { env: { PULUMI_K8S_DELETE_UNREACHABLE: "true" } }), "ok");
+    assert.equal(
+      await guard("destroy", deployed, { env: { PULUMI_K8S_DELETE_UNREACHABLE: "true" } }),
+      "cluster-not-identified",
+    );
     assert.equal(mayOverwriteFields(await check(deployed)), false);
     await assert.rejects(check(fresh), /has volumes of a platform, and its StatefulSets could not be listed/);
+  });
+
+  it("lets PULUMI_K8S_DELETE_UNREACHABLE skip a cluster that has no kubeconfig or does not answer", async () => {
+    const silent = createServer().on("connection", (socket) => socket.resetAndDestroy());
+    await once(silent.listen(0, "127.0.0.1"), "listening");
+    const unanswered = kubeconfig().replace(/(?<=127\.0\.0\.1:)\d+/, String((silent.address() as AddressInfo).port));
+    try {
+      for (const KUBECONFIG of ["no-such-kubeconfig", unanswered]) {
+        const env = { KUBECONFIG, PULUMI_K8S_DELETE_UNREACHABLE: "true" };
+        assert.equal(await guard("destroy", deployed, { env }), "ok");
+      }
+    } finally {
+      silent.close();
+    }
+  }).timeout(30_000);
+
+  it("follows a provider's kubeconfig that is an object", async () => {
+    live = without(twin);
+    const inputs = { kubeconfig: JSON.parse(kubeconfig()) as object };
+    const { findOccupants } = createClusterLookups(inputs, {});
+    const stored = {
+      outputs: state.outputs.outputs,
+      resources: Object.fromEntries(deployed.map((one) => [one.urn, one])),
+    };
+    const location = { name: undefined, urnStart: ROOT };
+    await assert.rejects(assertOwnCluster(stored, location, settingsWith(), findOccupants, true), /wrong-cluster/);
+  });
+
+  it("follows a stored kubeconfig that is an object", async () => {
+    live = without(twin);
+    const inputs = { kubeconfig: JSON.parse(kubeconfig()) as object };
+    const resources = [...without(state, "provider"), { ...state.provider, inputs }];
+    assert.equal(await guard("destroy", resources, { env: { KUBECONFIG: "no-such-kubeconfig" } }), WRONG);
+  });
+
+  it("looks for the default kubeconfig in the engine's HOME", async () => {
+    live = without(twin);
+    const folder = mkdtempSync(join(tmpdir(), "ownership-"));
+    const { HOME: ownHome = "" } = process.env;
+    try {
+      // Keeps a regression from reading the developer's kubeconfig.
+      process.env["HOME"] = join(folder, "empty");
+      mkdirSync(join(folder, ".kube"));
+      writeFileSync(join(folder, ".kube", "config"), kubeconfig());
+      assert.equal(await guard("destroy", deployed, { env: { KUBECONFIG: "", HOME: folder } }), WRONG);
+    } finally {
+      process.env["HOME"] = ownHome;
+      rmSync(folder, { recursive: true });
+    }
   });
 
   it("uses the provider's secret kubeconfig, and gives its credential plugin the engine's variables", async () => {
