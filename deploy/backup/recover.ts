@@ -9,10 +9,12 @@ import type { KubernetesObject } from "@kubernetes/client-node";
 import { isBackupId, PREVIOUS_CLUSTER_SUFFIX, parseBackupIdTime } from "../../components/backup/job/metadata/format.ts";
 import { findMissingBackupSetting } from "../../components/backup/location.ts";
 import type { Settings } from "../../components/settings.ts";
+import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import { pluralize } from "../../kafka/values/messageText.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { ENVIRONMENT_LABEL } from "../../stacks/ownership/footprint.ts";
 import { belongsToNodes } from "../../stacks/ownership/occupants.ts";
 import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { findFailingComponents, formatComponentProblems } from "../cluster/blockedComponents.ts";
@@ -162,11 +164,9 @@ async function assertBackupConfigured(stack: string, { backup }: Settings, engin
  * Rejects a namespace with brokers or their volumes, because recovery would dismantle them or find records that are not
  * in the archive.
  */
-async function assertNoBrokers(
-  stackArguments: string,
-  access: KubeconfigSource,
-  { namespace: { name: namespace }, names }: Settings,
-): Promise<void> {
+async function assertNoBrokers(stackArguments: string, access: KubeconfigSource, settings: Settings): Promise<void> {
+  const { names, environment } = settings;
+  const namespace = settings.namespace.name;
   const { apps, core } = createKubernetesClient(access);
   const [{ items: sets }, { items: claims }] = await Promise.all([
     apps.listNamespacedStatefulSet({ namespace }),
@@ -175,9 +175,17 @@ async function assertNoBrokers(
   // The labels also identify the brokers of pools, and those of another stack with other names.
   const isOfBrokers = (object: KubernetesObject): boolean =>
     belongsToNodes(object) && object.metadata?.labels?.["app"] === "kafka";
-  if (sets.some((set) => set.metadata?.name === names.brokers || isOfBrokers(set)))
+  const brokerSets = sets.filter((set) => set.metadata?.name === names.brokers || isOfBrokers(set));
+  const ownNames = [names.brokers, ...listBrokerSets(settings).map(({ statefulSet }) => statefulSet)];
+  const isOwn = ({ metadata }: KubernetesObject): boolean =>
+    ownNames.includes(metadata?.name ?? "") && (metadata?.labels?.[ENVIRONMENT_LABEL] ?? environment) === environment;
+  if (brokerSets.some(isOwn))
     throw new Error(
       `Namespace ${namespace} already has brokers. To restore their metadata, run: ${commandLine(`backup restore ${stackArguments}`)}`,
+    );
+  if (brokerSets[0])
+    throw new Error(
+      `Namespace ${namespace} already has brokers of another stack (StatefulSet ${brokerSets[0].metadata?.name}). Select another cluster with --context, or set namespace.name to an unused namespace.`,
     );
   if (claims.some(({ metadata }) => metadata?.name?.startsWith(`data-${names.brokers}-`)))
     throw new Error(

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import { PREVIOUS_CLUSTER_SUFFIX } from "../../../../components/backup/job/metadata/format.ts";
+import { platformLabels } from "../../../../components/shared/labels.ts";
 import { recoverPlatform } from "../../../../deploy/backup/recover.ts";
 import { type FakeJobs, startFakeJobs } from "../../../support/fakes/fakeJobs.ts";
 
@@ -99,12 +100,25 @@ describe("R-BKP-05 backup -- recover", () => {
   it("rejects a cluster that already has brokers or broker volumes", async () => {
     api.objects.set("statefulsets", [{ metadata: { name: "kafka" } }]);
     await assert.rejects(attempt(), /already has brokers\. .* npx kafka-platform backup restore \S+$/);
-    const labels = { app: "kafka", "app.kubernetes.io/part-of": "kafka-platform" };
-    api.objects.set("statefulsets", [{ metadata: { name: "other", labels } }]);
-    await assert.rejects(attempt(), /already has brokers/);
     api.objects.clear();
     api.objects.set("persistentvolumeclaims", [{ metadata: { name: "data-kafka-0" } }]);
     await assert.rejects(attempt(), /still has the brokers' volumes/);
+    assert.deepEqual(ups, []);
+  });
+
+  it("advises a restore for the stack's own pools, but not for another stack's brokers", async () => {
+    const runs = (name: string, environment: string) => {
+      const labels = platformLabels("kafka", { system: "none", environment });
+      api.objects.set("statefulsets", [{ metadata: { name, labels } }]);
+    };
+    const own = { environment: "dev", controllers: { mode: "dedicated" } };
+    runs("other", "dev");
+    await assert.rejects(attempt({}, own), /another stack \(StatefulSet other\)(?!.*backup restore)/);
+    runs("kafka", "prod");
+    await assert.rejects(attempt({}, own), /another stack \(StatefulSet kafka\)(?!.*backup restore)/);
+    runs("kafka-a", "dev");
+    const kafka = { pools: { a: { firstId: 10, replicas: 3 } } };
+    await assert.rejects(attempt({}, { ...own, kafka }), /backup restore/);
     assert.deepEqual(ups, []);
   });
 
