@@ -16,7 +16,7 @@ describe("agent bundle", () => {
 
   it("is packed to less than half of a ConfigMap's size limit", () => {
     const bytes = Buffer.byteLength(packSelfExtracting(bundle.code));
-    assert.ok(bytes < 500_000, `${bytes} bytes`);
+    assert.ok(bytes < 2 ** 20 / 2, `${bytes} bytes`);
   });
 
   it("is reproducible, and its digest is the SHA-256 of its code", async () => {
