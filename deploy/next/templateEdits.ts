@@ -19,7 +19,7 @@ const templatePaths = (fields: readonly FieldConflict[]): string[] =>
 function asEditedByKubectl(set: V1StatefulSet): V1StatefulSet {
   const managedFields = (set.metadata?.managedFields ?? [])
     .filter(({ manager, subresource }) => !manager?.startsWith("pulumi-") && !subresource)
-    .map(({ fieldsV1 = {} }) => ({ fieldsV1, manager: "kubectl" }));
+    .map((entry) => Object.assign({}, entry, { manager: "kubectl" }));
   return Object.assign({}, set, { metadata: { managedFields } });
 }
 

@@ -53,10 +53,14 @@ export const belongsToNodes = ({ metadata }: KubernetesObject): boolean =>
  * A claim has only the labels of its StatefulSet's selector, which lacks the platform's label. Helm charts may use the
  * same `app` label, but their selectors also contain the release.
  */
-const isNodeClaim = ({ metadata: { name = "", labels = {} } = {} }: KubernetesObject): boolean =>
-  NODE_APPS.includes(labels["app"] ?? "") &&
-  /^(?:data|logs)-.+-\d+$/.test(name) &&
-  !HELM_RELEASE_LABELS.some((label) => label in labels);
+function isNodeClaim({ metadata }: KubernetesObject): boolean {
+  const labels = metadata?.labels ?? {};
+  return (
+    NODE_APPS.includes(labels["app"] ?? "") &&
+    /^(?:data|logs)-.+-\d+$/.test(metadata?.name ?? "") &&
+    !HELM_RELEASE_LABELS.some((label) => label in labels)
+  );
+}
 
 const toOccupant = ({ metadata }: KubernetesObject): Occupant => ({
   name: metadata?.name ?? "",

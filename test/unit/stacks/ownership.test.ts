@@ -290,7 +290,7 @@ describe("the check that a cluster is the stack's own", () => {
     const { findOccupants } = createClusterLookups(inputs, {});
     const stored = {
       outputs: state.outputs.outputs,
-      resources: Object.fromEntries(deployed.map((one) => [one.urn, one])),
+      resources: Object.fromEntries(deployed.map((one: Resource) => [one.urn, one])),
     };
     const location = { name: undefined, urnStart: ROOT };
     await assert.rejects(assertOwnCluster(stored, location, settingsWith(), findOccupants, true), /wrong-cluster/);

@@ -73,7 +73,7 @@ describe("the approvals of a plan", () => {
   it("are not used again by a retry that lists further losses", () => {
     const interrupted = begun(deployed(orders({})), orders(ABSENT));
     const first = interrupted.record?.approvals?.id ?? assert.fail();
-    const both = { topics: { items: { orders: ABSENT, refunds: ABSENT } } };
+    const both: SettingsInput = { topics: { items: { orders: { state: "absent" }, refunds: { state: "absent" } } } };
     const approvals = plan(interrupted, both).approvals ?? assert.fail();
     const listed = mkdtempSync(join(folder, "listed-"));
     for (const [name, text] of renderApprovalFiles(approvals).flatMap(Object.entries))
