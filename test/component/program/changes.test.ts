@@ -44,6 +44,9 @@ const recorded = async (settings: Settings): Promise<readonly RecordedResource[]
 const sets = (resources: readonly RecordedResource[]): ReadonlyMap<string, RecordedResource> =>
   new Map(resources.filter((resource) => resourceKind(resource) === "StatefulSet").map((set) => [set.name, set]));
 
+const hasPods = (set: RecordedResource | undefined): set is RecordedResource =>
+  set !== undefined && inputAt(set, "spec.replicas") !== 0;
+
 /** Returns the pod template without the cluster id. */
 const template = (set: RecordedResource, clusterId = CLUSTER_ID): string =>
   JSON.stringify(inputAt(set, "spec.template")).replaceAll(clusterId, "");
@@ -177,7 +180,8 @@ describe("changes of settings", function () {
           after,
         )) {
           const [was, is] = [old.get(`${role}-nodes`), next.get(`${role}-nodes`)];
-          const changes = was !== undefined && is !== undefined && template(was) !== template(is);
+          // While a migration is rolled back, the controllers have a StatefulSet but no pods.
+          const changes = hasPods(was) && hasPods(is) && template(was) !== template(is);
           assert.equal(restart, changes, `${role}: ${because.join(", ")}`);
           assert.equal(restart, because.length > 0);
           assert.deepEqual(
