@@ -9,8 +9,11 @@ export interface JobFailure {
 }
 
 const ENTRY_START = /\n\s+\* (?=\[)/;
-/** The pod's condition can precede the container's state, without a space between them. */
-const TERMINATED_POD = /^\[Pod ([^/\]]+)\/([^\]]+)\]: (?:containers with [^\]]*\])?\[(Error|OOMKilled)\] ([^]*)$/;
+/**
+ * The pod's condition can precede the container's state, without a space between them. The pod's namespace and name
+ * can contain `[secret]`, because the output is redacted first.
+ */
+const TERMINATED_POD = /^\[Pod ([^/\s]+)\/(\S+)\]: (?:containers with [^\]]*\])?\[(Error|OOMKilled)\] ([^]*)$/;
 const OUT_OF_MEMORY = "The Job ran out of memory. Raise agent.resources.limits.memory.";
 
 /** Returns undefined if the Job left no message, for example because its pod never started. */

@@ -42,6 +42,11 @@ describe("the messages of a deployment's Jobs", () => {
     assert.match(verbose, /BackoffLimitExceeded/);
   });
 
+  it("are found even if a secret is part of the namespace's name", async () => {
+    const error = providerJobError("orders is refused").replaceAll("kafka-shop/", "[secret]-shop/");
+    assert.match(await fail(error), /^error: Job kafka-topics-init-1 of stack "shop" failed:\n {2}orders is refused\n/);
+  });
+
   it("take a message of more than 4 KiB from the log, or show how to read the log", async () => {
     const error = providerJobError(formatTerminationMessage([DIFFERENCES.join("\n")]));
     const whole = await fail(error, ["connected", ...DIFFERENCES, "closed"].join("\n"));
