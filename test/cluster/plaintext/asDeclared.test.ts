@@ -131,7 +131,10 @@ describe("three brokers: SelfMonitor's staging case", function () {
     assert.equal(after.healthy, false);
     assert.equal(problems[0]?.message, "Service kafka-1 is missing.");
     assert.match(after.lines.join("\n"), /^FAIL +Services of the brokers exist: found no Service kafka-1\./m);
-    assert.match(after.lines.join("\n"), /^FAIL +topics as declared: .*fraud\.alerts/m);
+    assert.match(
+      after.lines.join("\n"),
+      /^FAIL +topics as declared: 1 difference.*\n +fraud\.alerts: retention\.ms: Kafka has 1000s, the stack file says 90d\./m,
+    );
   });
 
   it("R-BRK-17 R-BRK-18 each broker's rack is the zone of its Kubernetes node", async () => {
