@@ -4,6 +4,7 @@
  */
 
 import { SCRAM_MECHANISM } from "../../kafka/access/loginProperties.ts";
+import { LOOPBACK_JMX_FLAGS } from "../../kafka/java/arguments.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { TRUST_STORE_KEY, TRUST_STORE_PASSWORD_KEY } from "../../kafka/security/tls.ts";
 import type { enabledServiceUrls } from "../shared/services.ts";
@@ -139,6 +140,13 @@ export function akhqStartFields(image: string, asksForLogin: boolean): { command
   if (asksForLogin) return { command: ["sh", "-c", `${AKHQ_CLOSE_JMX_SCRIPT}; ${AKHQ_START_SCRIPT}`] };
   return OFFICIAL_AKHQ_IMAGE.test(image) ? { args: ["sh", "-c", `${AKHQ_CLOSE_JMX_SCRIPT}; exec ./akhq`] } : {};
 }
+
+/**
+ * Returns the flags for an image whose own command runs, so that nothing filters its JVM options. AKHQ's options set no
+ * address for JMX, so these flags keep a port that the image opens away from other pods.
+ */
+export const akhqJavaFlags = (image: string, asksForLogin: boolean): readonly string[] =>
+  asksForLogin || OFFICIAL_AKHQ_IMAGE.test(image) ? [] : LOOPBACK_JMX_FLAGS;
 
 function akhqConfig(input: UiConfigInput): UiProductConfig {
   const { cluster, brokers, protocol, login, services, asksForLogin, contextPath = "" } = input;

@@ -12,15 +12,21 @@ const jmx = (...properties: string[]): string[] => properties.map((one) => `-Dco
 const OPEN_JMX = jmx("", ".port=8686", ".local.only=false", ".authenticate=false", ".ssl=false");
 
 describe("the command of AKHQ's image", () => {
-  const isReplaced = (image: string): boolean => {
+  const containerOf = (image: string) => {
     const { settings } = loadTestSettings({ ui: { enabled: true, product: "akhq", image } });
-    const container = findJvmWorkload(settings, "kafka-ui")?.template.spec.containers[0];
-    return ["command", "args"].some((key) => getAtPath(container, [key]) !== undefined);
+    return findJvmWorkload(settings, "kafka-ui")?.template.spec.containers[0];
   };
+  const isReplaced = (image: string): boolean =>
+    ["command", "args"].some((key) => getAtPath(containerOf(image), [key]) !== undefined);
 
   it("is replaced in a copy of the official image, but not in a custom image", () => {
     assert.equal(isReplaced("registry.test/mirror/tchiotludo/akhq:0.26.0"), true);
     assert.equal(isReplaced("registry.test/team/akhq:1.0.0"), false);
+  });
+
+  it("gets flags that bind JMX to the loopback interface if it stays in place", () => {
+    const variable = containerOf("registry.test/team/akhq:1.0.0")?.env?.find(({ name }) => name === "JAVA_OPTS");
+    assert.match(String(getAtPath(variable, ["value"])), / -Dcom\.sun\.management\.jmxremote\.host=127\.0\.0\.1\b/);
   });
 });
 
