@@ -15,12 +15,13 @@ import {
   type Labels,
   SERVICE_MESH_OPT_OUT,
 } from "../shared/labels.ts";
-import type { PlatformObject } from "../shared/objects.ts";
+import { objectIds, type PlatformObject } from "../shared/objects.ts";
 import {
   containerResources,
   emptyDirVolume,
   HARDENED_CONTAINER_SPEC,
   HARDENED_POD_SPEC,
+  HOSTNAME_LABEL,
   statelessPodPlacement,
 } from "../shared/pod.ts";
 import { type CheckedWorkload, type ImageProbe, listImageProbes } from "./imageProbes.ts";
@@ -45,54 +46,92 @@ export interface ImageCheck {
   readonly deployment: PlatformObject;
 }
 
-export const APPLICATION_CHECK_DEPLOYMENT = `${IMAGE_CHECK_APP}-applications`;
+/** The pods that one Deployment of the image check stands for. */
+interface CheckTarget {
+  readonly id: string;
+  readonly name: string;
+  readonly workloads: readonly CheckedWorkload[];
+  readonly probes: readonly ImageProbe[];
+  readonly nodeSelector: Labels;
+  /** The `app` label of the pods whose Kubernetes nodes the check prefers. */
+  readonly preferredApp?: string;
+}
+
+const appOf = ({ template }: CheckedWorkload): string => template.metadata?.labels?.["app"] ?? "";
 
 /** The first StatefulSet has the selector of `scheduling`, because only pools can differ, and they follow the controllers. */
 const nodeSelectorOf = ({ sets }: ImageCheckArgs): Labels => sets[0]?.template.spec.nodeSelector ?? {};
 
-export const nodeImageCheck = (args: ImageCheckArgs): ImageCheck =>
-  buildImageCheck(args, args.sets, listImageProbes(args.sets), { id: "images", name: IMAGE_CHECK_APP });
+export function nodeImageCheck(args: ImageCheckArgs): ImageCheck {
+  const { sets } = args;
+  return buildImageCheck(args, {
+    id: "images",
+    name: IMAGE_CHECK_APP,
+    workloads: sets,
+    probes: listImageProbes(sets),
+    nodeSelector: nodeSelectorOf(args),
+    // A single broker would otherwise be down while its Kubernetes node downloads the image.
+    preferredApp: sets.map(appOf).at(-1) ?? "",
+  });
+}
+
+/** Returns the names of the Deployments that the preflight's account must be able to scale. */
+export const listImageCheckDeployments = (args: ImageCheckArgs): string[] => [
+  IMAGE_CHECK_APP,
+  ...applicationTargets(args).map(({ name }) => name),
+];
+
+/** An application with its own node selector may need another CPU architecture, so it gets its own Deployment. */
+function applicationTargets(args: ImageCheckArgs): CheckTarget[] {
+  const { agent, applications = [] } = args;
+  const needsCheck = ({ image, needs }: ImageProbe): boolean =>
+    image !== agent.image || Object.keys(needs).some((need) => need !== "node");
+  // Otherwise the Job would run again whenever a pod that only runs the agent is added or removed.
+  const checked = applications.filter((workload) => listImageProbes([workload]).some(needsCheck));
+  const groupOf = (workload: CheckedWorkload): string =>
+    isDeepStrictEqual(workload.template.spec.nodeSelector ?? {}, nodeSelectorOf(args))
+      ? "applications"
+      : appOf(workload);
+  return [...new Set(checked.map(groupOf))].map((group) => {
+    const workloads = checked.filter((workload) => groupOf(workload) === group);
+    return {
+      id: group === "applications" ? "application-images" : `${group}-images`,
+      name: `${IMAGE_CHECK_APP}-${group}`,
+      workloads,
+      probes: listImageProbes(workloads).filter(needsCheck),
+      nodeSelector: workloads[0]?.template.spec.nodeSelector ?? {},
+    };
+  });
+}
 
 /**
- * Returns the Deployment and the Job that check the images of the applications, or nothing if all of them only run the agent.
+ * Returns the Deployments and the Job that check the images of the applications, or nothing if all of them only run the agent.
  * The preflight Job does not do this, because a new plugin or web UI must not depend on Kafka being fit for a rolling restart.
  * @param after the ids of the objects that the Job waits for, including the preflight's account and its permissions
  */
 export function applicationImageCheckObjects(args: ImageCheckArgs, after: readonly string[]): PlatformObject[] {
-  const { name, labels, agent, brokers, applications = [] } = args;
-  const needsCheck = ({ image, needs }: ImageProbe): boolean =>
-    image !== agent.image || Object.keys(needs).some((need) => need !== "node");
-  const workloads = applications
-    // An application with its own node selector may need another CPU architecture than the pod of the check.
-    .filter(({ template }) => isDeepStrictEqual(template.spec.nodeSelector ?? {}, nodeSelectorOf(args)))
-    // Otherwise the Job would run again whenever a pod that only runs the agent is added or removed.
-    .filter((workload) => listImageProbes([workload]).some(needsCheck));
-  const probes = listImageProbes(workloads).filter(needsCheck);
-  if (probes.length === 0) return [];
-  const place = { id: "application-images", name: APPLICATION_CHECK_DEPLOYMENT };
-  const { imageCheck, deployment } = buildImageCheck(args, workloads, probes, place);
-  const command = checkImagesCommand.withInput({ ...imageCheck, deployment: place.name });
+  const { name, labels, agent, brokers } = args;
+  const built = applicationTargets(args).map((target) => ({ name: target.name, ...buildImageCheck(args, target) }));
+  if (built.length === 0) return [];
+  const deployments = built.map(({ deployment }) => deployment);
+  const checks = built.map((check) => ({ ...check.imageCheck, deployment: check.name }));
   const job = agentJobObject({
     id: "application-check",
     labels,
     name: "kafka-application-images",
     agent: apiOnlyAgentRuntime(agent, name),
-    run: { ...command, brokers, inputs: {}, apiToken: true },
+    run: { ...checkImagesCommand.withInput({ checks }), brokers, inputs: {}, apiToken: true },
     subject: null,
-    deadline: IMAGE_DOWNLOAD_MS + JOB_OVERHEAD_MS,
-    after: [...after, deployment.id],
+    deadline: checks.length * IMAGE_DOWNLOAD_MS + JOB_OVERHEAD_MS,
+    after: [...after, ...objectIds(deployments)],
   });
-  return [deployment, job];
+  return [...deployments, job];
 }
 
-function buildImageCheck(
-  args: ImageCheckArgs,
-  workloads: readonly CheckedWorkload[],
-  probes: readonly ImageProbe[],
-  place: { readonly id: string; readonly name: string },
-): ImageCheck {
+function buildImageCheck(args: ImageCheckArgs, target: CheckTarget): ImageCheck {
   const { labels, imagePullSecrets } = args;
-  const pod = imageCheckPod(args, workloads, probes);
+  const { id, name, workloads, probes, nodeSelector } = target;
+  const pod = imageCheckPod(args.agent, target);
   const digest = shortDigest({ pod, imagePullSecrets });
   // With its own `app` label, the pod gets neither the network access of the agent nor the additions that are meant for Jobs.
   const selectorLabels = appSelector(IMAGE_CHECK_APP);
@@ -100,7 +139,8 @@ function buildImageCheck(
   const podLabels = { ...deploymentLabels, ...SERVICE_MESH_OPT_OUT.labels, [IMAGE_CHECK_LABEL]: digest };
   const deployment: PlatformObject = {
     kind: "Deployment",
-    ...place,
+    id,
+    name,
     labels: deploymentLabels,
     // The Job becomes a manager of the field `replicas`, and leaves it at 1 if it is killed.
     annotations: { ...SKIP_AWAIT_ANNOTATION, "pulumi.com/patchForce": "true" },
@@ -109,7 +149,7 @@ function buildImageCheck(
         replicas: 0,
         revisionHistoryLimit: 0,
         strategy: { type: "Recreate" },
-        // Both Deployments have this selector. Each manages only the ReplicaSets that it owns.
+        // All Deployments of the check have this selector. Each manages only the ReplicaSets that it owns.
         selector: { matchLabels: selectorLabels },
         template: { metadata: { labels: podLabels, annotations: SERVICE_MESH_OPT_OUT.annotations }, spec: pod },
       },
@@ -123,19 +163,19 @@ function buildImageCheck(
     tools,
     program,
   }));
-  const apps = [...new Set(workloads.flatMap(({ template }) => template.metadata?.labels?.["app"] ?? []))];
-  return { imageCheck: { digest, images, apps, nodeSelector: nodeSelectorOf(args) }, deployment };
+  const apps = [...new Set(workloads.map(appOf))];
+  return { imageCheck: { digest, images, apps, nodeSelector }, deployment };
 }
 
 const containerName = (index: number): string => `image-${index}`;
 
-function imageCheckPod(
-  args: ImageCheckArgs,
-  workloads: readonly CheckedWorkload[],
-  probes: readonly ImageProbe[],
-): types.input.core.v1.PodSpec {
-  const { agent } = args;
-  const nodeSelector = nodeSelectorOf(args);
+function preferNodesOf(app: string): types.input.core.v1.Affinity {
+  const podAffinityTerm = { labelSelector: { matchLabels: appSelector(app) }, topologyKey: HOSTNAME_LABEL };
+  return { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] } };
+}
+
+function imageCheckPod(agent: AgentRuntime, target: CheckTarget): types.input.core.v1.PodSpec {
+  const { workloads, probes, nodeSelector, preferredApp } = target;
   const { limits } = containerResources({ requests: { cpu: "0", memory: "0" }, limits: agent.resources.limits });
   // A template lists pull Secrets only if `additions` has some, and then it also lists those of its account.
   const ownSecrets = new Set(
@@ -146,6 +186,7 @@ function imageCheckPod(
     ...HARDENED_POD_SPEC,
     ...statelessPodPlacement(agent.nodes),
     ...(Object.keys(nodeSelector).length > 0 ? { nodeSelector } : {}),
+    ...(preferredApp === undefined ? {} : { affinity: preferNodesOf(preferredApp) }),
     ...(ownSecrets.size > 0 ? { imagePullSecrets: [...ownSecrets].map((name) => ({ name })) } : {}),
     ...(volumes.size > 0 ? { volumes: [...volumes].map((name) => emptyDirVolume(name)) } : {}),
     // This account has no permissions, and the same pull secrets as the accounts of the checked pods.

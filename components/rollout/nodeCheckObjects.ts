@@ -9,10 +9,10 @@ import { shortDigest } from "../shared/digest.ts";
 import { type AgentRuntime, agentPodSpec } from "../shared/jobs/agentPod.ts";
 import { apiOnlyAgentRuntime, rbacRoleObjects, serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject, oneShotJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
-import { IMAGE_CHECK_APP, type Labels } from "../shared/labels.ts";
+import type { Labels } from "../shared/labels.ts";
 import { objectIds, type PlatformObject } from "../shared/objects.ts";
 import { HARDENED_CONTAINER_SPEC, HARDENED_POD_SPEC, statelessPodPlacement } from "../shared/pod.ts";
-import { APPLICATION_CHECK_DEPLOYMENT, applicationImageCheckObjects, nodeImageCheck } from "./imageCheckObjects.ts";
+import { applicationImageCheckObjects, listImageCheckDeployments, nodeImageCheck } from "./imageCheckObjects.ts";
 import type { CheckedWorkload } from "./imageProbes.ts";
 import { repairPodsCommand } from "./job/index.ts";
 import type { KubernetesPreflightPlan } from "./job/preflight/nodeChecks.ts";
@@ -63,7 +63,7 @@ export function nodeCheckObjects(args: NodeCheckArgs, preflight: string): NodeCh
   }));
   const { imageCheck, deployment } = nodeImageCheck(args);
   const { labels, imagePullSecrets } = args;
-  const account = serviceAccountWithRoleObjects(args, preflightRules(sets));
+  const account = serviceAccountWithRoleObjects(args, preflightRules(sets, listImageCheckDeployments(args)));
   // The Jobs run one after another, because a quota may have room for only one, and a kubelet downloads one image at a time.
   const agentImage = args.checks ? [agentImageJob(args)] : [];
   const applicationCheck = args.checks
@@ -101,14 +101,12 @@ const readRules = (sets: readonly PlannedStatefulSet[]): PolicyRule[] => [
   { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: sets.map(({ name }) => name), verbs: ["get"] },
 ];
 
-const IMAGE_CHECK_DEPLOYMENTS = [IMAGE_CHECK_APP, APPLICATION_CHECK_DEPLOYMENT];
-
-const preflightRules = (sets: readonly PlannedStatefulSet[]): PolicyRule[] => [
+const preflightRules = (sets: readonly PlannedStatefulSet[], imageChecks: string[]): PolicyRule[] => [
   ...readRules(sets),
   // The pod of the image check is found by its label.
   { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
-  { apiGroups: ["apps"], resources: ["deployments"], resourceNames: IMAGE_CHECK_DEPLOYMENTS, verbs: ["get"] },
-  { apiGroups: ["apps"], resources: ["deployments/scale"], resourceNames: IMAGE_CHECK_DEPLOYMENTS, verbs: ["patch"] },
+  { apiGroups: ["apps"], resources: ["deployments"], resourceNames: imageChecks, verbs: ["get"] },
+  { apiGroups: ["apps"], resources: ["deployments/scale"], resourceNames: imageChecks, verbs: ["patch"] },
 ];
 
 function repairRules(sets: readonly PlannedStatefulSet[]): PolicyRule[] {

@@ -71,6 +71,11 @@ describe("a wrong path in an image", function () {
     await assertRefused({ connect: { enabled: true, replicas: 1, plugins } }, "/wrong", "connect.plugins.own.folder");
   });
 
+  it("is refused for ksqlDB, although it has its own node selector", async function () {
+    if (process.arch !== "x64") this.skip();
+    await assertRefused({ ksqldb: { enabled: true } }, "ksqldb.image: found");
+  });
+
   it("leaves nothing behind that blocks the corrected deployment", async () => {
     const uid = await brokerUid();
     await platform.up();

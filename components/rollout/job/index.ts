@@ -36,17 +36,16 @@ export const preflightCommand = defineJsonCommand<PreflightInput>({
   },
 });
 
-export const checkImagesCommand = defineJsonCommand<ImageCheckSpec>({
+export const checkImagesCommand = defineJsonCommand<{ readonly checks: readonly ImageCheckSpec[] }>({
   name: "images",
   description: "Before pods change: check that the images of the applications can be pulled and have the needed files",
-  async run(imageCheck, { env, out }) {
+  async run({ checks }, { env, out }) {
     const { createNodeChecks } = await import("./preflight/nodeChecks.ts");
     const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
-    const problems = await createNodeChecks(
-      createInClusterApiClient(env),
-      { sets: [], imageCheck },
-      out,
-    ).imageProblems();
+    const api = createInClusterApiClient(env);
+    const problems: string[] = [];
+    for (const imageCheck of checks)
+      problems.push(...(await createNodeChecks(api, { sets: [], imageCheck }, out).imageProblems()));
     if (problems.length === 0) return AGENT_EXIT_CODES.ok;
     for (const problem of problems) out.error(`x ${problem}`);
     out.error("refused: the image check failed, and no pod was stopped");

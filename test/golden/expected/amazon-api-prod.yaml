@@ -1078,11 +1078,20 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: prod
-              kafka-platform/image-check: 533c2700
+              kafka-platform/image-check: f24f2fe4
               kafka-platform/system: amazon-api
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
+            affinity:
+              podAffinity:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - podAffinityTerm:
+                      labelSelector:
+                        matchLabels:
+                          app: kafka
+                      topologyKey: kubernetes.io/hostname
+                    weight: 100
             automountServiceAccountToken: false
             containers:
               - name: image-0
@@ -1282,7 +1291,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-f59b9c4d
+        name: kafka-preflight-952fff3c
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1324,7 +1333,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.amazon-api.svc.cluster.local","leaving":"kafka-3.kafka-headless.amazon-api.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-1.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-2.zookeeper.amazon-api.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"589c07a8","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"905fc2ea","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"533c2700","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}}}'
+                  - '{"replicas":3,"discovery":"kafka-headless.amazon-api.svc.cluster.local","leaving":"kafka-3.kafka-headless.amazon-api.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-1.zookeeper.amazon-api.svc.cluster.local:2181","zookeeper-2.zookeeper.amazon-api.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"589c07a8","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"905fc2ea","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"f24f2fe4","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                 env:
@@ -1657,7 +1666,6 @@ resources:
             - apps
           resourceNames:
             - kafka-image-check
-            - kafka-image-check-applications
           resources:
             - deployments
           verbs:
@@ -1666,7 +1674,6 @@ resources:
             - apps
           resourceNames:
             - kafka-image-check
-            - kafka-image-check-applications
           resources:
             - deployments/scale
           verbs:

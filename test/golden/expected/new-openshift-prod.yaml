@@ -4670,11 +4670,20 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: prod
-              kafka-platform/image-check: 261ccac7
+              kafka-platform/image-check: 2efd2799
               kafka-platform/system: selfmonitor
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
+            affinity:
+              podAffinity:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - podAffinityTerm:
+                      labelSelector:
+                        matchLabels:
+                          app: kafka
+                      topologyKey: kubernetes.io/hostname
+                    weight: 100
             automountServiceAccountToken: false
             containers:
               - name: image-0
@@ -4731,6 +4740,91 @@ resources:
                 workingDir: /
             enableServiceLinks: false
             nodeSelector:
+              kubernetes.io/os: linux
+            securityContext:
+              fsGroupChangePolicy: OnRootMismatch
+              runAsNonRoot: true
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+            terminationGracePeriodSeconds: 1
+  kafka:index:KafkaPreflight$kubernetes:apps/v1:Deployment::preflight-ksqldb-images:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    customTimeouts:
+      create: 1200s
+      update: 600s
+    inputs:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: kafka-image-check-ksqldb
+        namespace: kafka
+        annotations:
+          pulumi.com/patchForce: "true"
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-image-check
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-image-check
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      spec:
+        replicas: 0
+        revisionHistoryLimit: 0
+        selector:
+          matchLabels:
+            app: kafka-image-check
+        strategy:
+          type: Recreate
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-image-check
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-image-check
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/image-check: a05805f2
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: image-0
+                command:
+                  - bash
+                  - -c
+                  - status=0; for need; do case $need in /*) [ -e "$need" ] || [ -L "$need" ] ;; *) command -v "$need" >/dev/null ;; esac || { echo "$need"; status=1; }; done; exit $status
+                  - check
+                  - bash
+                  - ksql-server-start
+                image: docker.io/confluentinc/ksqldb-server:0.29.0
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: "0"
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                workingDir: /
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/arch: amd64
               kubernetes.io/os: linux
             securityContext:
               fsGroupChangePolicy: OnRootMismatch
@@ -4834,15 +4928,16 @@ resources:
       - preflight-agent-image
       - preflight-application-images
       - preflight-binding
+      - preflight-ksqldb-images
       - preflight-role
     deleteBeforeReplace: true
     customTimeouts:
-      create: 1260s
+      create: 1860s
     inputs:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-application-images-d457f027
+        name: kafka-application-images-d4c48c87
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4854,7 +4949,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       spec:
-        activeDeadlineSeconds: 1200
+        activeDeadlineSeconds: 1800
         backoffLimit: 0
         podFailurePolicy:
           rules:
@@ -4884,7 +4979,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - images
-                  - '{"digest":"a2d74276","images":[{"container":"image-0","image":"docker.io/apicurio/apicurio-registry:3.3.3","setting":"schemaRegistry.image","needs":{"/deployments/quarkus-run.jar":"schemaRegistry.distribution","java":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/opt/kafka/bin/connect-distributed.sh":"kafka.distribution","sh":""},"tools":[],"program":"sh"},{"container":"image-2","image":"ghcr.io/kafbat/kafka-ui:v1.5.0","setting":"ui.image","needs":{},"tools":[],"program":"/only-the-pull-is-checked"}],"apps":["schema-registry","kafka-connect","kafka-ui"],"nodeSelector":{"kubernetes.io/os":"linux"},"deployment":"kafka-image-check-applications"}'
+                  - '{"checks":[{"digest":"a2d74276","images":[{"container":"image-0","image":"docker.io/apicurio/apicurio-registry:3.3.3","setting":"schemaRegistry.image","needs":{"/deployments/quarkus-run.jar":"schemaRegistry.distribution","java":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/opt/kafka/bin/connect-distributed.sh":"kafka.distribution","sh":""},"tools":[],"program":"sh"},{"container":"image-2","image":"ghcr.io/kafbat/kafka-ui:v1.5.0","setting":"ui.image","needs":{},"tools":[],"program":"/only-the-pull-is-checked"}],"apps":["schema-registry","kafka-connect","kafka-ui"],"nodeSelector":{"kubernetes.io/os":"linux"},"deployment":"kafka-image-check-applications"},{"digest":"a05805f2","images":[{"container":"image-0","image":"docker.io/confluentinc/ksqldb-server:0.29.0","setting":"ksqldb.image","needs":{"bash":""},"tools":["ksql-server-start"],"program":"bash"}],"apps":["ksqldb"],"nodeSelector":{"kubernetes.io/os":"linux","kubernetes.io/arch":"amd64"},"deployment":"kafka-image-check-ksqldb"}]}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -4957,6 +5052,7 @@ resources:
       - preflight-application-images
       - preflight-binding
       - preflight-images
+      - preflight-ksqldb-images
       - preflight-role
     deleteBeforeReplace: true
     customTimeouts:
@@ -4965,7 +5061,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-4ef3d674
+        name: kafka-preflight-461395dc
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5007,7 +5103,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"c77316c6","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["config.alpha.linkerd.io/proxy-enable-native-sidecar","config.beta.linkerd.io/proxy-enable-native-sidecar","config.linkerd.io/skip-inbound-ports","config.linkerd.io/skip-outbound-ports","kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"19187351","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["config.alpha.linkerd.io/proxy-enable-native-sidecar","config.beta.linkerd.io/proxy-enable-native-sidecar","config.linkerd.io/skip-inbound-ports","config.linkerd.io/skip-outbound-ports","kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"261ccac7","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{"kubernetes.io/os":"linux"}}}}'
+                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"c77316c6","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["config.alpha.linkerd.io/proxy-enable-native-sidecar","config.beta.linkerd.io/proxy-enable-native-sidecar","config.linkerd.io/skip-inbound-ports","config.linkerd.io/skip-outbound-ports","kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"19187351","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["config.alpha.linkerd.io/proxy-enable-native-sidecar","config.beta.linkerd.io/proxy-enable-native-sidecar","config.linkerd.io/skip-inbound-ports","config.linkerd.io/skip-outbound-ports","kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"2efd2799","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{"kubernetes.io/os":"linux"}}}}'
                   - --timeout
                   - 600000ms
                   - --client-config
@@ -5345,6 +5441,7 @@ resources:
           resourceNames:
             - kafka-image-check
             - kafka-image-check-applications
+            - kafka-image-check-ksqldb
           resources:
             - deployments
           verbs:
@@ -5354,6 +5451,7 @@ resources:
           resourceNames:
             - kafka-image-check
             - kafka-image-check-applications
+            - kafka-image-check-ksqldb
           resources:
             - deployments/scale
           verbs:

@@ -3827,11 +3827,20 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: prod
-              kafka-platform/image-check: 02f4c9d5
+              kafka-platform/image-check: 620c29c7
               kafka-platform/system: selfmonitor
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
+            affinity:
+              podAffinity:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - podAffinityTerm:
+                      labelSelector:
+                        matchLabels:
+                          app: kafka
+                      topologyKey: kubernetes.io/hostname
+                    weight: 100
             automountServiceAccountToken: false
             containers:
               - name: image-0
@@ -3915,6 +3924,93 @@ resources:
             enableServiceLinks: false
             nodeSelector:
               kubernetes.io/os: linux
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-agent
+            terminationGracePeriodSeconds: 1
+  kafka:index:KafkaPreflight$kubernetes:apps/v1:Deployment::preflight-ksqldb-images:
+    parent: preflight
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    customTimeouts:
+      create: 1200s
+      update: 600s
+    inputs:
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: kafka-image-check-ksqldb
+        namespace: kafka
+        annotations:
+          pulumi.com/patchForce: "true"
+          pulumi.com/skipAwait: "true"
+        labels:
+          app: kafka-image-check
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-image-check
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      spec:
+        replicas: 0
+        revisionHistoryLimit: 0
+        selector:
+          matchLabels:
+            app: kafka-image-check
+        strategy:
+          type: Recreate
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-image-check
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-image-check
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/image-check: 5cd5939e
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: image-0
+                command:
+                  - bash
+                  - -c
+                  - status=0; for need; do case $need in /*) [ -e "$need" ] || [ -L "$need" ] ;; *) command -v "$need" >/dev/null ;; esac || { echo "$need"; status=1; }; done; exit $status
+                  - check
+                  - bash
+                  - ksql-server-start
+                image: docker.io/confluentinc/ksqldb-server:0.29.0
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: "0"
+                    ephemeral-storage: "0"
+                    memory: "0"
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                workingDir: /
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/arch: amd64
             securityContext:
               fsGroup: 1000
               fsGroupChangePolicy: OnRootMismatch
@@ -4023,15 +4119,16 @@ resources:
       - preflight-agent-image
       - preflight-application-images
       - preflight-binding
+      - preflight-ksqldb-images
       - preflight-role
     deleteBeforeReplace: true
     customTimeouts:
-      create: 1260s
+      create: 1860s
     inputs:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-application-images-f976f16d
+        name: kafka-application-images-8fb1a248
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4043,7 +4140,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       spec:
-        activeDeadlineSeconds: 1200
+        activeDeadlineSeconds: 1800
         backoffLimit: 0
         podFailurePolicy:
           rules:
@@ -4073,7 +4170,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - images
-                  - '{"digest":"7c13f10f","images":[{"container":"image-0","image":"docker.io/apicurio/apicurio-registry:3.3.3","setting":"schemaRegistry.image","needs":{"/deployments/quarkus-run.jar":"schemaRegistry.distribution","java":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/opt/kafka/bin/connect-distributed.sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-2","image":"ghcr.io/kafbat/kafka-ui:v1.5.0","setting":"ui.image","needs":{},"tools":[],"program":"/only-the-pull-is-checked"}],"apps":["schema-registry","kafka-connect","kafka-ui"],"nodeSelector":{},"deployment":"kafka-image-check-applications"}'
+                  - '{"checks":[{"digest":"7c13f10f","images":[{"container":"image-0","image":"docker.io/apicurio/apicurio-registry:3.3.3","setting":"schemaRegistry.image","needs":{"/deployments/quarkus-run.jar":"schemaRegistry.distribution","java":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/opt/kafka/bin/connect-distributed.sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-2","image":"ghcr.io/kafbat/kafka-ui:v1.5.0","setting":"ui.image","needs":{},"tools":[],"program":"/only-the-pull-is-checked"}],"apps":["schema-registry","kafka-connect","kafka-ui"],"nodeSelector":{},"deployment":"kafka-image-check-applications"},{"digest":"5cd5939e","images":[{"container":"image-0","image":"docker.io/confluentinc/ksqldb-server:0.29.0","setting":"ksqldb.image","needs":{"bash":""},"tools":["ksql-server-start"],"program":"bash"}],"apps":["ksqldb"],"nodeSelector":{"kubernetes.io/arch":"amd64"},"deployment":"kafka-image-check-ksqldb"}]}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
@@ -4149,6 +4246,7 @@ resources:
       - preflight-application-images
       - preflight-binding
       - preflight-images
+      - preflight-ksqldb-images
       - preflight-role
     deleteBeforeReplace: true
     customTimeouts:
@@ -4157,7 +4255,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-ebdd6df8
+        name: kafka-preflight-031cb11c
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4199,7 +4297,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"10e98bb6","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"8932718c","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"02f4c9d5","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}}}'
+                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"10e98bb6","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":5,"votes":false,"template":"8932718c","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"620c29c7","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                   - --client-config
@@ -4543,6 +4641,7 @@ resources:
           resourceNames:
             - kafka-image-check
             - kafka-image-check-applications
+            - kafka-image-check-ksqldb
           resources:
             - deployments
           verbs:
@@ -4552,6 +4651,7 @@ resources:
           resourceNames:
             - kafka-image-check
             - kafka-image-check-applications
+            - kafka-image-check-ksqldb
           resources:
             - deployments/scale
           verbs:

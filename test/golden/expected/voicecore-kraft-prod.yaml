@@ -2155,11 +2155,20 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: prod
-              kafka-platform/image-check: "67181374"
+              kafka-platform/image-check: 3fbcbe5a
               kafka-platform/system: voicecore
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
+            affinity:
+              podAffinity:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - podAffinityTerm:
+                      labelSelector:
+                        matchLabels:
+                          app: kafka
+                      topologyKey: kubernetes.io/hostname
+                    weight: 100
             automountServiceAccountToken: false
             containers:
               - name: image-0
@@ -2332,7 +2341,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-application-images-718acf81
+        name: kafka-application-images-abd547c4
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2374,7 +2383,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - images
-                  - '{"digest":"65feacb8","images":[{"container":"image-0","image":"docker.io/apicurio/apicurio-registry:3.3.3","setting":"schemaRegistry.image","needs":{"/deployments/quarkus-run.jar":"schemaRegistry.distribution","java":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/opt/kafka/bin/connect-distributed.sh":""},"tools":[],"program":"/bin/sh"}],"apps":["schema-registry","kafka-connect"],"nodeSelector":{},"deployment":"kafka-image-check-applications"}'
+                  - '{"checks":[{"digest":"65feacb8","images":[{"container":"image-0","image":"docker.io/apicurio/apicurio-registry:3.3.3","setting":"schemaRegistry.image","needs":{"/deployments/quarkus-run.jar":"schemaRegistry.distribution","java":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/opt/kafka/bin/connect-distributed.sh":""},"tools":[],"program":"/bin/sh"}],"apps":["schema-registry","kafka-connect"],"nodeSelector":{},"deployment":"kafka-image-check-applications"}]}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-kraft-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-kraft-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2458,7 +2467,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-a108e214
+        name: kafka-preflight-ccb81d0f
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2500,7 +2509,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-kraft-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0,1,2],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-kraft","role":"brokers","replicas":3,"votes":true,"template":"2df1bda9","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"67181374","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka"],"nodeSelector":{}}}}'
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-kraft-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0,1,2],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-kraft","role":"brokers","replicas":3,"votes":true,"template":"2df1bda9","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"3fbcbe5a","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka"],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                 env:

@@ -2167,11 +2167,20 @@ resources:
               app.kubernetes.io/name: kafka-image-check
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: prod
-              kafka-platform/image-check: 533c2700
+              kafka-platform/image-check: f24f2fe4
               kafka-platform/system: voicecore
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
           spec:
+            affinity:
+              podAffinity:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - podAffinityTerm:
+                      labelSelector:
+                        matchLabels:
+                          app: kafka
+                      topologyKey: kubernetes.io/hostname
+                    weight: 100
             automountServiceAccountToken: false
             containers:
               - name: image-0
@@ -2370,7 +2379,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-application-images-2f084ecf
+        name: kafka-application-images-4dc1c1d1
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2412,7 +2421,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - images
-                  - '{"digest":"4572c509","images":[{"container":"image-0","image":"docker.io/apicurio/apicurio-registry:3.3.3","setting":"schemaRegistry.image","needs":{"/deployments/quarkus-run.jar":"schemaRegistry.distribution","java":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/opt/kafka/bin/connect-distributed.sh":""},"tools":[],"program":"/bin/sh"}],"apps":["schema-registry","kafka-connect"],"nodeSelector":{},"deployment":"kafka-image-check-applications"}'
+                  - '{"checks":[{"digest":"4572c509","images":[{"container":"image-0","image":"docker.io/apicurio/apicurio-registry:3.3.3","setting":"schemaRegistry.image","needs":{"/deployments/quarkus-run.jar":"schemaRegistry.distribution","java":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/opt/kafka/bin/connect-distributed.sh":""},"tools":[],"program":"/bin/sh"}],"apps":["schema-registry","kafka-connect"],"nodeSelector":{},"deployment":"kafka-image-check-applications"}]}'
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
@@ -2496,7 +2505,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-f1d92031
+        name: kafka-preflight-1904e018
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2538,7 +2547,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"5f5095d2","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"94528b95","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"533c2700","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}}}'
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"5f5095d2","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"94528b95","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"f24f2fe4","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}}}'
                   - --timeout
                   - 600000ms
                 env:

@@ -15,7 +15,11 @@ import { loadTestSettings } from "../../../../support/settings/load.ts";
 
 const TIMES = { period: 2, failure: 30, firstDeployment: 20, unschedulable: 20, download: 5, longest: 500 };
 const NODES = { job: "kafka-preflight", deployment: "kafka-image-check", input: ["nodes", "imageCheck"] };
-const APPLICATIONS = { job: "kafka-application-images", deployment: "kafka-image-check-applications", input: [] };
+const APPLICATIONS = {
+  job: "kafka-application-images",
+  deployment: "kafka-image-check-applications",
+  input: ["checks", "0"],
+};
 const resources = { requests: { cpu: "10m", memory: "32Mi" }, limits: {} };
 const withExporter = (jmx: { image: string; jar?: string }): SettingsInput => ({
   monitoring: { enabled: true, nodes: { exporter: "jmx", jmx } },
@@ -130,6 +134,30 @@ describe("the paths in the image check", () => {
       ) as string[];
     assert.ok(waitsFor(APPLICATIONS.job).includes("agent-image"));
     assert.ok(waitsFor(NODES.job).includes("application-check"));
+  });
+
+  itOnLinux("cover an application with its own node selector, on the Kubernetes nodes that it selects", async () => {
+    const stack: SettingsInput = { ksqldb: { enabled: true } };
+    const place = { ...APPLICATIONS, deployment: "kafka-image-check-ksqldb" };
+    const probe = probeOf(stack, "ksqldb.image", place);
+    assert.equal(probe.check.deployment, place.deployment);
+    assert.match(await problemsOf(probe, runHere(probe)), /^ksqldb\.image: .* contains ksql-server-start/);
+    const specs = componentSpecsForSettings(loadTestSettings(stack).settings);
+    const pod = listWorkloads(specs, "Deployment").find(({ name }) => name === place.deployment)?.template.spec;
+    assert.equal(getAtPath(pod, ["nodeSelector", "kubernetes.io/arch"]), "amd64");
+    const role = listKubernetesObjects(specs).find(({ kind, name }) => kind === "Role" && name === "kafka-preflight");
+    assert.ok(JSON.stringify(role).includes(place.deployment));
+  });
+
+  it("are checked on a broker's Kubernetes node, so that a single broker is not down during the download", () => {
+    const specs = componentSpecsForSettings(loadTestSettings({}).settings);
+    const pod = listWorkloads(specs, "Deployment").find(({ name }) => name === NODES.deployment)?.template.spec;
+    assert.deepEqual(getAtPath(pod, ["affinity", "podAffinity", "preferredDuringSchedulingIgnoredDuringExecution"]), [
+      {
+        weight: 100,
+        podAffinityTerm: { labelSelector: { matchLabels: { app: "kafka" } }, topologyKey: "kubernetes.io/hostname" },
+      },
+    ]);
   });
 
   it("leave out a program that a volume provides", () => {
