@@ -72,7 +72,11 @@ export async function withCacheLock<T>(
   signal?.throwIfAborted();
   mkdirSync(folder, { recursive: true });
   const file = join(folder, "lock");
-  const holder = spawn("flock", [file, "sh", "-c", "echo held; exec cat"], { stdio: ["pipe", "pipe", "inherit"] });
+  // In its own process group, the holder does not receive Ctrl-C, so the lock also covers the cleanup that follows.
+  const holder = spawn("flock", [file, "sh", "-c", "echo held; exec cat"], {
+    stdio: ["pipe", "pipe", "inherit"],
+    detached: true,
+  });
   const stopWaiting = (): void => void holder.kill();
   signal?.addEventListener("abort", stopWaiting);
   try {
