@@ -5,7 +5,7 @@ on:
   push:
     branches: [main]
   schedule:
-    # A run without changes spends its whole hour on the rotation.
+    # A run without changes spends the time that is left after the mandatory files on the rotation.
     - cron: "41 2 * * *"
 permissions:
   contents: read

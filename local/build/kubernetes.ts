@@ -21,7 +21,7 @@ export interface PrebuiltKubernetes {
   readonly digests: Readonly<Record<string, string>>;
 }
 
-const PREBUILT_KUBERNETES: PrebuiltKubernetes = {
+export const PREBUILT_KUBERNETES: PrebuiltKubernetes = {
   version: EMBEDDED_VERSIONS.prebuiltKubernetes,
   build: "h6950dcc_0",
   digests: {
@@ -82,10 +82,20 @@ export async function ensureKubernetes(
   await buildGoBinaries(cache, set, progress, signal);
 }
 
-async function download(tool: string, { version, build, digests }: PrebuiltKubernetes, folder: string): Promise<void> {
+function download(tool: string, { version, build, digests }: PrebuiltKubernetes, folder: string): Promise<void> {
+  const packages = ["server", "node", "client"].map((name) => `kubernetes-${name}=${version}=${build}`);
+  return downloadCondaPrograms(tool, packages, digests, folder);
+}
+
+/** Downloads packages from conda-forge, and moves the programs that `digests` lists into the folder. */
+export async function downloadCondaPrograms(
+  tool: string,
+  packages: readonly string[],
+  digests: Readonly<Record<string, string>>,
+  folder: string,
+): Promise<void> {
   const root = join(folder, "conda");
   const prefix = join(root, "env");
-  const packages = ["server", "node", "client"].map((name) => `kubernetes-${name}=${version}=${build}`);
   // The kubelet needs only glibc and the other programs are static, so no dependencies are installed.
   const flags = [
     "--yes",

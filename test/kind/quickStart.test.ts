@@ -16,7 +16,7 @@ const KAFKA_REPOSITORY = "apache/kafka";
 /** Longer than the 10 s for which a first deployment waits for an image that is not being downloaded. */
 const DOWNLOAD_SECONDS = 25;
 const RECORDS_READ_BACK = /Wrote \d+ records to topic \S+, and read them back/;
-const GO_STACK_FRAME = /\.go:\d+$|runtime\.goexit|spf13\/cobra/m;
+const GO_STACK_FRAME = /\.(?:go|s):\d+$|runtime\.goexit|spf13\/cobra/m;
 
 const USE_LOCAL_CLUSTER = 'eval "$(npx kafka-platform local env)"';
 
@@ -83,6 +83,11 @@ describe("the quick start on Docker and kind", function () {
     assert.match(output, RECORDS_READ_BACK);
     assert.deepEqual([...machine.registry.slowedRepositories], [KAFKA_REPOSITORY]);
     assert.match(output, new RegExp(`download.*${KAFKA_REPOSITORY}|${KAFKA_REPOSITORY}.*download`, "i"));
+    const [, duration = ""] = /Passed the preflight checks in (.+)/.exec(output) ?? [];
+    assert.ok(
+      duration.includes("min") || Number.parseInt(duration, 10) >= DOWNLOAD_SECONDS,
+      `The preflight did not wait for the download:\n${output}`,
+    );
     assert.equal(await listContainers(), "kafka-platform-control-plane\n");
   });
 
@@ -135,13 +140,15 @@ describe("the quick start on Docker and kind", function () {
     assert.match(await run("npx kafka-platform status shop --local"), /Stack shop is healthy/);
     // The tutorial's two programs have written one record each.
     const consumer = "kafka-console-consumer.sh --topic orders --from-beginning --max-messages 2 --timeout-ms 60000";
-    assert.match(await run(`npx kafka-platform exec shop --local -- ${consumer}`), /^hello$/m);
+    const records = await run(`npx kafka-platform exec shop --local -- ${consumer}`);
+    assert.match(records, /^hello$/m);
+    assert.match(records, /^from Node at /m);
   });
 
   it("deletes the cluster and its volume with `local down`", async () => {
     assert.match(await run("npx kafka-platform local down"), /Deleted the cluster and its data/);
     assert.equal(await listContainers(), "");
     assert.equal(await run("docker volume ls --quiet"), "");
-    await run("npx kafka-platform local status", 1);
+    assert.doesNotMatch(await run("npx kafka-platform local status", 1), /cluster of kind/);
   });
 });

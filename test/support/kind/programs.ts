@@ -1,13 +1,10 @@
 /** Downloads or builds the programs that only the kind tier needs, and keeps them in the cache. */
-import { realpathSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { sha256 } from "../../../local/build/archive.ts";
 import type { ImageBuildContext } from "../../../local/build/images/layers.ts";
 import type { RootRecipe } from "../../../local/build/images/roots.ts";
-import { findCondaTool } from "../../../local/build/kubernetes.ts";
+import { downloadCondaPrograms, findCondaTool, PREBUILT_KUBERNETES } from "../../../local/build/kubernetes.ts";
 import { buildFolderOnce, cacheKey } from "../../../local/cache.ts";
 import { runHostCommand } from "../../../local/run.ts";
-import { EMBEDDED_VERSIONS } from "../../../local/versions.ts";
 
 const KIND_VERSION = "0.33.0";
 
@@ -42,8 +39,8 @@ interface CondaProgram {
 const CONDA_PROGRAMS = {
   kubeadm: {
     packageName: "kubernetes-node",
-    version: EMBEDDED_VERSIONS.prebuiltKubernetes,
-    build: "h6950dcc_0",
+    version: PREBUILT_KUBERNETES.version,
+    build: PREBUILT_KUBERNETES.build,
     digest: "8a78431976f40cbd8740b20035632fd21f35184aec7257319a82ae218a1fb7ee",
   },
   helm: {
@@ -64,20 +61,7 @@ export async function ensureCondaProgram(
     const tool = findCondaTool();
     if (tool === undefined) throw new Error(`${name} comes from conda-forge. Put micromamba, mamba or conda on PATH.`);
     progress(`downloading ${name} ${version} from conda-forge`);
-    const root = join(folder, "conda");
-    const flags = ["--yes", "--quiet", "--no-deps", "--override-channels", "--channel", "conda-forge"];
-    await runHostCommand(
-      tool,
-      ["create", ...flags, "--prefix", join(root, "env"), `${packageName}=${version}=${build}`],
-      {
-        env: { ...process.env, CONDA_PKGS_DIRS: join(root, "pkgs"), CONDA_REGISTER_ENVS: "false" },
-      },
-    );
-    const program = realpathSync(join(root, "env/bin", name));
-    const found = await sha256(program);
-    if (found !== digest) throw new Error(`${name} has the SHA-256 ${found}, expected ${digest}.`);
-    renameSync(program, join(folder, name));
-    rmSync(root, { recursive: true });
+    await downloadCondaPrograms(tool, [`${packageName}=${version}=${build}`], { [name]: digest }, folder);
   });
   return join(cached, name);
 }
