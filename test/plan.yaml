@@ -41,11 +41,11 @@ clouds/platformPages:
 clouds/productionStack:
   class: rotation
   folders: [stacks/clusterCheck, stacks/presets, components/shared]
-  last: {passed: 4, seconds: 148, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 4, seconds: 164, date: 2026-12-31, commit: 0dbe782d}
 clouds/wrongCluster:
   class: rotation
   folders: [deploy/engine, stacks/ownership, stacks/clusterCheck]
-  last: {passed: 6, seconds: 106, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 6, seconds: 104, date: 2026-12-31, commit: 0dbe782d}
 clouds/zones:
   class: rotation
   folders: [components/brokers, components/shared]
@@ -89,7 +89,7 @@ cluster/formerControllers:
 cluster/imagePaths:
   class: rotation
   folders: [components/rollout]
-  last: {passed: 5, seconds: 161, date: 2026-12-31, commit: c624c0f6}
+  last: {passed: 6, seconds: 202, date: 2026-12-31, commit: 0dbe782d}
 cluster/lostQuorum:
   class: rotation
   folders: [components/brokers/start]
@@ -105,7 +105,7 @@ cluster/networkPolicies:
 cluster/plaintext/:
   class: rotation
   folders: [components/brokers, components/rollout, components/topics, components/verify, components/externalAccess, components/benchmark, deploy/status, kafka/client, deploy/import]
-  last: {passed: 28, failed: 2, seconds: 525, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 36, seconds: 457, date: 2026-12-31, commit: 0dbe782d}
 cluster/readLogins:
   class: rotation
   folders: [kafka/security, kafka/propertiesFile.ts, components/clients, components/brokers/config]
@@ -133,7 +133,7 @@ cluster/schemaHistory:
 cluster/secured/:
   class: rotation
   folders: [components/certificates, components/users, components/teams, components/clients, components/brokers, kafka/security, kafka/access]
-  last: {passed: 28, seconds: 629, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 28, seconds: 682, date: 2026-12-31, commit: 0dbe782d}
 cluster/sidecar:
   class: rotation
   folders: [components/brokers/job]
@@ -153,7 +153,7 @@ cluster/tokens:
 cluster/zookeeper/:
   class: rotation
   folders: [components/zookeeper, components/brokers]
-  last: {passed: 11, seconds: 197, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 11, seconds: 209, date: 2026-12-31, commit: 0dbe782d}
 endurance/additionalListeners:
   class: rotation
   folders: [components/externalAccess, kafka/additionalListeners.ts, kafka/listeners.ts]
@@ -224,7 +224,7 @@ endurance/commandLine:
 endurance/connect:
   class: rotation
   folders: [components/connect]
-  last: {passed: 4, seconds: 172, date: 2026-12-30, commit: "72040c5c"}
+  last: {passed: 4, seconds: 153, date: 2026-12-31, commit: 0dbe782d}
 endurance/connectToS3:
   class: rotation
   folders: [components/connect]
@@ -415,7 +415,7 @@ endurance/recovery:
 endurance/releasedCommands:
   class: rotation
   folders: [deploy/cli, deploy/commands]
-  last: {passed: 10, seconds: 256, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 10, seconds: 284, date: 2026-12-31, commit: 0dbe782d}
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts]
@@ -459,7 +459,7 @@ endurance/scale:
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
-  last: {passed: 8, seconds: 279, date: 2026-12-29, commit: "5ee37f00"}
+  last: {passed: 8, seconds: 217, date: 2026-12-31, commit: 0dbe782d}
 endurance/secrets:
   class: release
   last: {passed: 3, seconds: 1173, date: 2026-12-29, commit: "31a2eec2"}
@@ -532,7 +532,7 @@ engine/lostPod:
 engine/manualChanges:
   class: rotation
   folders: [deploy/engine, stacks/apiServer, stacks/ownership]
-  last: {passed: 4, seconds: 149, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 4, seconds: 160, date: 2026-12-31, commit: 0dbe782d}
 engine/namespaceAdmin:
   class: rotation
   folders: [components/namespace, stacks/clusterCheck]
@@ -544,7 +544,7 @@ engine/othersObjects:
 engine/package:
   class: rotation
   folders: [package.json, tools/release, compat, provider, deploy/render]
-  last: {passed: 4, seconds: 109, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 4, seconds: 128, date: 2026-12-31, commit: 0dbe782d}
 engine/podSecurity:
   class: rotation
   folders: [components]
