@@ -83,11 +83,11 @@ describe("the quick start on Docker and kind", function () {
     assert.match(output, RECORDS_READ_BACK);
     assert.deepEqual([...machine.registry.slowedRepositories], [KAFKA_REPOSITORY]);
     assert.match(output, new RegExp(`download.*${KAFKA_REPOSITORY}|${KAFKA_REPOSITORY}.*download`, "i"));
-    const [, duration = ""] = /Passed the preflight checks in (.+)/.exec(output) ?? [];
-    assert.ok(
-      duration.includes("min") || Number.parseInt(duration, 10) >= DOWNLOAD_SECONDS,
-      `The preflight did not wait for the download:\n${output}`,
+    const preflightLog = await run(
+      `${USE_LOCAL_CLUSTER}\nkubectl -n kafka logs "$(kubectl -n kafka get jobs -o name | grep kafka-preflight)"`,
     );
+    assert.match(preflightLog, /finish downloading/);
+    assert.doesNotMatch(preflightLog, /Continuing without the result of the image check/);
     assert.equal(await listContainers(), "kafka-platform-control-plane\n");
   });
 
