@@ -279,7 +279,7 @@ endurance/firstStack:
 endurance/firstUp:
   class: rotation
   folders: [components/rollout/job/preflight, stacks/ownership]
-  last: {passed: 4, seconds: 140, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 4, seconds: 134, date: 2026-12-31, commit: d62082dc}
 endurance/fullDisk:
   class: rotation
   folders: [components/brokers/start]
@@ -451,7 +451,7 @@ endurance/runbooks:
 endurance/safeStops:
   class: rotation
   folders: [components/brokers/job, components/rollout]
-  last: {passed: 7, seconds: 787, date: 2026-12-29, commit: "2d830380"}
+  last: {passed: 7, seconds: 529, date: 2026-12-31, commit: d62082dc}
 endurance/scale:
   class: rotation
   folders: [components/rollout/job/reassign, components/rollout/job/planner]
@@ -490,7 +490,7 @@ endurance/voterMissing:
 endurance/wayBack:
   class: rotation
   folders: [components/rollout/job/preflight]
-  last: {passed: 3, seconds: 430, date: 2026-12-30, commit: "61bd6848"}
+  last: {passed: 3, seconds: 423, date: 2026-12-31, commit: d62082dc}
 endurance/wholePlatform:
   class: rotation
   folders: [components/connect, components/schemaRegistry, components/clients]
