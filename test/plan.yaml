@@ -368,7 +368,7 @@ endurance/nextSteps:
 endurance/oneBroker:
   class: rotation
   folders: [components/brokers]
-  last: {passed: 6, seconds: 125, date: 2026-12-29, commit: "382d163b"}
+  last: {passed: 6, seconds: 100, date: 2026-12-31, commit: 3b401650}
 endurance/passwords:
   class: rotation
   folders: [components/users]
@@ -576,4 +576,4 @@ engine/whole:
 kind/quickStart:
   class: rotation
   folders: [local, deploy/start, deploy/init, docs/clients.md, README.md, test/support/kind]
-  last: {passed: 9, seconds: 521, date: 2026-12-31, commit: d101ed05}
+  last: {passed: 9, seconds: 494, date: 2026-12-31, commit: d62082dc}
