@@ -2,6 +2,7 @@
 
 import type { BrokerPod } from "../kafka/brokers/ids.ts";
 import type { PlatformCertsAndLogins } from "./access.ts";
+import type { PodSetWork } from "./rollout/job/restart/outdated.ts";
 import type { Settings } from "./settings.ts";
 import type { ComponentContext, ComponentPods, InClusterProgramBundles } from "./shared/componentContext.ts";
 import type { AgentRuntime } from "./shared/jobs/agentPod.ts";
@@ -38,12 +39,15 @@ export interface RolloutState {
    * cluster is lost and starts again.
    */
   readonly firstVoters?: readonly number[];
-  /** The StatefulSets whose pod templates had manual edits, and what the rollout with this number did with the edits. */
-  readonly manualEdits?: {
-    readonly number: number;
-    readonly kept: readonly string[];
-    readonly reverted: readonly string[];
-  };
+  /** What this deployment does to the nodes' pods. It is never stored, and is missing if nothing is known about them. */
+  readonly podWork?: PodWork | undefined;
+}
+
+export interface PodWork {
+  /** Whether the previous deployment did not finish, so that every Job must run. */
+  readonly isResumed: boolean;
+  /** The work for each StatefulSet, by name. */
+  readonly sets: Readonly<Record<string, PodSetWork>>;
 }
 
 /** The safety rules that `allowUnsafe` overrides and that change what a Job does. */

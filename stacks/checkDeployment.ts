@@ -3,6 +3,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { certManager } from "../components/certificates/index.ts";
 import type { CertManagerRelease } from "../components/certificates/release.ts";
+import type { PodWork } from "../components/context.ts";
 import type { Settings } from "../components/settings.ts";
 import { formatProblemBlock, SettingsError, type SettingsProblem } from "../components/shared/settings/problem.ts";
 import { isUnitTest } from "../components/shared/testing/pulumiMocks.ts";
@@ -26,8 +27,8 @@ import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
 import { readRolledOutTemplates } from "./state/interruptedPods.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
 import { readStoredWorkloads } from "./state/manualEdits/objects.ts";
-import { REFRESH_ENV } from "./state/manualEdits/refresh.ts";
 import { formatLossNotices } from "./state/noticeText.ts";
+import { planPodWork } from "./state/podWork.ts";
 import {
   type PreviousUpdate,
   type RolloutRecord,
@@ -35,7 +36,6 @@ import {
   readPreviousUpdate,
   readStackState,
 } from "./state/read.ts";
-import type { EditedNodeSets } from "./state/restartPlan.ts";
 import { assertSafeChange } from "./state/rules/check.ts";
 import { stashReusedGeneratedValues } from "./state/write.ts";
 
@@ -52,7 +52,7 @@ export interface CheckedDeployment {
   readonly overwrite: boolean;
   /** The pod template of each StatefulSet whose rollout was complete according to Pulumi's state. */
   readonly rolledOut: ReturnType<typeof readRolledOutTemplates>;
-  readonly edited: EditedNodeSets;
+  readonly podWork: PodWork | undefined;
   /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
   readonly certManager: CertManagerRelease | undefined;
 }
@@ -128,7 +128,6 @@ async function runChecks(
   const manualChanges = await findManualChanges(previous, settings, lookups.listLiveObjects, {
     stored: readStoredWorkloads(state, location),
     rolledOut,
-    isRefreshing: process.env[REFRESH_ENV] === "true",
   });
   const stash = stashReusedGeneratedValues(identity.former, scope);
 
@@ -152,18 +151,13 @@ async function runChecks(
     settings,
     identity,
     rollout: {
-      ...createRolloutRecord(
-        settings,
-        rolloutBase,
-        chooseInitialVoters(settings, identity, previous.record),
-        manualChanges,
-      ),
+      ...createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
       ...(losses.approvals && { approvals: losses.approvals }),
     },
     stash,
     overwrite: mayOverwriteFields(problems),
     rolledOut,
-    edited: manualChanges,
+    podWork: planPodWork(rolloutBase, settings),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

@@ -6,6 +6,7 @@ import { isDynamicQuorum } from "../../kafka/quorum.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
 import { buildAllNodeSetArgs, isNodeSetProtected, sidecarRuntime } from "../nodeSets.ts";
+import { withRestartJob } from "../rollout/restartObjects.ts";
 import { votersConfigMapName } from "../shared/statefulSets.ts";
 import { CLUSTER_ID_COMPONENT, clusterIdObjects } from "./clusterIdObjects.ts";
 import { nodeMetricsObjects } from "./metricsObjects.ts";
@@ -74,10 +75,13 @@ export const controllers = {
   title: "Controllers and ZooKeeper",
   rules: [...COORDINATION_RULES, ...QUORUM_RULES],
   dependsOn: [...NODE_DEPENDENCIES, "zookeeper"],
-  objects: ({ stack, rollout, imagePullSecrets }) => {
+  objects: (context) => {
+    const { stack, rollout, imagePullSecrets } = context;
     const args = buildAllNodeSetArgs(stack, rollout.firstVoters).controllers;
     const deletionProtection = isNodeSetProtected(stack, "controllers");
-    return args ? controllerObjects({ ...args, imagePullSecrets, deletionProtection }) : [];
+    return args
+      ? withRestartJob(context, "controllers", controllerObjects({ ...args, imagePullSecrets, deletionProtection }))
+      : [];
   },
 } satisfies ComponentDefinition;
 
@@ -97,14 +101,17 @@ export const brokers = {
   ],
   dependsOn: ({ stack }) => {
     const isRollingBack = migrationPhaseLayout(stack.coordination).step === "return";
-    return [...NODE_DEPENDENCIES, isRollingBack ? "migration" : metadataComponentId(stack)];
+    return [...NODE_DEPENDENCIES, isRollingBack ? "migration" : metadataComponentId(stack), "drain"];
   },
-  objects: ({ stack, rollout, imagePullSecrets }) => {
+  objects: (context) => {
+    const { stack, rollout, imagePullSecrets } = context;
     const args = buildAllNodeSetArgs(stack, rollout.firstVoters).brokers;
     const deletionProtection = isNodeSetProtected(stack, "brokers");
-    // After a first deployment that failed, brokers may already be serving clients.
-    const isFirstStart = rollout.isNew === true && rollout.number === 1;
-    return brokerObjects({ ...args, imagePullSecrets, deletionProtection }, { ...rollout, isFirstStart });
+    return withRestartJob(
+      context,
+      "brokers",
+      brokerObjects({ ...args, imagePullSecrets, deletionProtection }, rollout),
+    );
   },
 } satisfies ComponentDefinition;
 

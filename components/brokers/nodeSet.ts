@@ -11,8 +11,7 @@ import { renderProperties } from "../../kafka/properties.ts";
 import { shortDigest } from "../shared/digest.ts";
 import { nodeLoggingConfig } from "../shared/logging.ts";
 import { memoize } from "../shared/memoize.ts";
-import { ROLLING_UPDATE_STRATEGY } from "../shared/pod.ts";
-import { volumeClaimTemplates } from "../shared/statefulSets.ts";
+import { NODE_UPDATE_STRATEGY, volumeClaimTemplates } from "../shared/statefulSets.ts";
 import { splitStaticAndDynamic } from "./config/serverProperties.ts";
 import { CONFIG_REVISION_ANNOTATION, kafkaPodSpec, nodeLoggingOptions } from "./nodePod.ts";
 import type { KafkaNodeSetArgs } from "./nodeSetArgs.ts";
@@ -72,10 +71,7 @@ export function kafkaStatefulSetSpec(args: KafkaNodeSetArgs): types.input.apps.v
     selector: { matchLabels: args.selector },
     // A cold start needs several pods at once, and a bad revision must not block the next rollout.
     podManagementPolicy: "Parallel",
-    updateStrategy: ROLLING_UPDATE_STRATEGY,
-    // There is no minReadySeconds, because a ready broker is in sync and the stop gate checks all peers again before
-    // each stop. It would only slow a rolling restart, and by more than its value, because the StatefulSet controller
-    // counts in whole seconds and may sleep until the next event.
+    updateStrategy: NODE_UPDATE_STRATEGY,
     persistentVolumeClaimRetentionPolicy: { whenDeleted: "Retain", whenScaled: "Retain" },
     template: {
       metadata: {

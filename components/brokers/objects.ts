@@ -1,19 +1,19 @@
 /** Builds the Kubernetes objects for a set of Kafka nodes: the StatefulSet, its Services and its supporting objects. */
 
-import { countBrokers, listBrokerPods, listServingBrokers, type RemovedBrokers } from "../../kafka/brokers/ids.ts";
-import { inRestartOrder } from "../../kafka/brokers/pools.ts";
+import {
+  countBrokers,
+  hasPools,
+  listBrokerPods,
+  listServingBrokers,
+  type RemovedBrokers,
+} from "../../kafka/brokers/ids.ts";
 import { listExternalListeners } from "../externalAccess/externalListeners.ts";
 import { externalAccessObjects } from "../externalAccess/objects.ts";
-import { unhealthyPodEvictionPolicy } from "../shared/availability.ts";
+import { minAvailablePods, unhealthyPodEvictionPolicy } from "../shared/availability.ts";
 import { SKIP_AWAIT_ANNOTATION, serviceAccountObject } from "../shared/commonObjects.ts";
 import { platformPodSelector } from "../shared/labels.ts";
-import type { PlatformObject } from "../shared/objects.ts";
-import {
-  deletionPolicyAnnotation,
-  nodeSetConfigMapName,
-  statefulSetResourceOptions,
-  volumeSizesAnnotation,
-} from "../shared/statefulSets.ts";
+import { type KubernetesObjectSpec, objectIds, type PlatformObject } from "../shared/objects.ts";
+import { nodeSetAnnotations, nodeSetConfigMapName, statefulSetResourceOptions } from "../shared/statefulSets.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
 import { bootstrapServiceSpec, brokerServiceSpec, headlessServiceSpec } from "./nodeServices.ts";
 import { kafkaStatefulSetSpec, nodeConfigFiles } from "./nodeSet.ts";
@@ -26,12 +26,6 @@ import { zoneRbacObjects } from "./zone.ts";
 /** The arguments that are known before a deployment starts, from which the objects are built. */
 export type NodeArgsWithoutDeployedValues<Args> = Omit<Args, "namespace" | "clusterId">;
 
-/** What the objects of the brokers need to know about the deployment. */
-export interface BrokerRollout extends RemovedBrokers {
-  /** Whether no broker is running yet, so that the pools need not wait for each other. */
-  readonly isFirstStart?: boolean;
-}
-
 type NodeSetOptions = Pick<KafkaControllersArgs, "imagePullSecrets" | "deletionProtection">;
 
 /**
@@ -40,30 +34,28 @@ type NodeSetOptions = Pick<KafkaControllersArgs, "imagePullSecrets" | "deletionP
  */
 export function brokerObjects(
   args: NodeArgsWithoutDeployedValues<KafkaBrokersArgs>,
-  change: BrokerRollout | number = {},
+  change: RemovedBrokers | number = {},
 ): PlatformObject[] {
   const { cluster, labels } = args;
-  const rollout: BrokerRollout = typeof change === "number" ? { formerBrokers: change } : change;
+  const removed: RemovedBrokers = typeof change === "number" ? { formerBrokers: change } : change;
   const sets = brokerPoolNodeSetArgs(args);
   const [defaultSet] = sets;
   const readsNodes = sets.some(({ zones, replicas }) => zones === "node" && replicas > 0);
   const shared = [
-    ...commonObjects({ ...defaultSet, replicas: countBrokers(cluster) }, args),
-    ...brokerServiceObjects(cluster, defaultSet, rollout),
+    ...commonObjects(defaultSet, args),
+    ...brokerServiceObjects(cluster, defaultSet, removed),
     ...(readsNodes ? zoneRbacObjects(cluster.namespace.name, cluster.names.brokers, labels) : []),
   ];
-  const ordered = inRestartOrder(
-    sets.map((set) => ({ name: set.pool, set })),
-    cluster.kafka.restartFirst,
-  );
-  const areIndependent = rollout.isFirstStart === true || cluster.kafka.restartTogether === true;
-  return ordered.flatMap(({ set }, index) => {
-    // A pool waits for the pool before it, because the stop gate alone lets a second broker stop after a timeout. The
-    // ConfigMap waits too, because a pod that is recreated from its old template cannot start with the new files.
-    const previous = areIndependent ? undefined : ordered[index - 1]?.set;
-    const config = { ...configMapObject(set), ...(previous && { after: [objectId("nodes", previous)] }) };
+  const pools = sets.flatMap((set, index) => {
+    const config = configMapObject(set);
     return [config, ...(index === 0 ? shared : []), statefulSetObject(set, args, [config, ...shared])];
   });
+  const allBrokers = { ...defaultSet, replicas: countBrokers(cluster) };
+  if (!hasPools(cluster)) return [...pools, budgetObject(allBrokers)];
+  // With `maxUnavailable`, Kubernetes would not count a pool whose only pod is missing, and so allow a second eviction.
+  const budget = budgetObject(allBrokers, { minAvailable: minAvailablePods("broker", allBrokers.replicas) });
+  // A lower minimum must not apply while the brokers that a scale-down removes are still running.
+  return [...pools, { ...budget, after: objectIds(pools.filter(({ kind }) => kind === "StatefulSet")) }];
 }
 
 function brokerServiceObjects(
@@ -102,7 +94,7 @@ export const controllerObjects = (args: NodeArgsWithoutDeployedValues<KafkaContr
 /** Returns the objects of a StatefulSet that shares none of them with another. */
 export function nodeSetObjects(args: KafkaNodeSetArgs, options: NodeSetOptions): PlatformObject[] {
   const prerequisites = [configMapObject(args), ...commonObjects(args, options)];
-  return [...prerequisites, statefulSetObject(args, options, prerequisites)];
+  return [...prerequisites, budgetObject(args), statefulSetObject(args, options, prerequisites)];
 }
 
 const objectId = (id: "config" | "nodes", { pool }: KafkaNodeSetArgs): string =>
@@ -116,7 +108,7 @@ const configMapObject = (args: KafkaNodeSetArgs): PlatformObject => ({
   body: { data: nodeConfigFiles(args), ...tokenValidatorJarData(args) },
 });
 
-/** Returns the ServiceAccount, the headless Service and the disruption budget, which all pools of brokers share. */
+/** Returns the ServiceAccount and the headless Service, which all pools of brokers share. */
 function commonObjects(args: KafkaNodeSetArgs, { imagePullSecrets }: NodeSetOptions): PlatformObject[] {
   const { name, labels } = args;
   const selected = platformPodSelector(args.selector);
@@ -130,23 +122,26 @@ function commonObjects(args: KafkaNodeSetArgs, { imagePullSecrets }: NodeSetOpti
       annotations: SKIP_AWAIT_ANNOTATION,
       body: { spec: headlessServiceSpec(selected, args.listeners) },
     },
-    {
-      kind: "PodDisruptionBudget",
-      id: "budget",
-      name,
-      labels,
-      // Allow only one eviction at any cluster size, because a second could take partitions or the quorum below their
-      // minimum.
-      body: {
-        spec: {
-          maxUnavailable: 1,
-          selector: { matchLabels: selected },
-          unhealthyPodEvictionPolicy: unhealthyPodEvictionPolicy(args.replicas),
-        },
-      },
-    },
   ];
 }
+
+/** Allows only one eviction at any cluster size, because a second could take partitions or the quorum below their minimum. */
+const budgetObject = (
+  { name, labels, selector, replicas }: KafkaNodeSetArgs,
+  limit: { readonly maxUnavailable: number } | { readonly minAvailable: number } = { maxUnavailable: 1 },
+): KubernetesObjectSpec<"PodDisruptionBudget"> => ({
+  kind: "PodDisruptionBudget",
+  id: "budget",
+  name,
+  labels,
+  body: {
+    spec: {
+      ...limit,
+      selector: { matchLabels: platformPodSelector(selector) },
+      unhealthyPodEvictionPolicy: unhealthyPodEvictionPolicy(replicas),
+    },
+  },
+});
 
 /** @param prerequisites the objects that must exist before the first pod starts */
 function statefulSetObject(
@@ -163,7 +158,7 @@ function statefulSetObject(
     id: objectId("nodes", args),
     name: args.name,
     labels: args.labels,
-    annotations: { ...deletionPolicyAnnotation(isProtected), ...volumeSizesAnnotation(args.storage) },
+    annotations: nodeSetAnnotations(args.storage, isProtected),
     body: { spec: kafkaStatefulSetSpec(args) },
     after: prerequisites.map(({ id }) => id),
     options: statefulSetResourceOptions({ ...args, replicas }, isProtected),

@@ -75,11 +75,16 @@ export function nodeImageCheck(args: ImageCheckArgs): ImageCheck {
   });
 }
 
-/** Returns the names of the Deployments that the preflight's account must be able to scale. */
-export const listImageCheckDeployments = (args: ImageCheckArgs): string[] => [
-  IMAGE_CHECK_APP,
-  ...applicationTargets(args).map(({ name }) => name),
-];
+/** Returns the permissions that the preflight's account needs for the check. */
+export function imageCheckRules(args: ImageCheckArgs): types.input.rbac.v1.PolicyRule[] {
+  const resourceNames = [IMAGE_CHECK_APP, ...applicationTargets(args).map(({ name }) => name)];
+  return [
+    // The pod of the check is found by its label.
+    { apiGroups: [""], resources: ["pods"], verbs: ["list"] },
+    { apiGroups: ["apps"], resources: ["deployments"], resourceNames, verbs: ["get"] },
+    { apiGroups: ["apps"], resources: ["deployments/scale"], resourceNames, verbs: ["patch"] },
+  ];
+}
 
 /** An application with its own node selector may need another CPU architecture, so it gets its own Deployment. */
 function applicationTargets(args: ImageCheckArgs): CheckTarget[] {

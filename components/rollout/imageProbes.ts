@@ -4,14 +4,24 @@
  */
 import { posix } from "node:path";
 import { kafkaImagePaths } from "../../kafka/versions.ts";
-import { requestsInjection } from "../shared/labels.ts";
+import { type Labels, requestsInjection } from "../shared/labels.ts";
 import { getAtPath } from "../shared/settings/path.ts";
 import { imageSettingPath } from "./job/preflight/containerState.ts";
 import { splitWords } from "./job/preflight/imageContents.ts";
-import { type NodePodTemplate, type TemplateContainer, templateContainers } from "./job/preflight/podTemplate.ts";
+
+/** The fields of a pod template that the image check reads. */
+interface CheckedPodTemplate {
+  readonly metadata?: { readonly labels?: Labels; readonly annotations?: Readonly<Record<string, unknown>> };
+  readonly spec: {
+    readonly containers: readonly Container[];
+    readonly initContainers?: readonly Container[];
+    readonly nodeSelector?: Labels;
+    readonly imagePullSecrets?: readonly { readonly name: string }[];
+  };
+}
 
 export interface CheckedWorkload {
-  readonly template: NodePodTemplate;
+  readonly template: CheckedPodTemplate;
   /** The script that the first container runs from a ConfigMap. */
   readonly initScript?: string | undefined;
   /** The names of the containers and init containers from `additions`. */
@@ -23,7 +33,17 @@ interface Mount {
   readonly mountPath: string;
 }
 
-interface Container extends TemplateContainer {
+interface Container {
+  readonly name: string;
+  readonly image: string;
+  readonly imagePullPolicy?: string;
+  readonly command?: readonly string[];
+  readonly env?: readonly { readonly name: string; readonly value?: unknown }[];
+  readonly envFrom?: unknown;
+  readonly lifecycle?: unknown;
+  readonly startupProbe?: unknown;
+  readonly livenessProbe?: unknown;
+  readonly readinessProbe?: unknown;
   readonly workingDir?: string;
   readonly volumeMounts?: readonly Mount[];
 }
@@ -82,7 +102,8 @@ function settingsOf(app: string, name: string): { image: string; path: string } 
 export function listImageProbes(workloads: readonly CheckedWorkload[]): ImageProbe[] {
   const merged = new Map<string, ImageProbe>();
   for (const workload of workloads) {
-    for (const container of templateContainers(workload.template) as Container[]) {
+    const { containers, initContainers = [] } = workload.template.spec;
+    for (const container of [...containers, ...initContainers]) {
       const probe = containerProbe(container, workload);
       const key = JSON.stringify([probe.image, probe.command]);
       const first = merged.get(key) ?? probe;

@@ -1,55 +1,65 @@
 /** The components whose Jobs make a change to the Kafka nodes safe, from the check before it to the rebalance after it. */
 
-import { countBrokers, hasPools, listBrokerPods, poolBrokerIds } from "../../kafka/brokers/ids.ts";
-import { listBrokerSets, poolsInRestartOrder } from "../../kafka/brokers/pools.ts";
+import { countBrokers, hasPools, listBrokerPods } from "../../kafka/brokers/ids.ts";
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { NODE_CONFIG_FILES } from "../../kafka/paths.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
-import { sum } from "../../kafka/values/lists.ts";
 import { formatVoterEndpoints } from "../brokers/config/voterEndpoints.ts";
 import { nodeConfigFiles } from "../brokers/nodeSet.ts";
-import type { PlatformContext, RolloutState } from "../context.ts";
+import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
-import { brokersReadyComponentId } from "../dependencies.ts";
+import { brokersReadyComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
 import { listExternalListeners } from "../externalAccess/externalListeners.ts";
 import { listenerServiceName } from "../externalAccess/listener.ts";
 import { loadBalancerTimeoutMs } from "../externalAccess/loadBalancerStatus.ts";
 import { kafkaNodeSets } from "../nodeSets.ts";
 import { describePodTemplates } from "../podSets.ts";
 import type { Settings } from "../settings.ts";
-import { nodeSetTimeouts } from "../shared/availability.ts";
-import { shortDigest } from "../shared/digest.ts";
 import { listenerSettingPath } from "../shared/settings/listenerPath.ts";
+import { rolloutAccountObjects } from "./accountObjects.ts";
 import type { CheckedWorkload } from "./imageProbes.ts";
 import { certificateRestartCronJobName } from "./job/renewals/restarts.ts";
 import type { BrokerLoadBalancers } from "./job/settle/loadBalancers.ts";
-import type { NodeSetTemplate } from "./nodeCheckObjects.ts";
-import { preflightObjects } from "./preflightObjects.ts";
+import { listNodeGroups } from "./nodeGroups.ts";
+import { drainJob, type NodeSetTemplate, preflightObjects } from "./preflightObjects.ts";
 import { rebalanceOptions } from "./rebalanceOptions.ts";
 import { listRemainingBrokers } from "./remainingBrokers.ts";
 import { renewalRestartSets } from "./renewalSets.ts";
 import { certificateRestartObjects } from "./renewalsObjects.ts";
-import { type KafkaSettleArgs, postRolloutJobObjects } from "./settleObjects.ts";
+import { type KafkaSettleArgs, loadBalancerRules, postRolloutJobObjects } from "./settleObjects.ts";
 import { volumeExpansionObjects } from "./volumesObjects.ts";
 
-/** A Job checks that the cluster is healthy enough for the change, and drains the brokers that the change removes. */
+/** A Job checks that the cluster can accept the change, and drains the brokers that the change removes. */
 export const preflight = {
   id: "preflight",
   type: "KafkaPreflight",
   dependsOn: ["namespace", "agent", "network-policies"],
   objects: (context) => {
-    const { stack, rollout, overrides } = context;
-    return preflightObjects({
-      ...rollingRestartJobArgs(context),
-      name: stack.names.preflightJob,
-      cluster: stack,
-      checks: !overrides.preflight,
-      isNew: rollout.isNew,
-      formerBrokers: rollout.formerBrokers,
-      leavingIds: rollout.leavingBrokers?.map(({ id }) => id),
-      sets: plannedNodeSets(stack, rollout),
-      applications: context.applicationTemplates().map((template) => checkedWorkload(stack, template)),
-    });
+    const { stack } = context;
+    const applications = context.applicationTemplates().map((template) => checkedWorkload(stack, template));
+    return preflightObjects(
+      { ...preflightArgs(context), sets: checkedNodeSets(stack), applications },
+      (imageCheckRules) =>
+        rolloutAccountObjects({
+          ...jobArgs(context),
+          sets: listNodeGroups(stack).flatMap(({ sets }) => sets),
+          otherRules: [...imageCheckRules, ...loadBalancerRules(brokerLoadBalancers(stack))],
+        }),
+    );
+  },
+} satisfies ComponentDefinition;
+
+/**
+ * A Job drains the removed brokers again, right before their pods are deleted. They may have received the replicas of
+ * new topics while the backup was made, or while the controllers restarted.
+ */
+export const drain = {
+  id: "drain",
+  type: "KafkaDrain",
+  dependsOn: [...PRE_CHANGE_COMPONENT_IDS, "zookeeper", "controllers", "migration"],
+  objects: (context) => {
+    const { formerBrokers, leavingBrokers } = context.rollout;
+    return (formerBrokers ?? leavingBrokers) === undefined ? [] : [drainJob(preflightArgs(context))];
   },
 } satisfies ComponentDefinition;
 
@@ -67,10 +77,6 @@ export const volumeExpansion = {
       name: stack.names.volumesJob,
       brokers,
       sets: [...kafkaNodeSets(stack, rollout.firstVoters), ...ensemble],
-      // Treat the stack as new only in its very first rollout. After an interrupted first deployment, `rollout.isNew`
-      // is still set, but there may already be volumes that the Job must expand.
-      isNew: rollout.number === 1 && rollout.isNew,
-      claimDelay: restartTimeBeforeJoin(stack, rollout.joiningBrokers),
     });
   },
 } satisfies ComponentDefinition;
@@ -84,10 +90,12 @@ export const certificateRestarts = {
     const { stack, rollout, brokers } = context;
     const sets = renewalRestartSets(stack, rollout.firstVoters);
     if (sets.length === 0) return [];
+    const names = sets.map(({ name }) => name);
     return certificateRestartObjects({
       ...jobArgs(context),
       name: certificateRestartCronJobName(stack.names.brokers),
       sets,
+      groups: listNodeGroups(stack).filter((group) => group.sets.some(({ name }) => names.includes(name))),
       brokers,
       renewBefore: stack.certificates.renewBefore,
     });
@@ -101,8 +109,8 @@ export const settle = {
   dependsOn: ({ stack }) => [brokersReadyComponentId(stack), "agent"],
   objects: (context) => {
     const { stack, rollout, brokers } = context;
-    return postRolloutJobObjects({
-      ...rollingRestartJobArgs(context),
+    const args = {
+      ...replicaMoveJobArgs(context),
       name: stack.names.settleJob,
       replicas: countBrokers(stack),
       declaredBrokers: listRemainingBrokers(stack),
@@ -112,7 +120,8 @@ export const settle = {
       ...((rollout.joinedFrom ?? rollout.joiningBrokers) !== undefined && brokerLoadBalancers(stack)),
       prepareQuorum: stack.coordination.quorum === "prepared",
       voters: isDynamicQuorum(stack) ? formatVoterEndpoints(stack) : undefined,
-    });
+    };
+    return postRolloutJobObjects(args, true);
   },
 } satisfies ComponentDefinition;
 
@@ -141,53 +150,37 @@ function brokerLoadBalancers(settings: Settings): Pick<KafkaSettleArgs, "loadBal
   };
 }
 
-/** Returns how long the pools may restart that a deployment updates before the last pool that gets new brokers. */
-function restartTimeBeforeJoin(settings: Settings, joining: readonly number[] = []): number {
-  const pools = poolsInRestartOrder(settings);
-  const lastGrowing = pools.findLastIndex((pool) => poolBrokerIds(pool).some((id) => joining.includes(id)));
-  const earlier = pools.slice(0, Math.max(0, lastGrowing)).map(({ statefulSet }) => statefulSet);
-  const sets = kafkaNodeSets(settings).filter(({ name, replicas }) => replicas > 0 && earlier.includes(name));
-  return sum(sets.map((set) => nodeSetTimeouts(set).update));
-}
-
 const jobArgs = ({ labels, adminAgent, imagePullSecrets }: PlatformContext) => ({
   labels: labels("kafka-agent"),
   agent: adminAgent,
   imagePullSecrets,
 });
 
-const rollDigest = ({ pods = [], manualEdits }: RolloutState): string =>
-  shortDigest(manualEdits ? [pods, manualEdits] : pods);
-
-/** Returns the arguments of the Jobs that surround a rolling restart. These Jobs run again whenever the arguments change. */
-const rollingRestartJobArgs = (context: PlatformContext) => ({
+/**
+ * These Jobs run again only if their own input changes. A new pod template alone does not concern them, because the
+ * restart Job checks the cluster and returns the leadership itself.
+ */
+const replicaMoveJobArgs = (context: PlatformContext) => ({
   ...jobArgs(context),
-  roll: rollDigest(context.rollout),
+  roll: "",
   rebalance: rebalanceOptions(context.stack),
 });
 
-/**
- * Returns the StatefulSets of the nodes with their final templates, in the order in which a deployment updates them.
- */
-function plannedNodeSets(settings: Settings, { manualEdits }: RolloutState): NodeSetTemplate[] {
-  const sets = describePodTemplates(settings);
-  const pools = new Map(
-    listBrokerSets(settings).flatMap(({ statefulSet, name, firstId }) =>
-      name === undefined ? [] : [[statefulSet, { name, firstId }] as const],
-    ),
-  );
+const preflightArgs = (context: PlatformContext) => ({
+  ...replicaMoveJobArgs(context),
+  name: context.stack.names.preflightJob,
+  cluster: context.stack,
+  checks: !context.overrides.preflight,
+  formerBrokers: context.rollout.formerBrokers,
+  leavingIds: context.rollout.leavingBrokers?.map(({ id }) => id),
+});
+
+/** Returns the final templates of the nodes' StatefulSets, in the order in which a deployment updates them. */
+function checkedNodeSets(settings: Settings): NodeSetTemplate[] {
   const initScripts = new Map(
     kafkaNodeSets(settings).map((set) => [set.name, nodeConfigFiles(set)[NODE_CONFIG_FILES.init]]),
   );
-  return sets.map(({ role, name, replicas, template }) => ({
-    name,
-    role: role as NodeSetTemplate["role"],
-    replicas,
-    ...(pools.has(name) && { pool: pools.get(name) }),
-    ...(manualEdits?.kept.includes(name) && { keepsEdits: true }),
-    ...(manualEdits?.reverted.includes(name) && { revertsEditsIn: manualEdits.number }),
-    // Brokers are the voters if the stack has neither dedicated controllers nor ZooKeeper.
-    votes: role !== "brokers" || sets.length === 1,
+  return describePodTemplates(settings).map(({ name, template }) => ({
     ...checkedWorkload(settings, template),
     initScript: initScripts.get(name),
   }));

@@ -1,6 +1,6 @@
 /**
  * Builds the preflight Job, which runs before any Kafka or ZooKeeper pod changes. The Job checks that the cluster can
- * tolerate a rolling restart (or does not exist yet), and drains the brokers that will be removed. ZooKeeper, the
+ * accept the change (or does not exist yet), and drains the brokers that will be removed. ZooKeeper, the
  * controllers and the brokers all depend on the Job, so if it fails, the deployment has not touched any pod.
  */
 
@@ -14,6 +14,7 @@ import { isDynamicQuorum, listQuorumVoters, nextVoterHostname } from "../../kafk
 import type { KafkaClusterSpec } from "../brokers/cluster.ts";
 import { brokerAddresses } from "../brokers/nodeSets.ts";
 import { type AgentRuntime, CLUSTER_ID_ENV } from "../shared/jobs/agentPod.ts";
+import { serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
 import { agentJobObject } from "../shared/jobs/contentJob.ts";
 import {
   JOB_OVERHEAD_MS,
@@ -23,10 +24,16 @@ import {
 } from "../shared/jobs/rebalance.ts";
 import { objectIds, type PlatformObject } from "../shared/objects.ts";
 import { ZOOKEEPER_PORTS, zookeeperMembers } from "../zookeeper/zookeeper.ts";
+import type { PolicyRule } from "./accountObjects.ts";
+import { agentImageJob } from "./agentImageObjects.ts";
+import { applicationImageCheckObjects, imageCheckRules, nodeImageCheck } from "./imageCheckObjects.ts";
 import type { CheckedWorkload } from "./imageProbes.ts";
 import { type PreflightInput, preflightCommand } from "./job/index.ts";
-import { type NodeSetTemplate, nodeCheckObjects } from "./nodeCheckObjects.ts";
+import { DRAIN_JOB_NAME, ROLLOUT_ACCOUNT } from "./names.ts";
 import { listRemainingBrokers } from "./remainingBrokers.ts";
+
+/** A StatefulSet of brokers, controllers or ZooKeeper members, with its final pod template. Other fields are ignored. */
+export type NodeSetTemplate = CheckedWorkload & Readonly<Record<string, unknown>>;
 
 export interface KafkaPreflightArgs {
   readonly namespace: pulumi.Input<string>;
@@ -48,10 +55,7 @@ export interface KafkaPreflightArgs {
   /** If false, an unhealthy cluster passes the preflight. Brokers that will be removed are still drained. */
   readonly checks: boolean;
   readonly agent: AgentRuntime;
-  /**
-   * The StatefulSets of the Kafka and ZooKeeper nodes, in update order. If this is set, the preflight checks their
-   * images, and allows a deployment that repairs the nodes that are down.
-   */
+  /** The StatefulSets of the Kafka and ZooKeeper nodes, in update order. If this is set, the preflight checks their images. */
   readonly sets?: readonly NodeSetTemplate[] | undefined;
   /** The other workloads, whose images are checked if `sets` is set. The default is none. */
   readonly applications?: readonly CheckedWorkload[] | undefined;
@@ -88,26 +92,17 @@ function coordinationInput(cluster: KafkaClusterSpec) {
   };
 }
 
-export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "clusterId">): PlatformObject[] {
-  const { cluster, isNew, formerBrokers, leavingIds, checks, agent, labels, name, roll, sets, imagePullSecrets } = args;
-  const { applications } = args;
+type PreflightJobArgs = Omit<KafkaPreflightArgs, "namespace" | "clusterId">;
+
+function preflightInput(args: PreflightJobArgs): PreflightInput {
+  const { cluster, formerBrokers, leavingIds, rebalance, checks } = args;
   const { names, namespace } = cluster;
   const isScalingDown = formerBrokers !== undefined || leavingIds !== undefined;
   const remaining = listRemainingBrokers(cluster);
   const leavingHosts = listBrokerSets(cluster).map(({ statefulSet, replicas }) =>
     podHostname(`${statefulSet}-${replicas}`, names.headless, namespace),
   );
-  // The preflight pod is the first to show whether pods can start here at all. Pulumi reports that only when the Job
-  // times out, so the first deployment uses a shorter timeout.
-  const rebalance = isNew
-    ? { ...args.rebalance, timeout: Math.min(args.rebalance.timeout, FIRST_DEPLOYMENT_TIMEOUT_MS) }
-    : args.rebalance;
-  const brokers = brokerAddresses(cluster);
-  const deadline = rebalance.timeout + JOB_OVERHEAD_MS;
-  const nodes =
-    sets &&
-    nodeCheckObjects({ name, labels, agent, sets, applications, imagePullSecrets, brokers, checks, deadline }, "check");
-  const input: PreflightInput = {
+  return {
     replicas: countBrokers(cluster),
     // Only a scale-down needs the sizes. Otherwise the expansion of a full volume would have to pass the preflight.
     brokers: isScalingDown ? remaining : remaining?.map((broker) => ({ ...broker, bytes: undefined })),
@@ -124,26 +119,59 @@ export function preflightObjects(args: Omit<KafkaPreflightArgs, "namespace" | "c
     wait: 300_000,
     grace: 20_000,
     ...coordinationInput(cluster),
-    ...(nodes && { nodes: { ...nodes.planned, restartTogether: cluster.kafka.restartTogether } }),
   };
-  return [
-    ...(nodes?.before ?? []),
-    agentJobObject({
-      id: "check",
-      labels,
-      name,
-      agent: nodes ? { ...agent, serviceAccount: name } : agent,
-      run: {
-        ...preflightCommand.withInput(input, reassignmentTimeoutMs(rebalance)),
-        brokers,
-        inputs: {},
-        apiToken: nodes !== undefined,
-        variables: CLUSTER_ID_ENV,
-      },
-      subject: roll,
-      deadline,
-      ...(nodes && { after: objectIds(nodes.before) }),
-    }),
-    ...(nodes?.after ?? []),
-  ];
 }
+
+/** @param account the ServiceAccount, if the Job calls the API server */
+function preflightJob(args: PreflightJobArgs, input: PreflightInput, account?: string, after?: readonly string[]) {
+  const { cluster, agent, labels, name, roll, isNew } = args;
+  // The preflight pod may be the first to show whether pods can start here at all. Pulumi reports that only when the Job
+  // times out, so the first deployment uses a shorter timeout.
+  const rebalance = isNew
+    ? { ...args.rebalance, timeout: Math.min(args.rebalance.timeout, FIRST_DEPLOYMENT_TIMEOUT_MS) }
+    : args.rebalance;
+  return agentJobObject({
+    id: "check",
+    labels,
+    name,
+    agent: account === undefined ? agent : { ...agent, serviceAccount: account },
+    run: {
+      ...preflightCommand.withInput(input, reassignmentTimeoutMs(rebalance)),
+      brokers: brokerAddresses(cluster),
+      inputs: {},
+      apiToken: account !== undefined,
+      usesLease: input.hasRestartJobs === true,
+      variables: CLUSTER_ID_ENV,
+    },
+    subject: roll,
+    deadline: rebalance.timeout + JOB_OVERHEAD_MS,
+    ...(after && { after }),
+  });
+}
+
+/**
+ * @param rolloutAccount builds the account `kafka-rollout` with the given additional permissions. Without it, the Job
+ * has its own account, takes no part in the Lease, and checks that Kubernetes may restart the nodes.
+ */
+export function preflightObjects(
+  args: PreflightJobArgs,
+  rolloutAccount?: (rules: readonly PolicyRule[]) => PlatformObject[],
+): PlatformObject[] {
+  const { cluster, labels, agent, sets, applications, imagePullSecrets, checks } = args;
+  if (sets === undefined) return [preflightJob(args, preflightInput(args))];
+  const name = rolloutAccount ? ROLLOUT_ACCOUNT : args.name;
+  const images = { name, labels, agent, sets, applications, imagePullSecrets, brokers: brokerAddresses(cluster) };
+  const { imageCheck, deployment } = nodeImageCheck(images);
+  const rules = imageCheckRules(images);
+  const account = rolloutAccount?.(rules) ?? serviceAccountWithRoleObjects(images, rules);
+  // The Jobs run one after another, because a quota may have room for only one, and a kubelet downloads one image at a time.
+  const agentImage = checks ? [agentImageJob(agent, labels)] : [];
+  const applicationCheck = checks ? applicationImageCheckObjects(images, objectIds([...account, ...agentImage])) : [];
+  const before = [...account, deployment, ...agentImage, ...applicationCheck];
+  const input = { ...preflightInput(args), nodes: { imageCheck }, ...(rolloutAccount && { hasRestartJobs: true }) };
+  return [...before, preflightJob(args, input, name, objectIds(before))];
+}
+
+/** Returns a Job that repeats the preflight without the image check. */
+export const drainJob = (args: PreflightJobArgs): PlatformObject =>
+  preflightJob({ ...args, name: DRAIN_JOB_NAME }, { ...preflightInput(args), hasRestartJobs: true }, ROLLOUT_ACCOUNT);

@@ -1,6 +1,6 @@
 /**
  * Builds the CronJob that restarts nodes after their certificates are renewed. Its ServiceAccount can only read the
- * nodes' pods and Certificates and evict those pods. The CronJob skips nodes that a rolling restart has already
+ * nodes' pods and Certificates and stop those pods. The CronJob skips nodes that a rolling restart has already
  * restarted.
  */
 
@@ -10,10 +10,13 @@ import { type AgentRuntime, agentPodSpec } from "../shared/jobs/agentPod.ts";
 import { apiOnlyAgentRuntime, serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
 import { oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
+import { LEASE_RULES } from "../shared/jobs/operationsLease.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { PodNamespaceArgs } from "../shared/podAccount.ts";
+import { type PolicyRule, restartLoopRules } from "./accountObjects.ts";
 import { certificateRestartCommand } from "./job/index.ts";
 import { renewalCheckSchedule, renewalRestartDelays } from "./job/renewals/restarts.ts";
+import type { NodeGroup } from "./job/restart/target.ts";
 
 export interface KafkaRenewalsArgs extends PodNamespaceArgs {
   readonly labels: Readonly<Record<string, string>>;
@@ -26,6 +29,11 @@ export interface KafkaRenewalsArgs extends PodNamespaceArgs {
   /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
   readonly agent: AgentRuntime;
+  /**
+   * The roles of those node sets. With them, the Job also asks Kafka whether a node may stop, and takes part in the
+   * Lease. By default it relies on the readiness of the pods.
+   */
+  readonly groups?: readonly NodeGroup[] | undefined;
 }
 
 /** The time that the pod needs to start and to report its result. */
@@ -54,27 +62,26 @@ function certificateName({ name, certificate }: KafkaRenewalsArgs["sets"][number
   return certificate.secret;
 }
 
-function rbacRules({ sets }: Pick<KafkaRenewalsArgs, "sets">) {
-  const pods = sets.flatMap(({ name, replicas }) =>
-    Array.from({ length: replicas }, (_, ordinal) => `${name}-${ordinal}`),
-  );
+function rbacRules({ sets, groups }: Pick<KafkaRenewalsArgs, "sets" | "groups">): PolicyRule[] {
   const certificates = [...new Set(sets.map(certificateName))];
   return [
     { apiGroups: ["cert-manager.io"], resources: ["certificates"], resourceNames: certificates, verbs: ["get"] },
-    { apiGroups: [""], resources: ["pods"], resourceNames: pods, verbs: ["get"] },
-    { apiGroups: [""], resources: ["pods/eviction"], resourceNames: pods, verbs: ["create"] },
+    ...restartLoopRules(sets),
+    ...(groups ? LEASE_RULES : []),
   ];
 }
 
-function renewalJobSpec({ sets, renewBefore, labels, name, brokers, agent }: Omit<KafkaRenewalsArgs, "namespace">) {
+function renewalJobSpec(args: Omit<KafkaRenewalsArgs, "namespace">) {
+  const { sets, groups, renewBefore, labels, name, brokers, agent } = args;
   const targets = sets.map((set) => ({ name: set.name, replicas: set.replicas, certificate: certificateName(set) }));
   const totalRestartMs = sets.reduce((time, set) => time + nodeSetTimeouts(set).update, 0);
   const timeout = Math.min(MAX_RUN_MS, totalRestartMs);
-  const pod = agentPodSpec(apiOnlyAgentRuntime(agent, name), {
-    ...certificateRestartCommand.withInput({ sets: targets, ...renewalRestartDelays(renewBefore) }, timeout),
+  const pod = agentPodSpec(groups ? { ...agent, serviceAccount: name } : apiOnlyAgentRuntime(agent, name), {
+    ...certificateRestartCommand.withInput({ sets: targets, groups, ...renewalRestartDelays(renewBefore) }, timeout),
     brokers,
     inputs: {},
     apiToken: true,
+    usesLease: groups !== undefined,
   });
   return oneShotJobSpec(labels, pod, toSecondsRoundedUp(timeout + JOB_OVERHEAD_MS));
 }

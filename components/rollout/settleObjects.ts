@@ -16,7 +16,9 @@ import {
   throttleBytesPerSecond,
 } from "../shared/jobs/rebalance.ts";
 import { objectIds, type PlatformObject } from "../shared/objects.ts";
+import type { PolicyRule } from "./accountObjects.ts";
 import { type PostRolloutInput, postRolloutCommand } from "./job/index.ts";
+import { ROLLOUT_ACCOUNT } from "./names.ts";
 
 export interface KafkaSettleArgs {
   readonly namespace: pulumi.Input<string>;
@@ -55,22 +57,33 @@ export interface KafkaSettleArgs {
   readonly imagePullSecrets?: readonly string[] | undefined;
 }
 
-export function postRolloutJobObjects(args: Omit<KafkaSettleArgs, "namespace">): PlatformObject[] {
-  const { loadBalancers, additionalLoadBalancers } = args;
+/** Returns the permissions with which the Job reads the addresses of load balancers, if it has to. */
+export function loadBalancerRules({
+  loadBalancers,
+  additionalLoadBalancers,
+}: Pick<KafkaSettleArgs, "loadBalancers" | "additionalLoadBalancers">): PolicyRule[] {
   const services = [loadBalancers ?? [], additionalLoadBalancers ?? []].flat().flatMap((listener) => listener.services);
-  const readsServices = services.length > 0;
-  const account = readsServices
-    ? serviceAccountWithRoleObjects(args, [
-        { apiGroups: [""], resources: ["services"], resourceNames: services, verbs: ["get"] },
-      ])
+  return services.length > 0
+    ? [{ apiGroups: [""], resources: ["services"], resourceNames: services, verbs: ["get"] }]
     : [];
+}
+
+/** @param usesRolloutAccount whether the Job runs under the account `kafka-rollout`, and takes part in the Lease */
+export function postRolloutJobObjects(
+  args: Omit<KafkaSettleArgs, "namespace">,
+  usesRolloutAccount = false,
+): PlatformObject[] {
+  const { loadBalancers, additionalLoadBalancers } = args;
+  const rules = usesRolloutAccount ? [] : loadBalancerRules(args);
+  const account = rules.length > 0 ? serviceAccountWithRoleObjects(args, rules) : [];
+  const serviceAccount = usesRolloutAccount ? ROLLOUT_ACCOUNT : account.length > 0 ? args.name : undefined;
   return [
     ...account,
     agentJobObject({
       id: "run",
       labels: args.labels,
       name: args.name,
-      agent: readsServices ? { ...args.agent, serviceAccount: args.name } : args.agent,
+      agent: serviceAccount === undefined ? args.agent : { ...args.agent, serviceAccount },
       run: {
         ...postRolloutCommand.withInput(
           {
@@ -90,11 +103,12 @@ export function postRolloutJobObjects(args: Omit<KafkaSettleArgs, "namespace">):
         ),
         brokers: args.brokers,
         inputs: {},
-        apiToken: readsServices,
+        apiToken: serviceAccount !== undefined,
+        usesLease: usesRolloutAccount,
       },
       subject: args.roll,
       deadline: args.rebalance.timeout + JOB_OVERHEAD_MS,
-      ...(readsServices && { after: objectIds(account) }),
+      ...(account.length > 0 && { after: objectIds(account) }),
     }),
   ];
 }

@@ -1,5 +1,5 @@
 /**
- * Builds the Job that expands the nodes' existing volumes. Its ServiceAccount can only read and patch their claims. The
+ * Builds the Job that expands the nodes' existing volumes. Its ServiceAccount can change only their claims. The
  * Job does not wait for the nodes to be ready, because it may be about to fix their full disks. It does wait for the
  * claims of nodes that are being added.
  */
@@ -17,10 +17,7 @@ export interface KafkaVolumesArgs extends PodNamespaceArgs {
   /** The name prefix of the Job, and the name of its ServiceAccount, Role and RoleBinding. */
   readonly name: string;
   readonly sets: readonly { readonly name: string; readonly replicas: number; readonly storage: NodeStorageSettings }[];
-  /**
-   * True on the first deployment. The Job then does not wait for missing claims, which never appear if the deployment
-   * fails. Defaults to false.
-   */
+  /** Whether to skip all missing claims. By default the Job waits for those that will be created too small. */
   readonly isNew?: boolean | undefined;
   /** How long other StatefulSets may restart before the last claim is created, in milliseconds. Defaults to 0. */
   readonly claimDelay?: number | undefined;
@@ -35,7 +32,11 @@ const DEADLINE_MS = 1_800_000;
 export function volumeExpansionObjects(args: Omit<KafkaVolumesArgs, "namespace">): PlatformObject[] {
   const claims = args.sets.flatMap((set) =>
     Array.from({ length: set.replicas }, (_, ordinal) =>
-      listVolumeSizes(set.storage).map(([volume, size]) => ({ name: `${volume}-${set.name}-${ordinal}`, size })),
+      listVolumeSizes(set.storage).map(([volume, size]) => ({
+        name: `${volume}-${set.name}-${ordinal}`,
+        size,
+        template: [set.name, volume] as const,
+      })),
     ).flat(),
   );
   const deadline = DEADLINE_MS + (args.claimDelay ?? 0);
@@ -45,6 +46,12 @@ export function volumeExpansionObjects(args: Omit<KafkaVolumesArgs, "namespace">
       resources: ["persistentvolumeclaims"],
       resourceNames: claims.map(({ name }) => name),
       verbs: ["get", "patch"],
+    },
+    {
+      apiGroups: ["apps"],
+      resources: ["statefulsets"],
+      resourceNames: args.sets.map(({ name }) => name),
+      verbs: ["get"],
     },
   ]);
   return [

@@ -19,8 +19,8 @@ export const IMAGE_DOWNLOAD_MS = 600 * SECOND_MS;
 const PULUMI_AWAIT_MS = 600 * SECOND_MS;
 
 /**
- * Returns the longest time that a deployment waits for a StatefulSet. If a rolling restart takes longer, Kubernetes
- * continues the restart, and the next deployment waits for the rest.
+ * Returns the longest time that a deployment waits for a StatefulSet. If a rolling restart takes longer, the next
+ * deployment continues it.
  */
 const maxAwaitMs = (replicas: number): number => Math.max(4, replicas / 3) * HOUR_MS;
 
@@ -34,7 +34,7 @@ export interface NodeSetTimings {
 }
 
 /**
- * Returns how long Pulumi waits for the StatefulSet of a node set to be created, updated or deleted. On creation all
+ * Returns how long a deployment waits for the StatefulSet of a node set to be created, updated or deleted. On creation all
  * pods start together on empty volumes, so a long budget for log recovery counts only up to twice the ready timeout.
  * Updates and deletions handle one pod at a time, so their timeouts grow with the number of pods. Each pod may have to
  * download its images first, because the image check downloads them to only one Kubernetes node.

@@ -5,6 +5,7 @@
 import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { type NodeSetTimings, nodeSetTimeouts, toSecondsRoundedUp } from "./availability.ts";
+import { SKIP_AWAIT_ANNOTATION } from "./commonObjects.ts";
 import type { Labels } from "./labels.ts";
 
 export interface NodeStorageSettings {
@@ -60,6 +61,26 @@ export const volumeSizesAnnotation = (storage: NodeStorageSettings): Record<stri
   [VOLUME_SIZES_ANNOTATION]: listVolumeSizes(storage)
     .map(([name, size]) => `${name}=${size}`)
     .join(","),
+});
+
+/**
+ * The update strategy of brokers, controllers and ZooKeeper. Kubernetes' rolling update would stop a healthy pod while
+ * another pod is down, so a Job restarts the pods instead (see components/rollout/restartObjects.ts). A pod that is
+ * lost in the meantime comes back with the new template, which matches the new ConfigMap.
+ */
+export const NODE_UPDATE_STRATEGY = { type: "OnDelete" } as const;
+
+/**
+ * Returns the annotations of a StatefulSet of brokers, controllers or ZooKeeper. Pulumi must not wait for its pods,
+ * because a pod that is down would keep the Job that replaces it from starting.
+ */
+export const nodeSetAnnotations = (
+  storage: NodeStorageSettings,
+  deletionProtection: boolean,
+): Record<string, string> => ({
+  ...SKIP_AWAIT_ANNOTATION,
+  ...deletionPolicyAnnotation(deletionProtection),
+  ...volumeSizesAnnotation(storage),
 });
 
 /** Returns the claim templates for a StatefulSet's data and log volumes. */

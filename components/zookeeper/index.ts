@@ -6,6 +6,7 @@ import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
 import { buildAllNodeSetArgs, isNodeSetProtected, kafkaNodeSets } from "../nodeSets.ts";
+import { withRestartJob } from "../rollout/restartObjects.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { usesZooKeeperTls } from "./ensembleTls.ts";
 import { kraftMigrationObjects } from "./migrationObjects.ts";
@@ -18,10 +19,13 @@ export const zookeeper = {
   id: "zookeeper",
   type: "ZooKeeperEnsemble",
   dependsOn: ["namespace", ...ACCESS_COMPONENT_IDS, "network-policies", ...PRE_CHANGE_COMPONENT_IDS],
-  objects: ({ stack, rollout, imagePullSecrets }) => {
+  objects: (context) => {
+    const { stack, rollout, imagePullSecrets } = context;
     const args = buildAllNodeSetArgs(stack, rollout.firstVoters).ensemble;
     const deletionProtection = isNodeSetProtected(stack, "ensemble");
-    return args ? zookeeperObjects({ ...args, imagePullSecrets, deletionProtection }) : [];
+    return args
+      ? withRestartJob(context, "zookeeper", zookeeperObjects({ ...args, imagePullSecrets, deletionProtection }))
+      : [];
   },
 } satisfies ComponentDefinition;
 

@@ -6,7 +6,6 @@ import { fileURLToPath } from "node:url";
 import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { parseDocument } from "yaml";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { REFRESH_ENV } from "../../stacks/state/manualEdits/refresh.ts";
 import { defaultEngineEnvironment, type EngineOptions, type PulumiCliRunner } from "./engine.ts";
 
 /** The entry file of a project that `kafka-platform init` created. */
@@ -27,12 +26,9 @@ export interface ProgramProcess {
 
 /** Shares one program process among the operations in `work`, and stops it afterwards. */
 export async function withProgramProcess<
-  O extends EngineOptions & { readonly program?: ProgramProcess | undefined; readonly refresh?: boolean },
+  O extends EngineOptions & { readonly program?: ProgramProcess | undefined },
   T,
 >(options: O, work: (options: O) => Promise<T>): Promise<T> {
-  // A process that was started without the variable cannot be shared.
-  if (options.refresh && options.env?.[REFRESH_ENV] === undefined)
-    return withProgramProcess({ ...options, env: { ...options.env, [REFRESH_ENV]: "true" }, program: undefined }, work);
   if (options.program) return work(options);
   const program = startProgramProcess(options);
   try {

@@ -15,7 +15,7 @@ import { type AppliedSettingsByPath, flattenAppliedSettings, readAppliedValue } 
 import { withDeploymentHistory } from "./history.ts";
 import { defaultPoolSize, findBrokerChanges } from "./pools/brokerChanges.ts";
 import type { PreviousUpdate, RolloutRecord } from "./read.ts";
-import { type EditedNodeSets, formatPodSetLines } from "./restartPlan.ts";
+import { formatPodSetLines } from "./restartPlan.ts";
 
 export const isUnfinished = ({ record, stepsFinished }: PreviousUpdate): boolean =>
   record !== undefined && record.number !== stepsFinished;
@@ -74,7 +74,7 @@ const joinIds = (voters: readonly number[] = []): string => voters.join();
 
 /**
  * Returns the rollout record for a deployment of `settings`. The previous record is reused if its deployment finished
- * and it describes the same nodes, unless this deployment restarts them to revert manual edits.
+ * and it describes the same nodes.
  * @param pods the pod sets to create, see {@link RolloutRecord.pods}
  * @param firstVoters see {@link RolloutRecord.firstVoters}
  */
@@ -83,7 +83,6 @@ export function nextRolloutRecord(
   settings: AppliedSettingsByPath,
   pods: readonly string[],
   firstVoters?: readonly number[],
-  edited?: EditedNodeSets,
 ): RolloutRecord {
   const { applied, record, stepsFinished = 0 } = previous;
   const unfinished = isUnfinished(previous);
@@ -91,15 +90,10 @@ export function nextRolloutRecord(
   const earlierSettings =
     record !== undefined && unfinished ? record.begun : applied === undefined ? [] : [recordedValues(applied)];
   const isKnownState = earlierSettings.some((begun) => isDeepStrictEqual(begun, next));
-  const [kept, reverted] = [edited?.kept ?? [], [...(edited?.reverted.keys() ?? [])]];
-  const keepsPods = record?.pods?.join() === pods.join() && reverted.length === 0;
-  const isSame = keepsPods && joinIds(record.firstVoters) === joinIds(firstVoters);
+  const isSame = record?.pods?.join() === pods.join() && joinIds(record.firstVoters) === joinIds(firstVoters);
   if (record !== undefined && !unfinished && isKnownState && isSame) return record;
   const interrupted = record && unfinished ? { record, settings: unfinishedNodeSettings(previous) } : undefined;
   const number = Math.max(record?.number ?? 0, stepsFinished) + 1;
-  const currentEdits = kept.length + reverted.length > 0 ? { number, kept, reverted } : undefined;
-  // The preflight Job runs whenever this field changes, so the field must change only if the Job has a reason to run.
-  const manualEdits = keepsPods && !unfinished ? record.manualEdits : currentEdits;
   return {
     format: 2,
     number,
@@ -110,7 +104,6 @@ export function nextRolloutRecord(
     ...findBrokerChanges(applied, settings, interrupted),
     ...(voterCount(applied) === 1 && voterCount(settings) > 1 ? { growsFromOne: true } : {}),
     ...(firstVoters === undefined ? {} : { firstVoters }),
-    ...(manualEdits && { manualEdits }),
   };
 }
 
@@ -122,10 +115,9 @@ export const createRolloutRecord = (
   settings: Settings,
   previous: PreviousUpdate = {},
   firstVoters?: readonly number[],
-  edited?: EditedNodeSets,
 ): RolloutRecord =>
   withDeploymentHistory(
-    nextRolloutRecord(previous, flattenAppliedSettings(settings), formatPodSetLines(settings), firstVoters, edited),
+    nextRolloutRecord(previous, flattenAppliedSettings(settings), formatPodSetLines(settings), firstVoters),
     previous,
     flattenAppliedSettings(settings),
   );

@@ -13,31 +13,23 @@ import {
   findCopiedFields,
   findFieldConflicts,
   findMissingTemplateFields,
-  isInPodTemplate,
 } from "../apiServer/fieldConflicts.ts";
 import { readAppliedValue } from "./appliedSettings.ts";
 import { previousSettings } from "./foreignObjects.ts";
 import { isUnfinished } from "./interrupted.ts";
 import { planPodChangesWithHistory, type RolledOutTemplates } from "./interruptedPods.ts";
-import { type ComparedObject, mayHaveCurrentPods, needsUpdate } from "./manualEdits/nodeSets.ts";
 import {
   type DesiredObject,
   type LiveKubernetesObject,
   type LiveObjectLookup,
   listDesiredObjects,
 } from "./manualEdits/objects.ts";
-import {
-  formatRestartCause,
-  lookupFailedWarning,
-  type ManualChangeOutcome,
-  manualChangeWarning,
-} from "./manualEdits/warnings.ts";
+import { lookupFailedWarning, type ManualChangeOutcome, manualChangeWarning } from "./manualEdits/warnings.ts";
 import type { PreviousUpdate } from "./read.ts";
-import type { EditedNodeSets } from "./restartPlan.ts";
 
 export { type LiveKubernetesObject, type LiveObjectLookup, listLiveObjectsInCluster } from "./manualEdits/objects.ts";
 
-export interface ManualChanges extends EditedNodeSets {
+export interface ManualChanges {
   readonly warnings: readonly SettingsProblem[];
   /** Whether brokers or controllers were added by hand. They must be drained before their StatefulSet is scaled down again. */
   readonly hasExtraNodes: boolean;
@@ -47,16 +39,16 @@ export interface ManualChanges extends EditedNodeSets {
 export interface EngineView {
   readonly stored?: readonly LiveKubernetesObject[];
   readonly rolledOut?: RolledOutTemplates;
-  readonly isRefreshing?: boolean;
 }
 
-const NO_MANUAL_CHANGES: ManualChanges = {
-  warnings: [],
-  hasExtraNodes: false,
-  kept: [],
-  reverted: new Map(),
-  partlyCurrent: [],
-};
+interface ComparedObject {
+  readonly desired: DesiredObject;
+  readonly live: LiveKubernetesObject;
+  /** Only StatefulSets and Deployments have a stored form. */
+  readonly stored: LiveKubernetesObject | undefined;
+}
+
+const NO_MANUAL_CHANGES: ManualChanges = { warnings: [], hasExtraNodes: false };
 
 /**
  * Finds the fields that were changed by hand, by comparing the running objects with those that the settings describe. A
@@ -66,7 +58,7 @@ export async function findManualChanges(
   previous: PreviousUpdate,
   settings: Settings,
   list: LiveObjectLookup,
-  { stored = [], rolledOut, isRefreshing = false }: EngineView = {},
+  { stored = [], rolledOut }: EngineView = {},
 ): Promise<ManualChanges> {
   const { applied } = previous;
   if (applied === undefined) return NO_MANUAL_CHANGES;
@@ -77,26 +69,16 @@ export async function findManualChanges(
     return { ...NO_MANUAL_CHANGES, warnings: [lookupFailedWarning(getErrorMessage(error))] };
   }
   const extra = setsWithExtraNodes(previous, settings, live);
-  const context = { previous, settings, isRefreshing, isFullUpdate: extra.size > 0 || isUnfinished(previous) };
   const nodeSets = previousSettings(previous, settings)
     ? planPodChangesWithHistory(previous, applied, settings, rolledOut)
     : [];
   const desired = listDesiredObjects(settings);
   const warnings: SettingsProblem[] = [];
-  const kept: string[] = [];
-  const partlyCurrent: string[] = [];
-  const reverted = new Map<string, string[]>();
   for (const object of pairObjects(desired, live, stored)) {
     const { kind, name } = object.desired;
     const nodeSet = nodeSets.find((set) => kind === "StatefulSet" && set.name === name);
     const conflicts = findConflicts(object, nodeSet?.restart === false, isUnfinished(previous));
-    let outcome: ManualChangeOutcome = "unknown";
-    if (nodeSet && conflicts.some(isInPodTemplate)) {
-      outcome = nodeSet.restart || needsUpdate(object, context) ? "reverted" : "kept";
-      if (outcome === "kept") kept.push(name);
-      else reverted.set(name, conflicts.filter(isInPodTemplate).map(formatRestartCause));
-    }
-    if (nodeSet && mayHaveCurrentPods(object, nodeSet.restart)) partlyCurrent.push(name);
+    const outcome: ManualChangeOutcome = nodeSet === undefined ? "unknown" : nodeSet.restart ? "restarted" : "deferred";
     for (const conflict of conflicts) {
       const isDrained = kind === "StatefulSet" && extra.has(name) && conflict.path === "spec.replicas";
       warnings.push(
@@ -104,7 +86,7 @@ export async function findManualChanges(
       );
     }
   }
-  return { warnings, hasExtraNodes: extra.size > 0, kept, reverted, partlyCurrent };
+  return { warnings, hasExtraNodes: extra.size > 0 };
 }
 
 function pairObjects(

@@ -47,27 +47,6 @@ export interface PodSetChange {
    * - `undone`: this deployment returns the restarted pods to the previous template.
    */
   readonly interruption?: "done" | "continued" | "undone";
-  /** See {@link EditedNodeSets.partlyCurrent}. */
-  readonly isPartlyCurrent?: boolean;
-}
-
-/** The StatefulSets whose pod templates were edited by hand (see stacks/state/manualEdits/nodeSets.ts). */
-export interface EditedNodeSets {
-  /** The StatefulSets that the deployment leaves as they are. */
-  readonly kept: readonly string[];
-  /** The StatefulSets whose edits the deployment reverts, each with one restart reason for each field. */
-  readonly reverted: ReadonlyMap<string, readonly string[]>;
-  /** The StatefulSets in which some pods may already have the template that the deployment applies. */
-  readonly partlyCurrent: readonly string[];
-}
-
-/** Adds the restart that follows from reverting manual edits, which happens whatever an interrupted deployment did. */
-export function withRevertedEdits(change: PodSetChange, edited: EditedNodeSets | undefined): PodSetChange {
-  const causes = edited?.reverted.get(change.name);
-  const marked = edited?.partlyCurrent.includes(change.name) ? { ...change, isPartlyCurrent: true } : change;
-  if (causes === undefined || change.replicas.includes(0)) return marked;
-  const { interruption, reasons, ...set } = marked;
-  return { ...set, restart: true, reasons: [...(interruption === "done" ? [] : reasons), ...causes], live: [] };
 }
 
 export const podTemplateDigests = (settings: AppliedSettings): PodTemplateDigests =>
@@ -166,17 +145,11 @@ function changedLogLevels(before: AppliedSettingsByPath, after: AppliedSettingsB
     .map((path) => formatSettingChange(path, before, after));
 }
 
-/**
- * Formats the restart plan as lines of text. The list is empty if no pod is touched and nothing is updated live.
- * @param restartTogether the value of `kafka.restartTogether`
- */
-export function formatRestartPlan(changes: readonly PodSetChange[], restartTogether = false): string[] {
+/** Formats the restart plan as lines of text. The list is empty if no pod is touched and nothing is updated live. */
+export function formatRestartPlan(changes: readonly PodSetChange[]): string[] {
   const isUnchanged = ({ restart, live, interruption, replicas: [before, after] }: PodSetChange) =>
     !restart && interruption === undefined && live.length === 0 && before === after;
-  if (changes.every(isUnchanged)) return [];
-  const restartingPools = changes.filter(({ role, restart }) => role === "brokers" && restart).length;
-  const together = `kafka.restartTogether: ${restartingPools} pools restart at the same time, so partitions may be unavailable`;
-  return [...changes.flatMap(formatPodSetChange), ...(restartTogether && restartingPools > 1 ? [together] : [])];
+  return changes.every(isUnchanged) ? [] : changes.flatMap(formatPodSetChange);
 }
 
 const CONDITIONS = {
@@ -195,7 +168,6 @@ function formatPodSetChange({
   reasons: because,
   live,
   interruption,
-  isPartlyCurrent,
 }: PodSetChange): string[] {
   if (before === 0 && after === 0) return [];
   const podRange = (from: number, to: number) =>
@@ -203,8 +175,7 @@ function formatPodSetChange({
   const remaining = Math.min(before, after);
   const how = remaining > 1 ? "restart, one at a time" : hasOtherPools ? "restarts" : "restarts, with downtime";
   const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
-  const exception = isPartlyCurrent ? ", except for any pod that already has the new template" : "";
-  const condition = interruption === undefined ? exception : CONDITIONS[interruption];
+  const condition = interruption === undefined ? "" : CONDITIONS[interruption];
   const reasons = because.map((reason) => `  ${reason}`);
   return [
     ...(after > before ? [`${label}: ${podRange(before, after)} ${after - before === 1 ? "is" : "are"} added`] : []),

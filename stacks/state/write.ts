@@ -37,7 +37,7 @@ import {
   type RolloutProgress,
   type RolloutRecord,
 } from "./read.ts";
-import { type EditedNodeSets, formatRestartPlan, podTemplateDigests, withRevertedEdits } from "./restartPlan.ts";
+import { formatRestartPlan, podTemplateDigests } from "./restartPlan.ts";
 import { formatTopicPlan } from "./topicPlan.ts";
 import { formatUserPlan } from "./userPlan.ts";
 
@@ -143,11 +143,10 @@ export function buildChangeOutputs(
   isComplete: pulumi.Output<boolean>,
   rolledOut: RolledOutTemplates = {},
   removed: RemovedBrokers = {},
-  edited?: EditedNodeSets,
 ): ChangeOutputs {
   const currentIfComplete = <T>(current: T, before: T | undefined): pulumi.Output<T> =>
     isComplete.apply<T>((complete) => (complete || before === undefined ? current : before));
-  const plans: PlanOutputs = { ...buildPlans(previous, settings, rolledOut, removed, edited), volumePlan };
+  const plans: PlanOutputs = { ...buildPlans(previous, settings, rolledOut, removed), volumePlan };
   const planEntries = PLAN_OUTPUT_NAMES.flatMap((name) => {
     const before = previous[name];
     const current = plans[name]?.length ? plans[name] : before;
@@ -174,19 +173,13 @@ function buildPlans(
   settings: Settings,
   rolledOut: RolledOutTemplates,
   removed: RemovedBrokers,
-  edited: EditedNodeSets | undefined,
 ): PlanOutputs {
   const { applied } = previous;
   const before = applied && restoreAppliedSettings(withUnmanagedTopics(applied, previous), settings);
   if (applied === undefined || before === undefined || before instanceof Error) return {};
   return {
     restartPlan: distinctFrom(previous.restartPlan, [
-      ...formatRestartPlan(
-        planPodChangesWithHistory(previous, applied, settings, rolledOut).map((change) =>
-          withRevertedEdits(change, edited),
-        ),
-        settings.kafka.restartTogether,
-      ),
+      ...formatRestartPlan(planPodChangesWithHistory(previous, applied, settings, rolledOut)),
       ...formatKsqldbMove(settings, rolledOut),
       ...formatCertificateRestarts(previous, settings, removed),
     ]),

@@ -7,13 +7,17 @@ import type { VolumeReplacementInput } from "./input.ts";
 export const replaceVolumesCommand = defineJsonCommand<VolumeReplacementInput>({
   name: "new-volumes",
   description: "Replace the brokers' volumes one broker at a time, each while all other replicas are in sync",
-  async run(input, { env, clusterId, deadline, connected, out }) {
+  async run(input, { env, clusterId, deadline, connected, stopped, out }) {
     const { runVolumeReplacementJob } = await import("./replace.ts");
     const { createBrokerVolumeClient } = await import("./kubernetes.ts");
     const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
-    const brokers = createBrokerVolumeClient(createInClusterApiClient(env), input);
-    const report = await connected((cluster) =>
-      runVolumeReplacementJob({ cluster, brokers, clusterId, deadline, say: out.progress }, input),
+    const { openLease, runWithLease } = await import("../../shared/runtime/lease.ts");
+    const api = createInClusterApiClient(env);
+    const [brokers, lease] = [createBrokerVolumeClient(api, input), openLease(api, env)];
+    const report = await runWithLease(lease, stopped(), () =>
+      connected((cluster) =>
+        runVolumeReplacementJob({ cluster, brokers, clusterId, deadline, lease, say: out.progress }, input),
+      ),
     );
     out.document(report);
     return report.outcome === "refused" ? AGENT_EXIT_CODES.refused : AGENT_EXIT_CODES.ok;

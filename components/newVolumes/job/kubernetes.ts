@@ -1,6 +1,6 @@
 /** Accesses the brokers' StatefulSet, pods and claims through the API server. */
 import type { V1PersistentVolumeClaim, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
-import { createNodePodClient } from "../../rollout/job/renewals/kubernetes.ts";
+import { evictPod } from "../../rollout/job/restart/pods.ts";
 import { parseClaimBytes } from "../../rollout/job/volumes/claims.ts";
 import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../shared/runtime/apiServer.ts";
@@ -61,13 +61,11 @@ type StatefulSet = KubernetesObjectJson<V1StatefulSet> & HasReplicaCountSpec;
 function findStatefulSetProblem(set: StatefulSet | undefined, desired: DesiredBrokerVolumes): string | undefined {
   const name = `StatefulSet ${desired.set}`;
   if (set === undefined || set.metadata.deletionTimestamp !== undefined) return `there is no ${name}`;
-  const { spec, status } = set;
+  const { spec } = set;
   if (!claimTemplatesMatch(spec.volumeClaimTemplates ?? [], desired))
     return `${name} has different volume claim templates`;
   if (spec.replicas !== desired.replicas) return `${name} has ${spec.replicas} replicas, expected ${desired.replicas}`;
-  const isRolled =
-    status?.observedGeneration === set.metadata.generation && status?.updatedReplicas === status?.replicas;
-  return isRolled ? undefined : `${name} is in a rolling restart`;
+  return undefined;
 }
 
 export function createBrokerVolumeClient(api: ApiServerClient, desired: DesiredBrokerVolumes): BrokerVolumeClient {
@@ -117,6 +115,6 @@ export function createBrokerVolumeClient(api: ApiServerClient, desired: DesiredB
       const answer = await api.send("DELETE", { api: "api/v1", plural: "persistentvolumeclaims", name }, options);
       if (answer.code !== 404) responseBodyOrThrow(answer, `claim ${name}`);
     },
-    evict: (name, uid, dryRun) => createNodePodClient(dryRun === true ? dryRunApi : api).evict(name, uid),
+    evict: (name, uid, dryRun) => evictPod(dryRun === true ? dryRunApi : api, name, uid),
   };
 }

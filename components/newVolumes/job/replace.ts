@@ -3,10 +3,12 @@
  * both, and Kafka replicates the data to the new volumes. Each round decides from the current cluster state, so a run
  * can be interrupted at any point and the next run continues.
  */
-import { setTimeout } from "node:timers/promises";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
-import { describeError, isTransientError } from "../../../kafka/client/retry.ts";
+import { describeError, isTransientError, TransientError } from "../../../kafka/client/retry.ts";
 import { MAX_QUORUM_LAG_MS } from "../../brokers/job/sidecar/rules.ts";
+import { type Clock, type RestartTarget, runRestartLoop, SYSTEM_CLOCK } from "../../rollout/job/restart/loop.ts";
+import type { NodePod } from "../../rollout/job/restart/nodePod.ts";
+import type { OperationsLease } from "../../shared/runtime/lease.ts";
 import type { VolumeReplacementInput, VolumeReplacementReport } from "./input.ts";
 import { checkBrokerDataRedundancy, findVolumeReplacementBlockers } from "./kafka.ts";
 import type { BrokerVolumeClient, BrokerWithClaims } from "./kubernetes.ts";
@@ -19,7 +21,9 @@ export interface VolumeReplacementJobContext {
   /** The deadline, in milliseconds since the epoch. */
   readonly deadline: number;
   readonly say: (line: string) => void;
-  readonly clock?: { now(): number; sleep(ms: number): Promise<void> };
+  readonly clock?: Clock;
+  /** By default the run takes no part in the Lease. */
+  readonly lease?: OperationsLease;
 }
 
 const ROUND_MS = 1_000;
@@ -29,34 +33,29 @@ const ROUND_MS = 1_000;
  */
 const STEADY_MS = MAX_QUORUM_LAG_MS + 2 * ROUND_MS;
 
-/** A report ends the run. A list of messages says what the run is waiting for. */
-type RoundResult = VolumeReplacementReport | readonly string[];
+/** Ends a run with problems that waiting will not fix. */
+class Refusal extends Error {
+  readonly reasons: readonly string[];
 
-/** Strips the partition names from a message, because they change in every round. */
-const withoutPartitionNames = (line: string): string => line.replace(/^\d+ partitions? ([^:]*).*/, "$1");
+  constructor(reasons: readonly string[]) {
+    super(reasons.join("; "));
+    this.reasons = reasons;
+  }
+}
 
 export async function runVolumeReplacementJob(
   context: VolumeReplacementJobContext,
   input: VolumeReplacementInput,
 ): Promise<VolumeReplacementReport> {
-  const { clock = { now: Date.now, sleep: (ms: number) => setTimeout(ms) } } = context;
-  let [steadySince, lastLine] = [Number.POSITIVE_INFINITY, ""];
-  for (;;) {
-    const isSteady = clock.now() - steadySince >= STEADY_MS;
-    const round = await (input.action === "check"
-      ? checkRound(context, input)
-      : replaceRound(context, input, isSteady)
-    ).catch((error: unknown) => {
-      if (!isTransientError(error)) throw error;
-      return [describeError(error)];
-    });
-    if ("outcome" in round) return round;
-    steadySince = round.length > 0 ? Number.POSITIVE_INFINITY : Math.min(steadySince, clock.now());
-    if (round.length > 0 && clock.now() > context.deadline) return { outcome: "refused", reasons: round };
-    const [line = lastLine] = round;
-    if (withoutPartitionNames(line) !== withoutPartitionNames(lastLine)) context.say(`waiting: ${line}`);
-    lastLine = line;
-    await clock.sleep(ROUND_MS);
+  if (input.action === "check") return checkUntilDeadline(context, input);
+  const { deadline, say, clock } = context;
+  try {
+    const options = { deadline, say, clock, period: ROUND_MS, startTimeout: Number.POSITIVE_INFINITY };
+    const { problems } = await runRestartLoop(volumeReplacementTarget(context, input), options);
+    return problems.length > 0 ? { outcome: "refused", reasons: problems } : { outcome: "done" };
+  } catch (error) {
+    if (error instanceof Refusal) return { outcome: "refused", reasons: error.reasons };
+    throw error;
   }
 }
 
@@ -100,7 +99,27 @@ async function assessQueue(
   return { ...assessment, refusals: [...foreign, ...assessment.refusals] };
 }
 
-async function checkRound(context: VolumeReplacementJobContext, input: VolumeReplacementInput): Promise<RoundResult> {
+async function checkUntilDeadline(
+  context: VolumeReplacementJobContext,
+  input: VolumeReplacementInput,
+): Promise<VolumeReplacementReport> {
+  const { clock = SYSTEM_CLOCK, deadline } = context;
+  for (;;) {
+    const result = await check(context, input).catch((error: unknown) => {
+      if (!isTransientError(error)) throw error;
+      return [describeError(error)];
+    });
+    if ("outcome" in result) return result;
+    if (clock.now() > deadline) return { outcome: "refused", reasons: result };
+    await clock.sleep(ROUND_MS);
+  }
+}
+
+/** @returns the report, or the problems that may resolve by themselves */
+async function check(
+  context: VolumeReplacementJobContext,
+  input: VolumeReplacementInput,
+): Promise<VolumeReplacementReport | readonly string[]> {
   const { brokers } = await context.brokers.look();
   const queue = replacementQueue(brokers);
   const { refusals, ...assessment } = await assessQueue(context, input, queue);
@@ -113,34 +132,73 @@ async function checkRound(context: VolumeReplacementJobContext, input: VolumeRep
   return { outcome: "planned", claims, ...assessment };
 }
 
-async function replaceRound(
-  context: VolumeReplacementJobContext,
-  input: VolumeReplacementInput,
-  isSteady: boolean,
-): Promise<RoundResult> {
-  const { problem, brokers } = await context.brokers.look();
-  const queue = replacementQueue(brokers);
-  const [next] = queue;
-  if (next !== undefined && problem !== undefined) return [problem];
-  const claims = next ? claimsToReplace(next).filter(({ isDeleted }) => !isDeleted) : [];
-  if (next !== undefined && next.podUid === undefined && claims.length === 0)
-    return [`the old pod and claims of ${next.name} still exist`];
-  // This slower check comes first, so that the check of the replicas is still fresh when a claim is deleted.
-  const { refusals = [] } = next && isSteady ? await assessQueue(context, input, queue) : {};
-  if (refusals.length > 0) return { outcome: "refused", reasons: refusals };
-  const waiting = await findBlockers(context, input, brokers, next);
-  if (waiting.length > 0 || !isSteady) return waiting;
-  if (next === undefined) return { outcome: "done" };
+/** A pod that is not scheduled has no uid here, but its claims can still be replaced. */
+function toNodePod(broker: BrokerWithClaims): NodePod {
+  const { name, podUid, isReady } = broker;
+  const claims = claimsToReplace(broker);
+  const uid = podUid ?? claims.find(({ isDeleted }) => !isDeleted)?.uid;
+  const isGone = uid === undefined && claims.length > 0;
+  return {
+    ...{ name, uid, isReady, isServing: false, mayStopUnready: true, required: "changed" },
+    condition: isGone ? "still has its old pod and claims" : "is not Ready",
+    restartReason: claims.length > 0 ? "it gets new volumes" : undefined,
+  };
+}
 
-  // Deleting a claim cannot be undone, so first check that the pod can be evicted.
-  const { name, podUid } = next;
-  const evict = async (dryRun: boolean) =>
-    podUid === undefined ? undefined : context.brokers.evict(name, podUid, dryRun);
-  const evictionProblem = await evict(true);
-  if (evictionProblem !== undefined) return [evictionProblem];
-  for (const claim of claims) {
-    await context.brokers.deleteClaim(claim);
-    context.say(`- claim ${claim.name} (${claim.size}, class ${claim.class ?? "none"})`);
-  }
-  return [(await evict(false)) ?? `pod ${name} is stopping`];
+function volumeReplacementTarget(context: VolumeReplacementJobContext, input: VolumeReplacementInput): RestartTarget {
+  const { clock = SYSTEM_CLOCK, lease, say } = context;
+  let brokers: readonly BrokerWithClaims[] = [];
+  let rounds = 0;
+  /** Since when the cluster has been free of blockers, and the last round in which it was. */
+  let steady = { since: 0, lastCheck: Number.NEGATIVE_INFINITY };
+  const findUnsteadiness = async (next: BrokerWithClaims | undefined): Promise<string[]> => {
+    const since = steady.lastCheck === rounds - 1 ? steady.since : clock.now();
+    const isSteady = clock.now() - since >= STEADY_MS;
+    // This slower check comes first, so that the check of the replicas is still fresh when a claim is deleted.
+    const { refusals = [] } = next && isSteady ? await assessQueue(context, input, replacementQueue(brokers)) : {};
+    if (refusals.length > 0) throw new Refusal(refusals);
+    const blockers = await findBlockers(context, input, brokers, next);
+    if (blockers.length > 0) return blockers;
+    steady = { since, lastCheck: rounds };
+    return isSteady ? [] : ["the cluster must stay in sync for a few seconds"];
+  };
+  return {
+    async readPods() {
+      rounds += 1;
+      await lease?.confirm();
+      const found = await context.brokers.look();
+      brokers = found.brokers;
+      const queue = replacementQueue(brokers);
+      const isFinished = queue.length === 0 && brokers.every(({ isReady }) => isReady);
+      // The last broker must be in sync, and a voter again, before the run may end.
+      const waiting = isFinished
+        ? await findUnsteadiness(undefined)
+        : queue.length > 0 && found.problem
+          ? [found.problem]
+          : [];
+      if (waiting.length > 0) throw new TransientError(waiting.join("; "));
+      return brokers.map(toNodePod);
+    },
+    async choose(_candidates, pods) {
+      const [next] = replacementQueue(brokers);
+      const waiting = await findUnsteadiness(next);
+      return (waiting.length === 0 && pods.find(({ name }) => name === next?.name)) || waiting;
+    },
+    async stop({ name }) {
+      const broker = brokers.find((each) => each.name === name);
+      const podUid = broker?.podUid;
+      const evict = async (dryRun: boolean) =>
+        podUid === undefined ? undefined : context.brokers.evict(name, podUid, dryRun);
+      // Deleting a claim cannot be undone, so first check that the pod can be evicted.
+      const refusal = await evict(true);
+      if (refusal !== undefined) return refusal;
+      await lease?.confirm();
+      for (const claim of broker ? claimsToReplace(broker).filter(({ isDeleted }) => !isDeleted) : []) {
+        await context.brokers.deleteClaim(claim);
+        say(`- claim ${claim.name} (${claim.size}, class ${claim.class ?? "none"})`);
+      }
+      steady = { since: 0, lastCheck: Number.NEGATIVE_INFINITY };
+      return evict(false);
+    },
+  };
 }

@@ -1,70 +1,71 @@
 /** The agent commands that run before, during and after a change to the Kafka or ZooKeeper pods. */
 import type { VoterEndpoint } from "../../../kafka/client/apis.ts";
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
-import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
 import type { ImageCheckSpec } from "./preflight/images.ts";
-import type { KubernetesPreflightPlan } from "./preflight/nodeChecks.ts";
-import type { PlannedStatefulSet } from "./preflight/nodePods.ts";
 import type { PreflightOptions } from "./preflight/options.ts";
 import type { RemainingBroker } from "./reassign/remaining.ts";
 import type { CertificateRestartTiming, StatefulSetCertificateRef } from "./renewals/nodes.ts";
+import type { DeployedNodeSet } from "./restart/outdated.ts";
+import type { RequestedPod } from "./restart/requested.ts";
+import type { NodeGroup } from "./restart/target.ts";
 import type { BrokerLoadBalancers } from "./settle/loadBalancers.ts";
 import type { PostRolloutOptions } from "./settle/settle.ts";
 import type { DesiredClaimSize } from "./volumes/claims.ts";
 
 export interface PreflightInput
-  extends Omit<PreflightOptions, "brokers" | "declaredBrokers" | "clusterId" | "deadline" | "nodeChecks"> {
+  extends Omit<
+    PreflightOptions,
+    "brokers" | "declaredBrokers" | "clusterId" | "deadline" | "findImageProblems" | "findStuckBrokers"
+  > {
   /** The brokers of a stack with pools. */
   readonly brokers?: readonly RemainingBroker[] | undefined;
-  /** The StatefulSets and images of the deployment. Without them, the preflight does not ask the API server. */
-  readonly nodes?: KubernetesPreflightPlan;
+  /** The images of the nodes. By default they are not checked. */
+  readonly nodes?: { readonly imageCheck: ImageCheckSpec };
 }
 
 export const preflightCommand = defineJsonCommand<PreflightInput>({
   name: "preflight",
-  description: "Before brokers change: check that a rolling restart is safe, and drain brokers that are to be removed",
-  async run(
-    { nodes, brokers: declaredBrokers, ...input },
-    { brokers, clusterId = null, deadline, connected, env, out },
-  ) {
-    const { runPreflight } = await import("./preflight/preflight.ts");
-    const { createNodeChecks } = await import("./preflight/nodeChecks.ts");
-    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
-    const checks = nodes && input.checks ? createNodeChecks(createInClusterApiClient(env), nodes, out) : undefined;
-    const options = { ...input, brokers, declaredBrokers, clusterId, deadline, nodeChecks: checks };
-    return connected((cluster) => runPreflight(cluster, options, out));
-  },
+  description:
+    "Before nodes change: check that the cluster can accept the change, and drain brokers that are to be removed",
+  run: async (input, context) => (await import("./preflight/command.ts")).runPreflightCommand(input, context),
 });
 
 export const checkImagesCommand = defineJsonCommand<{ readonly checks: readonly ImageCheckSpec[] }>({
   name: "images",
   description: "Before pods change: check that the images of the applications can be pulled and have the needed files",
-  async run({ checks }, { env, out }) {
-    const { createNodeChecks } = await import("./preflight/nodeChecks.ts");
-    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
-    const api = createInClusterApiClient(env);
-    const problems: string[] = [];
-    for (const imageCheck of checks)
-      problems.push(...(await createNodeChecks(api, { sets: [], imageCheck }, out).imageProblems()));
-    if (problems.length === 0) return AGENT_EXIT_CODES.ok;
-    for (const problem of problems) out.error(`x ${problem}`);
-    out.error("refused: the image check failed, and no pod was stopped");
-    return AGENT_EXIT_CODES.refused;
-  },
+  run: async ({ checks }, context) => (await import("./preflight/command.ts")).runImageChecks(checks, context),
 });
 
-export const repairPodsCommand = defineJsonCommand<{ readonly sets: readonly PlannedStatefulSet[] }>({
-  name: "repair",
-  description: "While nodes change: replace pods that are down and have a previous template",
-  async run({ sets }, { env, deadline, out }) {
-    const { repairStuckPods } = await import("./preflight/repair.ts");
-    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
-    return repairStuckPods(createInClusterApiClient(env), { sets, deadline }, out);
-  },
+export interface RestartOutdatedInput extends NodeGroup<DeployedNodeSet> {
+  /** False if the stack overrides the rule `preflight`. */
+  readonly checks: boolean;
+}
+
+export const restartOutdatedCommand = defineJsonCommand<RestartOutdatedInput>({
+  name: "restart-outdated",
+  description: "After StatefulSets changed: restart their outdated pods, one at a time, and wait for new pods",
+  run: async (input, context) => (await import("./restart/commands.ts")).restartOutdatedPods(input, context),
+});
+
+export interface RestartRequestedInput {
+  /** All nodes of the stack, with the roles in the order in which they restart. */
+  readonly groups: readonly NodeGroup[];
+  readonly pods: readonly RequestedPod[];
+  /** False if the stack overrides the rule `preflight`. */
+  readonly checks: boolean;
+}
+
+export const restartRequestedCommand = defineJsonCommand<RestartRequestedInput>({
+  name: "restart",
+  description: "Restart the given pods of brokers, controllers or ZooKeeper, one at a time",
+  run: async (input, context) => (await import("./restart/commands.ts")).restartRequestedPods(input, context),
 });
 
 export interface PostRolloutInput
-  extends Omit<PostRolloutOptions, "declaredBrokers" | "voters" | "deadline" | "waitUntilReachable"> {
+  extends Omit<
+    PostRolloutOptions,
+    "declaredBrokers" | "voters" | "deadline" | "waitUntilReachable" | "downBrokers" | "warn"
+  > {
   /** The brokers of a stack with pools. */
   readonly brokers?: readonly RemainingBroker[] | undefined;
   /** If this is set, new brokers get partitions only once their load balancers have addresses. */
@@ -79,26 +80,7 @@ export const postRolloutCommand = defineJsonCommand<PostRolloutInput>({
   name: "settle",
   description:
     "After brokers changed: spread partitions onto new ones, elect preferred leaders, unregister removed ones",
-  async run(
-    { brokers: declaredBrokers, voters, loadBalancers, additionalLoadBalancers = [], ...input },
-    { deadline, connected, env, out },
-  ) {
-    const { runPostRolloutTasks } = await import("./settle/settle.ts");
-    const { waitForNewLoadBalancers } = await import("./settle/loadBalancers.ts");
-    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
-    const listeners = [loadBalancers ?? [], additionalLoadBalancers].flat();
-    const waitUntilReachable: PostRolloutOptions["waitUntilReachable"] =
-      listeners.length > 0
-        ? (brokers, retry) => waitForNewLoadBalancers(createInClusterApiClient(env), listeners, brokers, retry)
-        : undefined;
-    return connected((cluster) =>
-      runPostRolloutTasks(
-        cluster,
-        { ...input, declaredBrokers, voters: voters && new Map(voters), waitUntilReachable, deadline },
-        out,
-      ),
-    );
-  },
+  run: async (input, context) => (await import("./settle/command.ts")).runSettleCommand(input, context),
 });
 
 export const expandVolumesCommand = defineJsonCommand<{
@@ -118,20 +100,12 @@ export const expandVolumesCommand = defineJsonCommand<{
 export interface CertificateRestartInput extends CertificateRestartTiming {
   /** The StatefulSets, in the order in which they are restarted. */
   readonly sets: readonly StatefulSetCertificateRef[];
+  /** All nodes of those StatefulSets' roles. Without them, only the readiness of the pods decides when a pod may stop. */
+  readonly groups?: readonly NodeGroup[] | undefined;
 }
 
 export const certificateRestartCommand = defineJsonCommand<CertificateRestartInput>({
   name: "renew",
   description: "Restart nodes that use an outdated certificate, one at a time",
-  async run({ sets, ...timing }, { env, deadline, out }) {
-    const { restartForNewCertificates } = await import("./renewals/renew.ts");
-    const { createNodePodClient } = await import("./renewals/kubernetes.ts");
-    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
-    return restartForNewCertificates(
-      createNodePodClient(createInClusterApiClient(env)),
-      sets,
-      { ...timing, deadline },
-      out,
-    );
-  },
+  run: async (input, context) => (await import("./renewals/command.ts")).runRenewCommand(input, context),
 });

@@ -12,6 +12,7 @@ import {
   type NodeSelection,
   statelessPodPlacement,
 } from "../pod.ts";
+import { LEASE_HOLDER_ENV } from "./operationsLease.ts";
 
 export interface AgentRuntime {
   /** The ConfigMap that holds the agent's program. */
@@ -52,6 +53,8 @@ export interface AgentInvocation {
   readonly variables?: Readonly<Record<string, pulumi.Input<string>>>;
   /** Whether the pod gets its ServiceAccount's token. Defaults to false. */
   readonly apiToken?: boolean;
+  /** Whether the Job takes part in the Lease, for which its account needs `LEASE_RULES`. Defaults to false. */
+  readonly usesLease?: boolean;
   /** Use `Always` for a Deployment. The default is `Never`, which keeps a Job's failed pod and its log. */
   readonly restartPolicy?: "Always" | "Never";
   /** The ports that the command listens on. Defaults to none. */
@@ -95,7 +98,10 @@ export function agentPodSpec(runtime: AgentRuntime, run: AgentInvocation): types
         name: run.role,
         image: runtime.image,
         command: ["node", `${PROGRAM_DIR}/agent.mjs`, run.role, ...run.args, ...clientConfigArgs],
-        env: Object.entries({ KAFKA_BROKERS: run.brokers, ...run.variables }).map(([name, value]) => ({ name, value })),
+        env: [
+          ...Object.entries({ KAFKA_BROKERS: run.brokers, ...run.variables }).map(([name, value]) => ({ name, value })),
+          ...(run.usesLease ? LEASE_HOLDER_ENV : []),
+        ],
         resources: runtime.resources,
         ...(run.ports && { ports: [...run.ports] }),
         ...run.probes,

@@ -14,7 +14,7 @@ const REPORT_TIMEOUT_MS = 20_000;
 /**
  * Returns the name of the Job that this pod belongs to. A pod's name is the Job's name plus a five-character suffix.
  */
-export const currentJobName = (): string => hostname().replace(/-[^-]+$/, "");
+export const currentJobName = (): string => process.env["JOB_NAME"] ?? hostname().replace(/-[^-]+$/, "");
 
 export async function reportJobProblem(api: () => ApiServerClient, problem: string, out: Reporter): Promise<void> {
   const job = currentJobName();

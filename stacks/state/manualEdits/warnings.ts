@@ -5,19 +5,25 @@ import { MANUAL_CHANGE_RULES } from "../../settings/rules/inCluster.ts";
 
 const [CHANGED_BY_HAND, NOT_CHECKED] = MANUAL_CHANGE_RULES;
 const MAX_VALUE_LENGTH = 60;
-const KEPT = "this deployment leaves the StatefulSet as it is";
 
-/** What the deployment does to a manual change. With `unknown`, that depends on whether Pulumi updates the object. */
-export type ManualChangeOutcome = "drained" | "reverted" | "kept" | "unknown";
+/**
+ * What the deployment does to a manual change.
+ * - `drained`: it removes the nodes that were added by hand.
+ * - `restarted`: it updates the nodes' StatefulSet and restarts the pods.
+ * - `deferred`: it may update the nodes' StatefulSet, but restarts no pod.
+ * - `unknown`: that depends on whether Pulumi updates the object.
+ */
+export type ManualChangeOutcome = "drained" | "restarted" | "deferred" | "unknown";
 
 const undoVerb = ({ found, wanted }: FieldConflict): string =>
   wanted === undefined ? "removes" : found === undefined ? "restores" : "overwrites";
 
 function describeEffect(conflict: FieldConflict, outcome: ManualChangeOutcome): string {
   if (outcome === "drained") return "this deployment drains the extra nodes and then removes them";
-  const effect = `${undoVerb(conflict)} the field${isInPodTemplate(conflict) ? ", which restarts its pods" : ""}`;
-  if (outcome === "reverted") return `this deployment ${effect}`;
-  if (outcome === "kept") return `a later update of this object ${effect} (${KEPT})`;
+  const pods =
+    outcome === "deferred" ? ", but its pods keep running until their next restart" : ", which restarts its pods";
+  const effect = `${undoVerb(conflict)} the field${isInPodTemplate(conflict) ? pods : ""}`;
+  if (outcome === "restarted" && isInPodTemplate(conflict)) return `this deployment ${undoVerb(conflict)} the field`;
   // A refresh compares only the fields that the program specifies.
   return conflict.wanted === undefined
     ? `any update of this object ${effect}`
@@ -50,10 +56,6 @@ export function manualChangeWarning(
   const difference = wantedText === undefined ? "" : `, but the stack file specifies ${wantedText}`;
   return { ...problem, message: `${manager} set ${path} of ${title} to ${value}${difference}.`, found: value + author };
 }
-
-/** Returns the line of the restart plan for a reverted field. */
-export const formatRestartCause = (conflict: FieldConflict): string =>
-  `a manual change: the deployment ${undoVerb(conflict)} ${conflict.path}`;
 
 /**
  * Formats a value for a warning. Returns undefined if the value is long or comes from a field that may contain a
@@ -90,6 +92,6 @@ const LOCATION = /^\s*\[changed-by-hand\] (\w+) (\S+)(?: in namespace (\S+))?, (
 
 export function parseManualChangeWarning(text: string): ReportedManualChange | undefined {
   const [, kind, name = "", namespace, path = ""] = LOCATION.exec(text) ?? [];
-  if (kind === undefined || text.includes(KEPT)) return undefined;
+  if (kind === undefined) return undefined;
   return { kind, name, namespace, path, verb: /(removes|restores) the field/.exec(text)?.[1] ?? "overwrites" };
 }

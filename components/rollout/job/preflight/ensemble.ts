@@ -1,7 +1,4 @@
-/**
- * Checks that a ZooKeeper ensemble can tolerate a rolling restart. Kubernetes replaces the pod with the highest ordinal
- * even if other pods are unhealthy, so if one member is down, the next restart could lose the majority.
- */
+/** Asks the members of a ZooKeeper ensemble whether it can spare a member, and whether it can grow. */
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
 import { majoritySize } from "../../../../kafka/quorum.ts";
@@ -31,11 +28,25 @@ export async function findEnsembleProblems(members: readonly string[]): Promise<
   const hasQuorum = serving.length >= majoritySize(size);
   if (!hasQuorum || serving.length >= size || serving.length > majoritySize(size)) return [];
   const silent = answers.filter(({ serves }) => !serves).map(({ address }) => address);
-  // A rolling restart begins with the last member, and may be the change that fixes it.
+  // The StatefulSet of a standalone ensemble restarts its last member first, which may be what fixes that member.
   if (silent[0] === members[size - 1]) return [];
   return [
     `ZooKeeper has ${serving.length} of ${size} members serving, and would lose its majority if one more stopped: ${silent.join(", ")}`,
   ];
+}
+
+const pod = (address: string): string => address.split(".")[0] ?? address;
+
+/** Returns the pod of the leader, if there is one, and the pods of the members that neither lead nor follow. */
+export async function readEnsembleState(
+  members: readonly string[],
+): Promise<{ leader: string | undefined; silent: string[] }> {
+  const answers = await Promise.all(members.map(readMemberStatus));
+  const leader = answers.find(({ leads }) => leads);
+  return {
+    leader: leader && pod(leader.address),
+    silent: answers.filter(({ serves }) => !serves).map(({ address }) => pod(address)),
+  };
 }
 
 /**
@@ -48,7 +59,6 @@ export async function findEnsembleGrowthBlocker(members: readonly string[]): Pro
   const answers = await Promise.all(members.map(readMemberStatus));
   const size = Math.max(0, ...answers.map(({ listed }) => listed));
   if (size === 0 || size >= members.length) return undefined;
-  const pod = (address: string) => address.split(".")[0] ?? address;
   const silent = answers.slice(0, size).filter(({ serves }) => !serves);
   if (size - silent.length < Math.min(size, majoritySize(members.length))) {
     const names = silent.map(({ address }) => pod(address)).join(", ");

@@ -1,8 +1,6 @@
 /**
- * Checks that a cluster can tolerate a rolling restart. The quorum must be able to lose a voter, and every partition
- * must be writable, fully replicated and not being reassigned. A rolling restart begins with the last node and waits
- * until that node is healthy. It may therefore begin if only the last node is down, and it can be the fix, for example
- * after a change that keeps nodes from starting.
+ * Checks that a cluster is healthy enough to give up a broker. The quorum must be able to lose a voter, and every
+ * partition must be writable, fully replicated and not being reassigned.
  */
 import { UnsupportedApiError } from "@platformatic/kafka";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
@@ -16,13 +14,7 @@ import { type RemainingBrokerOptions, remainingBrokerIds, toRemainingBrokers } f
 import { type ClusterState, formatTopicPartition, type PartitionState, readClusterState } from "../reassign/state.ts";
 
 /** Lagging replicas on brokers that are being removed are ignored. */
-export interface ClusterHealthOptions extends RemainingBrokerOptions {
-  /**
-   * The brokers with which a rolling restart may begin (see components/rollout/job/preflight/poolOrder.ts). Defaults to
-   * the last broker if the stack has no pools, and otherwise to none.
-   */
-  readonly lastBrokerIds?: readonly number[] | undefined;
-}
+export type ClusterHealthOptions = RemainingBrokerOptions;
 
 const MIN_ISR = "min.insync.replicas";
 const formatIds = (ids: readonly number[]) => `[${ids.join(", ")}]`;
@@ -42,21 +34,17 @@ export interface ClusterHealth {
 
 /**
  * Checks the quorum and all partitions.
- * @param repaired the ids of the nodes that the deployment replaces before it stops any other node (see
- * components/rollout/job/preflight/repairPlan.ts)
  * @throws the Kafka client's errors if the cluster does not answer
  */
 export async function checkClusterHealth(
   cluster: KafkaClusterClient,
   options: ClusterHealthOptions,
-  repaired: readonly number[] = [],
 ): Promise<ClusterHealth> {
   const state = await readClusterState(cluster);
   const remainingIds = remainingBrokerIds(toRemainingBrokers(options));
-  const { lastBrokerIds = options.declaredBrokers ? [] : remainingIds.slice(-1) } = options;
-  const others = withoutFirstToRestart(state, remainingIds, lastBrokerIds, repaired);
+  const others = options.declaredBrokers ? state : withoutLastBroker(state, remainingIds);
   const problems = [
-    ...(await quorumProblems(cluster, state, repaired)),
+    ...(await quorumProblems(cluster, state)),
     ...offlineProblems(others),
     ...(await minIsrProblems(cluster, others)),
     ...underReplicationProblems(others, remainingIds),
@@ -76,21 +64,15 @@ export async function checkClusterHealth(
 }
 
 /**
- * Leaves out the partitions whose only out-of-sync replicas are on brokers that restart first. Those are the repaired
- * brokers, and one last broker if it is down and no running broker has to be drained.
+ * Leaves out the partitions that lack only the last broker, if it is down and no running broker has to be drained. The
+ * StatefulSet of standalone brokers restarts that broker first, which may be what fixes it.
  */
-function withoutFirstToRestart(
-  state: ClusterState,
-  remainingIds: readonly number[],
-  lastBrokerIds: readonly number[],
-  repaired: readonly number[],
-): ClusterState {
+function withoutLastBroker(state: ClusterState, remainingIds: readonly number[]): ClusterState {
   const liveIds = state.brokers.map(({ id }) => id);
-  const last = lastBrokerIds.find((id) => !liveIds.includes(id));
-  const isDraining = liveIds.some((id) => !remainingIds.includes(id));
-  const first = last === undefined || isDraining ? repaired : [...repaired, last];
+  const last = remainingIds.at(-1) ?? -1;
+  if (liveIds.includes(last) || liveIds.some((id) => !remainingIds.includes(id))) return state;
   const lacksNoOther = ({ target, isr }: PartitionState) =>
-    target.some((id) => first.includes(id)) && target.every((id) => first.includes(id) || isr.includes(id));
+    target.includes(last) && target.every((id) => id === last || isr.includes(id));
   return { ...state, partitions: state.partitions.filter((partition) => !lacksNoOther(partition)) };
 }
 
@@ -110,11 +92,7 @@ export async function findProgressingMoves(
     .map(({ topic, partition }) => formatTopicPartition(topic, partition));
 }
 
-async function quorumProblems(
-  cluster: KafkaClusterClient,
-  state: ClusterState,
-  repaired: readonly number[],
-): Promise<string[]> {
+async function quorumProblems(cluster: KafkaClusterClient, state: ClusterState): Promise<string[]> {
   try {
     const { errorCode, errorMessage, quorum } = await describeQuorum(cluster);
     if (errorCode !== 0) return [`the quorum does not answer: ${describeErrorCode(errorCode, errorMessage)}`];
@@ -122,8 +100,7 @@ async function quorumProblems(
     const ids = quorum.currentVoters.map(({ replicaId }) => replicaId);
     const late = findLaggingVoterIds(quorum.currentVoters, MAX_QUORUM_LAG_MS);
     const canSpareOne = ids.length - late.length > majoritySize(ids.length);
-    const areRepaired = late.every((id) => repaired.includes(id));
-    if (areRepaired || canSpareOne || late.join() === String(Math.max(...ids))) return [];
+    if (late.length === 0 || canSpareOne || late.join() === String(Math.max(...ids))) return [];
     return [
       `controllers ${formatIds(late)} of ${formatIds(ids)} are lagging, so the quorum would lose its majority if one more stopped`,
     ];

@@ -25,16 +25,35 @@ export interface ReadyContainer {
 /** Splits a command, a script or an error message, so that a path is never mistaken for a part of a longer path. */
 export const splitWords = (text: string): string[] => text.split(/[\s"'`‘’\\=:,]+/);
 
-/** Returns the containers that work in the pods of some apps. An init container is ready once it has succeeded. */
-export async function readReadyContainers(api: ApiServerClient, apps: readonly string[]): Promise<ReadyContainer[]> {
+/** A pod that the images are meant for. */
+export interface CheckedPod {
+  readonly nodeSelector: Readonly<Record<string, string>>;
+  /** The images that its Kubernetes node already has. */
+  readonly images: readonly string[];
+  /** The containers that work. An init container is ready once it has succeeded. */
+  readonly readyContainers: readonly ReadyContainer[];
+}
+
+export async function readCheckedPods(api: ApiServerClient, apps: readonly string[]): Promise<CheckedPod[]> {
   if (apps.length === 0) return [];
   const query = { labelSelector: `app in (${apps.join(",")})` };
   const answer = await api.send<{ items: ApiJson<V1Pod>[] }>("GET", { api: "api/v1", plural: "pods", query });
-  return responseBodyOrThrow(answer, "pods").items.flatMap(({ spec, status }) => {
+  return responseBodyOrThrow(answer, "pods").items.map(({ spec, status }) => {
     const statuses = [...(status?.containerStatuses ?? []), ...(status?.initContainerStatuses ?? [])];
-    return [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]
-      .filter((container) => statuses.some(({ name, ready }) => name === container.name && ready))
-      .map((container) => ({ image: container.image, words: splitWords(JSON.stringify(container)) }));
+    const containersWhere = (test: (found: ContainerStatus) => boolean) =>
+      [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].filter(({ name }) =>
+        statuses.some((found) => found.name === name && test(found)),
+      );
+    return {
+      nodeSelector: spec?.nodeSelector ?? {},
+      images: containersWhere(({ ready, imageID }) => ready === true || Boolean(imageID)).map(
+        ({ image = "" }) => image,
+      ),
+      readyContainers: containersWhere(({ ready }) => ready === true).map((container) => ({
+        image: container.image,
+        words: splitWords(JSON.stringify(container)),
+      })),
+    };
   });
 }
 

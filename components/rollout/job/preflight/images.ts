@@ -7,7 +7,6 @@
  */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { isDeepStrictEqual } from "node:util";
 import type { V1Deployment } from "@kubernetes/client-node";
 import { describeError, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
 import { IMAGE_DOWNLOAD_MS } from "../../../shared/availability.ts";
@@ -23,15 +22,14 @@ import {
   type PodApiResponse,
 } from "./containerState.ts";
 import {
+  type CheckedPod,
   describeMissingFiles,
   hasNeeds,
   type ImageToCheck,
-  type ReadyContainer,
+  readCheckedPods,
   readFailure,
-  readReadyContainers,
   withoutProvenNeeds,
 } from "./imageContents.ts";
-import { APPS_API_PATH, type ObservedStatefulSet } from "./nodePods.ts";
 
 export interface ImageCheckSpec {
   /** The Deployment of the check. Defaults to the Deployment for the nodes' images. */
@@ -67,6 +65,7 @@ const DEFAULT_TIMES: ImageCheckTimeouts = {
   longest: IMAGE_DOWNLOAD_MS,
 };
 const API_WAIT_MS = 30_000;
+const APPS_API_PATH = "apis/apps/v1";
 
 /** Limits of the namespace that reject the pod of the check say nothing about the images. */
 const NAMESPACE_LIMITS = /exceeded quota|failed quota|usage per (?:Container|Pod)|limit to request ratio/;
@@ -84,29 +83,20 @@ interface Verdict {
 }
 
 /** Returns the images that no pod uses yet. Only these must be pulled, so that a registry outage does not block other changes. */
-function newImages(
-  check: ImageCheckSpec,
-  sets: readonly ObservedStatefulSet[],
-  ready: readonly ReadyContainer[],
-): string[] {
-  const selected = sets
-    .flatMap((set) => set.pods)
-    .filter((pod) => isDeepStrictEqual(pod.nodeSelector, check.nodeSelector));
+function newImages({ images, nodeSelector }: ImageCheckSpec, pods: readonly CheckedPod[]): string[] {
+  const hasSelector = (pod: CheckedPod): boolean =>
+    Object.entries(nodeSelector).every(([label, value]) => pod.nodeSelector[label] === value);
   // A pool may have its own node selector, so its pods count once other pods have proved the selector of the check.
-  const pooled = selected.length > 0 ? sets.flatMap((set) => (set.pool ? set.pods : [])) : [];
-  const pods = [...selected, ...pooled];
-  const used = sets.length > 0 ? pods.flatMap(({ images }) => images) : ready.map(({ image }) => image);
-  return check.images.map(({ image }) => image).filter((image) => !used.includes(image));
+  const used = pods.some((pod) => hasSelector(pod) && pod.images.length > 0) ? pods.flatMap((pod) => pod.images) : [];
+  return images.map(({ image }) => image).filter((image) => !used.includes(image));
 }
 
 /**
- * @param sets the StatefulSets of the nodes, or none if the check is for other pods
  * @returns one line for each problem, or none if the deployment may continue
  */
 export async function findImagePullProblems(
   api: ApiServerClient,
   check: ImageCheckSpec,
-  sets: readonly ObservedStatefulSet[],
   out: Reporter,
   times: ImageCheckTimeouts = DEFAULT_TIMES,
 ): Promise<readonly string[]> {
@@ -118,15 +108,16 @@ export async function findImagePullProblems(
     return [];
   };
   try {
-    const ready = await withRetry(() => readReadyContainers(api, apps));
-    const toPull = newImages(check, sets, ready);
+    const pods = await withRetry(() => readCheckedPods(api, apps));
+    const ready = pods.flatMap(({ readyContainers }) => readyContainers);
+    const toPull = newImages(check, pods);
     const images = check.images
       .map((checked) => withoutProvenNeeds(checked, ready))
       .filter((checked) => toPull.includes(checked.image) || hasNeeds(checked));
     if (images.length === 0) return [];
     out.progress(`Checking ${listDistinct(images.map(({ image }) => image))}.`);
     await withRetry(() => scale(api, deployment, 1));
-    const hasPods = ready.length > 0 || sets.some(({ pods }) => pods.length > 0);
+    const hasPods = pods.length > 0;
     const start = Date.now();
     let nextReport = times.download;
     let failingSince: number | undefined;

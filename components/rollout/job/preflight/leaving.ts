@@ -1,6 +1,6 @@
 /** Finds and cordons the brokers that a deployment removes. */
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
-import { describeError } from "../../../../kafka/client/retry.ts";
+import { describeError, type RetryOptions, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { cordonBrokers, uncordonBrokers } from "../reassign/cordon.ts";
@@ -24,6 +24,17 @@ export async function findLeavingHost({ leaving }: PreflightOptions): Promise<st
 export function describeScaleDown({ replicas, former, leavingIds }: PreflightOptions): string | undefined {
   if (leavingIds !== undefined) return formatBrokerIds(leavingIds);
   return former === null ? undefined : `brokers ${replicas} to ${former - 1}`;
+}
+
+/** Returns whether a broker that the deployment does not keep has a replica, or is about to get one. */
+export async function hasReplicasToDrain(
+  cluster: KafkaClusterClient,
+  remaining: RemainingBrokers,
+  retry: RetryOptions,
+): Promise<boolean> {
+  const remainingIds = remainingBrokerIds(remaining);
+  const { partitions } = await retryUntilDeadline("the partitions", retry, () => readClusterState(cluster));
+  return partitions.some(({ replicas }) => replicas.some((id) => !remainingIds.includes(id)));
 }
 
 async function readLiveBrokers(

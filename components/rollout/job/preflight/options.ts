@@ -2,7 +2,6 @@
 import type { MigrationPhase } from "../../../../kafka/coordination.ts";
 import type { RemainingBrokerOptions } from "../reassign/remaining.ts";
 import type { ClusterIdentity } from "./clusterIdentity.ts";
-import type { KubernetesNodeChecks } from "./nodeChecks.ts";
 
 export interface PreflightOptions extends RemainingBrokerOptions, ClusterIdentity {
   readonly brokers: readonly string[];
@@ -51,6 +50,13 @@ export interface PreflightOptions extends RemainingBrokerOptions, ClusterIdentit
   /** The fraction of each volume that a scale-down must leave free. Defaults to 0.1. */
   readonly keepFree?: number | undefined;
   readonly deadline: number;
-  /** If this is omitted, images are not checked and no deployment counts as a repair. */
-  readonly nodeChecks?: KubernetesNodeChecks | undefined;
+  /**
+   * Set if restart Jobs follow, which check the cluster before each stop. The cluster then has to be healthy only if
+   * brokers must be drained. By default it has to be fit for a rolling restart by Kubernetes.
+   */
+  readonly hasRestartJobs?: boolean | undefined;
+  /** Returns one line for each problem with the nodes' images. By default the images are not checked. */
+  readonly findImageProblems?: (() => Promise<readonly string[]>) | undefined;
+  /** Returns one line for each remaining broker whose pod will not recover, so that the preflight need not wait. */
+  readonly findStuckBrokers?: (() => Promise<readonly string[]>) | undefined;
 }

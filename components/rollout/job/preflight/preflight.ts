@@ -1,7 +1,6 @@
 /**
- * The `preflight` agent command, which runs before the brokers change. It checks that the cluster can tolerate a
- * rolling restart, or does not exist yet. It then drains the brokers that are being removed and verifies that they are
- * empty.
+ * The `preflight` agent command, which runs before the nodes change. It checks that the running cluster can accept the
+ * change, or does not exist yet. It then drains the brokers that are being removed and verifies that they are empty.
  */
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
@@ -11,17 +10,24 @@ import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/ex
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { drainBrokers, ImpossibleReassignmentError } from "../reassign/reassign.ts";
 import { describeLeavingBrokers, toRemainingBrokers } from "../reassign/remaining.ts";
+import { RESTART_RUNBOOK } from "../restart/runbook.ts";
 import { findClusterMismatch } from "./clusterIdentity.ts";
 import { findMigrationPhaseBlocker, phaseNeedsLiveBrokers } from "./coordination.ts";
 import { findClusterDomainMismatch, hostnameResolves, readResolvConf } from "./domain.ts";
 import { findEnsembleGrowthBlocker } from "./ensemble.ts";
-import { cordonLeavingBrokers, describeScaleDown, findLeavingHost, uncordonLeavingBrokers } from "./leaving.ts";
+import {
+  cordonLeavingBrokers,
+  describeScaleDown,
+  findLeavingHost,
+  hasReplicasToDrain,
+  uncordonLeavingBrokers,
+} from "./leaving.ts";
 import type { PreflightOptions } from "./options.ts";
 import { findReleaseIncompatibility } from "./release.ts";
 import { findReusedBrokerId } from "./reusedIds.ts";
 import {
   findPersistentProblems,
-  readRepairPlan,
+  updateThrottle,
   waitForAnyBroker,
   waitForController,
   waitForEnsemble,
@@ -40,18 +46,12 @@ export interface PreflightReport {
 const HOW_TO_OVERRIDE = "skip this check with allowUnsafe: [{ rule: preflight, reason: …, until: … }]";
 const FIX_OR_OVERRIDE = `fix this first, or ${HOW_TO_OVERRIDE}`;
 
-/** A pod that keeps failing rarely recovers by itself, so the preflight gives up on it sooner. */
-const FAILING_POD_WAIT_MS = 60_000;
-
 export async function runPreflight(
   cluster: KafkaClusterClient,
-  requested: PreflightOptions,
+  options: PreflightOptions,
   out: Reporter,
 ): Promise<AgentExitCode> {
-  const repair = await readRepairPlan(requested);
-  const wait = repair.obstacles.length > 0 ? Math.min(requested.wait, FAILING_POD_WAIT_MS) : requested.wait;
-  const options = { ...requested, wait };
-  const { leavingVoter = null } = options;
+  const { leavingVoter = null, hasRestartJobs = false } = options;
   const finish = (outcome: PreflightReport["outcome"], line: string, problems: readonly string[] = [], moved = 0) => {
     const refused = outcome === "refused";
     for (const problem of problems) (refused ? out.error : out.line)(`x ${problem}`);
@@ -75,9 +75,8 @@ export async function runPreflight(
   const domainMismatch =
     options.discovery === null ? undefined : findClusterDomainMismatch(options.discovery, await readResolvConf());
   if (domainMismatch !== undefined) return finish("refused", `refused: ${domainMismatch}`);
-  const images = (await options.nodeChecks?.imageProblems()) ?? [];
+  const images = (await options.findImageProblems?.()) ?? [];
   if (images.length > 0) return finish("refused", "refused: the image check failed, and no node was stopped", images);
-  if (repair.pods.length > 0) out.line(`This deployment replaces pods that are down: ${repair.pods.join(", ")}.`);
   if (options.discovery !== null && !(await hostnameResolves(options.discovery))) {
     const { discovery, checks } = options;
     const removed = describeScaleDown(options);
@@ -113,12 +112,10 @@ export async function runPreflight(
   const finishWithoutLeader = async (line: string, mayFix: boolean) => {
     const leavingHost = await findLeavingHost(options);
     const isScalingDown = leavingHost !== undefined;
-    const { restoresQuorum, obstacles } = await readRepairPlan(options);
-    return isScalingDown || !(mayFix || restoresQuorum)
+    return isScalingDown || !(mayFix || hasRestartJobs)
       ? finish(
           "refused",
           `refused: ${line}; ${isScalingDown ? `${leavingHost} cannot be removed until that is fixed` : FIX_OR_OVERRIDE}`,
-          obstacles,
         )
       : finishWithoutBrokers("not running", `continuing despite this problem: ${line}`);
   };
@@ -131,7 +128,7 @@ export async function runPreflight(
   const mayFix = !options.checks || options.phase === "rollback";
   const controllerProblem = await waitForController(
     cluster,
-    mayFix || repair.restoresQuorum ? options.grace : options.wait,
+    mayFix || hasRestartJobs ? options.grace : options.wait,
     retry,
   );
 
@@ -154,25 +151,27 @@ export async function runPreflight(
   // Remove the voters that have stopped permanently, because they would otherwise fail the health check forever.
   if (options.dynamicQuorum)
     await removeQuorumVoters(cluster, { ...voters, stopped: true }, withProblemDeadline(options, retry));
-  if (options.checks) await waitForReassignments(cluster, options, retry);
-  const problems = await findPersistentProblems(cluster, options, retry);
-  if (problems.length > 0 && options.checks) {
-    return finish("refused", `refused: a rolling restart is not safe now; ${FIX_OR_OVERRIDE}`, problems);
-  }
-  // Check again, because an interrupted deployment may have left a rolling restart running, which has changed the
-  // cluster during the wait.
-  const second = await findBlocker();
-  if (second !== undefined) return finish("refused", `refused: ${second}`);
   const remaining = toRemainingBrokers(options);
+  const needsHealth =
+    !hasRestartJobs || (await hasReplicasToDrain(cluster, remaining, withProblemDeadline(options, retry)));
+  if (options.checks) await updateThrottle(cluster, options, retry);
+  if (options.checks && needsHealth) await waitForReassignments(cluster, options, retry);
+  const problems = needsHealth ? await findPersistentProblems(cluster, options, retry) : [];
+  if (problems.length > 0 && options.checks) {
+    const action = hasRestartJobs ? "removing brokers" : "a rolling restart";
+    return finish(
+      "refused",
+      `refused: ${action} is not safe now; ${FIX_OR_OVERRIDE}; see ${RESTART_RUNBOOK}`,
+      problems,
+    );
+  }
+  // Check again, because Kubernetes may have continued the rolling restart of an interrupted deployment during the wait.
+  const second = needsHealth ? await findBlocker() : undefined;
+  if (second !== undefined) return finish("refused", `refused: ${second}`);
   try {
     await cordonLeavingBrokers(cluster, remaining, out);
-    const moved = await drainBrokers(cluster, remaining, {
-      retry,
-      throttle: options.throttle,
-      keepFree: options.keepFree,
-      asTheyAre: !options.checks,
-      lag: options.lag,
-    });
+    const { throttle, keepFree, checks, lag } = options;
+    const moved = await drainBrokers(cluster, remaining, { retry, throttle, keepFree, asTheyAre: !checks, lag });
     const removedVoters = options.dynamicQuorum
       ? await removeQuorumVoters(cluster, voters, withProblemDeadline(options, retry))
       : [];

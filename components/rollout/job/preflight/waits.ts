@@ -17,10 +17,6 @@ import { findEnsembleProblems, isEnsembleServing } from "./ensemble.ts";
 import { checkClusterHealth, findProgressingMoves } from "./health.ts";
 import type { PreflightOptions } from "./options.ts";
 import { probeBrokers } from "./reachability.ts";
-import { EMPTY_REPAIR_PLAN, type PodRepairPlan } from "./repairPlan.ts";
-
-export const readRepairPlan = async ({ nodeChecks }: PreflightOptions): Promise<PodRepairPlan> =>
-  (await nodeChecks?.repairPlan()) ?? EMPTY_REPAIR_PLAN;
 
 /**
  * Returns whether the ensemble serves requests within the grace period. It waits because the ensemble may be electing a
@@ -63,15 +59,23 @@ export function withProblemDeadline({ wait }: PreflightOptions, retry: RetryOpti
   return { ...retry, deadline: Math.min(retry.deadline, Date.now() + wait) };
 }
 
+/** Applies the stack's throttle to the running reassignments, which an interrupted deployment may have started. */
+export async function updateThrottle(
+  cluster: KafkaClusterClient,
+  { throttle }: PreflightOptions,
+  retry: RetryOptions,
+): Promise<void> {
+  await retryUntilDeadline("the list of running reassignments", retry, async () =>
+    throttleRunningMoves(cluster, await readClusterState(cluster), throttle, retry.say),
+  );
+}
+
 /** Waits until the running reassignments have finished. */
 export async function waitForReassignments(
   cluster: KafkaClusterClient,
   options: PreflightOptions,
   retry: RetryOptions,
 ): Promise<void> {
-  await retryUntilDeadline("the list of running reassignments", retry, async () =>
-    throttleRunningMoves(cluster, await readClusterState(cluster), options.throttle, retry.say),
-  );
   const throttled = new ThrottledReplicaLists(retry.say);
   await retryUntilDeadline("running reassignments to finish", retry, async () => {
     const names = await findProgressingMoves(cluster, options);
@@ -104,18 +108,15 @@ export async function findPersistentProblems(
   const absent = createAbsentBrokerTracker(poolAddresses ?? options.brokers, options.absence);
   try {
     await retryUntilDeadline("a cluster that can be restarted safely", limit, async () => {
-      const repair = await readRepairPlan(options);
-      const { lastBrokerIds, conflicts = [], overlaps = [] } = repair.poolOrder ?? {};
-      const health = await checkClusterHealth(cluster, { ...options, lastBrokerIds }, repair.nodeIds);
-      problems = [...health.problems, ...(repair.restoresEnsemble ? [] : await findEnsembleProblems(options.members))];
-      problems.push(...overlaps);
-      if (problems.length > 0) problems.push(...new Set([...repair.obstacles, ...conflicts]));
+      const health = await checkClusterHealth(cluster, options);
+      problems = [...health.problems, ...(await findEnsembleProblems(options.members))];
       // A rolling restart that is still running stops the next broker as soon as the previous broker is back.
       if (health.up !== up) fewestOutOfSync = Number.POSITIVE_INFINITY;
       if (options.checks && health.missing < fewestOutOfSync)
         limit.deadline = withProblemDeadline(options, retry).deadline;
       [fewestOutOfSync, up] = [Math.min(fewestOutOfSync, health.missing), health.up];
-      const gone = problems.length > 0 ? await absent(health.away) : [];
+      const gone =
+        problems.length > 0 ? [...(await absent(health.away)), ...((await options.findStuckBrokers?.()) ?? [])] : [];
       problems.push(...gone);
       if (gone.length > 0) throw new Error(gone.join("; "));
       if (problems.length > 0) throw new TransientError(problems.join("; "));

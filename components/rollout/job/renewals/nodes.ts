@@ -1,10 +1,11 @@
 /**
- * Pure functions that find the nodes that still use an old certificate, and choose which node to restart next. The
+ * Pure functions that find the nodes that still use an old certificate. The
  * start time of a server shows which certificate it uses, because a Kafka node's connection to the controllers, and
  * every connection of a ZooKeeper member, keep the certificate that was current at startup.
  */
 import type { V1Condition, V1Pod } from "@kubernetes/client-node";
 import type { ApiJson } from "../../../shared/runtime/apiObjects.ts";
+import { SERVER_CONTAINERS } from "../restart/nodePod.ts";
 import { renewalRestartDelays } from "./restarts.ts";
 
 /** The fields of a cert-manager Certificate that this module reads. */
@@ -59,13 +60,6 @@ export interface CertificateFindings {
   readonly unknown: readonly string[];
 }
 
-export type CertificateRestartStep =
-  | { readonly kind: "done" }
-  | { readonly kind: "wait"; readonly why: string }
-  | { readonly kind: "restart"; readonly node: StaleCertificateNode }
-  /** Waiting cannot resolve this state. */
-  | { readonly kind: "stuck"; readonly why: string };
-
 /**
  * @param evictedUids the uids of evicted pods, which count as stopping even if the API server does not show that yet
  */
@@ -103,31 +97,6 @@ export function findStaleCertificates(
 }
 
 /**
- * Chooses the next step. Nodes restart one at a time, and only while all other nodes are Ready. The chosen node does
- * not have to be Ready, because its old certificate may be the cause.
- * @param restarted the names of the nodes that this run has restarted
- */
-export function nextCertificateRestartStep(
-  { older, away, unknown }: CertificateFindings,
-  now: number,
-  restarted: ReadonlySet<string>,
-): CertificateRestartStep {
-  const due = older.filter((node) => node.due <= now);
-  const again = due.find(({ name }) => restarted.has(name));
-  if (again)
-    return {
-      kind: "stuck",
-      why: `${again.name} was restarted but still appears older than its certificate; check that the clocks are synchronised`,
-    };
-  if (unknown.length > 0) return { kind: "wait", why: unknown.join("; ") };
-  const isRestartPending = [...away.keys()].some((name) => restarted.has(name));
-  if (due.length === 0 && !isRestartPending) return { kind: "done" };
-  const node = due.find(({ name }) => [...away.keys()].every((other) => other === name));
-  if (node) return { kind: "restart", node };
-  return { kind: "wait", why: [...away].map(([name, why]) => `${name} ${why}`).join("; ") };
-}
-
-/**
  * Shortens the timing if the issuer granted a shorter lifetime than requested. In that case the previous certificate
  * expires sooner after a renewal, or the next renewal comes sooner. A renewal within the grace period would postpone
  * the restart forever.
@@ -162,12 +131,11 @@ function newestCertificateStart({
 }
 
 function serverStartTime(pod: PodWithStartTime | undefined): number | undefined {
-  const server = pod?.status?.containerStatuses?.find(({ name = "" }) => SERVER_CONTAINERS.has(name));
+  const server = pod?.status?.containerStatuses?.find(({ name = "" }) => SERVER_CONTAINERS.includes(name));
   const at = Date.parse(server?.state?.running?.startedAt ?? "");
   return Number.isNaN(at) ? undefined : at;
 }
 
-const SERVER_CONTAINERS: ReadonlySet<string> = new Set(["kafka", "zookeeper"]);
 const hasTrueCondition = (conditions: readonly Condition[] | undefined, wanted: string): boolean =>
   (conditions ?? []).some(({ type, status }) => type === wanted && status === "True");
 

@@ -21,7 +21,7 @@ export async function electPreferredLeaders(cluster: KafkaClusterClient, retry: 
   await retryUntilDeadline("preferred leaders", retry, async () => {
     const pending = needingPreferredElection((await readClusterState(cluster)).partitions);
     for (const { topic, partition } of pending) affected.add(formatTopicPartition(topic, partition));
-    for (const batch of chunkBySize(pending, PARTITIONS_PER_REQUEST)) await elect(cluster, batch);
+    await electLeaders(cluster, pending);
     // Elections are fast, so the next attempt sees the result.
     if (pending.length > 0) throw new TransientError(`${pending.length} partitions are led by another replica`);
   });
@@ -35,7 +35,14 @@ function needingPreferredElection(partitions: readonly PartitionState[]): Partit
   );
 }
 
-async function elect(cluster: KafkaClusterClient, batch: readonly PartitionState[]): Promise<void> {
+type TopicPartition = Pick<PartitionState, "topic" | "partition">;
+
+/** Asks the controller to make the preferred replica of each of these partitions its leader. */
+export async function electLeaders(cluster: KafkaClusterClient, partitions: readonly TopicPartition[]): Promise<void> {
+  for (const batch of chunkBySize(partitions, PARTITIONS_PER_REQUEST)) await electBatch(cluster, batch);
+}
+
+async function electBatch(cluster: KafkaClusterClient, batch: readonly TopicPartition[]): Promise<void> {
   const topics = [...groupBy(batch, ({ topic }) => topic)];
   const request = topics.map(([name, topicPartitions]) => ({
     name,

@@ -6,6 +6,7 @@
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { addQuorumVoters, type DesiredVoters, removeQuorumVoters } from "../../../../kafka/client/voters.ts";
+import { commandLine } from "../../../../kafka/values/commandLine.ts";
 import { sum } from "../../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
@@ -45,6 +46,10 @@ export interface PostRolloutOptions extends RemainingBrokerOptions {
   readonly prepareQuorum?: boolean;
   /** The desired voters, if the quorum is dynamic. */
   readonly voters?: DesiredVoters | undefined;
+  /** The brokers that are down although the deployment has not touched them. They are not waited for. */
+  readonly downBrokers?: readonly number[] | undefined;
+  /** Shows a warning in the deployment. By default the warning is only logged. */
+  readonly warn?: ((warning: string) => Promise<void>) | undefined;
 }
 
 /** The report that `--json` prints. */
@@ -74,34 +79,44 @@ export async function runPostRolloutTasks(
   const { replicas, joinedFrom = Number.POSITIVE_INFINITY } = options;
   const joining = options.joining ?? remainingIds.filter((id) => id >= joinedFrom);
 
-  await waitForAllBrokers(cluster, remainingIds, retry);
+  const { downBrokers = [] } = options;
+  const upIds = remainingIds.filter((id) => !downBrokers.includes(id));
+
+  await waitForAllBrokers(cluster, upIds, retry);
   const voters = options.voters ? await addQuorumVoters(cluster, options.voters, retry) : [];
   // Remove the brokers from the quorum if dedicated controllers have replaced them as voters.
   const removedVoters = options.voters
     ? await removeQuorumVoters(cluster, { stay: [...options.voters.keys()] }, retry)
     : [];
-  await reassignAndWait(cluster, [], moveOptions);
+  // A reassignment that involves a broker that is down cannot finish.
+  if (downBrokers.length === 0) await reassignAndWait(cluster, [], moveOptions);
   // A remaining broker may be cordoned if its removal was cancelled, or if it reuses the id of a removed broker.
   // This step connects to every broker by name, so it also keeps the election below from choosing a restarted broker
   // whose old address is still cached (test/endurance/dnsCache.test.ts).
   const cordoned = await retryUntilDeadline("the remaining brokers", retry, async () => {
-    const live = (await readClusterState(cluster)).brokers.filter(({ id }) => remainingIds.includes(id));
+    const live = (await readClusterState(cluster)).brokers.filter(({ id }) => upIds.includes(id));
     await uncordonBrokers(cluster, live, { joining, say: out.line });
     return findCordonedBrokers(cluster, live);
   });
   for (const id of cordoned) out.line(describeCordonedBroker(id));
   // A topic that was created between the preflight and the scale-down may have replicas on a removed broker.
   const rescued = await drainBrokers(cluster, remaining, moveOptions);
-  await waitForInSyncReplicas(cluster, retry);
+  await waitForInSyncReplicas(cluster, retry, downBrokers);
   const state = await readClusterState(cluster);
-  const usable = state.brokers.filter(({ id }) => remainingIds.includes(id) && !cordoned.includes(id));
+  const usable = state.brokers.filter(({ id }) => upIds.includes(id) && !cordoned.includes(id));
   const joined = findBrokersWithFewReplicas({ ...state, brokers: usable }, declaredBytesById(remaining));
   let moved = 0;
   if (joined.length > 0 && !options.spread)
     out.line(
       `${formatBrokerIds(joined)} hold few replicas; no partitions are moved, because kafka.rebalance.onScaleUp is leave`,
     );
-  if (joined.length > 0 && options.spread) {
+  if (joined.length > 0 && options.spread && downBrokers.length > 0) {
+    const warning =
+      `No partitions were moved to ${formatBrokerIds(joined)}, because ${formatBrokerIds(downBrokers)} ${downBrokers.length === 1 ? "is" : "are"} down. ` +
+      `Once all brokers are Ready, run \`${commandLine("rebalance <stack>")}\`.`;
+    out.line(warning);
+    await options.warn?.(warning);
+  } else if (joined.length > 0 && options.spread) {
     const added = joined.filter((id) => joining.includes(id));
     if (added.length > 0) await options.waitUntilReachable?.(added, retry);
     out.progress(`spreading partitions onto ${formatBrokerIds(joined)}`);
@@ -124,8 +139,9 @@ export async function runPostRolloutTasks(
     ...(elected > 0 ? [`${pluralize(elected, "partition")} led by their preferred leader again`] : []),
     ...(unregistered.length > 0 ? [`${formatBrokerIds(unregistered)} unregistered`] : []),
   ];
+  const exception = downBrokers.length > 0 ? ` except on ${formatBrokerIds(downBrokers)}` : "";
   out.line(
-    `settled: ${pluralize(replicas, "broker")}, every replica in sync${done.map((action) => `; ${action}`).join("")}`,
+    `settled: ${pluralize(replicas, "broker")}, every replica in sync${exception}${done.map((action) => `; ${action}`).join("")}`,
   );
   out.document({
     outcome: "settled",
@@ -151,10 +167,16 @@ async function waitForAllBrokers(
   });
 }
 
-async function waitForInSyncReplicas(cluster: KafkaClusterClient, retry: RetryOptions): Promise<void> {
+async function waitForInSyncReplicas(
+  cluster: KafkaClusterClient,
+  retry: RetryOptions,
+  downBrokers: readonly number[] = [],
+): Promise<void> {
   await retryUntilDeadline("replicas in sync", retry, async () => {
     const { partitions } = await readClusterState(cluster);
-    const behind = partitions.filter(({ replicas, isr, moving }) => !moving && isr.length < replicas.length);
+    const behind = partitions.filter(
+      ({ replicas, isr, moving }) => !moving && replicas.some((id) => !isr.includes(id) && !downBrokers.includes(id)),
+    );
     const names = behind.map(({ topic, partition }) => formatTopicPartition(topic, partition));
     if (behind.length > 0)
       throw new TransientError(`${pluralize(behind.length, "partition")} under-replicated: ${summarizeList(names)}`);

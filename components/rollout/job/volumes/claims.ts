@@ -10,6 +10,8 @@ export interface DesiredClaimSize {
   readonly name: string;
   /** A Kubernetes quantity, such as `500Gi`. */
   readonly size: string;
+  /** The StatefulSet that creates the claim, and the name of its claim template. */
+  readonly template?: readonly [statefulSet: string, volume: string];
 }
 
 export type ClaimExpansionStep =
@@ -25,6 +27,8 @@ export function nextClaimExpansionStep({ size }: DesiredClaimSize, claim: Volume
   const desiredBytes = parseClaimBytes(size);
   const requested = claim.spec?.resources?.requests?.storage ?? "0";
   if (claim.status?.phase !== "Bound") {
+    // The restart Job reports a pod whose claim cannot be bound, and only if that pod matters to the deployment.
+    if (parseClaimBytes(requested) >= desiredBytes) return { kind: "done" };
     return {
       kind: "wait",
       why: `it is ${claim.status?.phase ?? "not bound"}, and only a bound PersistentVolumeClaim can be expanded`,

@@ -8,7 +8,7 @@ import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
-import { type DesiredClaimSize, nextClaimExpansionStep } from "./claims.ts";
+import { type DesiredClaimSize, nextClaimExpansionStep, parseClaimBytes } from "./claims.ts";
 import type { VolumeClaimClient } from "./kubernetes.ts";
 
 /** The report that `--json` prints. */
@@ -21,6 +21,13 @@ export interface ClaimExpansionReport {
 }
 
 const BACKOFF_MS = { first: 500, longest: 5_000 };
+
+/** A StatefulSet that does not exist yet gets its claim templates from the current settings. */
+async function isCreatedAtSize(claims: VolumeClaimClient, { template, size }: DesiredClaimSize): Promise<boolean> {
+  if (template === undefined || claims.readTemplate === undefined) return false;
+  const found = await claims.readTemplate(...template);
+  return parseClaimBytes(found?.spec?.resources?.requests?.["storage"] ?? size) >= parseClaimBytes(size);
+}
 
 /**
  * Expands each claim independently, so that one failure does not block the other claims.
@@ -39,7 +46,7 @@ export async function expandClaims(
   const expandClaim = async (target: DesiredClaimSize): Promise<string | undefined> => {
     const attempt = async (): Promise<void> => {
       const claim = await claims.read(target.name);
-      if (isNew && claim === undefined) return;
+      if (claim === undefined && (isNew || (await isCreatedAtSize(claims, target)))) return;
       const step = nextClaimExpansionStep(target, claim);
       if (step.kind === "done") return;
       if (step.kind === "wait") throw new TransientError(`claim ${target.name}: ${step.why}`);

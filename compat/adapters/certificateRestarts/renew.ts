@@ -5,19 +5,19 @@
  * Kafka release. ZooKeeper members have the same limitation.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { retryUntilDeadline } from "../../../../kafka/client/retry.ts";
-import { pluralize } from "../../../../kafka/values/messageText.ts";
-import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
-import type { Reporter } from "../../../shared/runtime/reporter.ts";
-import type { NodePodClient } from "./kubernetes.ts";
 import {
   type CertificateFindings,
   type CertificateRestartTiming,
   findStaleCertificates,
-  nextCertificateRestartStep,
   type StaleCertificateNode,
   type StatefulSetCertificateRef,
-} from "./nodes.ts";
+} from "../../../components/rollout/job/renewals/nodes.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../components/shared/runtime/exit.ts";
+import type { Reporter } from "../../../components/shared/runtime/reporter.ts";
+import { retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
+import type { NodePodClient } from "./kubernetes.ts";
+import { nextCertificateRestartStep } from "./nextStep.ts";
 
 /** The report that `--json` prints. */
 export interface CertificateRestartReport {

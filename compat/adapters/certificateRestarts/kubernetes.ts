@@ -1,13 +1,17 @@
 /** Reads Certificates and pods in this pod's namespace, and evicts pods, through the API server. */
 
-import { TransientError } from "../../../../kafka/client/retry.ts";
-import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import type {
   CertManagerCertificate,
   NodeSetCertificateState,
   PodWithStartTime,
   StatefulSetCertificateRef,
-} from "./nodes.ts";
+} from "../../../components/rollout/job/renewals/nodes.ts";
+import {
+  type ApiServerClient,
+  bodyOrUndefined,
+  responseBodyOrThrow,
+} from "../../../components/shared/runtime/apiServer.ts";
+import { TransientError } from "../../../kafka/client/retry.ts";
 
 export interface NodePodClient {
   /** Reads the Certificate and the pods of each node set. */

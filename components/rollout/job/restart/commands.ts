@@ -1,0 +1,47 @@
+/** The agent commands that restart pods for a deployment and for the `restart` command. */
+import type { AgentCommandContext } from "../../../shared/runtime/agentCommand.ts";
+import { createInClusterApiClient } from "../../../shared/runtime/apiServer.ts";
+import type { AgentExitCode } from "../../../shared/runtime/exit.ts";
+import { reportJobProblem } from "../../../shared/runtime/jobProblem.ts";
+import { guardedByLease, openLease, runWithLease } from "../../../shared/runtime/lease.ts";
+import { runDeploymentStep } from "../deploymentStep.ts";
+import type { RestartOutdatedInput, RestartRequestedInput } from "../index.ts";
+import { selectOutdatedPods } from "./outdated.ts";
+import { selectRequestedPods } from "./requested.ts";
+import { RESTART_REQUEST_TIMEOUT_MS, reportRestart, restartGroups } from "./restart.ts";
+import { RESTART_RUNBOOK } from "./runbook.ts";
+import { listPodRefs } from "./target.ts";
+
+export async function restartOutdatedPods(
+  { checks, ...group }: RestartOutdatedInput,
+  context: AgentCommandContext,
+): Promise<AgentExitCode> {
+  const { env, deadline, out } = context;
+  const api = createInClusterApiClient(env);
+  const select = () => selectOutdatedPods(api, group.sets);
+  const result = await runDeploymentStep(
+    context,
+    (cluster, lease) => restartGroups({ api, cluster, lease, checks, say: out.progress }, [group], select, deadline),
+    RESTART_REQUEST_TIMEOUT_MS,
+  );
+  if (result.ignored.length > 0)
+    await reportJobProblem(() => api, `${result.ignored.join("; ")}; see ${RESTART_RUNBOOK}`, out);
+  return reportRestart(result, out);
+}
+
+export async function restartRequestedPods(
+  { groups, pods, checks }: RestartRequestedInput,
+  { env, deadline, connected, stopped, out }: AgentCommandContext,
+): Promise<AgentExitCode> {
+  const api = createInClusterApiClient(env);
+  const lease = openLease(api, env);
+  const names = new Set(pods.map(({ name }) => name));
+  const affected = groups.filter(({ sets }) => listPodRefs(sets).some(({ name }) => names.has(name)));
+  const result = await runWithLease(lease, stopped(), () =>
+    connected((client) => {
+      const context = { api, cluster: guardedByLease(client, lease), lease, checks, say: out.progress };
+      return restartGroups(context, affected, () => selectRequestedPods(pods), deadline);
+    }, RESTART_REQUEST_TIMEOUT_MS),
+  );
+  return reportRestart(result, out);
+}

@@ -1,0 +1,50 @@
+/** Restarts the pods of several roles in order, and reports the result. */
+import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
+import type { Reporter } from "../../../shared/runtime/reporter.ts";
+import { type RestartResult, runRestartLoop } from "./loop.ts";
+import { RESTART_RUNBOOK } from "./runbook.ts";
+import { type NodeGroup, NodeGroupTarget, type NodeSetRef, type PodSelector, type RestartContext } from "./target.ts";
+
+/** The report that `--json` prints. */
+export interface RestartReport extends RestartResult {
+  readonly outcome: "restarted" | "unchanged" | "failed";
+}
+
+/** A broker that hangs must not delay the loop for the minute that other Jobs allow a request. */
+export const RESTART_REQUEST_TIMEOUT_MS = 10_000;
+
+/** Runs the restart loop for each group, and stops at the first group that fails. */
+export async function restartGroups<Set extends NodeSetRef>(
+  context: RestartContext,
+  groups: readonly NodeGroup<Set>[],
+  selectorFor: (group: NodeGroup<Set>) => PodSelector<Set>,
+  deadline: number,
+): Promise<RestartResult> {
+  const { checks, say } = context;
+  let total: RestartResult = { restarted: [], pending: [], problems: [], ignored: [] };
+  for (const group of groups) {
+    const target = new NodeGroupTarget(context, group, selectorFor(group));
+    const result = await runRestartLoop(target, { deadline, startTimeout: group.startTimeout, checks, say });
+    const restarted = [...total.restarted, ...result.restarted];
+    total = { ...result, restarted, ignored: [...total.ignored, ...result.ignored] };
+    if (result.problems.length > 0) break;
+  }
+  return total;
+}
+
+export function reportRestart(result: RestartResult, out: Reporter): AgentExitCode {
+  const { restarted, pending, problems, ignored } = result;
+  const outcome = problems.length > 0 ? "failed" : restarted.length > 0 ? "restarted" : "unchanged";
+  out.document({ outcome, ...result } satisfies RestartReport);
+  if (outcome !== "failed") {
+    for (const pod of ignored) out.line(`Warning: ${pod}`);
+    out.line(restarted.length > 0 ? `Restarted ${pluralize(restarted.length, "pod")}.` : "No pod had to restart.");
+    return AGENT_EXIT_CODES.ok;
+  }
+  for (const problem of problems) out.error(`x ${problem}`);
+  const consequence =
+    pending.length > 0 ? `the restart has stopped before ${summarizeList(pending)}` : "not all pods are Ready";
+  out.error(`failed: ${consequence}. Correct the cause and run the command again; see ${RESTART_RUNBOOK}`);
+  return AGENT_EXIT_CODES.failed;
+}

@@ -1,0 +1,174 @@
+/** Connects the restart loop to the pods of one role, to Kafka and to the Lease. */
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { describeError, isTransientError } from "../../../../kafka/client/retry.ts";
+import type { ApiServerClient } from "../../../shared/runtime/apiServer.ts";
+import type { OperationsLease } from "../../../shared/runtime/lease.ts";
+import type { NodeRole } from "../../names.ts";
+import { readEnsembleState } from "../preflight/ensemble.ts";
+import { returnLeadership } from "./leadership.ts";
+import type { RestartTarget } from "./loop.ts";
+import type { NodePod, PodJson, PodStatus } from "./nodePod.ts";
+import { deletePod, evictPod, explainPodStatus, isEvictionUnsupported, readPod } from "./pods.ts";
+import { findBrokerBlockers, findVoterBlockers, readControllerState, readLiveBrokerIds } from "./safety.ts";
+
+/** A StatefulSet, whose pods are `<name>-0` to `<name>-<replicas - 1>`. */
+export interface NodeSetRef {
+  readonly name: string;
+  readonly replicas: number;
+  /** The node id of the first pod. Without it, Kafka is not asked about the pods. */
+  readonly firstId?: number | undefined;
+}
+
+/** The pods of one role. */
+export interface NodeGroup<Set extends NodeSetRef = NodeSetRef> {
+  readonly role: NodeRole;
+  /** The StatefulSets, in the order in which they restart. */
+  readonly sets: readonly Set[];
+  /** For ZooKeeper, the `host:port` at which each member answers four-letter commands. */
+  readonly members?: readonly string[] | undefined;
+  /** How long a pod may take to stop, to download its images and to start its server, in milliseconds. */
+  readonly startTimeout: number;
+}
+
+export interface FoundPod<Set extends NodeSetRef = NodeSetRef> {
+  readonly name: string;
+  readonly set: Set;
+  readonly ordinal: number;
+  readonly pod: PodJson | undefined;
+}
+
+/** Decides in each round which pods must restart and which must become Ready. It returns one entry for each pod. */
+export type PodSelector<Set extends NodeSetRef = NodeSetRef> = (
+  pods: readonly FoundPod<Set>[],
+) => Promise<readonly Pick<NodePod, "restartReason" | "required" | "mayStopUnready">[]>;
+
+export interface RestartContext {
+  readonly api: ApiServerClient;
+  readonly cluster: KafkaClusterClient;
+  readonly lease: OperationsLease;
+  /** False if the stack overrides the rule `preflight`. */
+  readonly checks: boolean;
+  readonly say: (line: string) => void;
+}
+
+/** A kubelet that has just restarted reports healthy servers as not started. */
+const NOT_SERVING_MS = 10_000;
+/** Voters are not Ready during an election, and a broker that has just started is not yet registered. */
+const NOT_READY_MS = 30_000;
+/** A broker that has just started may reject a valid password. */
+const PERMANENT_ERROR_MS = 60_000;
+
+/** Returns the pods with the highest ordinal of each StatefulSet first. */
+export const listPodRefs = <Set extends NodeSetRef>(sets: readonly Set[]): Omit<FoundPod<Set>, "pod">[] =>
+  sets.flatMap((set) =>
+    Array.from({ length: set.replicas }, (_, ordinal) => ({ name: `${set.name}-${ordinal}`, set, ordinal })).reverse(),
+  );
+
+export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
+  readonly #context: RestartContext;
+  readonly #group: NodeGroup<Set>;
+  readonly #select: PodSelector<Set>;
+  /** The node id of each pod that Kafka can be asked about. */
+  readonly #ids = new Map<string, number>();
+  readonly #missingSince = new Map<string, number>();
+  #rejectedSince: number | undefined;
+
+  constructor(context: RestartContext, group: NodeGroup<Set>, select: PodSelector<Set>) {
+    this.#context = context;
+    this.#group = group;
+    this.#select = select;
+    for (const { name, set, ordinal } of listPodRefs(group.sets))
+      if (set.firstId !== undefined) this.#ids.set(name, set.firstId + ordinal);
+  }
+
+  async readPods(): Promise<NodePod[]> {
+    const { api, lease } = this.#context;
+    const found = await Promise.all(
+      listPodRefs(this.#group.sets).map(async (ref) => ({ ...ref, pod: await readPod(api, ref.name) })),
+    );
+    const selected = await this.#select(found);
+    // Hold the Lease while waiting too, because a rebalance would otherwise keep the replicas out of sync.
+    if (selected.some(({ restartReason }) => restartReason !== undefined)) await lease.confirm();
+    return Promise.all(
+      found.map(async (each, index): Promise<NodePod> => {
+        const pod = { name: each.name, ...(await this.#readStatus(each)), ...selected[index] };
+        if (pod.restartReason === undefined || pod.isReady) return pod;
+        // A server that runs beside a failing container still counts for its partitions, but never becomes Ready.
+        const mayStopUnready = pod.mayStopUnready === true || pod.fault !== undefined;
+        return { ...pod, mayStopUnready, isDown: await this.#isDown(pod) };
+      }),
+    );
+  }
+
+  #readStatus({ name, set, pod }: FoundPod<Set>): Promise<PodStatus> {
+    if (pod !== undefined) this.#missingSince.delete(name);
+    else if (!this.#missingSince.has(name)) this.#missingSince.set(name, Date.now());
+    return explainPodStatus(this.#context.api, { name, statefulSet: set.name }, pod, this.#missingSince.get(name));
+  }
+
+  /** A server that runs is down only if Kafka or ZooKeeper confirms that the cluster does without it. */
+  async #isDown({ name, isServing, fault, unreadySince = Date.now() }: NodePod): Promise<boolean> {
+    const unreadyFor = Date.now() - unreadySince;
+    if (!isServing) return fault !== undefined || unreadyFor >= NOT_SERVING_MS;
+    if (unreadyFor < NOT_READY_MS) return false;
+    if (this.#group.role !== "brokers") return fault === undefined;
+    const id = this.#ids.get(name);
+    const live = id === undefined ? undefined : await readLiveBrokerIds(this.#context.cluster).catch(() => undefined);
+    return live?.every((other) => other !== id) ?? false;
+  }
+
+  async choose(candidates: readonly NodePod[], pods: readonly NodePod[]): Promise<NodePod | string[]> {
+    const [first] = candidates;
+    if (first === undefined) return [];
+    // Nothing can cover for the only pod of a role, and it may not accept the port or the password of the new settings.
+    if (!this.#context.checks || pods.length === 1) return first;
+    if (this.#group.role === "zookeeper") return this.#chooseMember(candidates, first);
+    if (this.#ids.size === 0) return first;
+    try {
+      const choice = await this.#chooseKafkaNode(candidates, first);
+      this.#rejectedSince = undefined;
+      return choice;
+    } catch (error) {
+      // Only brokers answer this Job. While they are down, the controllers' readiness shows that they are caught up.
+      if (this.#group.role === "controllers" && pods.every(({ isReady }) => isReady)) return first;
+      this.#rejectedSince = isTransientError(error) ? undefined : (this.#rejectedSince ?? Date.now());
+      if (Date.now() - (this.#rejectedSince ?? Date.now()) >= PERMANENT_ERROR_MS) throw error;
+      return [`Kafka does not show whether ${first.name} may stop: ${describeError(error)}`];
+    }
+  }
+
+  /** The active controller restarts last, so that there is only one election. */
+  async #chooseKafkaNode(candidates: readonly NodePod[], first: NodePod): Promise<NodePod | string[]> {
+    const { cluster } = this.#context;
+    const controllers = await readControllerState(cluster);
+    const next = candidates.find(({ name }) => this.#ids.get(name) !== controllers.leader) ?? first;
+    const id = this.#ids.get(next.name) ?? -1;
+    const blockers = [
+      ...findVoterBlockers(id, controllers),
+      ...(this.#group.role === "brokers" ? await findBrokerBlockers(cluster, id, [...this.#ids.values()]) : []),
+    ];
+    return blockers.length > 0 ? blockers : next;
+  }
+
+  async #chooseMember(candidates: readonly NodePod[], first: NodePod): Promise<NodePod | string[]> {
+    const { leader, silent } = await readEnsembleState(this.#group.members ?? []);
+    const next = candidates.find(({ name }) => name !== leader) ?? first;
+    const others = silent.filter((name) => name !== next.name);
+    return others.length > 0 ? others.map((name) => `${name} does not serve requests`) : next;
+  }
+
+  /** A PodDisruptionBudget protects pods that are not Ready too, so those are deleted. */
+  async stop({ name, uid = "", isReady }: NodePod): Promise<string | undefined> {
+    const { api, lease, checks } = this.#context;
+    await lease.confirm();
+    if (!isReady || !checks) return deletePod(api, name, uid);
+    const refusal = await evictPod(api, name, uid);
+    return isEvictionUnsupported(refusal) ? deletePod(api, name, uid) : refusal;
+  }
+
+  async afterReturn({ name }: NodePod): Promise<void> {
+    const id = this.#ids.get(name);
+    if (this.#group.role === "brokers" && id !== undefined && this.#ids.size > 1)
+      await returnLeadership(this.#context.cluster, id, this.#context.say);
+  }
+}

@@ -1,0 +1,62 @@
+/**
+ * Builds the Job that restarts the outdated pods of one role and waits for its new pods. The StatefulSets have the
+ * strategy `OnDelete`, so no pod restarts without this Job.
+ */
+import type { PlatformContext } from "../context.ts";
+import { describePodSets } from "../podSets.ts";
+import { agentJobObject } from "../shared/jobs/contentJob.ts";
+import { filterByKind, objectIds, type PlatformObject } from "../shared/objects.ts";
+import { restartOutdatedCommand } from "./job/index.ts";
+import type { DeployedNodeSet, PodSetWork } from "./job/restart/outdated.ts";
+import { type NodeRole, RESTART_JOB_ID, ROLLOUT_ACCOUNT, restartJobName, TEMPLATE_DIGEST_ANNOTATION } from "./names.ts";
+import { listNodeGroups, nodeGroupTimeout } from "./nodeGroups.ts";
+
+/** The time that the pod needs to start and to report its result. */
+const JOB_OVERHEAD_MS = 120_000;
+/** A new stack, or rendered manifests, for which nothing is known about the running pods. */
+const UNKNOWN_PODS: PodSetWork = { existing: 0, restart: "changed" };
+
+/** Returns the objects of a role, followed by its restart Job. A role that the stack does not have gets no Job. */
+export function withRestartJob(
+  context: PlatformContext,
+  role: NodeRole,
+  objects: readonly PlatformObject[],
+): PlatformObject[] {
+  const { stack, rollout, overrides, labels, adminAgent, brokers } = context;
+  const group = listNodeGroups(stack).find((each) => each.role === role);
+  if (group === undefined) return [...objects];
+  const { podWork, isRendered } = rollout;
+  const templateOf = (name: string) => describePodSets(stack).find((set) => set.name === name)?.digest ?? "";
+  const sets = group.sets.map(
+    (set): DeployedNodeSet => ({
+      ...set,
+      ...(podWork?.sets[set.name] ?? UNKNOWN_PODS),
+      template: isRendered && templateOf(set.name),
+    }),
+  );
+  const isFirstStart = !isRendered && sets.every(({ existing }) => existing === 0) && rollout.number === 1;
+  const timeout = nodeGroupTimeout(stack, role, isFirstStart ? "create" : "update");
+  const job = agentJobObject({
+    id: RESTART_JOB_ID,
+    labels: labels("kafka-agent"),
+    name: restartJobName(role),
+    agent: { ...adminAgent, serviceAccount: ROLLOUT_ACCOUNT },
+    run: {
+      ...restartOutdatedCommand.withInput({ ...group, sets, checks: !overrides.preflight }, timeout),
+      ...{ brokers, inputs: {}, apiToken: true, usesLease: true },
+    },
+    subject: rollout.number,
+    deadline: timeout + JOB_OVERHEAD_MS,
+    after: objectIds([...filterByKind(objects, "StatefulSet"), ...filterByKind(objects, "PodDisruptionBudget")]),
+  });
+  // The input describes one deployment, so the Job of the last change must neither run again nor appear as a change.
+  const isIdle =
+    podWork?.isResumed === false &&
+    sets.every(({ restart, existing, replicas }) => restart === "none" && existing === replicas);
+  const annotated = objects.map((object) =>
+    isRendered && object.kind === "StatefulSet"
+      ? { ...object, annotations: { ...object.annotations, [TEMPLATE_DIGEST_ANNOTATION]: templateOf(object.name) } }
+      : object,
+  );
+  return [...annotated, isIdle ? { ...job, options: { ...job.options, ignoreChanges: ["metadata", "spec"] } } : job];
+}
