@@ -55,6 +55,8 @@ export interface RestartContext {
 const NOT_SERVING_MS = 10_000;
 /** Voters are not Ready during an election, and a broker that has just started is not yet registered. */
 const NOT_READY_MS = 30_000;
+/** A pod stays Ready for up to 20 s after its server has failed. */
+const READINESS_DELAY_MS = 30_000;
 /** A broker that has just started may reject a valid password. */
 const PERMANENT_ERROR_MS = 60_000;
 
@@ -72,6 +74,8 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
   readonly #ids = new Map<string, number>();
   readonly #missingSince = new Map<string, number>();
   #rejectedSince: number | undefined;
+  /** Since when all pods have been Ready without an answer about the quorum. */
+  #unconfirmedSince: number | undefined;
 
   constructor(context: RestartContext, group: NodeGroup<Set>, select: PodSelector<Set>) {
     this.#context = context;
@@ -92,6 +96,7 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     return Promise.all(
       found.map(async (each, index): Promise<NodePod> => {
         const pod = { name: each.name, ...(await this.#readStatus(each)), ...selected[index] };
+        if (!pod.isReady) this.#unconfirmedSince = undefined;
         if (pod.restartReason === undefined || pod.isReady) return pod;
         // A server that runs beside a failing container still counts for its partitions, but never becomes Ready.
         const mayStopUnready = pod.mayStopUnready === true || pod.fault !== undefined;
@@ -127,14 +132,25 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     try {
       const choice = await this.#chooseKafkaNode(candidates, first);
       this.#rejectedSince = undefined;
+      this.#unconfirmedSince = undefined;
       return choice;
     } catch (error) {
-      // Only brokers answer this Job. While they are down, the controllers' readiness shows that they are caught up.
-      if (this.#group.role === "controllers" && pods.every(({ isReady }) => isReady)) return first;
+      if (this.#group.role === "controllers" && (await this.#mayRelyOnReadiness(pods))) return first;
       this.#rejectedSince = isTransientError(error) ? undefined : (this.#rejectedSince ?? Date.now());
       if (Date.now() - (this.#rejectedSince ?? Date.now()) >= PERMANENT_ERROR_MS) throw error;
       return [`Kafka does not show whether ${first.name} may stop: ${describeError(error)}`];
     }
+  }
+
+  /**
+   * Only brokers answer this Job, so while they are down, the controllers' readiness must decide. If brokers answer but
+   * find no leader, the active controller may just have failed, which its pod does not show yet.
+   */
+  async #mayRelyOnReadiness(pods: readonly NodePod[]): Promise<boolean> {
+    if (pods.some(({ isReady }) => !isReady)) return false;
+    this.#unconfirmedSince ??= Date.now();
+    if (Date.now() - this.#unconfirmedSince >= READINESS_DELAY_MS) return true;
+    return (await readLiveBrokerIds(this.#context.cluster).catch(() => undefined)) === undefined;
   }
 
   /** The active controller restarts last, so that there is only one election. */
