@@ -8,6 +8,7 @@ import type { VolumeReplacementInput, VolumeReplacementReport } from "../../../c
 import { createBrokerVolumeClient } from "../../../components/newVolumes/job/kubernetes.ts";
 import { runVolumeReplacementJob } from "../../../components/newVolumes/job/replace.ts";
 import type { ApiObjectRef, ApiServerClient, ApiServerResponse } from "../../../components/shared/runtime/apiServer.ts";
+import { NO_LEASE } from "../../../components/shared/runtime/lease.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 
 export const NEW_VOLUMES_INPUT: VolumeReplacementInput = {
@@ -56,9 +57,9 @@ export class VolumeReplacementCluster {
   }));
   topics = [{ name: "orders", replicas: [0, 1, 2], minIsr: 2, bytes: 2 ** 20 }];
   template = { class: "gp3", size: "1Gi" };
-  updatedReplicas = 3;
   isMoving = false;
   budgetAllows = true;
+  lease = NO_LEASE;
   /** A broker whose stale metadata shows every replica as in sync. */
   staleBroker: number | undefined;
   /** The nodes that have lost their volume, in the order of the losses. */
@@ -106,6 +107,7 @@ export class VolumeReplacementCluster {
       cluster: { call } as unknown as KafkaClusterClient,
       brokers: createBrokerVolumeClient({ namespace: "kafka", send } as ApiServerClient, whole),
       clusterId,
+      lease: this.lease,
       deadline: (this.now + seconds) * 1000,
       say: () => undefined,
       clock: { now: () => this.now * 1000, sleep },
@@ -122,8 +124,7 @@ export class VolumeReplacementCluster {
     const node = this.nodes.find(({ id }) => name.endsWith(`kafka-${id}`));
     if (node === undefined) {
       const volumeClaimTemplates = [{ metadata: { name: "data" }, spec: spec(this.template) }];
-      const status = { observedGeneration: 1, replicas: 3, updatedReplicas: this.updatedReplicas };
-      return ok({ metadata: { generation: 1 }, spec: { replicas: 3, volumeClaimTemplates }, status });
+      return ok({ metadata: { generation: 1 }, spec: { replicas: 3, volumeClaimTemplates } });
     }
     const metadata = (uid: string, isDeleted: boolean) => ({ uid, ...(isDeleted ? { deletionTimestamp: "now" } : {}) });
     const { claim, podUid } = node;

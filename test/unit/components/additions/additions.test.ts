@@ -55,15 +55,7 @@ describe("additions to pods", () => {
       };
     });
     const found = workloads({ ...ALL_COMPONENTS_ENABLED, additions }).map(({ template }) => template);
-    // The preflight and repair Jobs contain the fingerprints and metadata keys of the nodes' pod templates, which the
-    // additions change.
-    const comparable = (templates: object): unknown =>
-      JSON.parse(
-        JSON.stringify(templates)
-          .replaceAll(/(?<=\\"template\\":\\")[0-9a-f]{8}/g, "")
-          .replaceAll(/(?<=\\"metadataKeys\\":)\{[^}]*\}/g, ""),
-      );
-    assert.deepEqual(comparable(found), comparable(expected));
+    assert.deepEqual(JSON.parse(JSON.stringify(found)), JSON.parse(JSON.stringify(expected)));
   });
 
   it("do not change the pods of other apps, and change no pod if they are empty", () => {

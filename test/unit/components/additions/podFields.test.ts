@@ -1,10 +1,6 @@
 import assert from "node:assert/strict";
 import { toPodWorkload } from "../../../../components/additions/objects.ts";
 import { describePodSets } from "../../../../components/podSets.ts";
-import {
-  type NodePodTemplate,
-  podTemplateFingerprint,
-} from "../../../../components/rollout/job/preflight/podTemplate.ts";
 import { listKubernetesObjects } from "../../../../components/shared/objects.ts";
 import { HARDENED_POD_SPEC } from "../../../../components/shared/pod.ts";
 import { getAtPath, type JsonObject } from "../../../../components/shared/settings/path.ts";
@@ -45,18 +41,16 @@ describe("pod-level additions", () => {
     });
   });
 
-  it("each change the fingerprint by which the preflight recognizes outdated pods", () => {
-    const fingerprint = (kafka: JsonObject) =>
-      podTemplateFingerprint(
-        describePodSets(loadTestSettings({ additions: { kafka } }).settings).at(-1)?.template as NodePodTemplate,
-      );
+  it("each change the digest by which the plan recognizes a restart", () => {
+    const digest = (kafka: JsonObject) =>
+      describePodSets(loadTestSettings({ additions: { kafka } }).settings).at(-1)?.digest;
     const { dnsPolicy, ...others } = POD_FIELDS;
     const inputs = [
       {},
       { dnsPolicy, dnsConfig: others.dnsConfig },
       ...Object.entries(others).map(([key, value]) => ({ [key]: value })),
     ];
-    assert.equal(new Set(inputs.map(fingerprint)).size, inputs.length);
+    assert.equal(new Set(inputs.map(digest)).size, inputs.length);
   });
 
   it("keep the namespace's pull Secrets, which also apply to the image check and affect the Jobs' names", () => {

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { brokers } from "../../../../components/brokers/index.ts";
 import { certificateNamesBySet } from "../../../../components/clusterCertificates.ts";
-import type { RolloutState } from "../../../../components/context.ts";
 import { describePodSets } from "../../../../components/podSets.ts";
 import { filterByKind, listWorkloads, type PlatformObject } from "../../../../components/shared/objects.ts";
 import { getAtPath } from "../../../../components/shared/settings/path.ts";
@@ -13,8 +12,8 @@ import { BROKER_POOLS } from "../../../support/settings/brokerPools.ts";
 import { loadTestSettings, type SetValues } from "../../../support/settings/load.ts";
 
 const load = (set: SetValues = {}) => loadTestSettings(BROKER_POOLS, set).settings;
-const build = (set: SetValues = {}, rollout: RolloutState = { number: 2 }): PlatformObject[] =>
-  brokers.objects(createPlatformContext(load(set), STUB_PROGRAMS, rollout));
+const build = (set: SetValues = {}): PlatformObject[] =>
+  brokers.objects(createPlatformContext(load(set), STUB_PROGRAMS, { number: 2 }));
 const valueOf = (objects: readonly PlatformObject[], id: string, path: string): unknown =>
   getAtPath(objects.find((object) => object.id === id) ?? assert.fail(`no object ${id}`), path.split("."));
 const podField = (objects: readonly PlatformObject[], id: string, path: string): unknown =>
@@ -44,7 +43,7 @@ describe("the objects of broker pools", () => {
       filterByKind(objects, "PodDisruptionBudget").map(({ body }) => body.spec),
       [
         {
-          maxUnavailable: 1,
+          minAvailable: 2,
           selector: { matchLabels: { app: "kafka", "app.kubernetes.io/part-of": "kafka-platform" } },
           unhealthyPodEvictionPolicy: "IfHealthyBudget",
         },
@@ -165,42 +164,24 @@ describe("the order in which pools are updated", () => {
       .filter(({ id }) => isOfPool(id))
       .map((object) => [object.id, ...((getAtPath(object, ["after"]) ?? []) as string[]).filter(isOfPool)].join(" < "));
   };
-  const AT_ONCE = [
-    "config",
-    "nodes < config",
-    "config-a",
-    "nodes-a < config-a",
-    "config-fast",
-    "nodes-fast < config-fast",
-  ];
-  const IN_TURN = AT_ONCE.with(2, "config-a < nodes").with(4, "config-fast < nodes-a");
 
-  it("changes nothing in a pool until the preceding pool is ready", () => {
-    assert.deepEqual(order(build()), IN_TURN);
+  it("does not exist for the objects, because the restart Job decides when a pod stops", () => {
+    const atOnce = ["", "-a", "-fast"].flatMap((pool) => [`config${pool}`, `nodes${pool} < config${pool}`]);
+    for (const set of [{}, { "kafka.restartFirst": "fast" }, { "kafka.restartTogether": true }])
+      assert.deepEqual(order(build(set)), atOnce);
   });
 
-  it("begins with the pool of kafka.restartFirst, after the objects that all pools share", () => {
-    const set = { "kafka.restartFirst": "fast" };
-    const objects = build(set);
-    assert.deepEqual(
-      order(objects).filter((line) => line.startsWith("config")),
-      ["config-fast", "config < nodes-fast", "config-a < nodes"],
-    );
-    const ids = objects.map(({ id }) => id);
-    assert.ok(ids.indexOf("headless") < ids.indexOf("nodes-fast"));
-    const planned = describePodSets(load(set)).filter(({ role }) => role === "brokers");
+  it("puts the budget after all StatefulSets, and the restart Job after the budget", () => {
+    const [objects, sets] = [build(), ["nodes", "nodes-a", "nodes-fast"]];
+    assert.deepEqual(valueOf(objects, "budget", "after"), sets);
+    assert.deepEqual(valueOf(objects, "restart", "after"), [...sets, "budget"]);
+  });
+
+  it("begins with the pool of kafka.restartFirst in the plan", () => {
+    const planned = describePodSets(load({ "kafka.restartFirst": "fast" })).filter(({ role }) => role === "brokers");
     assert.deepEqual(
       planned.map(({ name }) => name),
       ["kafka-fast", "kafka", "kafka-a"],
     );
-  });
-
-  it("is dropped for the first start, but not for a second attempt", () => {
-    assert.deepEqual(order(build({}, { number: 1, isNew: true })), AT_ONCE);
-    assert.deepEqual(order(build({}, { number: 2, isNew: true })), IN_TURN);
-  });
-
-  it("is dropped with kafka.restartTogether", () => {
-    assert.deepEqual(order(build({ "kafka.restartTogether": true })), AT_ONCE);
   });
 });

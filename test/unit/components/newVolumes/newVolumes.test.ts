@@ -8,6 +8,7 @@ import type { VolumeReplacementReport } from "../../../../components/newVolumes/
 import { createBrokerVolumeClient } from "../../../../components/newVolumes/job/kubernetes.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { createInClusterApiClient } from "../../../../components/shared/runtime/apiServer.ts";
+import { LeaseHeldError, NO_LEASE } from "../../../../components/shared/runtime/lease.ts";
 import { volumeClaimTemplates } from "../../../../components/shared/statefulSets.ts";
 import { volumeReplacementRbacRules } from "../../../../deploy/cluster/newVolumes.ts";
 import { replaceBrokerVolumes, type VolumeReplacementContext } from "../../../../deploy/next/volumes.ts";
@@ -109,7 +110,11 @@ describe("the Job that replaces the brokers' volumes", () => {
       (one) => Object.assign(one.template, { size: "2Gi" }),
       /templates/,
     ],
-    "a rolling restart is under way": [(one) => Object.assign(one, { updatedReplicas: 2 }), /rolling restart/],
+    "another Job holds the Lease": [
+      (one) =>
+        Object.assign(one, { lease: { ...NO_LEASE, confirm: () => Promise.reject(new LeaseHeldError("held")) } }),
+      /held/,
+    ],
   };
   for (const [what, [arrange, reason]] of Object.entries(HINDRANCES))
     it(`deletes nothing if ${what}`, async () => {

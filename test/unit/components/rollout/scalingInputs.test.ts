@@ -28,7 +28,7 @@ function orders(last: PreviousUpdate, replicas: number, externalAccess?: Setting
   const settings = settingsWith(replicas, externalAccess);
   const inputs = platformComponentSpecs(createPlatformContext(settings, PROGRAMS, createRolloutRecord(settings, last)));
   return {
-    preflight: readCommandInput(preflightCommand, { inputs }),
+    preflight: readCommandInput(preflightCommand, { inputs: inputs.filter(({ id }) => id === "preflight") }),
     settle: readCommandInput(postRolloutCommand, { inputs }),
   };
 }
@@ -78,7 +78,7 @@ describe("a deployment that changes pools", () => {
     const record = createRolloutRecord(after, { applied: flattenAppliedSettings(before) });
     const inputs = platformComponentSpecs(createPlatformContext(after, PROGRAMS, record));
     return {
-      preflight: readCommandInput(preflightCommand, { inputs }),
+      preflight: readCommandInput(preflightCommand, { inputs: inputs.filter(({ id }) => id === "preflight") }),
       settle: readCommandInput(postRolloutCommand, { inputs }),
       volumes: readCommandInput(expandVolumesCommand, { inputs }),
     };
@@ -95,14 +95,6 @@ describe("a deployment that changes pools", () => {
       [[10, 11, 12], ids, "kafka-a-0-external"],
     );
     assert.deepEqual(volumes.claims.find(({ name }) => name === "data-kafka-a-2")?.size, "2Gi");
-    assert.deepEqual(
-      preflight.nodes?.sets.map(({ name, pool, votes }) => [name, pool?.firstId, votes]),
-      [
-        ["kafka-controller", undefined, true],
-        ["kafka", undefined, false],
-        ["kafka-a", 10, false],
-      ],
-    );
   });
 
   it("tells the preflight which pods leave, and how large the remaining volumes are", () => {

@@ -8,6 +8,7 @@ import {
   type PostRolloutOptions,
   runPostRolloutTasks,
 } from "../../../../components/rollout/job/settle/settle.ts";
+import { stopBroker } from "../../../support/agent/replicaCommands.ts";
 import { countLeftoverConfigs, replicaLayout, runAgentCommand } from "../../../support/agent/runCommand.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 
@@ -150,6 +151,19 @@ describe("settle", () => {
       if (/Quorum|Unregister|DescribeCluster/.test(call)) throw new UnsupportedApiError(`Unsupported API ${call}.`);
     };
     assert.deepEqual((await settling(fake)).report["unregistered"], []);
+  });
+
+  it("does not wait for a broker that was already down, and postpones the spreading with a warning", async () => {
+    const fake = fakeBrokers(4, { "a-0": [0, 1, 2], "a-1": [1, 2, 0], "a-2": [2, 0, 1] });
+    stopBroker(fake, 0);
+    const warnings: string[] = [];
+    const warn = (warning: string) => Promise.resolve(void warnings.push(warning));
+    const { code, lines } = await settling(fake, { replicas: 4, joinedFrom: 3, downBrokers: [0], warn });
+    assert.equal(code, 0);
+    assert.match(lines.join("\n"), /every replica in sync except on broker 0/);
+    assert.match(warnings.join(), /^No partitions were moved to broker 3, because broker 0 is down\. .*rebalance/);
+    assert.ok(!fake.calls.some((call) => /AlterPartition|Unregister/.test(call)));
+    await assert.rejects(settling(fake, { replicas: 4, deadline: Date.now() }), /3\/4 brokers are up/);
   });
 
   it("fails at its deadline, and lists the partitions that it was waiting for", async () => {

@@ -9,6 +9,7 @@ import type { VolumeClaimClient } from "../../../../components/rollout/job/volum
 import type { ApiJson } from "../../../../components/shared/runtime/apiObjects.ts";
 import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
 import { parseQuantityBytes } from "../../../../kafka/values/units.ts";
+import { runAgentCommand } from "../../../support/agent/runCommand.ts";
 
 type ClaimStatus = ApiJson<V1PersistentVolumeClaimStatus>;
 
@@ -100,6 +101,19 @@ describe("the expansion of claims", () => {
     const { code } = await runGrow(fake, 10_000, ["data-kafka-0=2Gi", "data-kafka-1=2Gi"], true);
     assert.deepEqual([code, patched], [0, ["data-kafka-0=2Gi"]]);
     assert.equal((await run(fake, 100, "data-kafka-1=2Gi")).code, 1);
+  });
+
+  it("waits for a missing claim only if its StatefulSet will create it too small", async () => {
+    const exitCode = async (template: VolumeClaim | undefined) => {
+      const client = { ...fakeClaims({}).fake, readTemplate: () => Promise.resolve(template) };
+      const targets = [{ ...want, template: ["kafka", "data"] as const }];
+      return (await runAgentCommand((out) => expandClaims(client, targets, Date.now(), out))).code;
+    };
+    assert.deepEqual(await Promise.all([undefined, claim("2Gi"), claim("1Gi")].map(exitCode)), [0, 0, 1]);
+  });
+
+  it("does not wait for a claim of the declared size to be bound", () => {
+    assert.deepEqual(nextClaimExpansionStep(want, claim("2Gi", "2Gi", { phase: "Pending" })), { kind: "done" });
   });
 
   it("patches each smaller claim once, and finishes when the volumes have grown", async () => {

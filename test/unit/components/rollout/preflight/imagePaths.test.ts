@@ -2,14 +2,12 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { findImagePullProblems, type ImageCheckSpec } from "../../../../../components/rollout/job/preflight/images.ts";
-import { readStatefulSets } from "../../../../../components/rollout/job/preflight/nodePods.ts";
 import type { SettingsInput } from "../../../../../components/schema.ts";
 import { listKubernetesObjects, listWorkloads } from "../../../../../components/shared/objects.ts";
-import type { ApiObjectRef, ApiServerClient } from "../../../../../components/shared/runtime/apiServer.ts";
 import { getAtPath } from "../../../../../components/shared/settings/path.ts";
 import { componentSpecsForSettings } from "../../../../../stacks/contents.ts";
 import { runAgentCommand } from "../../../../support/agent/runCommand.ts";
-import { fakeNodePods } from "../../../../support/fakes/fakeNodePods.ts";
+import { fakeImageCheck, podWithContainer } from "../../../../support/fakes/fakeImageCheck.ts";
 import { itOnLinux } from "../../../../support/linuxOnly.ts";
 import { loadTestSettings } from "../../../../support/settings/load.ts";
 
@@ -59,22 +57,11 @@ const notFound = (program: string): object => ({
 
 /** @param running the ready containers of the pods that the deployment would restart */
 async function problemsOf({ check }: Probe, status: object, running: readonly object[] = []): Promise<string> {
-  const fake = fakeNodePods({ brokers: ["bad ready"] });
+  const broker = podWithContainer({ image: "kafka:1" }, false, check.nodeSelector);
+  const fake = fakeImageCheck([broker, ...running.map((container) => podWithContainer(container, true))]);
   fake.checkStatus = () => ({ containerStatuses: [{ name: check.images[0]?.container, imageID: "1", ...status }] });
-  const items = running.map((container) => ({
-    spec: { containers: [{ name: "old", ...container }] },
-    status: { containerStatuses: [{ name: "old", ready: true }] },
-  }));
-  const api: ApiServerClient = {
-    namespace: "kafka",
-    send: <T>(method: Parameters<ApiServerClient["send"]>[0], place: ApiObjectRef, body?: unknown) =>
-      place.query?.["labelSelector"]?.startsWith("app in")
-        ? Promise.resolve({ code: 200, body: { items } as unknown as T & object })
-        : fake.api.send<T>(method, place, body),
-  };
   const { report } = await runAgentCommand(async (out) => {
-    const sets = check.deployment === undefined ? await readStatefulSets(api, fake.planned) : [];
-    out.document({ problems: await findImagePullProblems(api, check, sets, out, TIMES) });
+    out.document({ problems: await findImagePullProblems(fake.api, check, out, TIMES) });
     return 0;
   });
   return (report["problems"] as string[]).join("\n");
@@ -145,7 +132,7 @@ describe("the paths in the image check", () => {
     const specs = componentSpecsForSettings(loadTestSettings(stack).settings);
     const pod = listWorkloads(specs, "Deployment").find(({ name }) => name === place.deployment)?.template.spec;
     assert.equal(getAtPath(pod, ["nodeSelector", "kubernetes.io/arch"]), "amd64");
-    const role = listKubernetesObjects(specs).find(({ kind, name }) => kind === "Role" && name === "kafka-preflight");
+    const role = listKubernetesObjects(specs).find(({ kind, name }) => kind === "Role" && name === "kafka-rollout");
     assert.ok(JSON.stringify(role).includes(place.deployment));
   });
 

@@ -2,8 +2,6 @@
 import assert from "node:assert/strict";
 import type { PreflightInput } from "../../../../../components/rollout/job/index.ts";
 import { findImagePullProblems, type ImageCheckSpec } from "../../../../../components/rollout/job/preflight/images.ts";
-import { readStatefulSets } from "../../../../../components/rollout/job/preflight/nodePods.ts";
-import { EMPTY_REPAIR_PLAN } from "../../../../../components/rollout/job/preflight/repairPlan.ts";
 import { listWorkloads } from "../../../../../components/shared/objects.ts";
 import { getAtPath } from "../../../../../components/shared/settings/path.ts";
 import { diagnoseContainers } from "../../../../../deploy/cluster/failingContainers.ts";
@@ -13,15 +11,17 @@ import { componentSpecsForSettings } from "../../../../../stacks/contents.ts";
 import { usePreflightRunner } from "../../../../support/agent/preflight.ts";
 import { runAgentCommand } from "../../../../support/agent/runCommand.ts";
 import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
-import { type FakeNodePods, fakeNodePods } from "../../../../support/fakes/fakeNodePods.ts";
+import { type FakeImageCheck, fakeImageCheck, podWithContainer } from "../../../../support/fakes/fakeImageCheck.ts";
 import { loadTestSettings } from "../../../../support/settings/load.ts";
 
 const TIMES = { period: 2, failure: 30, firstDeployment: 20, unschedulable: 20, download: 5, longest: 150 };
 const checkOf = (image: string): ImageCheckSpec => ({
   digest: "0123abcd",
   images: [{ container: "image-0", image, setting: "kafka.image" }],
-  nodeSelector: {},
+  apps: ["kafka"],
+  nodeSelector: { pool: "kafka" },
 });
+const BROKER = podWithContainer({ image: "kafka:1" }, true, { pool: "kafka" });
 const waiting = (reason: string, message?: string) => ({
   containerStatuses: [{ name: "image-0", state: { waiting: { reason, message } } }],
 });
@@ -30,11 +30,10 @@ describe("the image check", () => {
   const flight = usePreflightRunner();
 
   /** The running brokers use the image kafka:1. */
-  async function check(change: Partial<FakeNodePods>, image = "kafka:2", hasNodes = true) {
-    const fake = Object.assign(fakeNodePods(hasNodes ? { brokers: ["bad ready"] } : {}), change);
+  async function check(change: Partial<FakeImageCheck>, image = "kafka:2", pods = [BROKER]) {
+    const fake = Object.assign(fakeImageCheck(pods), change);
     const { report, lines } = await runAgentCommand(async (out) => {
-      const sets = await readStatefulSets(fake.api, fake.planned);
-      out.document({ problems: await findImagePullProblems(fake.api, checkOf(image), sets, out, TIMES) });
+      out.document({ problems: await findImagePullProblems(fake.api, checkOf(image), out, TIMES) });
       return 0;
     });
     return { problems: (report["problems"] as string[]).join("\n"), lines: lines.join("\n"), scaled: fake.scaled };
@@ -63,30 +62,24 @@ describe("the image check", () => {
     assert.deepEqual([problems, scaled], ["", [0]]);
   });
 
-  it("starts no pod for an image that only a pool with its own node selector uses", async () => {
-    const fake = fakeNodePods({ controllers: ["bad ready"] }, [{ name: "a", firstId: 10, pods: ["bad ready"] }]);
-    const sets = (await readStatefulSets(fake.api, fake.planned)).map((set) => ({
-      ...set,
-      pods: set.pods.map((pod) => (set.pool ? { ...pod, images: ["tool:1"], nodeSelector: { disk: "fast" } } : pod)),
-    }));
-    await runAgentCommand(async (out) => {
-      out.document({ problems: await findImagePullProblems(fake.api, checkOf("tool:1"), sets, out, TIMES) });
-      return 0;
-    });
-    assert.deepEqual(fake.scaled, [0]);
+  it("trusts the image of a pool with its own node selector only if another pod has the selector of the check", async () => {
+    const pooled = podWithContainer({ image: "tool:1" }, true, { disk: "fast" });
+    const checkStatus = () => waiting("RunContainerError");
+    assert.deepEqual((await check({ checkStatus }, "tool:1", [BROKER, pooled])).scaled, [0]);
+    assert.deepEqual((await check({ checkStatus }, "tool:1", [pooled])).scaled, [1, 0]);
   });
 
   it("does not let running nodes stop for an unfinished download, but lets a first deployment continue", async () => {
     const slow = { checkStatus: () => waiting("ContainerCreating") };
     assert.match((await check(slow)).problems, /the download of "kafka:2" has not finished/);
-    assert.equal((await check(slow, "kafka:2", false)).problems, "");
-    assert.match((await check({ checkStatus: () => waiting("ErrImagePull") }, "kafka:2", false)).problems, /found/);
+    assert.equal((await check(slow, "kafka:2", [])).problems, "");
+    assert.match((await check({ checkStatus: () => waiting("ErrImagePull") }, "kafka:2", [])).problems, /found/);
   });
 
   it("waits for a download in a first deployment too, and shows the image in the progress", async () => {
     const end = Date.now() + 3 * TIMES.firstDeployment;
     const checkStatus = () => waiting(Date.now() < end ? "ContainerCreating" : "RunContainerError");
-    const { problems, lines } = await check({ checkStatus }, "kafka:2", false);
+    const { problems, lines } = await check({ checkStatus }, "kafka:2", []);
     assert.equal(problems, "");
     assert.doesNotMatch(lines, /Continuing without/);
     const shown = lines.split("\n").map((line) => JSON.stringify(parseJobActivity(line)));
@@ -139,11 +132,8 @@ describe("the image check", () => {
 
   it("makes the preflight refuse before it asks or changes anything in Kafka", async () => {
     const kafka = fakeBrokers(3, { "a-0": [0, 1, 2] });
-    const nodeChecks = {
-      imageProblems: () => Promise.resolve(["wrong"]),
-      repairPlan: () => Promise.resolve(EMPTY_REPAIR_PLAN),
-    };
-    const { code, report } = await flight(kafka, { replicas: 2, nodeChecks });
+    const findImageProblems = () => Promise.resolve(["wrong"]);
+    const { code, report } = await flight(kafka, { replicas: 2, findImageProblems });
     assert.deepEqual([code, report["problems"], kafka.calls], [3, ["wrong"], []]);
   });
 
