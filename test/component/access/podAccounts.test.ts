@@ -38,8 +38,7 @@ describe("the ServiceAccounts of pods", function () {
         "kafka-agent",
         "kafka-balance",
         "kafka-controller",
-        "kafka-preflight",
-        "kafka-repair",
+        "kafka-rollout",
         "kafka-volumes",
         ...special,
       ];

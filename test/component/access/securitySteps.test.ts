@@ -110,13 +110,21 @@ describe("a stack that moves from plaintext to TLS", function () {
     const none = {
       "preflight-agent-image": [],
       "preflight-check": [],
-      "preflight-repair": [],
+      "controllers-restart": [],
+      "brokers-restart": [],
       "settle-run": [],
       "verify-check": [],
       "volumes-grow": [],
     };
     const admin = ["kafka-admin"];
-    const logins = { ...none, "preflight-check": admin, "settle-run": admin, "verify-check": ["kafka-verify"] };
+    const logins = {
+      ...none,
+      "preflight-check": admin,
+      "controllers-restart": admin,
+      "brokers-restart": admin,
+      "settle-run": admin,
+      "verify-check": ["kafka-verify"],
+    };
     const users = "kafka-user-passwords";
     assert.deepEqual([0, 1, 2, 3].map(mounted), [
       { ...none, "topics-reconcile": [] },

@@ -93,7 +93,7 @@ describe("pods that run the agent", () => {
   it("are covered by these tests for each expected agent command", () => {
     const tried = new Set(containers.map(({ command }) => command[2]));
     const ordered =
-      "preflight repair settle grow renew reconcile verify connectors schemas registry-proxy export requests";
+      "preflight restart-outdated settle grow renew reconcile verify connectors schemas registry-proxy export requests";
     const withFlags = "backup restore archive drill dr-status dr-switch";
     for (const name of `${ordered} ${withFlags}`.split(" ")) assert.ok(tried.has(name), name);
   });

@@ -172,14 +172,24 @@ describe("KafkaVolumes", () => {
       "ServiceAccount volumes-account",
     ]);
     const sizes = ["10Gi", "1Gi", "10Gi", "1Gi", "2Gi"];
-    const claims = CLAIMS.map((name, index) => ({ name, size: sizes[index] }));
+    const claims = CLAIMS.map((name, index) => ({
+      name,
+      size: sizes[index],
+      template: [name.slice(5, -2), name.slice(0, 4)],
+    }));
     assert.deepEqual(readCommandInput(expandVolumesCommand, one("Job")), { claims, isNew: false });
   });
 
-  it("may only read and patch the nodes' claims, mounts its API token explicitly, and has no Kafka credentials", async () => {
+  it("may only read the nodes' StatefulSets and patch their claims, mounts its API token explicitly, and has no Kafka credentials", async () => {
     const { one } = await volumes({ agent: { ...testAgentRuntime, login: "kafka-admin" } });
     assert.deepEqual(inputAt(one("Role"), "rules"), [
       { apiGroups: [""], resources: ["persistentvolumeclaims"], resourceNames: CLAIMS, verbs: ["get", "patch"] },
+      {
+        apiGroups: ["apps"],
+        resources: ["statefulsets"],
+        resourceNames: ["kafka", "kafka-controller"],
+        verbs: ["get"],
+      },
     ]);
     assert.deepEqual(inputAt(one("RoleBinding"), "subjects"), [
       { kind: "ServiceAccount", name: "kafka-volumes", namespace: "kafka" },
@@ -218,9 +228,10 @@ describe("the rollout of a change", () => {
     const waits = (later: string, earlier: string) => find(later).options.dependsOn.includes(find(earlier).urn);
     assert.ok(waits("controllers", "preflight-check"));
     assert.ok(waits("brokers", "preflight-check"));
-    assert.ok(waits("settle", "brokers-nodes"));
+    assert.ok(waits("brokers", "controllers-restart"));
+    assert.ok(waits("settle", "brokers-restart"));
     assert.ok(waits("verify", "settle-run"));
-    assert.ok(waits("topics", "brokers-nodes"));
+    assert.ok(waits("topics", "brokers-restart"));
     assert.ok(!waits("topics", "settle-run"));
     assert.ok(!waits("preflight", "brokers-nodes"));
     assert.ok(waits("verify", "volumes-grow"));

@@ -32,9 +32,13 @@ function settleJob(input: SettingsInput, rollout: { readonly joinedFrom?: number
     ...input,
   });
   const context = createPlatformContext(settings, PROGRAMS, { ...FIRST_ROLLOUT_RECORD, ...rollout });
-  const settle = platformComponentSpecs(context).filter(({ id }) => id === "settle");
+  const specs = platformComponentSpecs(context);
+  const settle = specs.filter(({ id }) => id === "settle");
   const { loadBalancers, additionalLoadBalancers } = readCommandInput(postRolloutCommand, { inputs: settle });
-  const rules = filterByKind(settle, "Role").flatMap(({ body }) => body.rules as { resourceNames: string[] }[]);
+  const role = filterByKind(specs, "Role").find(({ name }) => name === "kafka-rollout");
+  const rules = (role?.body.rules as { resources: string[]; resourceNames: string[] }[]).filter(({ resources }) =>
+    resources.includes("services"),
+  );
   return { loadBalancers, additionalLoadBalancers, readable: rules.flatMap(({ resourceNames }) => resourceNames) };
 }
 
@@ -63,11 +67,11 @@ describe("the settle Job of a stack with load balancers", () => {
     assert.deepEqual(settleJob({ externalAccess, listeners }).readable, [...external.services, ...office.services]);
   });
 
-  it("reads no Services if no broker is added", () => {
+  it("waits for no load balancer if no broker is added", () => {
     assert.deepEqual(settleJob({ listeners }, {}), {
       loadBalancers: undefined,
       additionalLoadBalancers: undefined,
-      readable: [],
+      readable: office.services,
     });
   });
 });

@@ -183,11 +183,11 @@ describe("KafkaBrokers", () => {
       assert.deepEqual([free.options.protect, inputAt(free, policy)], [false, "background"]);
     });
 
-    it("start pods only after their ConfigMap, ServiceAccount, Services and PodDisruptionBudget exist", async () => {
+    it("start pods only after their ConfigMap, ServiceAccount and Services exist", async () => {
       const { one, resources: registered } = await make();
       const before = one("StatefulSet").options.dependsOn.join();
       for (const { type, name } of registered) {
-        if (/ConfigMap|Service|Budget/.test(type)) assert.ok(before.includes(`::${name}`), name);
+        if (/ConfigMap|Service/.test(type)) assert.ok(before.includes(`::${name}`), name);
       }
     });
   });

@@ -243,7 +243,7 @@ describe("a change", function () {
     const change = engineConfig("dev", { "kafka-platform:kafka": { heap: "264m" } });
     const { outputs } = await runProgram(engineConfig("dev"));
     const jobs = (run: Awaited<ReturnType<typeof runProgram>>) =>
-      ["preflight-check", "preflight-repair", "settle-run"].map((name) =>
+      ["preflight-check", "brokers-restart", "settle-run"].map((name) =>
         inputAt(run.one("Job", name), "metadata.name"),
       );
     const record = (run: Awaited<ReturnType<typeof runProgram>>) =>

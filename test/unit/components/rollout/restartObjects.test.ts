@@ -58,8 +58,8 @@ describe("the restart Jobs", () => {
   });
 
   it("run again for a second change of the template, unlike the preflight and settle Jobs", () => {
-    const names = (number: number, ioThreads: string) => {
-      const kafka = { replicas: 3, config: { "queued.max.requests": ioThreads } };
+    const names = (number: number, maxRequests: string) => {
+      const kafka = { replicas: 3, config: { "queued.max.requests": maxRequests } };
       const { job } = deployment({ ...DEDICATED, kafka }, { number });
       return ["preflight", "brokers", "settle"].map((id) => job(id).name);
     };
