@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { enabledComponentPods } from "../../../components/enabled.ts";
 import { type Labels, platformPodSelector } from "../../../components/shared/labels.ts";
 import { countBrokers, POOL_LABEL } from "../../../kafka/brokers/ids.ts";
+import { sum } from "../../../kafka/values/lists.ts";
 import { itHoldsForEveryStack, recordedName, resourcesOfKinds } from "../../support/mocks/invariants.ts";
 import type { Recording } from "../../support/mocks/record.ts";
 import { ALL_STACKS, GOLDEN_STACKS, recordedStack } from "../../support/mocks/stacks.ts";
@@ -118,8 +119,12 @@ describe("every stack", function () {
         assert.ok(budget);
         const members = inputAt(set, "spec.replicas") as number;
         const ensemble = inputAt(set, "metadata.labels.app") === "zookeeper";
-        // ZooKeeper must keep its majority. Every other StatefulSet allows one unavailable pod at a time.
+        const pools = resourcesOfKinds(resources, "StatefulSet")
+          .filter((other) => inputAt(other, "spec.serviceName") === inputAt(set, "spec.serviceName"))
+          .map((pool) => inputAt(pool, "spec.replicas") as number);
+        // ZooKeeper must keep its majority. Every other role allows one unavailable pod at a time.
         if (ensemble) assert.equal(inputAt(budget, "spec.minAvailable"), members === 1 ? 0 : (members + 1) / 2);
+        else if (pools.length > 1) assert.equal(inputAt(budget, "spec.minAvailable"), sum(pools) - 1);
         else assert.equal(inputAt(budget, "spec.maxUnavailable"), 1);
       }
     },

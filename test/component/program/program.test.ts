@@ -239,7 +239,7 @@ describe("a change", function () {
     assert.ok(record(whole).number > targeted.number);
   });
 
-  it("R-PRG-15 runs the preflight and settle Jobs once more after an interrupted deployment", async () => {
+  it("R-PRG-15 runs the preflight, restart and settle Jobs once more after an interrupted deployment", async () => {
     const change = engineConfig("dev", { "kafka-platform:kafka": { heap: "264m" } });
     const { outputs } = await runProgram(engineConfig("dev"));
     const jobs = (run: Awaited<ReturnType<typeof runProgram>>) =>
@@ -258,7 +258,9 @@ describe("a change", function () {
         .filter(({ type }) => type.startsWith("kubernetes:") && !/:(Job|PodDisruptionBudget|SecretPatch)$/.test(type))
         .map((resource) => inputAt(resource, "metadata.annotations[kafka-platform/resumed]"));
     assert.deepEqual([new Set(marks(cutShort)), new Set(marks(resumed))], [new Set([undefined]), new Set(["1"])]);
-    assert.deepEqual(jobs(idle), second);
+    // The restart Job has no work now, so Pulumi ignores its new name.
+    assert.deepEqual(jobs(idle).toSpliced(1, 1), second.toSpliced(1, 1));
+    assert.deepEqual(idle.one("Job", "brokers-restart").options.ignoreChanges, ["metadata", "spec"]);
     assert.deepEqual(record(idle), record(resumed));
     // Without a new generation, the provider may store a version of the object from before the change.
     const again = await runProgram(change, [], outputs, false, record(resumed));

@@ -168,7 +168,7 @@ describe("the order in which pools are updated", () => {
   it("does not exist for the objects, because the restart Job decides when a pod stops", () => {
     const atOnce = ["", "-a", "-fast"].flatMap((pool) => [`config${pool}`, `nodes${pool} < config${pool}`]);
     for (const set of [{}, { "kafka.restartFirst": "fast" }, { "kafka.restartTogether": true }])
-      assert.deepEqual(order(build(set)), atOnce);
+      assert.deepEqual(order(build(set)).sort(), atOnce.toSorted());
   });
 
   it("puts the budget after all StatefulSets, and the restart Job after the budget", () => {
