@@ -44,9 +44,35 @@ export function verifyJobExpectations(settings: Settings): Pick<KafkaVerifyArgs,
       roundTripTopic: VERIFY_TOPIC,
     },
     health: healthExpectations(settings),
-    subject: { ...(facts.ensemble ? { coordination, zookeeper } : {}), kafka, controllers, names, listeners, topics },
+    subject: {
+      ...(facts.ensemble ? { coordination, zookeeper: withoutPodTuning(zookeeper) } : {}),
+      kafka: {
+        ...withoutPodTuning(kafka),
+        pools: Object.entries(kafka.pools ?? {}).map(([name, pool]) => [name, withoutPodTuning(pool)]),
+      },
+      controllers: withoutPodTuning(controllers),
+      ...{ names, listeners, topics },
+    },
   };
 }
+
+/**
+ * These settings affect only how a node's process runs. The restart Job already waits until each restarted node is Ready
+ * and in sync, so the verify Job need not run again for them.
+ */
+const POD_TUNING_KEYS: ReadonlySet<string> = new Set([
+  "heap",
+  "jvmOptions",
+  "logLevels",
+  "resources",
+  "restartFirst",
+  "restartTogether",
+  "startupBudget",
+  "terminationGrace",
+]);
+
+const withoutPodTuning = (section: object): Record<string, unknown> =>
+  Object.fromEntries(Object.entries(section).filter(([key]) => !POD_TUNING_KEYS.has(key)));
 
 /** A disk counts as nearly full at 10 % free space, before the default disk guard throttles producers at 5 %. */
 const NEARLY_FULL_PERCENT = 10;

@@ -15,12 +15,14 @@ export const verify = {
     // Wait for `topics`, because its reconcile Job creates not only the topics but also the verify Job's user and ACLs.
     return ["topics", "settle", "volumes", ...(stack.schemaRegistry.enabled ? [registry] : []), "connect"];
   },
-  objects: ({ stack, labels, declared, brokers, agent, access }) =>
+  objects: ({ stack, rollout, labels, declared, brokers, agent, access }) =>
     verifyObjects({
       labels: labels("kafka-agent"),
       name: stack.names.verifyJob,
       ...verifyJobExpectations(stack),
       closed: policyProbeTarget(stack),
+      // Rendered manifests may be applied all at once, so this Job has to wait for the nodes itself.
+      toleratesDownNodes: rollout.isRendered !== true,
       topicFiles: declared.topics,
       brokers,
       agent: { ...agent, login: access.verifyLogin },

@@ -24,6 +24,11 @@ export interface KafkaVerifyArgs {
   readonly health?: HealthCheckExpectations;
   /** An endpoint that network policies close to the Job. By default the Job does not probe the policies. */
   readonly closed?: PolicyProbeTarget | undefined;
+  /**
+   * Set it if restart Jobs have already waited for every pod that the deployment added or restarted. A node that is down
+   * for another reason is then only a warning. Defaults to false.
+   */
+  readonly toleratesDownNodes?: boolean;
   /** The names of the ConfigMaps that contain the declared topics. */
   readonly topicFiles: readonly string[];
   /** Plain data that describes what is being verified. The Job runs again whenever it changes. */
@@ -50,6 +55,7 @@ export function verifyObjects(args: Omit<KafkaVerifyArgs, "namespace">): Platfor
     topics,
     roundTrip: args.spec.roundTripTopic,
     ...(args.closed && { closed: args.closed }),
+    ...(args.toleratesDownNodes && { toleratesDownNodes: true }),
   };
   const pod = agentPodSpec(args.agent, {
     ...verifyCommand.withInput(health ? { ...input, health } : input, TIMEOUT_MS),

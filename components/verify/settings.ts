@@ -8,7 +8,7 @@ export const verifySettings = defineSettingsSection({
   schema: z.strictObject({
     enabled: z.boolean().meta({
       description:
-        "Whether a Job checks the cluster's health after each change, which includes writing and reading test records",
+        "Whether a Job checks the cluster's health after a change, which includes writing and reading test records. A change of only the nodes' heap, resources or JVM flags is not checked",
     }),
   }),
   defaults: { enabled: true },

@@ -28,6 +28,8 @@ export interface VerifyContext {
   /** The declared topics, or undefined if the caller did not provide any. */
   readonly topics: readonly TopicSpec[] | undefined;
   readonly retry: RetryOptions;
+  /** If this is set, a check with `needsAllNodes` waits only this long, and then warns. By default it fails. */
+  readonly downNodeWaitMs?: number | undefined;
 }
 export interface VerifyCheck {
   /** Identifies the check in the `--json` output. It is stable across releases. */
@@ -35,6 +37,8 @@ export interface VerifyCheck {
   readonly title: string;
   /** Returns the reason why the check does not apply to this stack. Omit it if the check always applies. */
   readonly skip?: (context: VerifyContext) => string | undefined;
+  /** Set if the check cannot pass while a node is down or catching up, although clients can still work. */
+  readonly needsAllNodes?: true;
   /**
    * Runs the check.
    * @returns a short description of what was found
@@ -63,17 +67,23 @@ const skippedCheck = (id: string, title: string, reason: string): VerifyCheck =>
 export const VERIFY_CHECKS: readonly VerifyCheck[] = [
   skippedCheck("R-VAL-01", "namespace", "this Job runs in the namespace, so it exists"),
   { id: "R-VAL-02", title: "quorum has a leader and its voters", skip: skipWithZooKeeper, run: checkQuorumVoters },
-  { id: "R-VAL-03", title: "brokers registered", run: checkBrokersRegistered },
+  { id: "R-VAL-03", title: "brokers registered", needsAllNodes: true, run: checkBrokersRegistered },
   skippedCheck("R-VAL-04", "Schema Registry pods", "this Job starts only after these pods are ready"),
   skippedCheck("R-VAL-05", "Connect pods", "this Job starts only after these pods are ready"),
-  { id: "R-VAL-06", title: "quorum's voters keep up", skip: skipWithZooKeeper, run: checkQuorumLag },
+  {
+    id: "R-VAL-06",
+    title: "quorum's voters keep up",
+    skip: skipWithZooKeeper,
+    needsAllNodes: true,
+    run: checkQuorumLag,
+  },
   { id: "R-VAL-07", title: "brokers answer at their advertised addresses", run: checkAdvertisedAddresses },
   { id: "R-VAL-08", title: "topics as declared", skip: skipWithoutTopicFolder, run: checkDeclaredTopics },
   { id: "R-VAL-09", title: "critical topics replicated", skip: skipWithoutCriticalTopics, run: checkCriticalTopics },
   { id: "R-VAL-10", title: "Schema Registry reachable", skip: skipWithoutRegistry, run: checkSchemaRegistry },
   { id: "R-VAL-11", title: "Connect reachable", skip: skipWithoutConnect, run: checkConnect },
   { id: "R-VAL-12", title: "a transaction written and read back", run: checkTransaction },
-  { id: "R-VAL-13", title: "no under-replicated partition", run: checkReplicasInSync },
+  { id: "R-VAL-13", title: "no under-replicated partition", needsAllNodes: true, run: checkReplicasInSync },
   skippedCheck("R-VAL-14", "volumes bound", "brokers cannot start without their volumes"),
   { id: "R-VAL-15", title: "services reachable", skip: skipWithoutServices, run: checkServices },
 ];
@@ -155,7 +165,8 @@ async function checkCriticalTopics({ cluster, spec }: VerifyContext): Promise<st
 }
 
 async function checkTransaction({ cluster, options, spec, retry }: VerifyContext): Promise<string> {
-  await ensureRoundTripTopic(cluster, spec.roundTripTopic, retry);
+  // Unlike ZooKeeper's controller, a KRaft controller also places replicas on a broker that is down.
+  await ensureRoundTripTopic(cluster, spec.roundTripTopic, retry, spec.mode === "kraft" ? spec.brokers : undefined);
   const { wrote, read } = await produceAndReadBack(cluster, options, spec.roundTripTopic, 3, retry);
   const coordinator = await findVerifyGroupCoordinator(cluster, retry);
   return `wrote ${wrote}, read ${read} on ${spec.roundTripTopic}; consumer groups coordinated by broker ${coordinator}`;

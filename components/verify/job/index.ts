@@ -27,7 +27,15 @@ export interface VerifyInput {
   readonly brokerZones?: BrokerZones;
   /** Shortens the wait for each response, if a node is known to be down. The default is one minute. */
   readonly requestTimeoutMs?: number;
+  /**
+   * Whether a node that is down or catching up is only a warning. The flags `--health` and `--round-trip` switch this
+   * off, because commands add them to their copy of the deployment's pod.
+   */
+  readonly toleratesDownNodes?: boolean;
 }
+
+/** A broker's metadata may lag behind the controller for a moment. */
+const DOWN_NODE_WAIT_MS = 3_000;
 
 export const verifyCommand = defineJsonCommand<VerifyInput, { roundTrip?: string; records: number; health?: boolean }>({
   name: "verify",
@@ -53,8 +61,11 @@ export const verifyCommand = defineJsonCommand<VerifyInput, { roundTrip?: string
       flags.health && input.health ? [...VERIFY_CHECKS, ...createHealthChecks(input.health)] : VERIFY_CHECKS;
     // The probe runs beside the checks, because it mostly waits.
     const probe = input.closed && flags.roundTrip === undefined ? probeNetworkPolicies(input.closed) : undefined;
+    const isDeployment = flags.health !== true && flags.roundTrip === undefined;
+    const downNodeWaitMs = input.toleratesDownNodes && isDeployment ? DOWN_NODE_WAIT_MS : undefined;
     const exitCode = await connected(async (cluster, options) => {
-      const code = await runVerifyChecks({ cluster, options, spec, topics, retry: retry() }, roundTrip, out, checks);
+      const context = { cluster, options, spec, topics, retry: retry(), downNodeWaitMs };
+      const code = await runVerifyChecks(context, roundTrip, out, checks);
       if (input.brokerZones) {
         const { readReplicaZones } = await import("./replicaZones.ts");
         const outcome = await readReplicaZones(cluster, input.brokerZones).catch((error: unknown) => ({

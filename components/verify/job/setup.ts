@@ -13,11 +13,15 @@ const ALREADY_EXISTS = 36;
 /** The records are read back immediately, so one hour of retention is enough. */
 const TOPIC_CONFIG = { "retention.ms": "3600000", "segment.ms": "3600000", "cleanup.policy": "delete" };
 
-/** Creates the topic with one partition and up to three replicas, unless it already exists. */
+/**
+ * Creates the topic with one partition and up to three replicas, unless it already exists.
+ * @param usableBrokers the number of brokers that can get a replica. Defaults to the number of brokers that are up.
+ */
 export async function ensureRoundTripTopic(
   cluster: KafkaClusterClient,
   name: string,
   retry: RetryOptions,
+  usableBrokers?: number,
 ): Promise<void> {
   await retryUntilDeadline(`topic ${name}`, retry, async () => {
     const { brokers, topics } = await cluster.call("any", "Metadata", [name], false, false);
@@ -25,7 +29,7 @@ export async function ensureRoundTripTopic(
     const topic = {
       name,
       numPartitions: 1,
-      replicationFactor: Math.min(3, brokers.length),
+      replicationFactor: Math.min(3, usableBrokers ?? brokers.length),
       assignments: [],
       configs: Object.entries(TOPIC_CONFIG).map(([key, value]) => ({ name: key, value })),
     };

@@ -3,7 +3,7 @@
  * fails.
  */
 
-import { describeError, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { describeError, retryUntilDeadline, TransientError } from "../../../kafka/client/retry.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import { CheckWarning, VERIFY_CHECKS, type VerifyCheck, type VerifyContext } from "./checks.ts";
@@ -56,13 +56,16 @@ async function runCheck(check: VerifyCheck, context: VerifyContext): Promise<Ver
   const reason = check.skip?.(context);
   if (reason !== undefined) return { id, title, state: "skip", detail: reason, milliseconds: 0 };
   const start = Date.now();
+  const waitMs = check.needsAllNodes ? context.downNodeWaitMs : undefined;
   // A slow check must not use up the time that later checks need for a retry.
-  const retry = { ...context.retry, deadline: Math.max(context.retry.deadline, start + MIN_CHECK_TIME_MS) };
+  const deadline = waitMs === undefined ? Math.max(context.retry.deadline, start + MIN_CHECK_TIME_MS) : start + waitMs;
+  const retry = { ...context.retry, deadline };
   try {
     const detail = await retryUntilDeadline(title, retry, () => check.run({ ...context, retry }));
     return { id, title, state: "ok", detail, milliseconds: Date.now() - start };
   } catch (error) {
-    const state = error instanceof CheckWarning ? "warn" : "FAIL";
+    const isTolerated = waitMs !== undefined && error instanceof TransientError;
+    const state = isTolerated || error instanceof CheckWarning ? "warn" : "FAIL";
     return { id, title, state, detail: describeError(error), milliseconds: Date.now() - start };
   }
 }
