@@ -8,6 +8,7 @@ import { configuredMetadataTopicFactor } from "../brokers/config/tieredStorage.t
 import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId } from "../dependencies.ts";
+import { ROLLOUT_ACCOUNT } from "../rollout/names.ts";
 import { rebalanceOptions } from "../rollout/rebalanceOptions.ts";
 import type { PlanApprovals } from "./approvals.ts";
 import { type TopicJobObjects, topicsObjects } from "./objects.ts";
@@ -70,6 +71,8 @@ export function describeTopics(
           remoteLogMetadata: configuredMetadataTopicFactor(kafka.config),
           rebalance: rebalanceOptions(stack),
           checks: !overrides.preflight,
+          // Rendered Jobs may start at the same time, and this Job would then end the Job that restarts the nodes.
+          leaseAccount: rollout.isRendered ? undefined : ROLLOUT_ACCOUNT,
         }
       : undefined,
     endsCompaction: overrides.compactionEnd,

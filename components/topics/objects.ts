@@ -86,6 +86,8 @@ export interface ReplicationChangeArgs {
   readonly rebalance: RebalanceSettings;
   /** If false, the Job does not check that the brokers' volumes have enough room. */
   readonly checks: boolean;
+  /** The ServiceAccount with which the Job takes over the Lease. By default the Job takes no part in the Lease. */
+  readonly leaseAccount?: string | undefined;
 }
 
 const TOPICS_DIR = "/etc/kafka-platform/topics";
@@ -148,7 +150,10 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
   };
   const reconcileJobSpec = (overrides: Partial<ReconcileInput>, rebalance?: RebalanceSettings) => {
     const mountsApprovals = overrides.approvals !== undefined && approvalFiles.length > 0;
-    const pod = agentPodSpec(args.agent, {
+    const leaseAccount = overrides.replication && copies?.leaseAccount;
+    const agent = leaseAccount === undefined ? args.agent : { ...args.agent, serviceAccount: leaseAccount };
+    const pod = agentPodSpec(agent, {
+      ...(leaseAccount !== undefined && { apiToken: true, usesLease: true }),
       ...reconcileCommand.withInput({ ...declared, ...overrides }, rebalance && reassignmentTimeoutMs(rebalance)),
       variables: CLUSTER_ID_ENV,
       brokers: args.brokers,

@@ -18,6 +18,7 @@ import {
   resolveConfigResets,
 } from "./brokerConfig.ts";
 import type { ConfigChange } from "./configChange.ts";
+import { unlessBrokerIsDown } from "./departedBrokers.ts";
 import type { ObservedTopics } from "./observe.ts";
 import { isSameConfigValue } from "./plan.ts";
 
@@ -45,14 +46,17 @@ async function describeConfigs(cluster: KafkaClusterClient, target: BrokerTarget
   return result.configs;
 }
 
+/** Returns no values for a broker that has gone down. */
 async function describeBroker(
   cluster: KafkaClusterClient,
   broker: Broker,
   keys: readonly string[],
 ): Promise<Map<string, BrokerConfigValue>> {
-  const configs = await describeConfigs(cluster, broker, String(broker.id), [...keys]);
+  const configs = await unlessBrokerIsDown(cluster, broker.id, () =>
+    describeConfigs(cluster, broker, String(broker.id), [...keys]),
+  );
   return new Map(
-    configs.map(({ name, value, configSource, synonyms }) => {
+    (configs ?? []).map(({ name, value, configSource, synonyms }) => {
       const synonymFrom = (source: number) =>
         synonyms.find((synonym) => synonym.source === source && synonym.name === name);
       const isPerBroker = configSource === ConfigSources.DYNAMIC_BROKER_CONFIG;

@@ -2,17 +2,18 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import type { AdminRequestOutcome } from "../../../kafka/client/outcome.ts";
-import { backoffDelayMs, type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
+import { backoffDelayMs, type RetryOptions, retryUntilDeadline, TransientError } from "../../../kafka/client/retry.ts";
 import { applyReplicationFactors, findReplicationFactorBlocker } from "../../rollout/job/reassign/replicationFactor.ts";
 import { applyAccessPlan } from "../../users/job/apply.ts";
 import { waitForCredentialPropagation } from "../../users/job/credentialPropagation.ts";
 import type { LossApproval } from "../approvals.ts";
-import { topicOfLoss } from "../losses.ts";
+import { type TopicConfig, topicOfLoss } from "../losses.ts";
 import { applyTopicPlan, dryRunTopicPlan, mergeApplyOutcomes } from "./apply.ts";
 import { applyBrokerConfigChanges } from "./applyBrokerConfig.ts";
 import type { ApprovedPlan } from "./approvedPlan.ts";
 import { readBrokerDefaults } from "./brokerDefaults.ts";
 import type { ConfigChange } from "./configChange.ts";
+import { unlessBrokerIsDown } from "./departedBrokers.ts";
 import { applyFeatureUpgrades } from "./features.ts";
 import { type ApplicableActions, selectApplicableActions } from "./heldBack.ts";
 import { waitForPartitionLeaders } from "./leaders.ts";
@@ -54,6 +55,14 @@ const replicationFactors = (actions: readonly ReconcileAction[]): Map<string, nu
 const topicsApprovedByName = (approvals: readonly LossApproval[]): string[] =>
   approvals.flatMap(({ loss, topicId }) => (topicId === undefined ? [topicOfLoss(loss)] : []));
 
+async function readDefaultsOfAnyBroker(cluster: KafkaClusterClient, { brokers }: ObservedTopics): Promise<TopicConfig> {
+  for (const broker of brokers) {
+    const defaults = await unlessBrokerIsDown(cluster, broker.id, () => readBrokerDefaults(cluster, { broker }));
+    if (defaults !== undefined) return defaults;
+  }
+  throw new TransientError("all brokers have gone down");
+}
+
 /** Finds out which actions can be applied, without changing anything. */
 export async function validatePlan(
   { cluster, desired, options: { replication, approvals, unattended }, retry }: ReconcileRun,
@@ -80,10 +89,9 @@ export async function validatePlan(
   ]);
   // The request server has no broker configs. It delivers passwords itself, and keeps its own record of approvals.
   const isPlatformRun = desired.brokerConfig !== undefined;
-  const [broker] = observed.brokers;
   const defaults =
-    broker !== undefined && brokerConfigChanges(plan.actions).some(inheritedKeyOf)
-      ? await retryUntilDeadline("the brokers' defaults", retry, () => readBrokerDefaults(cluster, { broker }))
+    observed.brokers.length > 0 && brokerConfigChanges(plan.actions).some(inheritedKeyOf)
+      ? await retryUntilDeadline("the brokers' defaults", retry, () => readDefaultsOfAnyBroker(cluster, observed))
       : {};
   const selected = selectApplicableActions(plan.actions, {
     refusedTopics,

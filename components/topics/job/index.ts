@@ -1,5 +1,6 @@
 /** The agent command that keeps topics, users and the broker configuration as they are declared. */
 import { parseBrokerList } from "../../../kafka/client/clientConfig.ts";
+import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { type AgentCommandContext, defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import { parseInputFile, readClientSecurity, rethrowAsUsageError } from "../../shared/runtime/input.ts";
 import type { DesiredAccess } from "../../users/job/changes.ts";
@@ -64,7 +65,10 @@ export const reconcileCommand = defineJsonCommand<ReconcileInput>({
       clusterId,
       deadline,
     };
-    return connected((cluster) => reconcileCluster(cluster, desired, reconcileOptions, out));
+    const reconcile = (cluster: KafkaClusterClient) => reconcileCluster(cluster, desired, reconcileOptions, out);
+    if (options.replication === undefined) return connected(reconcile);
+    const { runDeploymentStep } = await import("../../rollout/job/deploymentStep.ts");
+    return runDeploymentStep(context, reconcile);
   },
 });
 

@@ -2,6 +2,7 @@
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../kafka/client/retry.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
+import { unlessBrokerIsDown } from "./departedBrokers.ts";
 import type { ObservedTopics } from "./observe.ts";
 import type { ReconcilePlan } from "./plan.ts";
 
@@ -28,7 +29,7 @@ export function waitForTopicMetadata(cluster: KafkaClusterClient, topic: string,
 }
 
 /**
- * Waits until every broker reports a leader for every partition that the plan created.
+ * Waits until every broker that is up reports a leader for every partition that the plan created.
  * @throws TransientError if the deadline passes first
  */
 export async function waitForPartitionLeaders(
@@ -52,8 +53,11 @@ export async function waitForPartitionLeaders(
         `leaders on ${where}`,
         retry,
         async () => {
-          const { topics } = await cluster.call(broker, "Metadata", [...pending.keys()], false, false);
-          for (const { name, errorCode, partitions } of topics) {
+          const metadata = await unlessBrokerIsDown(cluster, broker.id, () =>
+            cluster.call(broker, "Metadata", [...pending.keys()], false, false),
+          );
+          if (metadata === undefined) return;
+          for (const { name, errorCode, partitions } of metadata.topics) {
             const led = partitions.filter((partition) => partition.leaderId >= 0).length;
             if (name && errorCode === 0 && led >= (pending.get(name) ?? 0)) pending.delete(name);
           }
