@@ -1,8 +1,6 @@
 /** Builds the CronJob that rebalances the brokers, and the Deployment of the disk guard. */
 import { countBrokers } from "../../kafka/brokers/ids.ts";
-import { listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { reservedDiskPercent } from "../../kafka/diskHeadroom.ts";
-import { certificateRestartCronJobName } from "../rollout/job/renewals/restarts.ts";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
 import { SKIP_AWAIT_ANNOTATION } from "../shared/commonObjects.ts";
 import type { ComponentContext } from "../shared/componentContext.ts";
@@ -11,6 +9,7 @@ import { agentPodSpec } from "../shared/jobs/agentPod.ts";
 import { serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
 import { oneShotJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec, NEVER_SCHEDULE } from "../shared/jobs/cronJob.ts";
+import { LEASE_RULES } from "../shared/jobs/operationsLease.ts";
 import { JOB_OVERHEAD_MS, throttleBytesPerSecond } from "../shared/jobs/rebalance.ts";
 import { appSelector, SERVICE_MESH_OPT_OUT } from "../shared/labels.ts";
 import { objectIds, type PlatformObject } from "../shared/objects.ts";
@@ -28,20 +27,11 @@ const QUOTA_REMOVAL_TIMEOUT_MS = 3_600_000;
 const QUOTA_REMOVAL_RETRIES = 10;
 const READINESS_PORT = 8080;
 
-/** Returns the names of all possible StatefulSets, whether or not they exist. */
-const statefulSetNames = (stack: BalanceSettingsView): string[] => [
-  ...listBrokerSets(stack).map(({ statefulSet }) => statefulSet),
-  stack.names.controllers,
-  stack.names.zookeeper,
-];
-
 export function balanceObjects(context: BalanceContext): PlatformObject[] {
   const { stack, imagePullSecrets } = context;
   const name = BALANCE_CRONJOB_NAME;
   const account = serviceAccountWithRoleObjects({ name, labels: context.labels("kafka-agent"), imagePullSecrets }, [
-    // A rebalance yields to the Jobs of a deployment and to a rolling restart.
-    { apiGroups: ["batch"], resources: ["jobs"], verbs: ["list"] },
-    { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: statefulSetNames(stack), verbs: ["get"] },
+    ...LEASE_RULES,
     ...(!isDiskGuardEnabled(stack)
       ? []
       : [
@@ -65,7 +55,6 @@ export function balanceObjects(context: BalanceContext): PlatformObject[] {
 
 function balanceCronJob({ stack, agent, brokers, labels }: BalanceContext, after: readonly string[]): PlatformObject {
   const { rebalance, diskGuard } = stack.kafka;
-  const { preflightJob, settleJob } = stack.names;
   const name = BALANCE_CRONJOB_NAME;
   const command = balanceCommand.withInput(
     {
@@ -76,17 +65,10 @@ function balanceCronJob({ stack, agent, brokers, labels }: BalanceContext, after
       throttle: throttleBytesPerSecond(rebalance),
       // This reserve keeps a copy from filling a disk so far that the guard throttles producers.
       keepFree: reservedDiskPercent(diskGuard?.free ?? null) / 100,
-      jobs: {
-        preflight: preflightJob,
-        settle: settleJob,
-        renewals: certificateRestartCronJobName(stack.names.brokers),
-        balance: name,
-      },
-      nodeSets: statefulSetNames(stack),
     },
     rebalance.timeout,
   );
-  const pod = agentPodSpec(agent, { ...command, brokers, inputs: {}, apiToken: true });
+  const pod = agentPodSpec(agent, { ...command, brokers, inputs: {}, apiToken: true, usesLease: true });
   const job = oneShotJobSpec(labels("kafka-agent"), pod, toSecondsRoundedUp(rebalance.timeout + JOB_OVERHEAD_MS));
   const spec = cronJobSpec(rebalance.schedule ?? NEVER_SCHEDULE, job, rebalance.schedule === null);
   return { kind: "CronJob", id: "schedule", name, labels: labels("kafka-agent"), after, body: { spec } };

@@ -14,6 +14,7 @@ import { readClusterState } from "../../rollout/job/reassign/state.ts";
 import { readThrottleRates } from "../../rollout/job/reassign/throttle.ts";
 import { ReplicationThrottleBudget } from "../../rollout/job/reassign/throttledWrites.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
+import { LeaseHeldError, NO_LEASE, type OperationsLease } from "../../shared/runtime/lease.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import { formatDataSizeSettings, readDeclaredVolumeBytes } from "./brokerVolumes.ts";
 import { describeNearlyFullDisk, findNearlyFullDisks, type NearlyFullDisk } from "./fullDisks.ts";
@@ -44,10 +45,35 @@ export interface BalanceReport {
   readonly moved?: Pick<BalanceExecutionResult, "partitions" | "bytes">;
 }
 
+/** `finish` follows a Job that was stopped or killed, and the Lease of a killed Job needs a minute to expire. */
+const FINISH_LEASE_WAIT_MS = 70_000;
+
+/**
+ * Takes the Lease, unless another Job keeps it for longer than `waitMs`.
+ * @returns the reason why the rebalance must give way, or undefined if it holds the Lease
+ */
+function takeLease(lease: OperationsLease, waitMs: number, retry: RetryOptions): Promise<string | undefined> {
+  const limit = Date.now() + waitMs;
+  const deadline = Math.min(retry.deadline, Date.now() + 120_000);
+  return retryUntilDeadline("the Lease", { ...retry, deadline }, async () => {
+    try {
+      await lease.confirm();
+      return undefined;
+    } catch (error) {
+      if (error instanceof LeaseHeldError && Date.now() >= limit) return error.message;
+      throw error;
+    }
+  });
+}
+
 export async function rebalanceCluster(
   cluster: KafkaClusterClient,
   input: BalanceInput,
-  { deadline, giveWay }: Pick<RetryOptions, "deadline"> & Pick<BalanceExecutionOptions, "giveWay">,
+  {
+    deadline,
+    giveWay,
+    lease = NO_LEASE,
+  }: Pick<RetryOptions, "deadline"> & Pick<BalanceExecutionOptions, "giveWay" | "lease">,
   out: Reporter,
 ): Promise<AgentExitCode> {
   const { action, replicas, throttle, within } = input;
@@ -125,6 +151,9 @@ export async function rebalanceCluster(
       ? finish(AGENT_EXIT_CODES.drift, { outcome: "planned", plan })
       : finish(AGENT_EXIT_CODES.ok, { outcome: "even", plan });
 
+  // Even a run without moves needs the Lease, because it elects leaders and removes throttles.
+  const holder = await takeLease(lease, action === "finish" ? FINISH_LEASE_WAIT_MS : 0, retry);
+  if (holder !== undefined) return refuse(holder);
   const keepFree = (id: number) => input.keepFree * (brokers.find((broker) => broker.id === id)?.capacity ?? 0);
   const {
     outcome,
@@ -137,6 +166,7 @@ export async function rebalanceCluster(
     keepFree,
     fitsThrottle,
     giveWay,
+    lease,
     volumes: input.volumes,
   });
   const summary = `${pluralize(moved.partitions, "partition")} reassigned, ${formatBytes(moved.bytes)} copied`;

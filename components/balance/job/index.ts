@@ -1,10 +1,8 @@
 /** The agent commands that balance the brokers and keep their disks from filling up. */
-import { hostname } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
 import type { BalanceInput, DiskGuardInput } from "./input.ts";
-import type { JobSummary, StatefulSetSummary } from "./otherJobs.ts";
 
 export const balanceCommand = defineJsonCommand<BalanceInput>({
   name: "balance",
@@ -12,29 +10,15 @@ export const balanceCommand = defineJsonCommand<BalanceInput>({
   async run(input, { env, deadline, connected, stopped, out }) {
     const signal = stopped();
     const { rebalanceCluster } = await import("./balance.ts");
-    const { findConflictingJob, findRollingRestart } = await import("./otherJobs.ts");
-    const { responseBodyOrThrow, bodyOrUndefined, createInClusterApiClient } = await import(
-      "../../shared/runtime/apiServer.ts"
-    );
-    const giveWay = async () => {
-      if (signal.aborted) return "the pod was stopped";
-      if (input.jobs === null) return undefined;
-      const { send } = createInClusterApiClient(env);
-      const jobs = responseBodyOrThrow(
-        await send<{ items: JobSummary[] }>("GET", { api: "apis/batch/v1", plural: "jobs" }),
-        "Jobs",
-      );
-      const sets = input.nodeSets.map(async (name) =>
-        bodyOrUndefined(
-          await send<StatefulSetSummary>("GET", { api: "apis/apps/v1", plural: "statefulsets", name }),
-          name,
-        ),
-      );
-      const restart = findRollingRestart(await Promise.all(sets));
-      const declared = { replicas: input.replicas, brokers: input.volumes };
-      return findConflictingJob(jobs.items, input.jobs, declared, hostname()) ?? restart;
-    };
-    return connected((cluster) => rebalanceCluster(cluster, input, { deadline, giveWay }, out));
+    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
+    const { NO_LEASE, openLease, readLeaseHolder } = await import("../../shared/runtime/lease.ts");
+    const lease = readLeaseHolder(env) ? openLease(createInClusterApiClient(env), env) : NO_LEASE;
+    const giveWay = () => Promise.resolve(signal.aborted ? "the pod was stopped" : undefined);
+    try {
+      return await connected((cluster) => rebalanceCluster(cluster, input, { deadline, giveWay, lease }, out));
+    } finally {
+      await lease.release();
+    }
   },
 });
 

@@ -21,10 +21,10 @@ export interface BalanceInput {
   readonly throttle: number | null;
   /** The fraction of each volume that copies must leave free. */
   readonly keepFree: number;
-  /** The name prefixes of the Jobs that also move replicas or restart brokers, or null outside Kubernetes. */
-  readonly jobs: Readonly<Record<"preflight" | "settle" | "renewals" | "balance", string>> | null;
-  /** The names of the StatefulSets. A rebalance yields while any of them is in a rolling restart. */
-  readonly nodeSets: readonly string[];
+  /** This field has no effect. Programs that were written for earlier releases still set it. */
+  readonly jobs?: Readonly<Record<"preflight" | "settle" | "renewals" | "balance", string>> | null;
+  /** Like `jobs`, this field has no effect. */
+  readonly nodeSets?: readonly string[];
 }
 
 /** The data claims of one pool of brokers. */

@@ -17,6 +17,7 @@ import { type ClusterState, formatTopicPartition, readClusterState } from "../..
 import { readThrottleRates, type ThrottleContext } from "../../rollout/job/reassign/throttle.ts";
 import { readBrokerVolume } from "../../rollout/job/reassign/volumes.ts";
 import { electPreferredLeaders } from "../../rollout/job/settle/leaders.ts";
+import { guardedByLease, LeaseLostError, NO_LEASE, type OperationsLease } from "../../shared/runtime/lease.ts";
 import { type DeclaredVolume, formatDataSizeSettings } from "./brokerVolumes.ts";
 import { findForeignThrottle } from "./otherThrottles.ts";
 import { PartitionMoveQueue } from "./queue.ts";
@@ -36,6 +37,8 @@ export interface BalanceExecutionOptions {
   readonly fitsThrottle?: (copies: readonly PartitionMove[]) => boolean;
   /** Returns the reason why the rebalance must yield to another operation, or undefined if it can continue. */
   readonly giveWay: () => Promise<string | undefined>;
+  /** The Lease that the rebalance holds. By default it uses none. */
+  readonly lease?: OperationsLease;
   /** The volumes of a stack with pools, so that a message can refer to the right pool's setting. */
   readonly volumes?: readonly DeclaredVolume[] | undefined;
   /** How long the cluster may be unhealthy before running copies are cancelled, in milliseconds. Defaults to 30 s. */
@@ -82,8 +85,15 @@ export async function executeBalancePlan(
   moves: readonly PartitionMove[],
   options: BalanceExecutionOptions,
 ): Promise<BalanceExecutionResult> {
-  const { retry, tolerance = TOLERANCE_MS } = options;
+  const { retry, tolerance = TOLERANCE_MS, lease = NO_LEASE } = options;
+  const guarded = guardedByLease(cluster, lease);
   const queue = new PartitionMoveQueue(moves, options.brokers, Date.now());
+  // This is the only change that needs no Lease, because it only takes back what this run has started.
+  const cancelOwnCopies = async (): Promise<void> => {
+    const state = await readClusterState(cluster);
+    queue.update(state, Date.now());
+    await cancelReassignments(cluster, queue.cancellable(state));
+  };
   const finish = (outcome: BalanceExecutionResult["outcome"], reason?: string): BalanceExecutionResult => {
     if (queue.skipped.length > 0)
       retry.say(`skipped, because someone else changed them in the meantime: ${summarizeList(queue.skipped)}`);
@@ -102,13 +112,14 @@ export async function executeBalancePlan(
     // A failure is not retried with the same state, because a crashed broker stays listed for a few seconds and may
     // never answer again.
     const problem =
+      (await catchTransientError(lease.confirm())) ??
       findBalanceHealthProblem(state, options.brokers.length) ??
-      (await catchTransientError(startNextMoves(cluster, state, queue, options, run)));
+      (await catchTransientError(startNextMoves(guarded, state, queue, options, run)));
     if (problem !== undefined && problem !== lastProblem) retry.say(problem);
     lastProblem = problem;
     if (problem === undefined) healthyAt = now;
     else if (now - healthyAt > tolerance) {
-      await cancelReassignments(cluster, queue.cancellable(await readClusterState(cluster)));
+      await cancelOwnCopies();
       cancelled = problem;
     }
     const pending = queue.open(state);
@@ -119,15 +130,20 @@ export async function executeBalancePlan(
     return pending;
   };
   try {
-    await runReassignmentLoop(cluster, { retry, throttle: options.throttle, keepsForeignRates: true }, step);
+    await runReassignmentLoop(guarded, { retry, throttle: options.throttle, keepsForeignRates: true }, step);
+    if (cancelled === undefined) await electPreferredLeaders(guarded, retry);
   } catch (error) {
+    if (error instanceof LeaseLostError) {
+      // The new holder would otherwise wait for these copies. The throttles stay, because it may already rely on them.
+      const failure = await catchTransientError(cancelOwnCopies());
+      if (failure !== undefined) retry.say(`could not cancel the running copies, so Kafka finishes them: ${failure}`);
+      return finish("paused", error.message);
+    }
     if (error instanceof PausedError) return finish("paused", error.message);
     if (error instanceof ReassignmentTimeoutError) return finish("paused", "kafka.rebalance.timeout has expired");
     throw error;
   }
-  if (cancelled !== undefined) return finish("cancelled", cancelled);
-  await electPreferredLeaders(cluster, retry);
-  return finish("done");
+  return cancelled === undefined ? finish("done") : finish("cancelled", cancelled);
 }
 
 /** Returns the message of a transient error, or undefined if the attempt succeeded. Other errors are rethrown. */

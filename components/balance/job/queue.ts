@@ -81,11 +81,15 @@ export class PartitionMoveQueue {
 
   /**
    * Returns the running copies that are safe to cancel. A copy whose new replica is already in sync is left out,
-   * because cancelling removes that replica from the ISR even if it is the last member.
+   * because cancelling removes that replica from the ISR even if it is the last member. A partition that somebody else
+   * has given another target is left out too.
    */
   cancellable({ partitions }: ClusterState): PartitionMove[] {
-    const isrs = new Map(partitions.map((state) => [partitionKey(state), state.isr]));
-    return this.running.filter((step) => without(isrs.get(partitionKey(step)) ?? [], step.from).length === 0);
+    const found = new Map(partitions.map((state) => [partitionKey(state), state]));
+    return this.running.filter((step) => {
+      const partition = found.get(partitionKey(step));
+      return partition?.target.join() === step.replicas.join() && without(partition.isr, step.from).length === 0;
+    });
   }
 
   update({ partitions }: ClusterState, now: number): void {

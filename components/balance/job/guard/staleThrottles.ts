@@ -1,6 +1,8 @@
 /**
  * Removes the replication throttles that a killed Job has left behind, because they would slow down replicas that have
  * to catch up after a restart.
+ *
+ * The guard does not use the Lease, because its holder may be a restart Job that waits for exactly those replicas.
  */
 import { ADMIN_OPERATION_TIMEOUT_MS, type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { hasThrottleRate, removeThrottleRates } from "../../../rollout/job/reassign/throttle.ts";

@@ -3,7 +3,6 @@ import assert from "node:assert/strict";
 import { readDeclaredVolumeBytes } from "../../../../components/balance/job/brokerVolumes.ts";
 import { balanceCommand } from "../../../../components/balance/job/index.ts";
 import { DiskMetrics } from "../../../../components/balance/job/metrics.ts";
-import { findConflictingJob, type JobSummary } from "../../../../components/balance/job/otherJobs.ts";
 import { exportMetricsCommand } from "../../../../components/monitoring/job/index.ts";
 import type { JsonAgentCommand } from "../../../../components/shared/runtime/agentCommand.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
@@ -81,27 +80,5 @@ describe("a rebalance with pools", () => {
     const { log } = await plan(brokersWith([90, 90, 360, 360, 45]));
     assert.match(log, /broker 1 stays nearly full.* Raise kafka\.storage\.data,/);
     assert.match(log, /broker 30 stays nearly full.* Raise kafka\.pools\.b\.storage\.data,/);
-  });
-
-  it("waits for the rolling restart of any pool", () => {
-    assert.deepEqual(inputOf(balanceCommand).nodeSets.slice(0, 3), ["kafka", "kafka-a", "kafka-b"]);
-  });
-
-  it("yields to a deployment that has drained a broker, whatever the number of brokers is", () => {
-    const reason = (kept: { replicas: number; brokers?: { id: number }[] }) => {
-      const preflight: JobSummary = {
-        metadata: { name: "p-1", creationTimestamp: new Date(0).toISOString() },
-        spec: { template: { spec: { containers: [{ command: ["node", "agent.mjs", JSON.stringify(kept)] }] } } },
-        status: { conditions: [{ type: "Complete", status: "True" }] },
-      };
-      const { replicas, volumes } = inputOf(balanceCommand);
-      const names = { preflight: "p", settle: "s", renewals: "r", balance: "b" };
-      return findConflictingJob([preflight], names, { replicas, brokers: volumes }, "b-1-x");
-    };
-    const keeping = (...ids: number[]) => ({ replicas: ids.length, brokers: ids.map((id) => ({ id })) });
-    assert.equal(reason(keeping(...IDS)), undefined);
-    assert.equal(reason(keeping(...IDS, 31)), undefined);
-    assert.match(reason(keeping(0, 1, 10, 30, 31)) ?? "", /a deployment is in progress/);
-    assert.match(reason({ replicas: 5 }) ?? "", /a deployment is in progress/);
   });
 });

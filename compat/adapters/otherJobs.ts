@@ -1,11 +1,11 @@
 /**
- * Detects a deployment, a rolling restart or another rebalance that a rebalance must yield to. If two operations moved
- * replicas at once, a replica could land on a broker that is being removed.
+ * The released functions that detect a deployment, a rolling restart or another rebalance from Jobs and StatefulSets.
+ * A rebalance now uses the Lease instead.
  */
 import type { V1Job, V1StatefulSet } from "@kubernetes/client-node";
-import { type DeclaredBrokers, declaredBrokerIds } from "../../../kafka/brokers/declared.ts";
-import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../shared/runtime/apiObjects.ts";
-import type { BalanceInput } from "./input.ts";
+import type { BalanceInput } from "../../components/balance/job/input.ts";
+import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../components/shared/runtime/apiObjects.ts";
+import { type DeclaredBrokers, declaredBrokerIds } from "../../kafka/brokers/declared.ts";
 
 export type JobSummary = KubernetesObjectJson<V1Job, "name" | "creationTimestamp">;
 
