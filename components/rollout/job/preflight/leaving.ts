@@ -3,7 +3,14 @@ import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts"
 import { describeError, type RetryOptions, retryUntilDeadline } from "../../../../kafka/client/retry.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
-import { cordonBrokers, uncordonBrokers } from "../reassign/cordon.ts";
+import {
+  CORDON_METADATA_VERSION,
+  cordonBrokers,
+  findCordonedBrokers,
+  supportsCordons,
+  uncordonBrokers,
+  waitForControllerCordons,
+} from "../reassign/cordon.ts";
 import {
   describeLeavingBrokers,
   formatBrokerIds,
@@ -13,6 +20,9 @@ import {
 import { type LiveBroker, readClusterState } from "../reassign/state.ts";
 import { hostnameResolves } from "./domain.ts";
 import type { PreflightOptions } from "./options.ts";
+
+/** A broker sends a heartbeat as soon as it has applied a cordon, and otherwise every two seconds. */
+const CORDON_WAIT_MS = 20_000;
 
 /** Returns the host name of a pod that the deployment removes, or undefined if no such pod exists. */
 export async function findLeavingHost({ leaving }: PreflightOptions): Promise<string | undefined> {
@@ -62,7 +72,18 @@ export async function cordonLeavingBrokers(
     const { staying, leaving } = await readLiveBrokers(cluster, remaining);
     // An interrupted scale-down may have cordoned brokers that now remain.
     await uncordonBrokers(cluster, staying, { say: out.line });
+    if (leaving.length === 0) return;
+    const leavingIds = leaving.map(({ id }) => id);
+    if (!(await supportsCordons(cluster))) {
+      out.line(
+        `Warning: cannot cordon ${formatBrokerIds(leavingIds)}, because the cluster's metadata version is below ${CORDON_METADATA_VERSION}. ` +
+          "Do not create topics or partitions until the deployment has finished, because they could get replicas there.",
+      );
+      return;
+    }
     const closed = await cordonBrokers(cluster, leaving);
+    const cordoned = [...leavingIds, ...(await findCordonedBrokers(cluster, staying))];
+    await waitForControllerCordons(cluster, cordoned, { deadline: Date.now() + CORDON_WAIT_MS, say: out.progress });
     if (closed > 0) out.progress(`cordoned ${pluralize(closed, "broker")}, so that no new replicas are placed there`);
   } catch (error) {
     out.progress(

@@ -4,13 +4,19 @@
  *
  * The platform cordons a broker by the path of its log directory. Any other value, usually `*`, belongs to an administrator and stays.
  */
+import { randomUUID } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import { IncrementalAlterConfigOperationTypes } from "@platformatic/kafka";
-import { fetchApiVersions, type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
-import { TransientError } from "../../../../kafka/client/retry.ts";
+import {
+  ADMIN_OPERATION_TIMEOUT_MS,
+  fetchApiVersions,
+  type KafkaClusterClient,
+} from "../../../../kafka/client/connection.ts";
+import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { METADATA_VERSION_FEATURE, metadataVersionLevel } from "../../../../kafka/features.ts";
 import type { BrokerCapacity } from "../planner/model.ts";
 import { alterBrokerConfigs, type ConfigAlteration, readBrokerConfigs } from "./configs.ts";
+import { listRegisteredBrokers } from "./registered.ts";
 import type { LiveBroker } from "./state.ts";
 
 const CORDON_KEY = "cordoned.log.dirs";
@@ -23,11 +29,13 @@ const JOINED_KEY = "kafka.platform.joined";
 const { SET, DELETE } = IncrementalAlterConfigOperationTypes;
 
 /** Brokers do not support cordons below this metadata version. */
-const MIN_METADATA_LEVEL = metadataVersionLevel("4.3-IV0") ?? Number.POSITIVE_INFINITY;
+export const CORDON_METADATA_VERSION = "4.3-IV0";
+const MIN_METADATA_LEVEL = metadataVersionLevel(CORDON_METADATA_VERSION) ?? Number.POSITIVE_INFINITY;
 /** How long a broker may still report a cordon that the controller has removed. */
 const LAG_MS = 10_000;
+const INVALID_REPLICATION_FACTOR = 38;
 
-async function isSupported(cluster: KafkaClusterClient): Promise<boolean> {
+export async function supportsCordons(cluster: KafkaClusterClient): Promise<boolean> {
   const { finalizedFeatures } = await fetchApiVersions(cluster);
   return (finalizedFeatures ?? []).some(
     ({ name, maxVersionLevel }) => name === METADATA_VERSION_FEATURE && maxVersionLevel >= MIN_METADATA_LEVEL,
@@ -54,7 +62,7 @@ async function readCordon(cluster: KafkaClusterClient, broker: LiveBroker): Prom
 
 /** @returns how many brokers accept no new replicas from now on; 0 if Kafka does not support cordons */
 export async function cordonBrokers(cluster: KafkaClusterClient, brokers: readonly LiveBroker[]): Promise<number> {
-  if (brokers.length === 0 || !(await isSupported(cluster))) return 0;
+  if (brokers.length === 0 || !(await supportsCordons(cluster))) return 0;
   const changed = await Promise.all(
     brokers.map(async (broker) => {
       const { value, ownValue } = await readCordon(cluster, broker);
@@ -64,6 +72,27 @@ export async function cordonBrokers(cluster: KafkaClusterClient, brokers: readon
     }),
   );
   return changed.filter(Boolean).length;
+}
+
+/**
+ * Waits until the controller places no replicas on these cordoned brokers. It learns of a cordon only from the broker's
+ * heartbeat, and no request lists its cordons. So this asks it to validate a topic that needs one of these brokers.
+ * @throws TransientError at the deadline
+ */
+export async function waitForControllerCordons(
+  cluster: KafkaClusterClient,
+  cordoned: readonly number[],
+  retry: RetryOptions,
+): Promise<void> {
+  const attempt = async (): Promise<void> => {
+    const usable = ((await listRegisteredBrokers(cluster)) ?? []).filter((id) => !cordoned.includes(id));
+    const name = `cordon-check-${randomUUID()}`;
+    const topic = { name, numPartitions: 1, replicationFactor: usable.length + 1, assignments: [], configs: [] };
+    const { topics } = await cluster.call("controller", "CreateTopics", [topic], ADMIN_OPERATION_TIMEOUT_MS, true);
+    if (topics[0]?.errorCode !== INVALID_REPLICATION_FACTOR)
+      throw new TransientError("the controller has not confirmed the cordons");
+  };
+  await retryUntilDeadline("the controller to learn of the cordons", retry, attempt, { first: 50, longest: 500 });
 }
 
 export interface UncordonOptions {
@@ -84,7 +113,7 @@ export async function uncordonBrokers(
   brokers: readonly LiveBroker[],
   { joining = [], say }: UncordonOptions = {},
 ): Promise<number> {
-  const hasCordons = joining.length > 0 && (await isSupported(cluster));
+  const hasCordons = joining.length > 0 && (await supportsCordons(cluster));
   const changed = await Promise.all(
     brokers.map(async (broker) => {
       const { value, ownValue, hasJoined } = await readCordon(cluster, broker);
@@ -125,7 +154,7 @@ export async function findCordonedBrokers(
     .sort((a, b) => a - b);
 }
 
-/** Marks cordoned brokers for the planner. Kafka itself does not check cordons when partitions are reassigned. */
+/** Marks cordoned brokers for the planner. Before 4.3.2, Kafka does not check cordons when partitions are reassigned. */
 export const markCordonedBrokers = (
   brokers: readonly BrokerCapacity[],
   cordoned: readonly number[],
