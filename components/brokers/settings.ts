@@ -56,11 +56,10 @@ const brokers = z.strictObject({
   pools: poolsSchema,
   restartFirst: z.string().optional().meta({
     description:
-      "Name of a broker pool to restart before the other pools. Set it when you revert a change that broke a broker in that pool",
+      "Name of a broker pool whose healthy brokers restart before those of the other pools. Brokers that are down are always replaced first",
   }),
   restartTogether: z.boolean().optional().meta({
-    description:
-      "Whether to update all pools at once. Set it for a single deployment if brokers of several pools are down and waiting for each other. Default: false",
+    description: "This setting has no effect, and is accepted only so that existing stack files keep working",
   }),
   heap: heapSizeSchema.optional().meta({
     description:

@@ -142,7 +142,7 @@ export const POOL_UNSUPPORTED_RULE: SettingsRule = {
   severity: ALWAYS_ERROR,
   overridable: false,
   summary:
-    "A stack with pools must not list fixed addresses for its brokers' load balancers, and must not be deployed with `render`. Pools support neither feature.",
+    "A stack with pools must not list fixed addresses for its brokers' load balancers, because the list assigns addresses by position.",
   check: (settings) =>
     listExternalListeners(settings)
       .filter(({ addresses }) => hasPools(settings) && addresses.brokers.length > 0)
@@ -180,18 +180,15 @@ export const POOL_RULES: readonly SettingsRule[] = [
     id: "pools-restart-together",
     severity: ALWAYS_WARNING,
     overridable: true,
-    summary:
-      "`kafka.restartTogether` should be removed after the recovery, because a change can otherwise stop brokers of several pools at once.",
+    summary: "`kafka.restartTogether` should be removed, because it has no effect.",
     check: (settings) =>
       settings.kafka.restartTogether === true
         ? [
             {
               path: "kafka.restartTogether",
               found: "true",
-              expected: hasPools(settings)
-                ? "nothing, once the brokers are Ready again"
-                : "nothing, because the stack has no pools",
-              remedy: `remove kafka.restartTogether${hasPools(settings) ? " in the next deployment" : ""}`,
+              expected: "nothing, because a deployment replaces the brokers that are down in all pools without it",
+              remedy: "remove kafka.restartTogether",
             },
           ]
         : [],

@@ -12,7 +12,7 @@ export const PREFLIGHT_RULE: OverridableRule & Pick<SettingsRule, "summary"> = {
   overridable: true,
   expires: true,
   summary:
-    "Before Kafka nodes restart, the quorum must be able to lose a controller, all replicas must be in sync, and no reassignment may be running. Otherwise the restart could stop writes or lose records.",
+    "A healthy Kafka node must restart only while its partitions and the quorum can spare it, and brokers must be drained only from a healthy cluster. Otherwise the deployment could stop writes or lose records.",
 };
 
 export const IN_CLUSTER_RULES = [PREFLIGHT_RULE] as const;

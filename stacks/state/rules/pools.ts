@@ -1,13 +1,10 @@
 /** Change rules for adding, resizing and removing broker pools. */
 
 import type { Settings } from "../../../components/settings.ts";
-import { withValueAtPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { hasPools, listPoolRanges, type PoolRange } from "../../../kafka/brokers/ids.ts";
-import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
-import { type AppliedSettings, flattenAppliedSettings } from "../appliedSettings.ts";
-import { labelPodSets } from "../pools/podSetLabels.ts";
-import { findRestartCauses, podTemplateDigest } from "../restartCauses.ts";
+import { pluralize } from "../../../kafka/values/messageText.ts";
+import type { AppliedSettings } from "../appliedSettings.ts";
 import { listShrinkingPools, pairPools } from "./poolPairs.ts";
 import {
   ALWAYS_ERROR,
@@ -49,48 +46,22 @@ const removedPoolFindings = (previous: AppliedSettings, next: Settings): RuleFin
       remedy: `restore the entry, set ${path}.firstId=${firstId} and ${path}.replicas=0, and deploy; then remove the entry`,
     }));
 
-/** Returns a finding for each pool that shrinks, if the deployment also does something else. */
-function notAloneFindings(
-  previous: AppliedSettings,
-  next: Settings,
-  describeOtherAction: () => string | undefined,
-): RuleFinding[] {
-  const shrinking = hasPools(next) ? listShrinkingPools(previous, next) : [];
-  const action = shrinking.length === 0 ? undefined : describeOtherAction();
-  if (action === undefined) return [];
+/** Returns a finding for each pool that shrinks, if the deployment also adds brokers. */
+function notAloneFindings(previous: AppliedSettings, next: Settings): RuleFinding[] {
+  const growing = listPoolRanges(next).filter(
+    ({ name, replicas }) => replicas > (findPool(previous, name)?.replicas ?? 0),
+  );
+  const shrinking = hasPools(next) && growing.length > 0 ? listShrinkingPools(previous, next) : [];
   return shrinking.map(({ before, after }) => {
     const path = `${after.path}.replicas`;
     return {
-      message: `The change removes brokers from ${describePool(after)}, and also ${action}.`,
+      message: `The change removes brokers from ${describePool(after)}, and also adds brokers to ${growing.map(describePool).join(", ")}.`,
       path,
       found: formatNewAndAppliedValue(after.replicas, before.replicas),
       expected: `${before.replicas} until the other changes are deployed`,
       remedy: `${keepAppliedValueRemedy(path, before.replicas)} now, and lower it in the next deployment`,
     };
   });
-}
-
-function describeGrowth(previous: AppliedSettings, next: Settings): string | undefined {
-  const growing = listPoolRanges(next).filter(
-    ({ name, replicas }) => replicas > (findPool(previous, name)?.replicas ?? 0),
-  );
-  return growing.length === 0 ? undefined : `adds brokers to ${growing.map(describePool).join(", ")}`;
-}
-
-/** Ignores a restart that the new sizes cause by themselves, because no separate deployment could perform it. */
-function describeRestarts(previous: AppliedSettings, next: Settings): string | undefined {
-  const resized = pairPools(previous, next).reduce((settings, { after: { name, replicas } }) => {
-    const path = name === undefined ? ["kafka", "replicas"] : ["kafka", "pools", name, "replicas"];
-    return withValueAtPath(settings, path, replicas) as AppliedSettings;
-  }, previous);
-  const [before, after] = [flattenAppliedSettings(resized), flattenAppliedSettings(next)];
-  const restarting = labelPodSets(next).filter(({ label, replicas, digest }) => {
-    const oldDigest = podTemplateDigest(before, label);
-    return replicas > 0 && oldDigest !== undefined && oldDigest !== digest;
-  });
-  if (restarting.length === 0) return undefined;
-  const causes = [...new Set(restarting.flatMap(({ label }) => findRestartCauses(before, after, label)))];
-  return `restarts the pods of ${restarting.map(({ name }) => name).join(", ")} (${summarizeList(causes)})`;
 }
 
 function addedTooSoonFindings(previous: AppliedSettings, next: Settings): RuleFinding[] {
@@ -147,12 +118,10 @@ export const POOL_CHANGE_RULES: readonly ChangeRule[] = [
     id: "pool-shrinks-alone",
     severity: ALWAYS_ERROR,
     summary:
-      "In a stack with pools, a deployment that removes brokers must not also add or restart Kafka nodes. The brokers are drained before any new broker exists, and they could receive new replicas during a restart.",
-    check: (previous, next) =>
-      notAloneFindings(previous, next, () => describeGrowth(previous, next) ?? describeRestarts(previous, next)),
-    // Restarts are allowed, because undoing a deployment that added brokers and broke others needs both at once.
+      "In a stack with pools, a deployment that removes brokers must not also add brokers, because the brokers are drained before any new broker exists.",
+    check: notAloneFindings,
     checkInterrupted: (begun, next) =>
-      notAloneFindings(begun, next, () => describeGrowth(begun, next)).map((finding) => ({
+      notAloneFindings(begun, next).map((finding) => ({
         ...finding,
         remedy: `${finding.remedy}; if these brokers cannot start, lower it first, and add the other brokers afterwards`,
       })),

@@ -113,12 +113,9 @@ describe("the rules for pools after an interrupted deployment", () => {
     assert.deepEqual(refusals(interrupt({}, {}), poolA(2)), []);
   });
 
-  it("let an override restart the remaining brokers while an emptied pool cannot come back", () => {
+  it("let the remaining brokers restart while an emptied pool cannot come back", () => {
     const emptied = interrupt(deploy({}, poolA(3)), withoutDefaultPool);
-    const repair = poolA(3, { heap: "900m" }, { replicas: 0 });
-    const allowUnsafe = [{ rule: "pool-shrinks-alone", reason: "the old machines are gone", until: "2026-11-30" }];
-    assert.ok(refusals(emptied, repair)[0]?.override);
-    assert.deepEqual(refusals(emptied, { ...repair, allowUnsafe }), []);
+    assert.deepEqual(refusals(emptied, poolA(3, { heap: "900m" }, { replicas: 0 })), []);
   });
 
   it("refuse to drain a pool onto brokers that may already have been removed", () => {

@@ -121,6 +121,20 @@ export const KUBERNETES: CasesByRule = {
     },
   ],
   "name-clash": [
+    ...["kafka-drain", "kafka-restart", "kafka-restart-brokers"].map((verifyJob) => ({
+      what: `a Job that would be confused with ${verifyJob}`,
+      bad: names({ verifyJob }),
+      good: names({ verifyJob: "check" }),
+      at: "names.verifyJob",
+      says: "one of the platform's objects",
+    })),
+    {
+      what: "a volumes Job whose ServiceAccount has the name of the account that restarts nodes",
+      bad: names({ volumesJob: "kafka-rollout" }),
+      good: names({ settleJob: "kafka-rollout" }),
+      at: "names.volumesJob",
+      says: "one of the platform's objects",
+    },
     {
       what: "a names.client that clashes with the RBAC objects of the volumes Job",
       bad: { ...names({ client: "kafka-volumes" }), clients: { namespaces: { shop: { serviceAccount: "shop" } } } },

@@ -159,11 +159,11 @@ export const POOLS: CasesByRule = {
   ],
   "pools-restart-together": [
     {
-      what: "pools that restart at the same time",
+      what: "a setting that has no effect",
       bad: withPools({ a: THREE }, { restartTogether: true }),
       good: withPools({ a: THREE }, { restartTogether: false }),
       at: "kafka.restartTogether",
-      says: "in the next deployment",
+      says: "in all pools without it",
     },
   ],
   "restart-first-unknown": [
