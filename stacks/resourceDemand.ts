@@ -35,7 +35,8 @@ function sumRequests(sets: readonly WorkloadSummary[]): ResourceDemand {
 
 /**
  * Returns the requests of all pods and claims, in total and by `app` label. The Jobs of an app count as one pod,
- * because only one runs at a time.
+ * because they can run one after another. The exception is the Job that expands volumes, because it and a restart Job
+ * can wait for each other. It therefore requests nothing if the namespace has a quota.
  */
 export function stackResourceDemand(settings: Settings): {
   readonly total: ResourceDemand;

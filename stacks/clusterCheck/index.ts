@@ -50,7 +50,7 @@ export async function findClusterProblems(
   const before = previousSettings(previous, settings);
   // If the settings of a running stack are unreadable, nobody can tell what the change adds.
   if (previous.applied !== undefined && before === undefined) return [];
-  const [needs] = ignoreObjectGenerationError(() => [listClusterNeeds(settings, before)]);
+  const [needs] = ignoreObjectGenerationError(() => [listClusterNeeds(settings, before, previous.deployed?.roleRules)]);
   if (needs === undefined || Object.values(needs).flat().length === 0) return [];
   // Other lookups warn about a cluster that does not respond.
   const facts = await readFacts(settings, needs).catch(() => undefined);

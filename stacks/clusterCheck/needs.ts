@@ -2,6 +2,7 @@
  * Lists what a deployment needs from its Kubernetes cluster. For a deployed stack the list has only what the change
  * adds, so that a stack that runs today is never refused, and an unchanged stack causes no request.
  */
+import type { V1PolicyRule } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { filterByKind, listKubernetesObjects, type NamespaceSpec } from "../../components/shared/objects.ts";
 import { listenerSettingPath } from "../../components/shared/settings/listenerPath.ts";
@@ -9,7 +10,7 @@ import { listOwnCertificates } from "../../kafka/security/listenerCertificates.t
 import { componentSpecsForSettings } from "../contents.ts";
 import { losesRemoteRecords } from "../state/rules/tieredStorage.ts";
 import { listChangedPlacements, type Placement } from "./placements.ts";
-import { listRequiredRights, type Right, rightKey } from "./rights.ts";
+import { grantedRights, listRequiredRights, type Right, rightKey } from "./rights.ts";
 import { hasSameTemplate, listStackWorkloads, type Workload, workloadTitle } from "./workloads.ts";
 
 /** Limits the number of requests for a stack with hundreds of teams, whose namespaces are usually set up alike. */
@@ -65,17 +66,28 @@ export interface ClusterNeeds {
   readonly tieredTeams: readonly string[];
 }
 
+type RoleRules = ReadonlyMap<string, readonly V1PolicyRule[]>;
+
 export const formatCustomKind = ({ apiVersion, kind }: CustomKind): string => `${kind} in ${apiVersion}`;
 
 /**
  * @param before the settings of the last finished deployment, if there is one
+ * @param roleRules the rules of the deployed Roles by `namespace/name`, if they are known
  * @throws ObjectGenerationError if the objects of either settings cannot be generated
  */
-export function listClusterNeeds(settings: Settings, before: Settings | undefined): ClusterNeeds {
-  const added = <T>(list: (settings: Settings) => readonly T[], keyOf: (item: T) => string): T[] => {
+export function listClusterNeeds(
+  settings: Settings,
+  before: Settings | undefined,
+  roleRules?: RoleRules,
+): ClusterNeeds {
+  const added = <T>(
+    list: (settings: Settings) => readonly T[],
+    keyOf: (item: T) => string,
+    isNew?: (item: T) => boolean,
+  ): T[] => {
     const known = new Set(before ? list(before).map(keyOf) : []);
     return [...new Map(list(settings).map((item) => [keyOf(item), item]))].flatMap(([key, item]) =>
-      known.has(key) ? [] : [item],
+      known.has(key) && isNew?.(item) !== true ? [] : [item],
     );
   };
   const deployed = new Map((before ? listStackWorkloads(before) : []).map((old) => [workloadTitle(old), old]));
@@ -86,7 +98,7 @@ export function listClusterNeeds(settings: Settings, before: Settings | undefine
       deployed.get(workloadTitle(workload)) ??
       [...deployed.values()].find(({ kind, replicas }) => kind === workload.kind && replicas > 0),
   }));
-  const rights = added(listRequiredRights, rightKey);
+  const rights = added(listRequiredRights, rightKey, createNewGrantTest(settings.namespace.name, roleRules));
   const checkedNamespaces = new Set(
     [...new Set(["", settings.namespace.name, ...rights.map(({ namespace }) => namespace)])].slice(
       0,
@@ -103,6 +115,17 @@ export function listClusterNeeds(settings: Settings, before: Settings | undefine
     workloads: changes.filter((change) => !change.before || !hasSameTemplate(change.before, change.workload)),
     tieredTeams: before && losesRemoteRecords(before, settings) ? listTeamsWithRequests(before) : [],
   };
+}
+
+/**
+ * Returns a test for the rights that no deployed Role in the platform's namespace grants yet. The previous settings cannot
+ * show these rights, because an earlier release may have built other Roles from the same settings.
+ */
+function createNewGrantTest(home: string, roleRules: RoleRules | undefined): (right: Right) => boolean {
+  if (roleRules === undefined) return () => false;
+  const rules = [...roleRules].flatMap(([key, list]) => (key.startsWith(`${home}/`) ? list : []));
+  const granted = new Set(rules.flatMap((rule) => grantedRights(rule, home)).map(rightKey));
+  return (right) => right.purpose === "grant" && right.namespace === home && !granted.has(rightKey(right));
 }
 
 /** Compares the whole templates, because a change of only the config's digest restarts the brokers too. */

@@ -150,7 +150,7 @@ function objectRights(object: KubernetesObjectSpec<KubernetesKind>, home: string
   ];
 }
 
-const grantedRights = (
+export const grantedRights = (
   { apiGroups = [], resources = [], resourceNames = [], verbs }: V1PolicyRule,
   namespace: string,
 ): Right[] =>

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
-import type { V1ClusterRole } from "@kubernetes/client-node";
+import type { V1ClusterRole, V1PolicyRule } from "@kubernetes/client-node";
+import { filterByKind } from "../../../../components/shared/objects.ts";
 import type { ClusterFacts } from "../../../../stacks/clusterCheck/facts.ts";
 import type { ClusterNeeds } from "../../../../stacks/clusterCheck/needs.ts";
 import { listRequiredRights, type Right } from "../../../../stacks/clusterCheck/rights.ts";
+import { componentSpecsForSettings } from "../../../../stacks/contents.ts";
 import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
 import { yamlBlocksOfPage } from "../../../support/clouds/cloudStack.ts";
 import { ALL_COMPONENTS_ENABLED } from "../../../support/settings/allComponents.ts";
@@ -90,6 +92,26 @@ describe("the check of permissions", () => {
       { before: PRODUCTION },
     );
     assert.match(text, /^error \S+ rackAwareness\.zones: .*$/);
+  });
+
+  it("checks the permissions that the Roles of a new release add, although the stack file is unchanged", async () => {
+    const roles = filterByKind(componentSpecsForSettings(loadTestSettings(PRODUCTION).settings), "Role");
+    const checkUpdate = (newResources: readonly string[]): Promise<string> => {
+      const isDeployed = ({ resources = [] }: V1PolicyRule) => !resources.some((name) => newResources.includes(name));
+      const roleRules = new Map(
+        roles.map(({ name, body }) => [`kafka/${name}`, (body.rules as V1PolicyRule[]).filter(isDeployed)]),
+      );
+      return check(
+        PRODUCTION,
+        denying(() => true),
+        { before: PRODUCTION, roleRules },
+      );
+    };
+    assert.match(
+      await checkUpdate(["leases", "events"]),
+      /^error .*may not create\/get\/patch leases\.coordination\.k8s\.io; list events,.*permissions\.md\)$/,
+    );
+    assert.equal(await checkUpdate([]), "");
   });
 
   it("does not require permissions for kinds that are not installed yet", async () => {

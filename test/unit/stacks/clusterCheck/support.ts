@@ -1,4 +1,5 @@
 /** Runs the cluster check against given facts instead of an API server. */
+import type { V1PolicyRule } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { formatProblem } from "../../../../components/shared/settings/problem.ts";
 import type { ClusterFacts } from "../../../../stacks/clusterCheck/facts.ts";
@@ -13,15 +14,18 @@ export const PRODUCTION: SettingsInput = { environment: "prod", security: { mode
 export interface CheckOptions extends Partial<ClusterCheckOptions> {
   /** The stack file of the last deployment. */
   readonly before?: SettingsInput;
+  /** The rules of the Roles that the last deployment created, by `namespace/name`. */
+  readonly roleRules?: ReadonlyMap<string, readonly V1PolicyRule[]>;
 }
 
 /** Returns one line for each problem, which starts with its severity. */
 export async function check(
   input: SettingsInput,
   facts: ClusterFacts | ((needs: ClusterNeeds) => ClusterFacts),
-  { before, chosen = {}, ...options }: CheckOptions = {},
+  { before, roleRules, chosen = {}, ...options }: CheckOptions = {},
 ): Promise<string> {
-  const previous = before ? { applied: flattenAppliedSettings(loadTestSettings(before).settings) } : {};
+  const deployed = roleRules && { deployed: { certificateNames: new Map(), serviceAnnotations: new Map(), roleRules } };
+  const previous = before ? { applied: flattenAppliedSettings(loadTestSettings(before).settings), ...deployed } : {};
   const problems = await findClusterProblems(
     previous,
     applyAutomaticSettings(loadTestSettings(input).settings, chosen),
