@@ -11,6 +11,8 @@ type Condition = string | ((threshold: string) => string);
 const CONDITIONS: Readonly<Record<AlertName, Condition>> = {
   KafkaBrokerDown: "Fewer brokers are up than the stack file declares, including the brokers of all pools.",
   KafkaControllerDown: "Fewer than `controllers.replicas` dedicated controllers are up.",
+  KafkaPodsOutdated:
+    "Brokers, controllers or ZooKeeper servers run with an earlier pod template, and no restart is making progress.",
   KafkaVoterMissing: "The metadata quorum has fewer than `controllers.replicas` voters. This alert requires Kafka 4.",
   KafkaNoActiveController: "No controller is active.",
   KafkaMultipleActiveControllers: "More than one controller reports that it is active.",

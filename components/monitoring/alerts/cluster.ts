@@ -4,7 +4,7 @@ import { countBrokers } from "../../../kafka/brokers/ids.ts";
 import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
 import { runningPodsQuery } from "../../shared/alert.ts";
 import type { AlertSettingsView, MonitoringAlert, MonitoringQueryContext } from "./alert.ts";
-import { brokerStatefulSetNames, statefulSetMatcher } from "./brokerSets.ts";
+import { brokerStatefulSetNames, nodeStatefulSetsPattern, statefulSetMatcher } from "./brokerSets.ts";
 import { AVAILABILITY_METRIC, ROLLING_RESTART_METRIC } from "./recordingRules.ts";
 
 const MONTH_SECONDS = 30 * 86_400;
@@ -69,6 +69,22 @@ export const CLUSTER_HEALTH_ALERTS = {
     when: hasDedicatedControllers,
     expr: (query, threshold) =>
       tooFewNodesExpr(query, query.stack.names.controllers, runningPodsQuery(query, "kafka-controller"), threshold),
+  },
+  KafkaPodsOutdated: {
+    summary: "StatefulSet {{ $labels.statefulset }} has pods that still run with an earlier pod template",
+    runbook: "alerts.md#outdated-pods",
+    threshold: 0,
+    unit: "pods",
+    for: "1h",
+    severity: "warning",
+    // Compare with the ready pods, because Kubernetes never counts a pod that is stuck in termination as updated.
+    expr: ({ of, stack }, threshold) => {
+      const sets = `statefulset=~"${nodeStatefulSetsPattern(stack)}"`;
+      const [ready, updated] = ["ready", "updated"].map(
+        (what) => `max by (statefulset) (${of(`kube_statefulset_status_replicas_${what}`, sets)})`,
+      );
+      return `${ready} - ${updated} > ${threshold} unless on () ${of(ROLLING_RESTART_METRIC)}`;
+    },
   },
   KafkaVoterMissing: {
     summary: "The metadata quorum has only {{ $value }} voters",

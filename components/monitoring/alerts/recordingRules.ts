@@ -3,6 +3,7 @@
  * several alerts share.
  */
 import { hasPools } from "../../../kafka/brokers/ids.ts";
+import { ROLLOUT_ACCOUNT } from "../../rollout/names.ts";
 import { JOB_EVER_SCRAPED_METRIC } from "../../shared/alert.ts";
 import type { MonitoringQueryContext } from "./alert.ts";
 import { nodeStatefulSetsPattern } from "./brokerSets.ts";
@@ -20,9 +21,12 @@ export const ROLLING_RESTART_METRIC = "kafka_nodes_rolling";
 /** The time allowed for a Kafka node to start and catch up, in addition to its shutdown time. */
 const NODE_START_SECONDS = 300;
 
+/** Matches the Jobs that restart nodes for a deployment, for the command `restart` and for rendered manifests. */
+const RESTART_JOBS = `job_name=~"(kafka-restart|${ROLLOUT_ACCOUNT})-.+"`;
+
 /**
- * Records the StatefulSets that have two revisions and are still replacing pods. Neither a stalled rollout nor a lost
- * pod counts as a rolling restart.
+ * Records the StatefulSets whose pods a restart Job is replacing. A stalled restart, a lost pod and outdated pods that
+ * keep running do not count as a rolling restart.
  */
 function rollingRestartRule({ of, stack }: MonitoringQueryContext): PrometheusRecordingRule {
   const sets = `statefulset=~"${nodeStatefulSetsPattern(stack)}"`;
@@ -35,9 +39,14 @@ function rollingRestartRule({ of, stack }: MonitoringQueryContext): PrometheusRe
   const isProgressing = ["replicas_updated", ...(hasPools(stack) ? ["observed_generation"] : [])]
     .map((what) => `max ${bySet} (changes(${status(what)}[${seconds}s])) > 0`)
     .join(" or ");
+  const jobs = of("kube_job_status_active", RESTART_JOBS);
+  const byJob = `${updateRevision} and on (namespace) (${jobs} > 0)`;
+  // Kubernetes restarts the pods of standalone components, which have no such Jobs. Two revisions mean nothing in other
+  // stacks, because Kubernetes does not advance the current revision with the strategy `OnDelete`.
+  const byKubernetes = `(${updateRevision} unless on (namespace, statefulset, revision) ${currentRevision}) unless on (namespace) ${jobs}`;
   return {
     record: ROLLING_RESTART_METRIC,
-    expr: `max ${bySet} (${updateRevision} unless on (namespace, statefulset, revision) ${currentRevision}) and on (namespace, statefulset) (${isProgressing})`,
+    expr: `max ${bySet} ((${byJob}) or (${byKubernetes})) and on (namespace, statefulset) (${isProgressing})`,
   };
 }
 

@@ -1,6 +1,6 @@
 /** The series of a healthy cluster, minute by minute, and for each alert the changes that make it fire. */
 import { COMPONENT_CASES } from "../settings/componentCases.ts";
-import { rollingRestartSeries, statefulSetSeriesName } from "./rollingRestart.ts";
+import { RESTART_JOB_SERIES_NAME, rollingRestartSeries, statefulSetSeriesName } from "./rollingRestart.ts";
 import { constantSeries, EVALUATION_MINUTE, growingSeries, type PromtoolSeries, SECONDS_PER_DAY } from "./series.ts";
 
 const each = (pods: readonly string[], make: (pod: string) => PromtoolSeries): PromtoolSeries =>
@@ -62,6 +62,7 @@ export const HEALTHY_SERIES: PromtoolSeries = {
     [broker("kafka_server_replicamanager_underreplicatedpartitions", pod)]: constantSeries(0),
     [broker("kafka_server_replicamanager_isrshrinkspersec_total", pod)]: constantSeries(0),
   })),
+  [statefulSetSeriesName("status_replicas_ready")]: constantSeries(3),
   [statefulSetSeriesName("status_replicas_updated")]: constantSeries(3),
   [statefulSetSeriesName("status_update_revision", "old")]: constantSeries(1),
   [statefulSetSeriesName("status_current_revision", "old")]: constantSeries(1),
@@ -176,8 +177,22 @@ const disk = (used: number): PromtoolSeries => ({ [claim("available")]: constant
 const lag = (records: number): PromtoolSeries => ({ [group("lag")]: constantSeries(records) });
 const gone = (job: string, pod: string): PromtoolSeries => ({ [up(job, pod)]: null });
 
+/** The pod template has changed, and no restart Job is running. */
+const OUTDATED_PODS: PromtoolSeries = {
+  [statefulSetSeriesName("status_update_revision", "old")]: null,
+  [statefulSetSeriesName("status_update_revision", "new")]: constantSeries(1),
+  [statefulSetSeriesName("status_replicas_updated")]: constantSeries(0),
+  [RESTART_JOB_SERIES_NAME]: constantSeries(0),
+};
+
 export const FAULT_SERIES_BY_ALERT: Readonly<Record<string, PromtoolSeries>> = {
-  KafkaBrokerDown: { "kafka_brokers{}": constantSeries(2) },
+  // An outdated pod is lost, and its replacement has the new template but does not start. This is no rolling restart.
+  KafkaBrokerDown: {
+    ...OUTDATED_PODS,
+    [statefulSetSeriesName("status_replicas_updated")]: `0x${EVALUATION_MINUTE - 8} 1x20`,
+    "kafka_brokers{}": `3x${EVALUATION_MINUTE - 8} 2x20`,
+  },
+  KafkaPodsOutdated: OUTDATED_PODS,
   KafkaVoterMissing: {
     [broker("kafka_server_raft_metrics_number_of_voters", "kafka-controller-0")]: constantSeries(2),
   },

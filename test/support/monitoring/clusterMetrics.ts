@@ -42,6 +42,7 @@ export async function startClusterMetrics(kubeconfig: KubeConfig, namespace: str
       const revision = (of: string | undefined) => ({ statefulset, revision: of ?? "" });
       return [
         ["kube_statefulset_status_replicas_updated", { statefulset }, status?.updatedReplicas ?? 0],
+        ["kube_statefulset_status_replicas_ready", { statefulset }, status?.readyReplicas ?? 0],
         ["kube_statefulset_status_observed_generation", { statefulset }, status?.observedGeneration],
         ["kube_statefulset_status_current_revision", revision(status?.currentRevision), 1],
         ["kube_statefulset_status_update_revision", revision(status?.updateRevision), 1],
@@ -55,6 +56,12 @@ export async function startClusterMetrics(kubeconfig: KubeConfig, namespace: str
         ["kube_cronjob_status_last_successful_time", { cronjob }, seconds(status?.lastSuccessfulTime)],
       ];
     });
+  const activeJobs = async (): Promise<Line[]> =>
+    (await batch.listNamespacedJob({ namespace })).items.map(({ metadata, status }) => [
+      "kube_job_status_active",
+      { job_name: metadata?.name ?? "" },
+      status?.active ?? 0,
+    ]);
   const certificates = async (): Promise<Line[]> => {
     const kind = { group: "cert-manager.io", version: "v1", plural: "certificates", namespace };
     const { items } = (await custom.listNamespacedCustomObject(kind)) as {
@@ -88,7 +95,7 @@ export async function startClusterMetrics(kubeconfig: KubeConfig, namespace: str
   };
 
   const server = createServer((_, response) => {
-    Promise.all([sets(), jobs(), certificates(), volumes()]).then(
+    Promise.all([sets(), jobs(), activeJobs(), certificates(), volumes()]).then(
       (lines) => response.writeHead(200, { "content-type": "text/plain; version=0.0.4" }).end(text(lines.flat())),
       (error: unknown) => response.writeHead(500).end(String(error)),
     );

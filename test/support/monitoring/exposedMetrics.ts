@@ -37,6 +37,8 @@ const OF_OTHERS: Readonly<Record<string, string>> = {
   certmanager_certificate_renewal_timestamp_seconds: "cert-manager, which makes the certificates",
   kube_statefulset_status_update_revision: "kube-state-metrics",
   kube_statefulset_status_current_revision: "kube-state-metrics",
+  kube_job_status_active: "kube-state-metrics",
+  kube_statefulset_status_replicas_ready: "kube-state-metrics",
   kube_statefulset_status_replicas_updated: "kube-state-metrics",
   zookeeper_synced_followers: "the leader of ZooKeeper 3.8 and 3.9, as synced_followers",
   zookeeper_updatelatency_sum: "ZooKeeper, as updatelatency_sum",

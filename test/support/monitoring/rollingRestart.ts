@@ -25,6 +25,8 @@ export interface RollingRestartTiming {
 /** The minutes between two preferred leader elections (`leader.imbalance.check.interval.seconds`). */
 const GIVEN_BACK = 5;
 
+export const RESTART_JOB_SERIES_NAME = 'kube_job_status_active{job_name="kafka-restart-brokers-0a1b2c3d"}';
+
 type State = "up" | "gone" | "starting" | "copying";
 
 /** Returns the series for the brokers `kafka-0`, `kafka-1` and so on, keyed by name without the label `namespace`. */
@@ -70,15 +72,12 @@ export function rollingRestartSeries(roll: RollingRestartTiming): PromtoolSeries
     );
     const [rolls, done] = [minute >= begin, renewed.length === brokers && inSync];
     tell(statefulSetSeriesName("status_replicas_updated"), minute, rolls ? renewed.length : brokers);
-    for (const revision of ["old", "new"]) {
-      const is = (holds: boolean) => (holds ? 1 : undefined);
-      tell(statefulSetSeriesName("status_update_revision", revision), minute, is((revision === "new") === rolls));
-      tell(
-        statefulSetSeriesName("status_current_revision", revision),
-        minute,
-        is((revision === "new") === (rolls && done)),
-      );
-    }
+    tell(statefulSetSeriesName("status_replicas_ready"), minute, states.filter((state) => state === "up").length);
+    tell(statefulSetSeriesName("status_update_revision", "old"), minute, rolls ? undefined : 1);
+    tell(statefulSetSeriesName("status_update_revision", "new"), minute, rolls ? 1 : undefined);
+    // With the strategy `OnDelete`, the current revision never advances.
+    tell(statefulSetSeriesName("status_current_revision", "old"), minute, 1);
+    tell(RESTART_JOB_SERIES_NAME, minute, Number(rolls && !done));
   }
   return Object.fromEntries([...told].map(([series, values]) => [series, notation(values, minutes)]));
 }
