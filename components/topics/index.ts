@@ -71,8 +71,7 @@ export function describeTopics(
           remoteLogMetadata: configuredMetadataTopicFactor(kafka.config),
           rebalance: rebalanceOptions(stack),
           checks: !overrides.preflight,
-          // Rendered Jobs may start at the same time, and this Job would then end the Job that restarts the nodes.
-          leaseAccount: rollout.isRendered ? undefined : ROLLOUT_ACCOUNT,
+          leaseAccount: ROLLOUT_ACCOUNT,
         }
       : undefined,
     endsCompaction: overrides.compactionEnd,

@@ -3,7 +3,6 @@
  * several alerts share.
  */
 import { hasPools } from "../../../kafka/brokers/ids.ts";
-import { ROLLOUT_ACCOUNT } from "../../rollout/names.ts";
 import { JOB_EVER_SCRAPED_METRIC } from "../../shared/alert.ts";
 import type { MonitoringQueryContext } from "./alert.ts";
 import { nodeStatefulSetsPattern } from "./brokerSets.ts";
@@ -22,7 +21,7 @@ export const ROLLING_RESTART_METRIC = "kafka_nodes_rolling";
 const NODE_START_SECONDS = 300;
 
 /** Matches the Jobs that restart nodes for a deployment, for the command `restart` and for rendered manifests. */
-const RESTART_JOBS = `job_name=~"(kafka-restart|${ROLLOUT_ACCOUNT})-.+"`;
+const RESTART_JOBS = 'job_name=~"kafka-(restart|manual-restart|rollout)-.+"';
 
 /**
  * Records the StatefulSets whose pods a restart Job is replacing. A stalled restart, a lost pod and outdated pods that

@@ -121,7 +121,7 @@ export const KUBERNETES: CasesByRule = {
     },
   ],
   "name-clash": [
-    ...["kafka-drain", "kafka-restart", "kafka-restart-brokers"].map((verifyJob) => ({
+    ...["kafka-drain", "kafka-manual-restart", "kafka-restart", "kafka-restart-brokers"].map((verifyJob) => ({
       what: `a Job that would be confused with ${verifyJob}`,
       bad: names({ verifyJob }),
       good: names({ verifyJob: "check" }),
