@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { findConflictingJob, findRollingRestart, type JobSummary } from "../../../compat/adapters/otherJobs.ts";
+import { findConflictingJob, findRollingRestart, type JobSummary } from "../../../compat/adapters/balance/otherJobs.ts";
 
 describe("the released checks make a balance give way", () => {
   const job = (name: string, minute: number, type?: string, replicas = 3): JobSummary => ({

@@ -3,9 +3,9 @@
  * A rebalance now uses the Lease instead.
  */
 import type { V1Job, V1StatefulSet } from "@kubernetes/client-node";
-import type { BalanceInput } from "../../components/balance/job/input.ts";
-import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../components/shared/runtime/apiObjects.ts";
-import { type DeclaredBrokers, declaredBrokerIds } from "../../kafka/brokers/declared.ts";
+import type { BalanceInput } from "../../../components/balance/job/input.ts";
+import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../../components/shared/runtime/apiObjects.ts";
+import { type DeclaredBrokers, declaredBrokerIds } from "../../../kafka/brokers/declared.ts";
 
 export type JobSummary = KubernetesObjectJson<V1Job, "name" | "creationTimestamp">;
 
