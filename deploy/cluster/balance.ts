@@ -12,7 +12,7 @@ import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import { type PodRunResult, runOneOffJob, waitForJobResult } from "./cluster.ts";
-import { splitJobLog } from "./jobReport.ts";
+import { createLineForwarder, splitJobLog } from "./jobReport.ts";
 
 export interface BalanceJobLocation {
   readonly access: KubeconfigSource;
@@ -42,7 +42,7 @@ export async function runBalanceJob(
     throw new Error(`Namespace ${namespace} has no CronJob ${name}. Run \`up\` first.`);
   const withAction = (arg: string) => (arg.startsWith("{") ? JSON.stringify({ ...JSON.parse(arg), action }) : arg);
   container.command = [...container.command.map(withAction), "--json"];
-  // Only Jobs that move replicas are named after the CronJob, because they detect each other by that name.
+  // Only Jobs that move replicas are named after the CronJob, because `--pause` and a second command find them by that name.
   const run =
     action === "plan"
       ? { name: "kafka-plan", seconds: PLAN_DEADLINE_SECONDS, remove: true }
@@ -100,12 +100,7 @@ async function streamBalanceJob(
   { say }: BalanceJobLocation,
   run: (watch: { heard: (log: string) => void; say: typeof say; tailLines: number }) => Promise<PodRunResult>,
 ): Promise<BalanceReport> {
-  let printedLines = 0;
-  const printNewLines = (log: string) => {
-    const { lines } = splitJobLog(log);
-    for (const line of lines.slice(printedLines)) say(line);
-    printedLines = Math.max(printedLines, lines.length);
-  };
+  const printNewLines = createLineForwarder(say);
   const result = await run({ heard: printNewLines, say, tailLines: FULL_LOG_LINES }).catch((error: unknown) => {
     const { cause } = error as Error;
     if (cause instanceof ApiException && cause.code === 404) return undefined;

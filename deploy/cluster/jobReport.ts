@@ -42,3 +42,19 @@ export function splitJobLog(log: string): JobLog {
   const { documents, lines } = splitJobDocuments(log);
   return { report: documents[0], lines };
 }
+
+/**
+ * Returns a function that is given a growing log, and forwards each line once. It skips the JSON report.
+ * @param isShown by default every line is forwarded
+ */
+export function createLineForwarder(
+  say: (line: string) => void,
+  isShown: (line: string) => boolean = () => true,
+): (log: string) => void {
+  let forwarded = 0;
+  return (log) => {
+    const { lines } = splitJobLog(log);
+    for (const line of lines.slice(forwarded).filter(isShown)) say(line);
+    forwarded = Math.max(forwarded, lines.length);
+  };
+}

@@ -10,8 +10,6 @@ import {
   type V1RoleBinding,
   type V1ServiceAccount,
   type V1StatefulSet,
-  type V1Volume,
-  type V1VolumeMount,
 } from "@kubernetes/client-node";
 import { replaceVolumesCommand } from "../../components/newVolumes/job/index.ts";
 import {
@@ -20,13 +18,14 @@ import {
   type VolumeReplacementReport,
 } from "../../components/newVolumes/job/input.ts";
 import type { Settings } from "../../components/settings.ts";
-import { API_TOKEN_MOUNT, API_TOKEN_VOLUME } from "../../components/shared/jobs/agentPod.ts";
+import { LEASE_RULES } from "../../components/shared/jobs/operationsLease.ts";
 import { JOB_OVERHEAD_MS } from "../../components/shared/jobs/rebalance.ts";
 import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import { buildAdminPodSpec, FULL_LOG_LINES, parseJobReport } from "./adminPod.ts";
 import { findIdenticalRunningJob, runOneOffJob, waitForJobResult } from "./cluster.ts";
+import { createLineForwarder, splitJobLog } from "./jobReport.ts";
 
 /** The cluster operations that are needed to replace the brokers' volumes. */
 export interface VolumeReplacementClient {
@@ -58,7 +57,12 @@ export function volumeReplacementRbacRules(input: VolumeReplacementInput): V1Pol
     const plain: unknown = { apiGroups: [group], resources: [resource], resourceNames, verbs: [verb] };
     return plain as V1PolicyRule;
   };
-  const changes = [rule("persistentvolumeclaims", claims, "delete"), rule("pods/eviction", pods, "create")];
+  const leaseRules: unknown = LEASE_RULES;
+  const changes = [
+    rule("persistentvolumeclaims", claims, "delete"),
+    rule("pods/eviction", pods, "create"),
+    ...(leaseRules as V1PolicyRule[]),
+  ];
   return [
     rule("statefulsets", [input.set], "get", "apps"),
     rule("pods", pods, "get"),
@@ -80,11 +84,8 @@ export function createVolumeReplacementClient(
   const prepareJob = async (input: VolumeReplacementInput) => {
     const name = JOB_NAMES[input.action];
     const timeout = input.action === "check" ? CHECK_TIMEOUT_MS : input.replicas * settings.kafka.rebalance.timeout;
-    const pod = await buildAdminPodSpec({ access, settings }, replaceVolumesCommand.withInput(input, timeout));
-    pod.serviceAccountName = name;
-    const [volume, mount]: unknown[] = [API_TOKEN_VOLUME, API_TOKEN_MOUNT];
-    pod.volumes?.push(volume as V1Volume);
-    pod.containers[0]?.volumeMounts?.push(mount as V1VolumeMount);
+    const api = { account: name, usesLease: input.action === "replace" };
+    const pod = await buildAdminPodSpec({ access, settings }, replaceVolumesCommand.withInput(input, timeout), api);
     const command = pod.containers[0]?.command ?? [];
     const running = await findIdenticalRunningJob(
       access,
@@ -125,7 +126,9 @@ export function createVolumeReplacementClient(
     isRunning: async (input) => (await prepareJob(input)).running !== undefined,
     async run(input) {
       const { running, ...job } = await prepareJob(input);
-      const watch = { ...job, say, heard: createLineForwarder(say), tailLines: FULL_LOG_LINES };
+      // A failure is reported by the error that is thrown below.
+      const heard = createLineForwarder(say, (line) => !line.startsWith("failed: "));
+      const watch = { ...job, say, heard, tailLines: FULL_LOG_LINES };
       if (running === undefined) {
         // Removes permissions left by a command that exited before its Job. This is safe because no Job is replacing
         // volumes at this point.
@@ -136,7 +139,7 @@ export function createVolumeReplacementClient(
         ? runOneOffJob(access, { ...watch, remove: input.action === "check" })
         : waitForJobResult(access, { ...watch, job: running }));
       await revoke(job.name);
-      watch.heard(result.log);
+      if (splitJobLog(result.log).report !== undefined) heard(result.log);
       return parseJobReport(result) as VolumeReplacementReport;
     },
     async hasClass(name) {
@@ -153,18 +156,5 @@ export function createVolumeReplacementClient(
         await sleep(250);
       }
     },
-  };
-}
-
-/**
- * Forwards each new line of a growing log once. It skips the JSON report and the kubelet's messages from before the pod
- * started.
- */
-function createLineForwarder(say: (line: string) => void): (log: string) => void {
-  let printedLines = 0;
-  return (log) => {
-    const lines = log.split("\n").filter((line) => /^(?:waiting:|- claim) /.test(line));
-    for (const line of lines.slice(printedLines)) say(line);
-    printedLines = Math.max(printedLines, lines.length);
   };
 }
