@@ -41,6 +41,8 @@ export interface JobWatchOptions {
   readonly say?: ((text: string) => void) | undefined;
   /** Is called repeatedly with the pod's log so far. */
   readonly heard?: ((log: string) => void) | undefined;
+  /** Receives the scheduler's reason while it finds no Kubernetes node for the pod, whenever that reason changes. */
+  readonly onUnscheduled?: ((reason: string) => void) | undefined;
 }
 
 const RUN_LABEL = "kafka-platform/run";
@@ -153,7 +155,7 @@ export async function findIdenticalRunningJob(
 ): Promise<string | undefined> {
   const { items } = await createKubernetesClient(access).batch.listNamespacedJob({
     namespace,
-    labelSelector: `${RUN_LABEL}=${name}`,
+    labelSelector: oneOffSelector(name),
   });
   for (const { metadata, spec } of items.filter((candidate) => !isJobFinished(candidate))) {
     const job = metadata?.name ?? "";
@@ -164,6 +166,27 @@ export async function findIdenticalRunningJob(
       throw new Error(
         `Job ${job} ${conflictText}. Wait until it has finished, or stop it with: kubectl delete job ${job} --namespace ${namespace}`,
       );
+  }
+  return undefined;
+}
+
+/** Returns the label selector of the {@link runOneOffJob} Jobs with this name, or of the pods of one such Job. */
+export const oneOffSelector = (name: string): string => `${RUN_LABEL}=${name}`;
+
+/** Returns a {@link runOneOffJob} Job with this name that is still working. A Job's status lags behind the end of its pod. */
+export async function findWorkingJob(
+  access: KubeconfigSource,
+  namespace: string,
+  name: string,
+): Promise<V1Job | undefined> {
+  const { batch, core } = createKubernetesClient(access);
+  const { items: jobs } = await batch.listNamespacedJob({ namespace, labelSelector: oneOffSelector(name) });
+  for (const job of jobs.filter((each) => each.metadata?.labels?.[RUN_LABEL] === name && !isJobFinished(each))) {
+    const { items } = await core.listNamespacedPod({
+      namespace,
+      labelSelector: oneOffSelector(job.metadata?.name ?? ""),
+    });
+    if (!items.some(({ status }) => ["Succeeded", "Failed"].includes(status?.phase ?? ""))) return job;
   }
   return undefined;
 }
@@ -230,7 +253,7 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
   let schedulingProblem: string | undefined;
   try {
     for (;;) {
-      const labelSelector = `${RUN_LABEL}=${job}`;
+      const labelSelector = oneOffSelector(job);
       const { items } = await core.listNamespacedPod({ namespace, labelSelector });
       // The pod's phase is checked too, because the Job's status lags several seconds behind it.
       const status = items[0]?.status;
@@ -240,7 +263,10 @@ export async function waitForJobResult(access: KubeconfigSource, run: JobWatchOp
       const container = found.spec?.template.spec?.containers[0]?.name;
       const readLog = ({ metadata }: V1Pod): Promise<ContainerLog> =>
         readContainerLog(logs, { namespace, pod: metadata?.name ?? "", container, tailLines });
+      const reportedProblem = schedulingProblem;
       if (items[0]) schedulingProblem = findSchedulingProblem(items[0]);
+      if (schedulingProblem !== undefined && schedulingProblem !== reportedProblem)
+        run.onUnscheduled?.(schedulingProblem);
       if (isOver || Date.now() > until) {
         if (schedulingProblem !== undefined)
           return { succeeded: false, log: `The pod of Job ${job} could not be scheduled: ${schedulingProblem}` };

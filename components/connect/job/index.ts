@@ -1,6 +1,7 @@
 /** The agent commands that keep the connectors in their declared state. */
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
+import type { ConnectorRestartInput } from "./requestedRestart.ts";
 
 export interface ConnectorsCommandInput {
   /** The folder that contains the declared connectors. */
@@ -45,5 +46,19 @@ export const restartConnectorsCommand = defineJsonCommand<RestartConnectorsInput
     await restarter.run(signal);
     server.close();
     return AGENT_EXIT_CODES.ok;
+  },
+});
+
+export const requestedConnectorRestartCommand = defineJsonCommand<ConnectorRestartInput>({
+  name: "connector-restart",
+  description: "Restart one connector and its tasks once, and wait until they are running",
+  async run(input, { deadline, out }) {
+    const { runConnectorRestart } = await import("./requestedRestart.ts");
+    const report = await runConnectorRestart(input, { deadline, say: out.progress });
+    out.document(report);
+    if (report.outcome === "unhealthy") return AGENT_EXIT_CODES.failed;
+    return report.outcome === "refused" || report.outcome === "unknown"
+      ? AGENT_EXIT_CODES.refused
+      : AGENT_EXIT_CODES.ok;
   },
 });

@@ -109,9 +109,12 @@ export class ConnectRestClient {
     await this.#request("PUT", `${connectorPath(name)}/${action}`);
   }
 
-  /** Restarts the connector and its tasks if they have failed. */
-  async restart(name: string): Promise<void> {
-    await this.#request("POST", `${connectorPath(name)}/restart?includeTasks=true&onlyFailed=true`);
+  /**
+   * Asks the workers to restart the connector and its tasks. They answer before they have done so (KIP-745).
+   * @param onlyFailed whether to leave out the connector and the tasks that have not failed
+   */
+  async restart(name: string, onlyFailed = true): Promise<void> {
+    await this.#request("POST", `${connectorPath(name)}/restart?includeTasks=true&onlyFailed=${onlyFailed}`);
   }
 
   /** Returns how far a source connector has read (KIP-875). */

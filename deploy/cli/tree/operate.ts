@@ -22,6 +22,37 @@ export const rebalance: CommandDefinition = {
   load: async () => (await import("../../commands/balance.ts")).runRebalance,
 };
 
+const restart: CommandDefinition = {
+  name: "restart",
+  summary: "Restart brokers, controllers, ZooKeeper or a connector",
+  details:
+    "`restart` stops one pod at a time, and only while the cluster can spare it. It ends at the first pod that does not come back. " +
+    "The restart runs in a Job, so it continues if you press Ctrl-C. Run the same command again to follow it.",
+  stack: {},
+  arguments: [
+    new Argument("[pods...]", "the pods to restart (default: all brokers, controllers and ZooKeeper members)"),
+  ],
+  options: [
+    new Option("--outdated", "restart only the pods that do not have their StatefulSet's current template"),
+    new Option(
+      "--connector <name>",
+      "restart a connector of Kafka Connect or MirrorMaker 2 with its tasks, instead of pods",
+    ).conflicts("outdated"),
+    new Option("--failed", "with --connector, restart the connector and its tasks only if they have failed"),
+    ...CONFIRMATION_OPTIONS,
+    JSON_OPTION,
+    ...CLUSTER_OPTIONS,
+  ],
+  examples: [
+    "restart shop",
+    "restart shop kafka-1",
+    "restart shop --outdated",
+    "restart shop --connector orders --failed",
+  ],
+  page: "restarts.md",
+  load: async () => (await import("../../commands/restart/index.ts")).runRestart,
+};
+
 export const BACK_OPTION = new Option("--back", "undo the last step of an unfinished change");
 
 export const SECURITY_MODE_OPTION = new Option(
@@ -149,5 +180,5 @@ const benchmark: CommandDefinition = {
 
 export const OPERATE: CommandSection = {
   title: "Operate",
-  commands: [rebalance, upgrade, rotate, migrate, exec, benchmark],
+  commands: [restart, rebalance, upgrade, rotate, migrate, exec, benchmark],
 };

@@ -10,6 +10,7 @@ import { asPlan } from "../../cluster/jobResults/shapes.ts";
 import type { ConfirmationFlags } from "../confirm.ts";
 import { reportCommandFailure } from "../failure.ts";
 import { printStderr } from "../output.ts";
+import { withInterruptionNotice } from "./interruption.ts";
 import { type JobOutcome, type JobOutputOptions, type JobRunner, type LineEditor, runAndPrintJob } from "./output.ts";
 import { findAddedPlanLines } from "./releasedPlans.ts";
 
@@ -42,7 +43,7 @@ export async function runJobChange(change: JobChange, options: JobChangeOptions)
   const { run, shape } = change;
   const { yes, dryRun, allowDataLoss, isReleasedForm } = options;
   const apply = (pinned: readonly string[] = [], edit?: LineEditor): Promise<JobOutcome> =>
-    withInterruptionNotice(() =>
+    withInterruptionNotice([], () =>
       runAndPrintJob((args, heard) => run([...pinned, AGENT_YES_FLAG, ...args], heard), shape, options, edit),
     );
   if (isReleasedForm) return yes && !dryRun ? apply() : runAndPrintJob(run, asPlan(shape), options);
@@ -87,18 +88,4 @@ function refuseChangedPlan(plan: JobResultDocument, added: readonly string[]): J
     document: { ...plan, outcome: "refused", problems, lines: [...plan.lines, ...lines] },
     exitCode: EXIT_CODES.refused,
   };
-}
-
-/** Ctrl-C ends only this process, which is easy to mistake for the end of the change. */
-async function withInterruptionNotice(work: () => Promise<JobOutcome>): Promise<JobOutcome> {
-  const onInterrupt = (): void => {
-    printStderr("\nThe Job continues in the cluster. To see its result, run the same command again.");
-    process.exit(EXIT_CODES.interrupted);
-  };
-  process.once("SIGINT", onInterrupt);
-  try {
-    return await work();
-  } finally {
-    process.off("SIGINT", onInterrupt);
-  }
 }

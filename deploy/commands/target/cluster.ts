@@ -64,7 +64,7 @@ export async function resolveStackCluster(stack: string, flags: ClusterFlags): P
  * Guards against the wrong cluster, because stack files do not have to specify a context, and dev and prod may use the
  * same namespace.
  */
-async function assertSameEnvironment(stack: string, { access, context, namespace, settings }: StackTarget) {
+export async function assertSameEnvironment(stack: string, { access, context, namespace, settings }: StackTarget) {
   const expected = settings.environment;
   const pods = await listPodsByApp(createKubernetesClient(access).core, namespace, "kafka");
   const found = pods.flatMap(({ metadata }) => metadata?.labels?.["kafka-platform/environment"] ?? []);
