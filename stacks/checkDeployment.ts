@@ -24,7 +24,8 @@ import { readPulumiConfig } from "./settings/files/source.ts";
 import { assertNoForeignObjects } from "./state/foreignObjects.ts";
 import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts";
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
-import { readRolledOutTemplates } from "./state/interruptedPods.ts";
+import { type RolledOutTemplates, readRolledOutTemplates } from "./state/livePods/sets.ts";
+import { findOutdatedPodWarnings, formatDownPodWarnings } from "./state/livePods/warnings.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
 import { readStoredWorkloads } from "./state/manualEdits/objects.ts";
 import { formatLossNotices } from "./state/noticeText.ts";
@@ -50,8 +51,7 @@ export interface CheckedDeployment {
   readonly stash: pulumi.Stash;
   /** Whether the provider may overwrite fields that somebody changed by hand. */
   readonly overwrite: boolean;
-  /** The pod template of each StatefulSet whose rollout was complete according to Pulumi's state. */
-  readonly rolledOut: ReturnType<typeof readRolledOutTemplates>;
+  readonly rolledOut: RolledOutTemplates;
   readonly podWork: PodWork | undefined;
   /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
   readonly certManager: CertManagerRelease | undefined;
@@ -124,20 +124,22 @@ async function runChecks(
     ...(queriesCluster ? [findClusterProblems(previous, settings, checkOptions)] : []),
     ...(queriesCluster && !options.kubernetes ? [findContextWarnings(settings)] : []),
   ]);
-  const rolledOut = readRolledOutTemplates(state, location);
-  const manualChanges = await findManualChanges(previous, settings, lookups.listLiveObjects, {
-    stored: readStoredWorkloads(state, location),
-    rolledOut,
-  });
+  const stored = readStoredWorkloads(state, location);
+  const listing = previous.applied === undefined ? Promise.resolve([]) : lookups.listLiveObjects(settings);
+  // `findManualChanges` reports a failure.
+  const live = await listing.catch(() => []);
+  const rolledOut = readRolledOutTemplates(live, stored);
+  const manualChanges = await findManualChanges(previous, settings, () => listing, { stored, rolledOut });
   const stash = stashReusedGeneratedValues(identity.former, scope);
 
-  const notices = formatLossNotices(losses.notices);
+  const notices = [...formatLossNotices(losses.notices), ...formatDownPodWarnings(settings, live)];
   const problems = [
     ...warnings,
     ...ownershipWarnings,
     ...changeWarnings,
     ...clusterWarnings,
     ...manualChanges.warnings,
+    ...findOutdatedPodWarnings(previous, settings, live),
   ];
   const located = isWholeProgram ? problems.map(inStackFile(currentStackFile())) : problems;
   for (const warning of [...notices, ...located.map(formatProblemBlock)])
@@ -157,7 +159,7 @@ async function runChecks(
     stash,
     overwrite: mayOverwriteFields(problems),
     rolledOut,
-    podWork: planPodWork(rolloutBase, settings),
+    podWork: planPodWork(previous, settings, rolledOut, manualChanges.hasExtraNodes),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

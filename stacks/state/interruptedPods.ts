@@ -1,6 +1,8 @@
 /** Corrects the restart plan for what interrupted deployments may have done to the pods. */
 
-import { getAtPath, isJsonObject } from "../../components/shared/settings/path.ts";
+import type { Settings } from "../../components/settings.ts";
+import { DeferredValue } from "../../components/shared/deferred.ts";
+import { containsValue, hasExtraValue, isNested } from "../apiServer/fieldValues.ts";
 import {
   type AppliedSettings,
   type AppliedSettingsByPath,
@@ -8,45 +10,20 @@ import {
   flattenAppliedSettings,
   toAppliedSettings,
 } from "./appliedSettings.ts";
+import { previousSettings } from "./foreignObjects.ts";
 import { interruptedDeploymentSettings } from "./history.ts";
+import type { RolledOutTemplate, RolledOutTemplates } from "./livePods/sets.ts";
 import { findPodSet, type LabelledPodSet } from "./pools/podSetLabels.ts";
-import { type PlatformLocation, type PreviousUpdate, resourceNamePrefix, type StackState } from "./read.ts";
-import { findRestartCauses, podTemplateDigest } from "./restartCauses.ts";
+import type { PreviousUpdate } from "./read.ts";
+import { findRestartCauses, tryFindPodSet } from "./restartCauses.ts";
 import { type PodSetChange, planPodChanges } from "./restartPlan.ts";
-
-/**
- * The pod templates that were fully rolled out when Pulumi last saw their StatefulSets, by the name of the StatefulSet.
- */
-export type RolledOutTemplates = Readonly<Record<string, unknown>>;
-
-export function readRolledOutTemplates(
-  { resources }: StackState,
-  { name, urnStart }: PlatformLocation,
-): RolledOutTemplates {
-  const sets = Object.entries(resources)
-    .filter(
-      ([urn]) => urn.startsWith(`${urnStart}kafka:index:`) && urn.includes(`:StatefulSet::${resourceNamePrefix(name)}`),
-    )
-    .map(
-      ([, { outputs = {} }]) =>
-        (path: string) =>
-          getAtPath(outputs, path.split(".")),
-    );
-  const rolledOut = sets.filter(
-    (read) =>
-      read("status.observedGeneration") === read("metadata.generation") &&
-      read("status.updatedReplicas") === read("spec.replicas"),
-  );
-  return Object.fromEntries(rolledOut.map((read) => [String(read("metadata.name")), read("spec.template")]));
-}
 
 /**
  * Whether `found` already contains the change from `before` to `after`. Only the fields that change are compared,
  * because the API server adds defaults to `found`.
  */
 function hasChange(found: unknown, before: unknown, after: unknown): boolean {
-  const isNested = (value: unknown): value is Readonly<Record<string, unknown>> =>
-    isJsonObject(value) || Array.isArray(value);
+  if (after instanceof DeferredValue) return true;
   if (!isNested(after)) return before === after || found === after;
   const [foundChildren, beforeChildren] = [isNested(found) ? found : {}, isNested(before) ? before : {}];
   return Object.keys({ ...beforeChildren, ...after }).every((key) =>
@@ -55,11 +32,27 @@ function hasChange(found: unknown, before: unknown, after: unknown): boolean {
 }
 
 /**
- * A pod template that an interrupted deployment was rolling out. `values` contains the settings of that deployment. It
- * is missing if an earlier release wrote the record, because those releases stored only the template's digest.
+ * Whether the pods are known to run `wanted`.
+ * @param alternatives the other templates that they may run. An item is undefined if only its digest is known.
+ */
+function runsTemplate(running: RolledOutTemplate | undefined, wanted: unknown, alternatives: readonly unknown[]) {
+  if (running === undefined) return false;
+  const found = { metadata: running.metadata, spec: running.spec };
+  return alternatives.every((other) =>
+    other === undefined
+      ? containsValue(found, wanted) && !hasExtraValue(found, wanted)
+      : hasChange(found, other, wanted),
+  );
+}
+
+/**
+ * A pod set that an interrupted deployment was rolling out. `values` contains the settings of that deployment. The
+ * settings and the template are missing if an earlier release wrote the record, because it stored only a digest.
  */
 interface RolloutAttempt {
   readonly digest: string;
+  readonly replicas: number;
+  readonly template?: unknown;
   readonly values?: AppliedSettingsByPath;
 }
 
@@ -70,20 +63,22 @@ function interruptedAttempts(
 ): RolloutAttempt[] {
   const { record, stepsFinished } = previous;
   if (record === undefined || record.number === stepsFinished) return [];
-  const known = interruptedDeploymentSettings(previous).flatMap((storedValues) => {
+  const known = interruptedDeploymentSettings(previous).flatMap((storedValues): RolloutAttempt[] => {
     const values = addSettingsMissingFromState(storedValues, next);
-    const digest = podTemplateDigest(values, label);
-    return digest === undefined ? [] : [{ digest, values }];
+    const set = tryFindPodSet(values, label);
+    return set === undefined ? [] : [{ ...set, values }];
   });
-  const recorded = record.pods?.find((line) => line.startsWith(`${name} × `))?.split(": ")[1];
-  return recorded === undefined || known.some(({ digest }) => digest === recorded)
+  const line = record.pods?.find((each) => each.startsWith(`${name} × `));
+  const [, replicas, digest] = / × (\d+): (.+)$/.exec(line ?? "") ?? [];
+  return digest === undefined || known.some((attempt) => attempt.digest === digest)
     ? known
-    : [...known, { digest: recorded }];
+    : [...known, { digest, replicas: Number(replicas) }];
 }
 
 /**
  * Like {@link planPodChanges}, but also takes into account the deployments that were interrupted since the settings
  * were last applied.
+ * @param rolledOut what the pods run. Without it, every restart that may be needed is announced.
  */
 export function planPodChangesWithHistory(
   previous: PreviousUpdate,
@@ -92,22 +87,28 @@ export function planPodChangesWithHistory(
   rolledOut: RolledOutTemplates = {},
 ): PodSetChange[] {
   const before = toAppliedSettings(addSettingsMissingFromState(applied, next));
-  return planPodChanges(applied, next, previous.podTemplates).map((change): PodSetChange => {
-    const { label, name, replicas } = change;
+  return planPodChanges(applied, next, previous.podTemplates).map((planned): PodSetChange => {
+    const { label, name } = planned;
+    const [existing, wanted] = planned.replicas;
     const [oldSet, newSet] = [findPodSet(before, label), findPodSet(next, label)];
-    if (!oldSet || !newSet || replicas.includes(0)) return change;
-    const running = previous.podTemplates?.[name] ?? oldSet.digest;
-    const attempts = interruptedAttempts(newSet, previous, next).filter(({ digest }) => digest !== running);
+    if (!newSet || wanted === 0) return planned;
+    const all = interruptedAttempts(newSet, previous, next).filter(({ replicas }) => replicas > 0);
+    const started = Math.min(wanted, Math.max(0, ...all.map(({ replicas }) => replicas)));
+    const change = started > existing ? { ...planned, started } : planned;
+    const running = existing === 0 ? undefined : (previous.podTemplates?.[name] ?? oldSet?.digest);
+    const attempts = all.filter(({ digest }) => digest !== running);
     const others = attempts.filter(({ digest }) => digest !== newSet.digest);
+    const alternatives = others.map(({ template }) => template);
     if (change.restart) {
       if (others.length === attempts.length) return change;
+      const original = running === oldSet?.digest ? oldSet?.template : undefined;
+      // While a pod is not Ready the restart is not done, because the deployment must still fail if the pod stays down.
       const isDone =
-        others.length === 0 &&
-        running === oldSet.digest &&
-        hasChange(rolledOut[name], oldSet.template, newSet.template);
+        rolledOut[name]?.hasUnreadyPods !== true &&
+        runsTemplate(rolledOut[name], newSet.template, [original, ...alternatives]);
       return isDone ? { ...change, restart: false, interruption: "done" } : { ...change, interruption: "continued" };
     }
-    if (others.length === 0) return change;
+    if (others.length === 0 || runsTemplate(rolledOut[name], newSet.template, alternatives)) return change;
     const because = others.flatMap(({ digest, values }) =>
       values
         ? findRestartCauses(values, flattenAppliedSettings(next), label)
@@ -116,3 +117,13 @@ export function planPodChangesWithHistory(
     return { ...change, restart: true, reasons: [...new Set(because)], interruption: "undone" };
   });
 }
+
+/** Like {@link planPodChangesWithHistory}, but returns undefined if no deployment has finished or its settings are unreadable. */
+export const planPodChangesIfKnown = (
+  previous: PreviousUpdate,
+  settings: Settings,
+  rolledOut?: RolledOutTemplates,
+): PodSetChange[] | undefined =>
+  previous.applied && previousSettings(previous, settings)
+    ? planPodChangesWithHistory(previous, previous.applied, settings, rolledOut)
+    : undefined;

@@ -15,9 +15,9 @@ import {
   findMissingTemplateFields,
 } from "../apiServer/fieldConflicts.ts";
 import { readAppliedValue } from "./appliedSettings.ts";
-import { previousSettings } from "./foreignObjects.ts";
 import { isUnfinished } from "./interrupted.ts";
-import { planPodChangesWithHistory, type RolledOutTemplates } from "./interruptedPods.ts";
+import { planPodChangesIfKnown } from "./interruptedPods.ts";
+import type { RolledOutTemplates } from "./livePods/sets.ts";
 import {
   type DesiredObject,
   type LiveKubernetesObject,
@@ -35,7 +35,7 @@ export interface ManualChanges {
   readonly hasExtraNodes: boolean;
 }
 
-/** What Pulumi knows about the running objects. */
+/** What is known about the running objects apart from their fields. */
 export interface EngineView {
   readonly stored?: readonly LiveKubernetesObject[];
   readonly rolledOut?: RolledOutTemplates;
@@ -60,8 +60,7 @@ export async function findManualChanges(
   list: LiveObjectLookup,
   { stored = [], rolledOut }: EngineView = {},
 ): Promise<ManualChanges> {
-  const { applied } = previous;
-  if (applied === undefined) return NO_MANUAL_CHANGES;
+  if (previous.applied === undefined) return NO_MANUAL_CHANGES;
   let live: readonly LiveKubernetesObject[];
   try {
     live = await list(settings);
@@ -69,15 +68,16 @@ export async function findManualChanges(
     return { ...NO_MANUAL_CHANGES, warnings: [lookupFailedWarning(getErrorMessage(error))] };
   }
   const extra = setsWithExtraNodes(previous, settings, live);
-  const nodeSets = previousSettings(previous, settings)
-    ? planPodChangesWithHistory(previous, applied, settings, rolledOut)
-    : [];
+  const nodeSets = planPodChangesIfKnown(previous, settings, rolledOut) ?? [];
+  // A StatefulSet may have the template of an interrupted deployment although none of its pods has.
+  const templateChanges = (isUnfinished(previous) && planPodChangesIfKnown(previous, settings)) || nodeSets;
   const desired = listDesiredObjects(settings);
   const warnings: SettingsProblem[] = [];
   for (const object of pairObjects(desired, live, stored)) {
     const { kind, name } = object.desired;
     const nodeSet = nodeSets.find((set) => kind === "StatefulSet" && set.name === name);
-    const conflicts = findConflicts(object, nodeSet?.restart === false, isUnfinished(previous));
+    const isTemplateApplied = templateChanges.some((set) => set.name === nodeSet?.name && !set.restart);
+    const conflicts = findConflicts(object, isTemplateApplied, isUnfinished(previous));
     const outcome: ManualChangeOutcome = nodeSet === undefined ? "unknown" : nodeSet.restart ? "restarted" : "deferred";
     for (const conflict of conflicts) {
       const isDrained = kind === "StatefulSet" && extra.has(name) && conflict.path === "spec.replicas";

@@ -18,10 +18,6 @@ const SAFEGUARDS: readonly (readonly [isOn: (settings: AppliedSettings) => boole
     ({ kafka }) => kafka.diskGuard !== null,
     "kafka.diskGuard: the disk guard is switched off, so producers can fill a broker's disk until the broker stops",
   ],
-  [
-    ({ kafka }) => kafka.restartTogether !== true,
-    "kafka.restartTogether: pools no longer wait for each other, so one broker of each pool can be down at the same time",
-  ],
   [({ deletionProtection }) => deletionProtection, DELETION_PROTECTION_OFF],
   [({ unattended }) => unattended, "unattended: switched off, so a loss of data needs no entry in allowDataLoss"],
   [({ backup }) => backup.enabled, "backup.enabled: switched off, so no more backups are made"],

@@ -2,24 +2,24 @@
 
 import { parseSettingPath } from "../../components/shared/settings/path.ts";
 import { type AppliedSettingsByPath, formatSettingChange, toAppliedSettings } from "./appliedSettings.ts";
-import { findPodSet } from "./pools/podSetLabels.ts";
+import { findPodSet, type LabelledPodSet } from "./pools/podSetLabels.ts";
 
 const SECTIONS_WITHOUT_PODS: readonly string[] = ["topics", "users", "allowUnsafe", "unattended", "allowDataLoss"];
 
 /** The stored values of an empty map and of a disabled section. */
 const PLACEHOLDERS: readonly string[] = ["{}", "null"];
 
-/**
- * Returns the digest of a pod set's template for unvalidated settings, or undefined if no template can be built from
- * them.
- */
-export function podTemplateDigest(values: AppliedSettingsByPath, label: string): string | undefined {
+/** Returns a pod set for unvalidated settings, or undefined if no template can be built from them. */
+export function tryFindPodSet(values: AppliedSettingsByPath, label: string): LabelledPodSet | undefined {
   try {
-    return findPodSet(toAppliedSettings(values), label)?.digest;
+    return findPodSet(toAppliedSettings(values), label);
   } catch {
     return undefined;
   }
 }
+
+export const podTemplateDigest = (values: AppliedSettingsByPath, label: string): string | undefined =>
+  tryFindPodSet(values, label)?.digest;
 
 /** Returns the settings `after`, with the values from `before` at the given paths. */
 function revertPaths(

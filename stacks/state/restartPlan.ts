@@ -27,6 +27,8 @@ export interface PodSetChange {
   readonly name: string;
   /** The number of pods before and after the change. It is 0 for a set that is added or removed. */
   readonly replicas: readonly [before: number, after: number];
+  /** The number of pods that may already exist, if an interrupted deployment was adding pods. */
+  readonly started?: number;
   /** The claims of the removed brokers. They are listed only for a stack with pools, where their names vary. */
   readonly keptClaims?: readonly string[];
   /** Set if brokers of other pools keep running while these brokers restart. */
@@ -93,7 +95,7 @@ export function planPodChanges(
   });
 }
 
-/** Lists each set once. The sets of one role stay together, in the order in which the deployment updates them. */
+/** Lists each set once. The sets of one role stay together, in the order in which the deployment restarts them. */
 function listSetsInPlanOrder(before: readonly LabelledPodSet[], after: readonly LabelledPodSet[]): LabelledPodSet[] {
   const sets = [...after, ...before.filter(({ label }) => !after.some((set) => set.label === label))];
   const roles = [...new Set([...before, ...after].map(({ role }) => role))];
@@ -162,6 +164,7 @@ function formatPodSetChange({
   label,
   name,
   replicas: [before, after],
+  started,
   keptClaims = [],
   hasOtherPools,
   restart,
@@ -172,13 +175,14 @@ function formatPodSetChange({
   if (before === 0 && after === 0) return [];
   const podRange = (from: number, to: number) =>
     to - from === 1 ? `${name}-${from}` : `${name}-${from} to ${name}-${to - 1}`;
-  const remaining = Math.min(before, after);
+  const remaining = started ?? Math.min(before, after);
+  const addition = `${after - before === 1 ? "is" : "are"} added${started === undefined ? "" : CONDITIONS.continued}`;
   const how = remaining > 1 ? "restart, one at a time" : hasOtherPools ? "restarts" : "restarts, with downtime";
   const removal = before - after === 1 ? "is removed, but its volume stays" : "are removed, but their volumes stay";
   const condition = interruption === undefined ? "" : CONDITIONS[interruption];
   const reasons = because.map((reason) => `  ${reason}`);
   return [
-    ...(after > before ? [`${label}: ${podRange(before, after)} ${after - before === 1 ? "is" : "are"} added`] : []),
+    ...(after > before ? [`${label}: ${podRange(before, after)} ${addition}`] : []),
     ...(after < before ? [`${label}: ${podRange(after, before)} ${removal}`] : []),
     ...(keptClaims.length > 0 ? [`  claims that stay: ${keptClaims.join(", ")}`] : []),
     ...(restart ? [`${label}: ${podRange(0, remaining)} ${how}${condition}, because of`, ...reasons] : []),

@@ -24,7 +24,8 @@ import { isOutputKnown, isSkippedAfterFailure } from "./engineCalls.ts";
 import { withUnmanagedTopics } from "./history.ts";
 import { formatCertificateRestarts } from "./indirectRestarts/certificates.ts";
 import { formatKsqldbMove } from "./indirectRestarts/ksqldb.ts";
-import { planPodChangesWithHistory, type RolledOutTemplates } from "./interruptedPods.ts";
+import { planPodChangesWithHistory } from "./interruptedPods.ts";
+import type { RolledOutTemplates } from "./livePods/sets.ts";
 import {
   FINISHED_UPDATE_STASH_NAME,
   type FinishedUpdateRecord,
@@ -133,7 +134,7 @@ type Lines = readonly string[] | pulumi.Output<readonly string[]>;
  * @param volumePlan what happens to volumes that existed before the stack
  * @param isComplete see {@link CompletionOutputs}. If `--target` skipped resources, the outputs keep their previous
  * values.
- * @param rolledOut shows which restarts an interrupted deployment has finished
+ * @param rolledOut shows which restarts are still needed after an interrupted deployment
  * @param removed the brokers that the deployment removes, from the rollout record
  */
 export function buildChangeOutputs(

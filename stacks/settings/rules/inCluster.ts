@@ -31,6 +31,12 @@ export const MANUAL_CHANGE_RULES = [
     summary:
       "The preview should be able to list the running objects. Otherwise it cannot show manual changes, and a deployment that updates a manually changed field fails with a conflict.",
   },
+  {
+    id: "pods-outdated",
+    severity: "warning",
+    summary:
+      "Each broker, controller and ZooKeeper pod should have the pod template of its StatefulSet. A deployment restarts pods only if its plan announces that, so use `restart --outdated` for the others.",
+  },
 ] as const;
 
 /** The rules that a deployment checks against its Kubernetes cluster, each with the highest severity that it reports. */

@@ -19,6 +19,8 @@ import {
   formatSettingChange,
 } from "../appliedSettings.ts";
 import { objectKey } from "../deployedObjects.ts";
+import { previousSettings } from "../foreignObjects.ts";
+import { isInterrupted } from "../history.ts";
 import type { PreviousUpdate } from "../read.ts";
 
 /** The settings other than names for which cert-manager issues a new certificate at once. */
@@ -32,19 +34,25 @@ const MAX_LISTED_NAMES = 3;
  * @param removed the brokers that the deployment removes, whose names stay in the certificate
  */
 export function formatCertificateRestarts(
-  { applied, deployed }: PreviousUpdate,
+  previous: PreviousUpdate,
   settings: Settings,
   removed: RemovedBrokers = {},
 ): string[] {
+  const { applied, deployed } = previous;
   if (applied === undefined || deployed === undefined) return [];
   const namesBySet = certificateNamesBySet(settings, listServingBrokers(settings, removed));
+  // An interrupted deployment may have changed the Certificate already, but the restarts still lie ahead.
+  const earlier = isInterrupted(previous) ? previousSettings(previous, settings) : undefined;
+  const earlierNames = earlier && certificateNamesBySet(earlier, listServingBrokers(earlier, removed));
   const cronJob = certificateRestartCronJobName(settings.names.brokers);
   const delay = formatDuration(renewalRestartDelays(settings.certificates.renewBefore).grace);
   return renewalRestartSets(settings).flatMap(({ name, replicas, certificate }) => {
-    const before = deployed.certificateNames.get(objectKey(settings.namespace.name, certificate?.secret ?? ""));
+    const stored = deployed.certificateNames.get(objectKey(settings.namespace.name, certificate?.secret ?? ""));
     // Nodes start with the first certificate of a new Certificate, so they need no further restart.
-    if (before === undefined || replicas === 0) return [];
+    if (stored === undefined || replicas === 0) return [];
     const after = namesBySet[name] ?? [];
+    const isStored = stored.length === after.length && after.every((each) => stored.includes(each));
+    const before = (isStored ? earlierNames?.[name] : undefined) ?? stored;
     const reasons = [
       ...formatNames("added", after, before),
       ...formatNames("removed", before, after),

@@ -86,7 +86,7 @@ const REQUIRED_KINDS: readonly string[] = [
 ];
 const PARALLEL_REQUESTS = 16;
 
-/** Lists the platform's running objects, with one request for each kind and namespace. */
+/** Lists the platform's running objects and pods, with one request for each kind and namespace. */
 export const listLiveObjectsInCluster: LiveObjectLookup = async (settings) => {
   const client = await loadKubernetesClient(settings.kubernetes);
   const samples = new Map(
@@ -104,7 +104,9 @@ export const listLiveObjectsInCluster: LiveObjectLookup = async (settings) => {
       throw error;
     }
   };
-  const waiting = [...samples.values()];
+  const manifest = { metadata: { labels: {} } };
+  const pods = { kind: "Pod", name: "", namespace: settings.namespace.name, manifest, ignoredPaths: [] };
+  const waiting: DesiredObject[] = [...samples.values(), pods];
   const objects: LiveKubernetesObject[] = [];
   // Send the first request alone, so that the others can reuse its token. Otherwise each parallel request would start
   // the kubeconfig's credential plugin.
@@ -139,6 +141,7 @@ function listSimilarObjects(client: KubernetesClient, { kind, namespace = "", ma
     LimitRange: () => core.listNamespacedLimitRange(query),
     Namespace: () => core.listNamespace(query),
     NetworkPolicy: () => listAsJson("networking.k8s.io/v1"),
+    Pod: () => core.listNamespacedPod(query),
     PodDisruptionBudget: () => policy.listNamespacedPodDisruptionBudget(query),
     ResourceQuota: () => core.listNamespacedResourceQuota(query),
     Role: () => rbac.listNamespacedRole(query),

@@ -1,10 +1,13 @@
 /** Writes the warnings about manual changes, and reads them back for the plan. */
 import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { type FieldConflict, isInPodTemplate } from "../../apiServer/fieldConflicts.ts";
 import { MANUAL_CHANGE_RULES } from "../../settings/rules/inCluster.ts";
 
 const [CHANGED_BY_HAND, NOT_CHECKED] = MANUAL_CHANGE_RULES;
 const MAX_VALUE_LENGTH = 60;
+export const RESTART_OUTDATED_COMMAND = `\`${commandLine("restart <stack> --outdated")}\``;
+const KEEPS_PODS = "but pods that have the change keep it";
 
 /**
  * What the deployment does to a manual change.
@@ -21,7 +24,7 @@ const undoVerb = ({ found, wanted }: FieldConflict): string =>
 function describeEffect(conflict: FieldConflict, outcome: ManualChangeOutcome): string {
   if (outcome === "drained") return "this deployment drains the extra nodes and then removes them";
   const pods =
-    outcome === "deferred" ? ", but its pods keep running until their next restart" : ", which restarts its pods";
+    outcome === "deferred" ? `, ${KEEPS_PODS} until you run ${RESTART_OUTDATED_COMMAND}` : ", which restarts its pods";
   const effect = `${undoVerb(conflict)} the field${isInPodTemplate(conflict) ? pods : ""}`;
   if (outcome === "restarted" && isInPodTemplate(conflict)) return `this deployment ${undoVerb(conflict)} the field`;
   // A refresh compares only the fields that the program specifies.
@@ -86,6 +89,8 @@ export interface ReportedManualChange {
   readonly namespace: string | undefined;
   readonly path: string;
   readonly verb: string;
+  /** Whether the field is in a pod template whose pods the deployment does not restart. */
+  readonly keepsPods: boolean;
 }
 
 const LOCATION = /^\s*\[changed-by-hand\] (\w+) (\S+)(?: in namespace (\S+))?, (\S+)/m;
@@ -93,5 +98,6 @@ const LOCATION = /^\s*\[changed-by-hand\] (\w+) (\S+)(?: in namespace (\S+))?, (
 export function parseManualChangeWarning(text: string): ReportedManualChange | undefined {
   const [, kind, name = "", namespace, path = ""] = LOCATION.exec(text) ?? [];
   if (kind === undefined) return undefined;
-  return { kind, name, namespace, path, verb: /(removes|restores) the field/.exec(text)?.[1] ?? "overwrites" };
+  const verb = /(removes|restores) the field/.exec(text)?.[1] ?? "overwrites";
+  return { kind, name, namespace, path, verb, keepsPods: text.includes(KEEPS_PODS) };
 }

@@ -1,7 +1,7 @@
 /** Gives each pod set the label by which the restart plan refers to it. A role is not enough, because pools share one. */
 
 import { describePodSets, type PodSet } from "../../../components/podSets.ts";
-import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
+import { poolsInRestartOrder } from "../../../kafka/brokers/pools.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 
 export interface LabelledPodSet extends PodSet {
@@ -11,13 +11,15 @@ export interface LabelledPodSet extends PodSet {
 
 export const poolLabel = (name: string): string => `pool ${name}`;
 
-/** Returns the pod sets in the order in which a deployment updates them. */
+/** Returns the pod sets in the order in which a deployment restarts them. */
 export function labelPodSets(settings: AppliedSettings): LabelledPodSet[] {
-  const pools = new Map(listBrokerSets(settings).map(({ statefulSet, name }) => [statefulSet, name]));
-  return describePodSets(settings).map((set) => {
-    const pool = set.role === "brokers" ? pools.get(set.name) : undefined;
-    return { ...set, label: pool === undefined ? set.role : poolLabel(pool) };
-  });
+  const sets = describePodSets(settings);
+  const pools = poolsInRestartOrder(settings).flatMap(({ statefulSet, name: pool }) =>
+    sets
+      .filter(({ role, name }) => role === "brokers" && name === statefulSet)
+      .map((set) => ({ ...set, label: pool === undefined ? set.role : poolLabel(pool) })),
+  );
+  return [...sets.filter(({ role }) => role !== "brokers").map((set) => ({ ...set, label: set.role })), ...pools];
 }
 
 export const findPodSet = (settings: AppliedSettings, label: string): LabelledPodSet | undefined =>

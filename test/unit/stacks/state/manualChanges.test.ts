@@ -53,7 +53,7 @@ describe("changes made by hand", () => {
     assert.deepEqual((await find([brokers(3, "pulumi-kubernetes-1a2b3c4d")], settingsWith(4))).lines, []);
   });
 
-  it("come with a restart notice for a pod template, and never show an environment variable's value", async () => {
+  it("come with the restart command for a pod template, and never show an environment variable's value", async () => {
     const container = { "f:image": {}, "f:env": { 'k:{"name":"LOG_DIR"}': { "f:value": {} } } };
     const fields = {
       "f:spec": { "f:template": { "f:spec": { "f:containers": { 'k:{"name":"kafka"}': container } } } },
@@ -61,7 +61,7 @@ describe("changes made by hand", () => {
     const containers = [{ name: "kafka", image: "kafka:other", env: [{ name: "LOG_DIR", value: "hunter2" }] }];
     const spec = { replicas: 3, template: { spec: { containers } } };
     const { lines } = await find([live("StatefulSet", "kafka", "kubectl-set", fields, { spec })]);
-    assert.match(lines[0] ?? "", /containers\[name=kafka\]\.image: found "kafka:other".*which restarts its pods/);
+    assert.match(lines[0] ?? "", /containers\[name=kafka\]\.image: found "kafka:other".* restart <stack> --outdated/);
     assert.match(lines[1] ?? "", /env\[name=LOG_DIR\]\.value: found another value/);
     assert.doesNotMatch(lines.join(), /hunter2/);
   });
@@ -70,7 +70,7 @@ describe("changes made by hand", () => {
     const fields = { "f:spec": { "f:template": { "f:metadata": { "f:annotations": { "f:restartedAt": {} } } } } };
     const spec = { replicas: 3, template: { metadata: { annotations: { restartedAt: "today" } } } };
     const { lines } = await find([live("StatefulSet", "kafka", "kubectl-rollout", fields, { spec })]);
-    assert.match(lines.join(), /restartedAt: found "today".*removes the field, which restarts its pods/);
+    assert.match(lines.join(), /restartedAt: found "today".*removes the field, but pods that have the change keep it/);
     assert.deepEqual((await find([live("StatefulSet", "kafka", "reloader", fields, { spec })])).lines, []);
   });
 

@@ -3,15 +3,10 @@
  * interrupted deployments.
  */
 import assert from "node:assert/strict";
-import { describePodSets } from "../../../../components/podSets.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { loadSettings } from "../../../../stacks/settings/load.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
-import {
-  planPodChangesWithHistory,
-  type RolledOutTemplates,
-  readRolledOutTemplates,
-} from "../../../../stacks/state/interruptedPods.ts";
+import { planPodChangesWithHistory } from "../../../../stacks/state/interruptedPods.ts";
 import { findDataAndAccessLosses } from "../../../../stacks/state/notices.ts";
 import type { PreviousUpdate } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan } from "../../../../stacks/state/restartPlan.ts";
@@ -243,23 +238,9 @@ describe("the plan's notice of disabled safeguards", () => {
 
 describe("the restart plan after an interrupted deployment", () => {
   const image = (name: string): SettingsInput => ({ kafka: { image: `example.com/${name}:4.3.1` } });
-  const plan = (last: PreviousUpdate, next: SettingsInput, rolledOut?: RolledOutTemplates): string[] =>
-    formatRestartPlan(planPodChangesWithHistory(last, last.applied ?? {}, settings(next), rolledOut));
+  const plan = (last: PreviousUpdate, next: SettingsInput): string[] =>
+    formatRestartPlan(planPodChangesWithHistory(last, last.applied ?? {}, settings(next)));
   const interrupted = (): PreviousUpdate => begun(deployed(image("kafka")), image("kafak"));
-
-  /** Returns the controllers' StatefulSet as it is recorded in the state. */
-  function stored(input: SettingsInput, updatedReplicas: number): RolledOutTemplates {
-    const { name, replicas, template } = describePodSets(settings(input))[0] ?? assert.fail();
-    const outputs = {
-      metadata: { name, generation: 2 },
-      spec: { replicas, template },
-      status: { observedGeneration: 2, updatedReplicas },
-    };
-    const resources = {
-      "urn:kafka:index:KafkaControllers$kubernetes:apps/v1:StatefulSet::controllers-nodes": { outputs },
-    };
-    return readRolledOutTemplates({ outputs: {}, resources }, { name: undefined, urnStart: "urn:" });
-  }
 
   it("announces the restarts that roll the change back", () => {
     assert.deepEqual(plan(interrupted(), image("kafka")).slice(0, 2), [
@@ -278,13 +259,5 @@ describe("the restart plan after an interrupted deployment", () => {
     const last = interrupted();
     const former = { ...last, record: { ...(last.record ?? assert.fail()), edits: [] } };
     assert.match(plan(former, image("kafka"))[1] ?? "", /the interrupted deployment had another pod template/);
-  });
-
-  it("does not announce a restart again that is known to be finished", () => {
-    const [controllers, , brokers] = plan(interrupted(), image("kafak"), stored(image("kafak"), 3));
-    assert.equal(controllers, "controllers: no restart; the interrupted deployment has already applied");
-    assert.match(brokers ?? "", /^brokers: .* restart, one at a time, unless the interrupted deployment has done so/);
-    for (const rolledOut of [stored(image("kafak"), 1), stored(image("kafka"), 3)])
-      assert.match(plan(interrupted(), image("kafak"), rolledOut)[0] ?? "", /^controllers: .* restart, .*unless/);
   });
 });

@@ -58,14 +58,10 @@ describe("the restart plan of a stack with pools", () => {
     ]);
   });
 
-  it("warns if kafka.restartTogether lets several pools restart at once", () => {
+  it("does not call kafka.restartTogether a lost safeguard, because the setting has no effect", () => {
     const applied = flattenAppliedSettings(uncheckedSettings(poolA(2)));
-    const lastLine = (next: SettingsInput) =>
-      formatRestartPlan(planPodChanges(applied, uncheckedSettings(next)), true).at(-1) ?? "";
-    assert.match(lastLine(poolA(2, {}, { heap: "900m" })), /^kafka\.restartTogether: 2 pools restart at the same time/);
-    assert.doesNotMatch(lastLine(poolA(2, { heap: "900m" })), /restartTogether/);
     const next = uncheckedSettings(poolA(2, {}, { restartTogether: true }));
-    assert.match(findDataAndAccessLosses({ applied }, next).disabledSafeguards.join(), /^kafka\.restartTogether: /);
+    assert.deepEqual(findDataAndAccessLosses({ applied }, next).disabledSafeguards, []);
   });
 
   it("is empty if an empty pool is removed", () => {

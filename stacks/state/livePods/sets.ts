@@ -1,0 +1,76 @@
+/** Pairs the running StatefulSets with their pods, for the parts of the plan that depend on what runs. */
+import type { V1Pod, V1StatefulSet } from "@kubernetes/client-node";
+import { NODE_ROLES, restartJobName } from "../../../components/rollout/names.ts";
+import { SHARED_SERVICES } from "../../../components/shared/services.ts";
+import type { LiveKubernetesObject } from "../manualEdits/objects.ts";
+
+export interface LiveStatefulSet extends Pick<V1StatefulSet, "spec" | "status"> {
+  readonly name: string;
+  /** Whether `status` describes the latest change of the StatefulSet. */
+  readonly isObserved: boolean;
+  /** The list is empty if the account may not list pods. */
+  readonly pods: readonly V1Pod[];
+}
+
+/** The template from which all pods of a StatefulSet were created. */
+export interface RolledOutTemplate {
+  readonly metadata?: unknown;
+  readonly spec?: unknown;
+  readonly hasUnreadyPods?: boolean;
+}
+
+/** The key is the name of the StatefulSet. A StatefulSet is missing if its pods differ, or if nothing is known about them. */
+export type RolledOutTemplates = Readonly<Partial<Record<string, RolledOutTemplate>>>;
+
+const listPods = (objects: readonly LiveKubernetesObject[]): V1Pod[] => objects.filter(({ kind }) => kind === "Pod");
+
+export function listLiveStatefulSets(objects: readonly LiveKubernetesObject[]): LiveStatefulSet[] {
+  const sets: V1StatefulSet[] = objects.filter(({ kind }) => kind === "StatefulSet");
+  return sets.map((set) => {
+    const { name = "", generation } = set.metadata ?? {};
+    const pods = listPods(objects).filter(({ metadata }) => metadata?.name?.replace(/-\d+$/, "") === name);
+    return { ...set, name, pods, isObserved: set.status !== undefined && set.status.observedGeneration === generation };
+  });
+}
+
+const isRunningRestartJob = ({ metadata, status }: V1Pod): boolean =>
+  NODE_ROLES.some((role) => metadata?.labels?.["job-name"]?.startsWith(restartJobName(role))) &&
+  !["Succeeded", "Failed"].includes(status?.phase ?? "");
+
+/** @param isRestarting whether the Job of an interrupted deployment may still replace outdated pods */
+function findCommonTemplate(
+  { spec, status, pods, isObserved }: LiveStatefulSet,
+  isRestarting: boolean,
+): Pick<RolledOutTemplate, "metadata" | "spec"> | undefined {
+  if (!isObserved || status === undefined) return undefined;
+  if (status.updatedReplicas === status.replicas) return spec?.template;
+  const running = pods.filter(({ metadata }) => metadata?.deletionTimestamp === undefined);
+  const revisions = new Set(running.map(({ metadata }) => metadata?.labels?.["controller-revision-hash"]));
+  // The StatefulSet no longer has the template of its pods, but each pod has all fields of that template.
+  return !isRestarting && running.length === spec?.replicas && revisions.size === 1 ? running[0] : undefined;
+}
+
+/**
+ * Pulumi does not wait for the pods of Kafka's nodes, so its state cannot show whether they have restarted.
+ * @param stored the workloads in Pulumi's state. Only ksqlDB is read from them, because a deployment restarts its pods
+ * when the stored template differs.
+ */
+export function readRolledOutTemplates(
+  live: readonly LiveKubernetesObject[],
+  stored: readonly LiveKubernetesObject[] = [],
+): RolledOutTemplates {
+  const isKsqldb = ({ name }: LiveStatefulSet): boolean => name === SHARED_SERVICES.ksqldb.app;
+  const isRestarting = listPods(live).some(isRunningRestartJob);
+  const sets = [
+    ...listLiveStatefulSets(live).filter((set) => !isKsqldb(set)),
+    ...listLiveStatefulSets(stored).filter(isKsqldb),
+  ];
+  return Object.fromEntries(
+    sets.flatMap((set): [string, RolledOutTemplate][] => {
+      const template = findCommonTemplate(set, isRestarting);
+      if (template === undefined) return [];
+      const hasUnreadyPods = set.status?.readyReplicas !== set.spec?.replicas;
+      return [[set.name, { metadata: template.metadata, spec: template.spec, hasUnreadyPods }]];
+    }),
+  );
+}

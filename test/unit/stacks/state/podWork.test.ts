@@ -1,0 +1,152 @@
+/** Tests that the restart Jobs get exactly the restarts that the plan announces, and what the plan says about live pods. */
+import assert from "node:assert/strict";
+import { describePodSets } from "../../../../components/podSets.ts";
+import type { SettingsInput } from "../../../../components/schema.ts";
+import { formatProblemBlock } from "../../../../components/shared/settings/problem.ts";
+import { createRolloutRecord } from "../../../../stacks/state/interrupted.ts";
+import { planPodChangesIfKnown } from "../../../../stacks/state/interruptedPods.ts";
+import { readRolledOutTemplates } from "../../../../stacks/state/livePods/sets.ts";
+import { findOutdatedPodWarnings, formatDownPodWarnings } from "../../../../stacks/state/livePods/warnings.ts";
+import type { LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
+import { planPodWork } from "../../../../stacks/state/podWork.ts";
+import { type PreviousUpdate, parseRolloutRecord } from "../../../../stacks/state/read.ts";
+import { formatRestartPlan } from "../../../../stacks/state/restartPlan.ts";
+import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
+import { poolA } from "../../../support/settings/poolChanges.ts";
+
+const heap = (size: string, replicas = 3): SettingsInput => ({ kafka: { heap: size, replicas } });
+const [OLD, NEW] = [heap("700m"), heap("800m")];
+const READY = { conditions: [{ type: "Ready", status: "True" }] };
+
+/** Returns the brokers' StatefulSet with the template of `applied`, and one pod for each item of `pods`. */
+function brokers(applied: SettingsInput, pods: readonly SettingsInput[], lastStatus: object = READY) {
+  const setOf = (input: SettingsInput) => {
+    const { digest, template } = describePodSets(settings(input)).find(({ name }) => name === "kafka") ?? assert.fail();
+    return { digest, template: JSON.parse(JSON.stringify(template)) as { metadata: object; spec: object } };
+  };
+  const status = {
+    observedGeneration: 2,
+    updateRevision: setOf(applied).digest,
+    replicas: pods.length,
+    updatedReplicas: pods.filter((input) => input === applied).length,
+    readyReplicas: pods.length - (lastStatus === READY ? 0 : 1),
+  };
+  const spec = { replicas: 3, template: setOf(applied).template };
+  const objects: unknown[] = [
+    { kind: "StatefulSet", metadata: { name: "kafka", generation: 2 }, spec, status },
+    ...pods.map(setOf).map(({ digest, template }, ordinal) => ({
+      kind: "Pod",
+      metadata: { ...template.metadata, name: `kafka-${ordinal}`, labels: { "controller-revision-hash": digest } },
+      spec: template.spec,
+      status: ordinal === pods.length - 1 ? lastStatus : READY,
+    })),
+  ];
+  return objects as LiveKubernetesObject[];
+}
+
+describe("the work of the restart Jobs", () => {
+  const interrupted = (): PreviousUpdate => begun(deployed(OLD), NEW);
+  /** Returns the work for one StatefulSet, and the lines of the plan about it. */
+  function plan(previous: PreviousUpdate, next: SettingsInput, live: LiveKubernetesObject[] = [], name = "kafka") {
+    const rolledOut = readRolledOutTemplates(live);
+    const changes = planPodChangesIfKnown(previous, settings(next), rolledOut) ?? [];
+    const text = formatRestartPlan(changes.filter((change) => change.name === name)).join("\n");
+    const { restart } = planPodWork(previous, settings(next), rolledOut)?.sets[name] ?? assert.fail();
+    assert.equal(restart !== "none", /-\d restart/.test(text), text);
+    return { restart, text };
+  }
+
+  it("is unknown before the first deployment has finished", () => {
+    assert.equal(planPodWork(begun({}, OLD), settings(OLD)), undefined);
+  });
+
+  it("restarts pods for a new template, but not for a new size or because they are outdated", () => {
+    assert.equal(plan(deployed(OLD), NEW).restart, "changed");
+    assert.equal(plan(deployed(OLD), heap("700m", 4)).restart, "none");
+    assert.equal(plan(deployed(OLD), OLD, brokers(OLD, [NEW, NEW, NEW])).restart, "none");
+  });
+
+  it("continues an interrupted restart until all pods have the template and are Ready", () => {
+    assert.equal(plan(interrupted(), NEW).restart, "changed");
+    for (const live of [
+      brokers(OLD, [OLD, OLD, OLD]),
+      brokers(NEW, [OLD, NEW, NEW]),
+      brokers(NEW, [NEW, NEW, NEW], {}),
+    ])
+      assert.match(plan(interrupted(), NEW, live).text, /restart, one at a time, unless the interrupted deployment/);
+    const { text } = plan(interrupted(), NEW, brokers(NEW, [NEW, NEW, NEW]));
+    assert.match(text, /^brokers: no restart; the interrupted deployment has already applied/);
+  });
+
+  it("reverts an interrupted restart only if a pod may have its template", () => {
+    const job = { kind: "Pod", metadata: { labels: { "job-name": "kafka-restart-brokers-0123abcd" } } };
+    const untouched = brokers(NEW, [OLD, OLD, OLD]);
+    const possible = [[], brokers(NEW, [OLD, OLD, NEW]), brokers(NEW, [NEW, NEW, NEW]), brokers(NEW, [OLD, OLD])];
+    for (const live of [...possible, [...untouched, job]])
+      assert.equal(plan(interrupted(), OLD, live).restart, "reverted");
+    for (const live of [untouched, brokers(OLD, [OLD, OLD, OLD], {})])
+      assert.deepEqual(plan(interrupted(), OLD, live), { restart: "none", text: "" });
+  });
+
+  it("compares the whole template if the record has only the digest of the interrupted deployment", () => {
+    const last = interrupted();
+    const former = { ...last, record: { ...(last.record ?? assert.fail()), edits: [] } };
+    assert.equal(plan(former, OLD, brokers(OLD, [OLD, OLD, OLD])).restart, "none");
+    assert.equal(plan(former, OLD, brokers(NEW, [NEW, NEW, NEW])).restart, "reverted");
+  });
+
+  it("announces the restart of pods that an interrupted deployment has added with another template", () => {
+    const adding = begun(deployed(poolA(0)), poolA(2));
+    assert.deepEqual(plan(adding, poolA(2), [], "kafka-a"), {
+      restart: "none",
+      text: "pool a: kafka-a-0 to kafka-a-1 are added, unless the interrupted deployment has done so",
+    });
+    assert.match(plan(adding, poolA(2, { heap: "900m" }), [], "kafka-a").text, /kafka-a-0 to kafka-a-1 restart/);
+    assert.match(plan(begun(deployed(OLD), heap("700m", 4)), heap("800m", 4)).text, /kafka-0 to kafka-3 restart/);
+  });
+
+  it("runs for nodes that were added by hand, without repeating the restart of an earlier interruption", () => {
+    const work = planPodWork(finished(interrupted(), OLD), settings(OLD), {}, true);
+    assert.deepEqual([work?.isResumed, work?.sets["kafka"]], [true, { existing: 3, restart: "none" }]);
+  });
+
+  it("is empty after a deployment whose record has the field manualEdits, which is stored again as it is", () => {
+    const last = deployed(OLD);
+    const stored = { ...(last.record ?? assert.fail()), manualEdits: { number: 1, kept: ["kafka"], reverted: [] } };
+    const previous = { ...last, record: parseRolloutRecord(stored) };
+    assert.deepEqual(createRolloutRecord(settings(OLD), previous), stored);
+    assert.deepEqual(plan(previous, OLD), { restart: "none", text: "" });
+    assert.equal("manualEdits" in createRolloutRecord(settings(NEW), previous), false);
+  });
+});
+
+describe("the plan's warnings about pods", () => {
+  const outdated = (previous: PreviousUpdate, next: SettingsInput, live: LiveKubernetesObject[]): string =>
+    findOutdatedPodWarnings(previous, settings(next), live).map(formatProblemBlock).join("\n");
+
+  it("list outdated pods with the command that restarts them", () => {
+    assert.match(
+      outdated(deployed(OLD), OLD, brokers(OLD, [NEW, OLD, NEW])),
+      /^kafka-0, kafka-2 have another pod template .*\n {2}\[pods-outdated\] .*\n.* restart <stack> --outdated`/,
+    );
+  });
+
+  it("omit pods that the deployment restarts, or whose template it restores", () => {
+    assert.equal(outdated(deployed(OLD), NEW, brokers(OLD, [NEW, OLD, NEW])), "");
+    assert.equal(outdated(begun(deployed(OLD), NEW), OLD, brokers(NEW, [OLD, OLD, OLD])), "");
+  });
+
+  it("name a pod that is unschedulable, missing or not Ready for long, but not a pod that is starting", () => {
+    const down = (live: LiveKubernetesObject[]): string => formatDownPodWarnings(settings(OLD), live).join();
+    const withCondition = (condition: object): string =>
+      down(brokers(OLD, [OLD, OLD, OLD], { conditions: [{ status: "False", ...condition }] }));
+    assert.match(
+      withCondition({ type: "PodScheduled", message: "no volume." }),
+      /^A pod is down.*\n {2}kafka-2 cannot be scheduled: no volume\.\n {2}See docs\/runbooks/,
+    );
+    assert.match(withCondition({ type: "Ready", lastTransitionTime: new Date(0) }), /kafka-2 is starting/);
+    assert.equal(withCondition({ type: "Ready", lastTransitionTime: new Date() }), "");
+    assert.match(down(brokers(OLD, [OLD, OLD])), /kafka-2 does not exist/);
+    assert.equal(down(brokers(OLD, [OLD, OLD]).slice(0, 1)), "");
+  });
+});
