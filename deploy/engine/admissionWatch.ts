@@ -3,6 +3,7 @@
  * timeout, which is 15 minutes or more.
  */
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
+import { SKIP_AWAIT_ANNOTATION } from "../../components/shared/commonObjects.ts";
 import type { AwaitedWorkload } from "../cluster/forbiddenPods.ts";
 import type { FailedResource } from "./errors.ts";
 
@@ -23,6 +24,12 @@ export interface AdmissionWatcher {
   readonly stop: () => void;
 }
 
+interface Metadata {
+  readonly name?: unknown;
+  readonly namespace?: unknown;
+  readonly annotations?: Readonly<Record<string, unknown>>;
+}
+
 interface Wait {
   readonly workload: AwaitedWorkload;
   readonly resource: Omit<FailedResource, "message">;
@@ -31,7 +38,8 @@ interface Wait {
 
 /**
  * Only the workloads of running steps are checked. Any other workload may still have the template that this deployment
- * is about to correct.
+ * is about to correct. Pulumi does not wait for the StatefulSets of Kafka's nodes, and their restart Job reports a
+ * rejected pod itself.
  */
 export function watchForRefusedPods(
   readRefusal: (workload: AwaitedWorkload) => Promise<string | undefined>,
@@ -64,7 +72,8 @@ export function watchForRefusedPods(
       if (!resourcePreEvent || !AWAITING_OPS.includes(resourcePreEvent.metadata.op)) return;
       const { urn, type, new: state } = resourcePreEvent.metadata;
       const [, kind] = WORKLOAD_TYPE.exec(type) ?? [];
-      const { name, namespace } = (state?.inputs["metadata"] ?? {}) as { name?: unknown; namespace?: unknown };
+      const { name, namespace, annotations } = (state?.inputs["metadata"] ?? {}) as Metadata;
+      if (Object.entries(SKIP_AWAIT_ANNOTATION).every(([key, value]) => annotations?.[key] === value)) return;
       if (kind === undefined || typeof name !== "string" || typeof namespace !== "string") return;
       waits.set(urn, {
         workload: { kind, namespace, name, since: Date.now() },

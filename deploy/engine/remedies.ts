@@ -12,7 +12,8 @@ const UNISSUED_CERTIFICATE_REMEDY =
 
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
-    /already exists/,
+    // A restart Job quotes the log of a pod that crashes.
+    /^(?![^]*keeps crashing: )[^]*already exists/,
     "Something else has created this object. If its labels show that it belongs to another stack, choose another namespace.name.",
   ],
   // The second alternative is the wording that a preview uses.
@@ -73,7 +74,7 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
   [
     // The preflight quotes the kubelet, and has already given the remedy with the exact setting.
-    /^(?![^]*the image check failed)[^]*(?:ImagePullBackOff|ErrImagePull|InvalidImageName)/,
+    /^(?![^]*the image check failed)[^]*(?:ImagePullBackOff|ErrImagePull|InvalidImageName|cannot start its container \S+ .*(?:pull|default image tag))/,
     "Kubernetes cannot pull the image. Correct its setting, such as kafka.image or agent.image, and deploy again. If the registry requires a " +
       "login, list its Secret in namespace.imagePullSecrets.",
   ],
@@ -139,13 +140,19 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
       "Controllers and ZooKeeper have the same settings under controllers and zookeeper, and a pool of brokers can have its own in kafka.pools.",
   ],
   [
+    /(\S+) keeps crashing: its container /,
+    `To see why $1 crashes, run \`${commandLine("status <stack>")}\`. If a setting such as jvmOptions is the cause, correct it and deploy ` +
+      "again. That deployment replaces the pod first.",
+  ],
+  [
     /apply conflict|field conflict/,
     "Another field manager owns this field. The stack file overwrites it only if the checks before the deployment could read the cluster, " +
       "so fix the cause of the warning about that, and run the same command again. `kubectl get -o yaml --show-managed-fields` shows the manager.",
   ],
   [
-    // Image pulls are excluded, because an unreachable registry causes the same messages.
-    /^(?![^]*(?:pull(?:ing)? (?:and unpack )?image|ErrImagePull))[^]*(?:connection refused|i\/o timeout|no such host)/i,
+    // Image pulls are excluded, because an unreachable registry causes the same messages. So does a Kafka node that
+    // a restart Job cannot reach.
+    /^(?![^]*(?:pull(?:ing)? (?:and unpack )?image|ErrImagePull|the restart has stopped|not all pods are Ready))[^]*(?:connection refused|i\/o timeout|no such host)/i,
     "The cluster's API server does not answer. Check the kubeconfig, its context and the network.",
   ],
   [

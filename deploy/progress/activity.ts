@@ -53,15 +53,15 @@ export function parseJobActivity(log: string): Activity {
   return detail === undefined ? {} : { detail };
 }
 
-const isReady = (pod: WorkloadPod | undefined): boolean =>
+export const isReady = (pod: WorkloadPod | undefined): boolean =>
   pod?.metadata?.deletionTimestamp === undefined &&
   (pod?.status?.conditions ?? []).some(({ type, status }) => type === "Ready" && status === "True");
 
-const countReadyPods = (count: number, total: number): Activity =>
+export const countReadyPods = (count: number, total: number): Activity =>
   total === 1 ? {} : { detail: `${count} of ${total} pods ready` };
 
 /**
- * Returns the pod that a rolling restart has reached, or else how many pods are ready.
+ * Returns the pod that Kubernetes' own rolling update has reached, or else how many pods are ready.
  * @param restarting the pods that have been seen with the previous template. This function adds to the set, because a
  * restarted pod looks like a new pod afterwards.
  */

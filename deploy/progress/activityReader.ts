@@ -5,6 +5,7 @@ import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { Activity } from "../engine/results.ts";
 import { describeDeploymentRollout, describeStatefulSetRollout, parseJobActivity } from "./activity.ts";
 import type { WatchedWorkload } from "./activityWatch.ts";
+import { describeRestartJob, readRestartJobSets } from "./restartActivity.ts";
 
 /** @param clean removes secrets from a Job's log */
 export async function readWorkloadActivity(
@@ -12,10 +13,12 @@ export async function readWorkloadActivity(
   { kind, namespace, name, restarting }: WatchedWorkload,
   clean: (text: string) => string,
 ): Promise<Activity> {
-  const listPods = async (labels: Readonly<Record<string, string>>): Promise<V1Pod[]> => {
-    const labelSelector = Object.entries(platformPodSelector(labels)).map((label) => label.join("="));
-    return (await core.listNamespacedPod({ namespace, labelSelector: labelSelector.join(",") })).items;
+  const query = (labels: Readonly<Record<string, string>>) => {
+    const selector = Object.entries(platformPodSelector(labels)).map((label) => label.join("="));
+    return { namespace, labelSelector: selector.join(",") };
   };
+  const listPods = async (labels: Readonly<Record<string, string>>): Promise<V1Pod[]> =>
+    (await core.listNamespacedPod(query(labels))).items;
   if (kind === "Deployment") return describeDeploymentRollout(await apps.readNamespacedDeployment({ namespace, name }));
   if (kind === "StatefulSet") {
     const set = await apps.readNamespacedStatefulSet({ namespace, name });
@@ -28,6 +31,14 @@ export async function readWorkloadActivity(
   const pod = (await listPods({ "job-name": name })).find(({ status }) => status?.phase === "Running");
   const [podName, container] = [pod?.metadata?.name, pod?.spec?.containers[0]?.name];
   if (podName === undefined || container === undefined) return {};
-  const log = await core.readNamespacedPodLog({ namespace, name: podName, container, tailLines: 1 });
-  return parseJobActivity(clean(log));
+  const logRequest = { namespace, name: podName, container };
+  const sets = readRestartJobSets(pod?.spec);
+  if (sets.length === 0)
+    return parseJobActivity(clean(await core.readNamespacedPodLog({ ...logRequest, tailLines: 1 })));
+  const [log, { items: statefulSets }, pods] = await Promise.all([
+    core.readNamespacedPodLog(logRequest).then(clean, () => undefined),
+    apps.listNamespacedStatefulSet(query({})),
+    listPods({}),
+  ]);
+  return describeRestartJob({ sets, statefulSets, pods, log });
 }

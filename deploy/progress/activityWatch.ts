@@ -45,7 +45,7 @@ export function watchActivity(
   };
   return {
     onEvent: (event) => {
-      if (!("step" in event) || !isApplyingStep(event.step)) return;
+      if (!("step" in event) || !isApplyingStep(event.step) || event.step.skipsAwait) return;
       const { urn, namespace, objectName: name } = event.step;
       const kind = kindOfStep(event.step);
       forget(urn);

@@ -1,14 +1,31 @@
 /** Formats the last lines of a deployment and of a deletion. */
 import { isJsonObject } from "../../components/shared/settings/path.ts";
+import { commandLine } from "../../kafka/values/commandLine.ts";
 import { type Colors, NO_COLORS } from "../cli/colors.ts";
 import type { OperationResult, UpResult } from "../engine/results.ts";
+import { findUndoneChanges } from "../plan/manualChanges.ts";
 import { formatElapsed, formatStepObject, kindOfStep } from "./stepWords.ts";
 
-/** Returns a line such as `Done in 9 min. Brokers: kafka.shop.svc:9092`, and a line for each further listener. */
-export function formatDeployClosing({ isUpToDate, seconds, outputs }: UpResult, colors: Colors = NO_COLORS): string {
+function formatOutdatedPods(result: UpResult, flags: string): string[] {
+  const sets = result.steps.filter((step) => findUndoneChanges(result, step).some(({ keepsPods }) => keepsPods));
+  if (sets.length === 0) return [];
+  const command = commandLine(`restart ${result.stack} --outdated ${flags}`.trimEnd());
+  const subject = sets.map(formatStepObject).join(", ");
+  return [
+    `The manual changes to ${subject} are undone, so pods that have them are now outdated. To restart them, run: ${command}`,
+  ];
+}
+
+/**
+ * Returns a line such as `Done in 9 min. Brokers: kafka.shop.svc:9092`, and a line for each further listener.
+ * @param flags the flags that select the stack's cluster, such as `--local`
+ */
+export function formatDeployClosing(result: UpResult, colors: Colors = NO_COLORS, flags = ""): string {
+  const { isUpToDate, seconds, outputs } = result;
   const outcome = isUpToDate ? "Nothing to do." : `Done in ${formatElapsed(seconds)}.`;
   const { bootstrap, externalBrokers: external, listenerBrokers } = outputs;
   return [
+    ...formatOutdatedPods(result, flags).map((line) => colors.warning(line)),
     colors.success(outcome) + (typeof bootstrap === "string" ? ` Brokers: ${bootstrap}` : ""),
     ...(typeof external === "string" ? [`External brokers: ${external}`] : []),
     ...Object.entries(isJsonObject(listenerBrokers) ? listenerBrokers : {}).flatMap(([name, brokers]) =>

@@ -10,7 +10,7 @@ import type { StepDurationCache } from "../engine/stepTimes.ts";
 import { formatDeployEvent } from "./eventText.ts";
 import { RunningStep } from "./runningStep.ts";
 import { createScreen, type ProgressStream } from "./screen.ts";
-import { describeStep, formatElapsed, formatStepObject } from "./stepWords.ts";
+import { describeStep, formatElapsed, formatStepObject, isNodeSetStep, type StepWords } from "./stepWords.ts";
 
 export interface ProgressOptions {
   /** Also prints every resource and every message of Pulumi and its providers. */
@@ -71,6 +71,7 @@ export function startProgressDisplay(
 ): ProgressDisplay {
   const screen = createScreen(stream, env);
   const steps = new Map<string, RunningStep>();
+  const nodeSets: Step[] = [];
   const tasks = new Set<RunningTask>();
   const printed = new Set<string>(shownWarnings.map(({ text }) => text));
   const errorByUrn = new Map<string, string>();
@@ -100,7 +101,12 @@ export function startProgressDisplay(
     const lines = [
       ...[...tasks].map(({ title, detail, since }) => formatStatus(title, detail, since)),
       ...major.map(({ step, words, activity, since }) =>
-        formatStatus(activity.stage ?? words.running, activity.detail, since, times.lastSeconds(step)),
+        formatStatus(
+          activity.stage ?? words.running,
+          activity.detail,
+          since,
+          times.lastSeconds(toTimedStep(step, words)),
+        ),
       ),
     ];
     const more = others.length > 0 ? ` and ${others.length} more` : "";
@@ -150,7 +156,7 @@ export function startProgressDisplay(
     }
   };
   const onFailed = (step: Step, isInterrupted: boolean): void => {
-    const words = describeStep(step);
+    const words = describeStep(step, nodeSets);
     const work = words ? lowerFirst(words.running) : `changing ${step.name}`;
     const what = `${work}${words?.object === undefined ? "" : ` (${words.object})`}`;
     if (!isInterrupted) {
@@ -160,8 +166,9 @@ export function startProgressDisplay(
   };
   const onStep = (event: Extract<DeployEvent, { step: Step }>): void => {
     const { step } = event;
-    const words = describeStep(step);
+    const words = describeStep(step, nodeSets);
     if (event.kind === "started") {
+      if (isNodeSetStep(step)) nodeSets.push(step);
       if (words) steps.set(step.urn, new RunningStep(step, words));
       return;
     }
@@ -171,7 +178,7 @@ export function startProgressDisplay(
       onFailed(step, event.stopped === true);
       return;
     }
-    times.record(step, event.seconds);
+    times.record(toTimedStep(step, words), event.seconds);
     const resourceLine = verbose ? formatDeployEvent(event) : undefined;
     if (resourceLine !== undefined) printOnce(colors.faint(`  ${resourceLine}`));
     if (words?.finished === undefined) return;
@@ -221,6 +228,10 @@ export function startProgressDisplay(
     stop,
   };
 }
+
+/** Keeps the time of a rolling restart apart from the much shorter times that the same Job takes for other changes. */
+const toTimedStep = (step: Step, words: StepWords | undefined): Step =>
+  words?.podChange === "template" ? { ...step, op: "update" } : step;
 
 const lowerFirst = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
 

@@ -56,8 +56,10 @@ export class RunningStep {
     }
     if (!isQuietFor(this.words.object === undefined ? STALL_MS.other : STALL_MS.pods)) return undefined;
     // A large partition can take hours to copy, and the status line already shows how far the Job has come.
-    if (kindOfStep(this.step) === "Job" && this.activity.stage !== undefined) return undefined;
-    const status = this.#lastStatus === undefined ? "." : `. Its last status is: ${this.#lastStatus}`;
+    const isRestart = this.words.podChange !== undefined;
+    if (kindOfStep(this.step) === "Job" && this.activity.stage !== undefined && !isRestart) return undefined;
+    const lastStatus = (isRestart ? this.activity.detail : undefined) ?? this.#lastStatus;
+    const status = lastStatus === undefined ? "." : `. Its last status is: ${lastStatus}`;
     return this.#withRemedy(`${object} is taking longer than usual${status}`);
   }
 

@@ -1,5 +1,6 @@
 /** Describes Pulumi's steps in the words of Kafka, and under the names that kubectl knows. */
 import { isConnectorRestartsName } from "../../components/connect/autoRestart.ts";
+import { NODE_ROLES, restartJobName } from "../../components/rollout/names.ts";
 import type { Step } from "../engine/results.ts";
 import { isComponentStep } from "./eventText.ts";
 
@@ -10,6 +11,8 @@ export interface StepWords {
   readonly finished?: string;
   /** The Kubernetes object, such as `StatefulSet kafka`, unless `running` already contains it. */
   readonly object?: string;
+  /** Set for a restart Job, whose duration depends on what the deployment has done to the StatefulSets. */
+  readonly podChange?: "template" | "other";
 }
 
 type Wording = readonly [running: string, finished?: string];
@@ -36,6 +39,7 @@ const JOBS: readonly (readonly [component: string, id: string, Wording])[] = [
   ["KafkaPreflight", "check", ["Running the preflight checks", "Passed the preflight checks"]],
   // This Job also succeeds if it could not make a backup, so its completion must not be reported as one.
   ["KafkaBackupAhead", "job", ["Making a backup before the change"]],
+  ["KafkaDrain", "check", ["Checking that the brokers to remove are empty", "Emptied the brokers to remove"]],
   ["KafkaVolumes", "grow", ["Checking the size of the volumes"]],
   ["KafkaMigrationStep", "step", ["Running a step of the KRaft migration", "Finished a step of the KRaft migration"]],
   ["KafkaSettle", "run", ["Bringing all replicas in sync", "Brought all replicas in sync"]],
@@ -77,13 +81,39 @@ export const isApplyingStep = ({ op }: Step): boolean => ["create", "update"].in
 export const isReconcileJob = (step: Step): boolean =>
   kindOfStep(step) === "Job" && step.urn.includes(":KafkaTopics$") && step.name.endsWith("-reconcile");
 
+/** Checks whether a step applies a StatefulSet of brokers, controllers or ZooKeeper, whose pods a restart Job looks after. */
+export const isNodeSetStep = (step: Step): boolean => step.skipsAwait === true && kindOfStep(step) === "StatefulSet";
+
+const isRestartJob = (step: Step): boolean =>
+  kindOfStep(step) === "Job" && NODE_ROLES.some((role) => step.objectName?.startsWith(`${restartJobName(role)}-`));
+
+/** A workload that is switched off, such as the disk guard, may stay in the cluster without pods. */
+const hasPods = ({ pods }: Step): boolean => pods === undefined || pods.before + pods.after > 0;
+
+const parentTypes = ({ urn }: Step): string | undefined => urn.split("::")[2]?.replace(/[^$]*$/, "");
+
 function classifyUpdate({ pods }: Step): keyof typeof WORKLOAD_VERBS {
   if (pods?.before === 0) return "create";
   return pods?.after === 0 ? "stop" : "update";
 }
 
-/** Returns the words for a step, or undefined if the step changes nothing in the cluster. */
-export function describeStep(step: Step): StepWords | undefined {
+function restartJobWords(job: Step, workload: string, nodeSets: readonly Step[]): StepWords {
+  const own = nodeSets.filter((set) => parentTypes(set) === parentTypes(job) && hasPods(set));
+  const [first = "update", ...others] = own.map(classifyUpdate);
+  const [running, finished] = WORKLOAD_VERBS[others.every((verb) => verb === first) ? first : "update"];
+  return {
+    running: `${running} ${workload}`,
+    finished: `${finished} ${workload}`,
+    object: formatStepObject(job),
+    podChange: own.some(({ diff }) => diff.some((path) => path.startsWith("spec.template"))) ? "template" : "other",
+  };
+}
+
+/**
+ * Returns the words for a step, or undefined if the step changes nothing in the cluster.
+ * @param nodeSets the operation's earlier steps for which {@link isNodeSetStep} is true
+ */
+export function describeStep(step: Step, nodeSets: readonly Step[] = []): StepWords | undefined {
   const change = CHANGE_BY_OP[step.op];
   if (change === undefined || isComponentStep(step) || !step.type.startsWith("kubernetes:")) return undefined;
   if (change === "delete" && step.retained) return undefined;
@@ -93,9 +123,14 @@ export function describeStep(step: Step): StepWords | undefined {
   const workload = isConnectorRestartsName(step.objectName)
     ? "the automatic restart of connectors"
     : components.map((component) => WORKLOADS[component]).find((title) => title !== undefined);
-  // A workload that is switched off, such as the disk guard, may stay in the cluster without pods.
-  const hasPods = step.pods === undefined || step.pods.before + step.pods.after > 0;
-  if (workload !== undefined && hasPods && (kind === "StatefulSet" || kind === "Deployment")) {
+  if (workload !== undefined && isRestartJob(step) && change === "create")
+    return restartJobWords(step, workload, nodeSets);
+  if (
+    workload !== undefined &&
+    hasPods(step) &&
+    !isNodeSetStep(step) &&
+    (kind === "StatefulSet" || kind === "Deployment")
+  ) {
     const [running, finished] = WORKLOAD_VERBS[change === "update" ? classifyUpdate(step) : change];
     return { running: `${running} ${workload}`, finished: `${finished} ${workload} (${object})`, object };
   }

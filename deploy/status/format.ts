@@ -58,11 +58,12 @@ const oneLine = (text: string): string => printable(text.replace(/[\t\n]+/g, " "
 
 /** A command is never wrapped, so that it can be pasted. */
 const formatFindings = (findings: readonly StatusFinding[], { faint }: Colors, width: number | undefined): string[] =>
-  findings.flatMap(({ message, output = [], detail, command }) => [
+  findings.flatMap(({ message, output = [], detail, command, remedy }) => [
     wrap("  ", oneLine(message), 4, width),
     ...output.map((line) => wrap("    > ", oneLine(line), 6, width)),
     ...(detail ? [wrap("    ", oneLine(detail), 6, width)] : []),
     ...(command ? [`    ${faint(command)}`] : []),
+    ...(remedy ? [wrap("    ", oneLine(remedy), 6, width)] : []),
   ]);
 
 function formatVerdict(
@@ -151,7 +152,10 @@ function formatSummary(status: PlatformStatus, colors: Colors): string[] {
   if (nodes.length === 0) return [];
   const hasSeen = (parts: RegExp): boolean => !unseen.some(({ what }) => parts.test(what));
   const hasSeenChanges =
-    partitions !== undefined && deployment !== "running" && hasSeen(/restarts|Jobs|reassignments|changes/);
+    partitions !== undefined &&
+    deployment !== "running" &&
+    deployment !== "unfinished" &&
+    hasSeen(/restarts|Jobs|reassignments|changes/);
   const rows: readonly (readonly [label: string, text: string | undefined])[] = [
     ["Kafka", version && `${version}, ${security}`],
     ...quorums.map(

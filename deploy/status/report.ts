@@ -12,6 +12,8 @@ export interface StatusFinding {
   readonly detail?: string;
   /** A command that shows more, or that fixes the problem. */
   readonly command?: string;
+  /** What to do about a pod that is down. */
+  readonly remedy?: string;
 }
 
 export interface DiskStatus {

@@ -21,6 +21,7 @@ import { listMissingNodes, readNodes, ZONES } from "./nodes.ts";
 import { countReplicas, summarizePartitions } from "./partitions.ts";
 import { readZooKeeperQuorum, withMissingMembers } from "./quorum.ts";
 import type { ChangeStatus, NodeStatus, PlatformStatus, StatusFinding, ThrottlingStatus } from "./report.ts";
+import { describeOutdatedPods } from "./restarts.ts";
 import { readSecretCertificates } from "./secretCertificates.ts";
 import { listPlatformPods, nodeRoleOf, readWorkloads } from "./workloads.ts";
 
@@ -130,6 +131,7 @@ export async function collectStatus(
     ...missing.warnings,
     ...findOtherEnvironment(pods, context),
     ...findWarnings(facts, context),
+    ...describeOutdatedPods(workloads, facts.deployment, context),
     ...delivery.warnings,
     ...findExpiringCompanyCas(context.settings).map((message) => ({ message })),
   ];

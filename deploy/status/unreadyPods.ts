@@ -2,20 +2,34 @@
 import type { V1ContainerStatus, V1Node, V1Pod } from "@kubernetes/client-node";
 import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
 import {
+  imagePullRemedy,
+  imageSettingPath,
   isContainerFailing,
   isCrashLooping,
   isImagePullFailing,
   ranOutOfMemory,
   SETTINGS_SECTION_BY_APP,
 } from "../../components/rollout/job/preflight/containerState.ts";
+import { RESTART_RUNBOOK } from "../../components/rollout/job/restart/runbook.ts";
+import { POOL_LABEL } from "../../kafka/brokers/ids.ts";
 import { askPodPort } from "../cluster/direct/portForward.ts";
 import { memoryRemedy } from "../cluster/failingContainers.ts";
 import { describeExit, lastExitOf, readCrashCause } from "../cluster/logs/containerExit.ts";
 import { readWaitReason } from "../cluster/logs/containerLog.ts";
+import { findRemediesForError } from "../engine/remedies.ts";
 import type { StatusContext } from "./context.ts";
 import type { NodeStatus } from "./report.ts";
 
 type Diagnosis = Pick<NodeStatus, "state" | "reason">;
+
+const SEE_RUNBOOK = `See ${RESTART_RUNBOOK}`;
+const CORRECT_SETTING = `If a setting is the cause, correct it and deploy again, which replaces this pod first. ${SEE_RUNBOOK}`;
+const LOST_HOST = "If that node is lost, follow “A lost host” in docs/runbooks/troubleshooting.md.";
+
+const withRemedy = ({ state, reason }: Diagnosis, remedy: string): Diagnosis => ({
+  state,
+  reason: reason && { ...reason, remedy },
+});
 
 /** @param node the pod's Kubernetes node, if the account may read it */
 export async function diagnoseUnreadyPod(
@@ -43,31 +57,45 @@ export async function diagnoseUnreadyPod(
   const inits = status?.initContainerStatuses ?? [];
   const containers = [...inits, ...(status?.containerStatuses ?? [])];
   const server = containers.find((container) => ["kafka", "zookeeper"].includes(container.name));
+  const app = metadata?.labels?.["app"] ?? "";
   const hasSidecar = containers.some((container) => container.name === "sidecar");
 
   if (node?.status?.conditions?.some(({ type, status: isReady }) => type === "Ready" && isReady !== "True"))
-    return diagnosis("node down", `Kubernetes node ${spec?.nodeName} is not ready`, `describe node ${spec?.nodeName}`);
+    return withRemedy(
+      diagnosis("node down", `Kubernetes node ${spec?.nodeName} is not ready`, `describe node ${spec?.nodeName}`),
+      LOST_HOST,
+    );
   if (metadata?.deletionTimestamp)
     return diagnosis("stopping", "the pod is shutting down", logs(hasSidecar ? "sidecar" : "zookeeper"));
   const scheduled = status?.conditions?.find(({ type }) => type === "PodScheduled");
   if (scheduled?.status === "False") {
     // The sentences after the first are about claims and preemption.
     const [why = ""] = (scheduled.message ?? "").split(/\.(?:\s|$)/);
-    return diagnosis("pending", `the pod cannot be scheduled (${why})`);
+    const pool = metadata?.labels?.[POOL_LABEL];
+    const section = pool === undefined ? SETTINGS_SECTION_BY_APP[app] : `kafka.pools.${pool}`;
+    const remedy = findRemediesForError(`${why}.`, section).join(" ") || SEE_RUNBOOK;
+    return withRemedy(diagnosis("pending", `the pod cannot be scheduled (${why})`), remedy);
   }
   for (const container of containers) {
     const subject = `container ${container.name}`;
-    if (isImagePullFailing(container)) return diagnosis("no image", `the image ${container.image} cannot be pulled`);
+    if (isImagePullFailing(container))
+      return withRemedy(
+        diagnosis("no image", `the image ${container.image} cannot be pulled`),
+        imagePullRemedy(imageSettingPath(app, container.name)),
+      );
     if (ranOutOfMemory(container)) {
-      const remedy = memoryRemedy(SETTINGS_SECTION_BY_APP[metadata?.labels?.["app"] ?? ""], container.name);
+      const remedy = memoryRemedy(SETTINGS_SECTION_BY_APP[app], container.name);
       return diagnosis("out of memory", `${subject} ran out of memory`, undefined, `${remedy}.`);
     }
     // The restart count also includes old restarts, so one crash after a long run is not a loop.
     if (isCrashLooping(container) && isContainerFailing(container))
-      return diagnoseExit("crashing", `${subject} keeps crashing`, container);
+      return withRemedy(await diagnoseExit("crashing", `${subject} keeps crashing`, container), CORRECT_SETTING);
     const waiting = container.state?.waiting;
     if (waiting?.reason?.endsWith("Error"))
-      return diagnosis("failing", `${subject} cannot start (${waiting.message ?? waiting.reason})`);
+      return withRemedy(
+        diagnosis("failing", `${subject} cannot start (${waiting.message ?? waiting.reason})`),
+        CORRECT_SETTING,
+      );
   }
   const preparing = [...inits, server].find((container) => container?.state?.running && !container.started);
   const wait = preparing && (await readWaitReason(core, { ...place, container: preparing.name }))?.replace(/\.$/, "");

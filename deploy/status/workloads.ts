@@ -6,11 +6,12 @@ import { IMAGE_CHECK_APP } from "../../components/shared/labels.ts";
 import { hasZooKeeperCertificate } from "../../components/zookeeper/ensembleTls.ts";
 import { usesTls } from "../../kafka/security/modes.ts";
 import { HOUR_MS } from "../../kafka/values/units.ts";
-import { isPodReadyOrDone } from "../cluster/cluster.ts";
 import { explainForbidden } from "../cluster/direct/permissions.ts";
 import { listPlatformCertificates, PLATFORM_SELECTOR } from "../cluster/network/certificates.ts";
 import type { StatusContext } from "./context.ts";
 import type { BackupStatus, CertificateStatus, ChangeStatus, ComponentStatus, NodeRole } from "./report.ts";
+import { describeRollingRestarts } from "./restarts.ts";
+import { describeRunningJobs, readLeaseHolderName } from "./runningJobs.ts";
 
 const ROLE_BY_APP: Readonly<Partial<Record<string, NodeRole>>> = {
   kafka: "broker",
@@ -53,7 +54,7 @@ export async function readWorkloads(context: StatusContext, pods: readonly V1Pod
     const explained = request.catch(explainForbidden(`list ${resource}`, namespace));
     return (await explained.catch(skip(what)))?.items ?? [];
   };
-  const [statefulSets, deployments, jobs, cronJobs, certificates] = await Promise.all([
+  const [statefulSets, deployments, jobs, cronJobs, certificates, leaseHolder] = await Promise.all([
     list("statefulsets", "rolling restarts", apps.listNamespacedStatefulSet(query)),
     list("deployments", "components", apps.listNamespacedDeployment(query)),
     list("jobs", "running and failed Jobs", batch.listNamespacedJob(query)),
@@ -62,6 +63,7 @@ export async function readWorkloads(context: StatusContext, pods: readonly V1Pod
     usesTls(settings) || hasZooKeeperCertificate(settings)
       ? list("certificates.cert-manager.io", "certificates", listPlatformCertificates(custom, namespace))
       : [],
+    readLeaseHolderName(context),
   ]);
   return {
     pods,
@@ -77,8 +79,8 @@ export async function readWorkloads(context: StatusContext, pods: readonly V1Pod
     })),
     backups: listBackups(cronJobs, settings.names.brokers),
     changes: [
-      ...statefulSets.flatMap((set) => describeRollingRestart(set, pods)),
-      ...jobs.flatMap((job) => describeRunningJob(job, context)),
+      ...describeRollingRestarts({ statefulSets, pods, jobs }),
+      ...describeRunningJobs(jobs, leaseHolder, context),
     ],
   };
 }
@@ -113,21 +115,4 @@ function listBackups(cronJobs: readonly V1CronJob[], brokers: string): BackupSta
       overdue: Date.now() - since > maxHoursBetweenRuns(spec.schedule) * HOUR_MS,
     };
   });
-}
-
-function describeRollingRestart({ metadata, spec, status }: V1StatefulSet, pods: readonly V1Pod[]): ChangeStatus[] {
-  const name = metadata?.name ?? "";
-  const own = pods.filter((pod) => pod.metadata?.name?.replace(/-\d+$/, "") === name);
-  const updated = own.filter((pod) => pod.metadata?.labels?.["controller-revision-hash"] === status?.updateRevision);
-  const [done, total] = [updated.filter(isPodReadyOrDone).length, spec?.replicas ?? 0];
-  // The current revision changes once the last pod is ready. It equals the update revision again after a rollback.
-  const isRolling = updated.length < own.length || (status?.currentRevision !== status?.updateRevision && done < total);
-  return isRolling ? [{ kind: "restart", message: `Rolling restart of ${name}: ${done} of ${total} pods done.` }] : [];
-}
-
-function describeRunningJob({ metadata, status }: V1Job, { kubectl }: StatusContext): ChangeStatus[] {
-  const isScheduled = metadata?.ownerReferences?.some(({ kind }) => kind === "CronJob");
-  if (isScheduled || !status?.active) return [];
-  const name = metadata?.name ?? "";
-  return [{ kind: "job", message: `Job ${name} is running.`, command: kubectl(`logs -f job/${name}`) }];
 }

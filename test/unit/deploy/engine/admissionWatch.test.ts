@@ -186,6 +186,16 @@ describe("the watcher of rejected pods", () => {
     );
   });
 
+  it("leaves a StatefulSet that Pulumi does not wait for to its restart Job", async () => {
+    const watcher = watchForRefusedPods(() => Promise.resolve(SCC), PERIOD);
+    const annotations = { "pulumi.com/skipAwait": "true" };
+    const inputs = { metadata: { ...metadata.new.inputs.metadata, annotations } };
+    watcher.onEvent({ resourcePreEvent: { metadata: { ...metadata, new: { inputs } } } } as unknown as EngineEvent);
+    for (let poll = 0; poll < 10; poll += 1) await sleep(PERIOD);
+    watcher.stop();
+    assert.equal(watcher.signal.aborted, false);
+  });
+
   it("keeps waiting if the rejection clears, the events cannot be read, or the step finishes", async () => {
     assert.deepEqual(await refusedAfter(["first", undefined, "again", new Error("403"), "again", "done"]), []);
   });

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mock } from "node:test";
 import { SKIP_AWAIT_ANNOTATION } from "../../../../components/shared/commonObjects.ts";
+import { formatProblemBlock } from "../../../../components/shared/settings/problem.ts";
 import type { Activity, Message, Step, UpResult } from "../../../../deploy/engine/results.ts";
 import { toStep } from "../../../../deploy/engine/steps.ts";
 import { openStepDurationCache } from "../../../../deploy/engine/stepTimes.ts";
@@ -12,6 +13,7 @@ import { formatDeployClosing, formatDestroyClosing } from "../../../../deploy/pr
 import { type ProgressOptions, startProgressDisplay } from "../../../../deploy/progress/liveProgress.ts";
 import { isAboutMissingNode, reportSetupTo } from "../../../../deploy/start/setupProgress.ts";
 import { clusterStartupSteps } from "../../../../local/cluster/up.ts";
+import { manualChangeWarning } from "../../../../stacks/state/manualEdits/warnings.ts";
 import { providerJobError } from "../../../support/engine/providerErrors.ts";
 import { renderTerminal } from "../../../support/processes/terminalScreen.ts";
 
@@ -21,6 +23,8 @@ function stepOf(component: string, kind: string, name: string, objectName: strin
   return { op, urn, type, name, objectName, namespace: "shop", diff: [], replaceKeys: [] };
 }
 const BROKERS = stepOf("KafkaBrokers", "StatefulSet", "brokers-nodes", "kafka", "update");
+const NODES: Step = { ...BROKERS, skipsAwait: true, pods: { before: 3, after: 3 }, diff: ["spec.template.spec"] };
+const RESTART = stepOf("KafkaBrokers", "Job", "brokers-restart", "kafka-restart-brokers-1", "create-replacement");
 const TOPICS = stepOf("KafkaTopics", "Job", "topics-reconcile", "kafka-topics-init-1", "create-replacement");
 const ISSUER = stepOf("KafkaCertificates", "Issuer", "certificates-issuer", "kafka-ca");
 const KEY_PAIR = 'ErrGetKeyPair: secrets "kafka-ca" not found';
@@ -106,6 +110,48 @@ describe("the progress display", () => {
       assert.equal(shown.output().includes("\u001b"), isTTY);
     });
   }
+
+  /** Applies the brokers' StatefulSet, and starts their restart Job. */
+  function startRestart(nodes: Step, isTTY = false) {
+    const shown = open(isTTY);
+    shown.start(nodes);
+    shown.finish(nodes, 1);
+    shown.start(RESTART);
+    return shown;
+  }
+
+  it("reports the brokers as started or updated only when their restart Job has finished", () => {
+    for (const [before, verb] of [
+      [0, "Started"],
+      [3, "Updated"],
+    ] as const) {
+      const shown = startRestart({ ...NODES, pods: { before, after: 3 } });
+      shown.finish(stepOf("KafkaDrain", "Job", "drain-check", "kafka-drain-1"), 0);
+      shown.finish(RESTART, 40);
+      assert.deepEqual(shown.lines(), ["✓ Emptied the brokers to remove", `✓ ${verb} the brokers in 40 s`]);
+    }
+  });
+
+  it("compares a rolling restart with the last rolling restart, and not with a scale-up", () => {
+    startRestart(NODES).finish(RESTART, 90);
+    startRestart({ ...NODES, diff: ["spec.replicas"] }).finish(RESTART, 10);
+    assert.equal(startRestart(NODES, true).lines().at(-1), "* Updating the brokers (0 s, 90 s last time)");
+  });
+
+  it("shows what a stalled restart waits for, and that its Job continues after Ctrl-C", () => {
+    const shown = startRestart(NODES);
+    shown.act(RESTART, { stage: "Restarting kafka-2 (1 of 3)", detail: "kafka-2 is starting" });
+    wait(301);
+    assert.match(
+      shown.output(),
+      /longer than usual\. Its last status is: kafka-2 is starting\n.* logs job\/kafka-restart/,
+    );
+    shown.onEvent({ kind: "failed", step: RESTART, seconds: 4, stopped: true });
+    assert.equal(
+      shown.lines().at(-1),
+      "- Stopped while updating the brokers (Job kafka-restart-brokers-1), which continues in the cluster",
+    );
+  });
 
   it("does not claim to have started a workload that has no pods", () => {
     const guard = (op: Step["op"], before: number, after: number): Step => ({
@@ -311,6 +357,16 @@ describe("the last lines of an operation", () => {
   it("give the time and the address of the brokers", () => {
     assert.equal(formatDeployClosing(result({})), "Done in 9 min. Brokers: kafka:9092");
     assert.equal(formatDeployClosing(result({ isUpToDate: true })), "Nothing to do. Brokers: kafka:9092");
+  });
+
+  it("give the command for pods that keep an undone manual change", () => {
+    const conflict = { path: "spec.template.spec.tolerations", found: [], wanted: undefined };
+    const closing = (outcome: "deferred" | "restarted", steps: Step[]): string => {
+      const text = formatProblemBlock(manualChangeWarning("StatefulSet kafka", conflict, outcome));
+      return formatDeployClosing(result({ steps, warnings: [{ severity: "warning", text }] }), undefined, "--local");
+    };
+    assert.match(closing("deferred", [NODES]), /StatefulSet kafka .* outdated.* restart shop --outdated --local\nDone/);
+    for (const text of [closing("deferred", []), closing("restarted", [NODES])]) assert.match(text, /^Done/);
   });
 
   it("give the addresses of each additional listener", () => {

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { V1Pod } from "@kubernetes/client-node";
 import { UnsupportedApiError } from "@platformatic/kafka";
+import { restartOutdatedCommand } from "../../../../components/rollout/job/index.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { NO_COLORS } from "../../../../deploy/cli/colors.ts";
 import { BrokerUnreachableError } from "../../../../deploy/cluster/direct/errors.ts";
@@ -187,9 +188,13 @@ describe("status", () => {
       state: { terminated: { exitCode: 1, message: "refused: no zone" } },
     };
     Object.assign(pods[2].status?.containerStatuses?.[0] ?? {}, crashed);
+    const text = formatStatus(await readThroughPortForwards());
+    const remedy = /^ {4}(?:No node has room|If a setting is the cause).*/;
+    assert.equal(text.split("\n").filter((line) => remedy.test(line)).length, 2, text);
     assert.deepEqual(
-      formatStatus(await readThroughPortForwards())
+      text
         .split("\n")
+        .filter((line) => !remedy.test(line))
         .slice(-10),
       [
         "Not seen",
@@ -251,8 +256,11 @@ describe("status", () => {
   });
 
   it("is unhealthy until the last deployment has finished", async () => {
-    for (const progress of ["unfinished", "running"] as const)
-      assert.equal((await read(finishedDeployment(settings, { progress }))).health, "unhealthy");
+    for (const progress of ["unfinished", "running"] as const) {
+      const status = await read(finishedDeployment(settings, { progress }));
+      assert.equal(status.health, "unhealthy");
+      assert.doesNotMatch(formatStatus(status), /no changes/);
+    }
   });
 
   it("warns if the brokers belong to another environment", async () => {
@@ -333,6 +341,52 @@ describe("status", () => {
       "Reassignment of 1 partition.",
     ]);
     assert.match(formatStatus(status), /^Throttling +replication at 50 MiB\/s on kafka-2$/m);
+  });
+
+  describe("with outdated pods that only a Job restarts", () => {
+    const restartJob = (restart: "changed" | "none") => {
+      const sets = [{ name: "kafka", replicas: 3, existing: 3, restart }];
+      const { role, args } = restartOutdatedCommand.withInput({ role: "brokers", sets, startTimeout: 1, checks: true });
+      const spec = {
+        template: { spec: { containers: [{ name: role, command: ["node", "agent.mjs", role, ...args] }] } },
+      };
+      return named("kafka-restart-brokers-1", { spec, status: { active: 1 } });
+    };
+    beforeEach(() => {
+      for (const [id, pod] of pods.slice(0, 3).entries())
+        Object.assign(pod.metadata?.labels ?? {}, { "controller-revision-hash": id === 2 ? "new" : "old" });
+      const spec = { template: {}, replicas: 3, updateStrategy: { type: "OnDelete" } };
+      api.objects["statefulsets"] = [
+        named("kafka", { spec, status: { currentRevision: "old", updateRevision: "new" } }),
+      ];
+    });
+
+    it("lists them with the restart command, unless a deployment is unfinished", async () => {
+      const { health, changes, warnings } = await read();
+      assert.deepEqual([health, changes], ["healthy", []]);
+      assert.deepEqual(messages(warnings), ["kafka-0, kafka-1 have another pod template than their StatefulSet."]);
+      assert.match(warnings[0]?.command ?? "", / restart shop --outdated --local$/);
+      const [warning] = (await read(finishedDeployment(settings, { progress: "unfinished" }))).warnings;
+      assert.deepEqual([warning?.detail?.startsWith("Finish the deployment"), warning?.command], [true, undefined]);
+    });
+
+    it("shows a rolling restart only while a Job restarts them", async () => {
+      api.objects["jobs"] = [restartJob("changed")];
+      const { changes, warnings } = await read();
+      assert.deepEqual([changes[0]?.message, warnings], ["Rolling restart of kafka: 1 of 3 pods done.", []]);
+      api.objects["jobs"] = [restartJob("none")];
+      assert.deepEqual(messages((await read()).changes), ["Job kafka-restart-brokers-1 is running."]);
+    });
+  });
+
+  it("shows the holder of the Lease until the Lease expires", async () => {
+    const renewedAt = async (renewTime: string): Promise<string> => {
+      const spec = { holderIdentity: "kafka-balance-1", renewTime, leaseDurationSeconds: 60 };
+      api.objects["leases"] = [named("kafka-operations", { spec })];
+      return messages((await read()).changes).join();
+    };
+    assert.match(await renewedAt(inMs(0)), /^Job kafka-balance-1 holds Lease kafka-operations/);
+    assert.equal(await renewedAt(inMs(-61_000)), "");
   });
 
   it("suggests the command for the next step of each multi-step change", () => {
