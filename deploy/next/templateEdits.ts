@@ -1,6 +1,6 @@
 /**
- * Finds the edits to the brokers' pod template that a recreated StatefulSet would lack. Kubernetes would restart every
- * broker to remove them, and `migrate volumes` announces no such restart.
+ * Finds the edits to the brokers' pod template that a recreated StatefulSet would lack. A broker that needs such an edit,
+ * for example a toleration, would not come back after its volumes have been deleted.
  */
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
@@ -11,6 +11,7 @@ import {
   isInPodTemplate,
 } from "../../stacks/apiServer/fieldConflicts.ts";
 import { listDesiredObjects } from "../../stacks/state/manualEdits/objects.ts";
+import { RESTART_OUTDATED_COMMAND } from "../../stacks/state/manualEdits/warnings.ts";
 
 const templatePaths = (fields: readonly FieldConflict[]): string[] =>
   fields.filter(isInPodTemplate).map(({ path }) => path);
@@ -37,7 +38,7 @@ export function findTemplateEditBlockers(set: V1StatefulSet, settings: Settings)
     paths.length === 0
       ? []
       : [
-          `StatefulSet ${brokers} was changed outside the stack file (${paths.join(", ")}), so recreating it would restart all brokers; ${remedy}`,
+          `StatefulSet ${brokers} was changed outside the stack file (${paths.join(", ")}), and each broker would lose that change when it gets new volumes; ${remedy}`,
         ];
   return [
     // `up` alone leaves an added field in place, because it has no reason to update the StatefulSet.
@@ -47,7 +48,7 @@ export function findTemplateEditBlockers(set: V1StatefulSet, settings: Settings)
     ),
     ...reason(
       ofOtherTools,
-      `remove what another tool added with \`kubectl -n ${settings.namespace.name} edit statefulset ${brokers}\`, and wait until the brokers have restarted`,
+      `remove what another tool added with \`kubectl -n ${settings.namespace.name} edit statefulset ${brokers}\`, and then run ${RESTART_OUTDATED_COMMAND}`,
     ),
   ];
 }

@@ -23,6 +23,7 @@ import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import { VolumeChangeRejectedError } from "../engine/errors.ts";
 import * as operations from "../engine/operations.ts";
 import type { OperationResult } from "../engine/results.ts";
+import { isRestartLine } from "../plan/podChanges.ts";
 import { withOverriddenSettings } from "../settingsOverrides.ts";
 import { findTemplateEditBlockers } from "./templateEdits.ts";
 
@@ -37,7 +38,7 @@ export interface VolumeReplacementContext extends UserPrompts {
   readonly settings: Settings;
   readonly cluster: VolumeReplacementClient;
   /** Previews the stack file, overriding the rules that refuse volume changes. */
-  readonly preview: () => Promise<Pick<OperationResult, "settingsPlan">>;
+  readonly preview: () => Promise<Partial<Pick<OperationResult, "settingsPlan" | "restartPlan">>>;
   /** Refreshes and deploys the stack, with the same rule overrides. */
   readonly up: () => Promise<unknown>;
 }
@@ -147,7 +148,7 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   // Every check that can reject the change runs before the StatefulSet is deleted.
   if (storage.class && !(await cluster.hasClass(storage.class)))
     refuse([`kafka.storage.class: found ${JSON.stringify(storage.class)}, expected a StorageClass of the cluster`]);
-  const { settingsPlan = [] } = await change.preview();
+  const { settingsPlan = [], restartPlan = [] } = await change.preview();
   const changes = settingsPlan.filter((line) => !line.startsWith("allowUnsafe:"));
   const others = changes.filter((line) => !line.startsWith("kafka.storage."));
   refuse(others.map((line) => `the stack file also changes ${line}; deploy that change separately with \`up\``));
@@ -158,11 +159,16 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
 
   const isOutdated = !claimTemplatesMatch(set?.spec?.volumeClaimTemplates ?? [], wanted);
   if (isOutdated && set) refuse(findTemplateEditBlockers(set, settings));
-  if (isOutdated) say(`StatefulSet ${wanted.set} is recreated with new claim templates. Its pods keep running.`);
+  const deploys = isOutdated || changes.length > 0;
+  // A new release or an interrupted deployment restarts pods although no setting changes.
+  const restarts = deploys && restartPlan.some(isRestartLine);
+  if (isOutdated)
+    say(`StatefulSet ${wanted.set} is recreated with new claim templates.${restarts ? "" : " Its pods keep running."}`);
+  if (restarts) say(["The deployment also restarts pods:", ...restartPlan].join("\n  "));
   if (plan.claims.length > 0) say(formatVolumePlan(plan, wanted));
   await change.confirm("Replace the brokers' volumes like this?");
   if (isOutdated) await cluster.orphanPods();
-  if (isOutdated || changes.length > 0)
+  if (deploys)
     await change.up().catch((error: unknown) => {
       say(`! No claim was deleted, but StatefulSet ${wanted.set} may be missing. Run the same command again soon.`);
       throw error;

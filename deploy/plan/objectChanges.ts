@@ -1,4 +1,5 @@
 /** Describes the Kubernetes objects in a plan, under the names that kubectl knows. */
+import { DRAIN_JOB_NAME } from "../../components/rollout/names.ts";
 import type { Step } from "../engine/results.ts";
 import { isComponentStep } from "../progress/eventText.ts";
 import { NAMESPACE_RESOURCE_TYPE } from "./dataLoss.ts";
@@ -94,14 +95,19 @@ function versionedConfigMapKey(step: Step): string | undefined {
 
 /**
  * Lists everything that a plan deletes. A deleted namespace stands for its objects. Generated passwords are left out,
- * because they exist only in the state and in Secrets. So is a ConfigMap that only makes way for its next version.
+ * because they exist only in the state and in Secrets. So is a ConfigMap that only makes way for its next version, and
+ * the drain Job of the last scale-down.
  */
 export function formatDeletedObjects(steps: readonly Step[]): string[] {
   const namespaces = deletedNamespaces(steps);
   const renewed = new Set(steps.flatMap((step) => (step.op === "create" ? (versionedConfigMapKey(step) ?? []) : [])));
+  const isDrainJob = (step: Step): boolean => formatObjectLabel(step).startsWith(`Job ${DRAIN_JOB_NAME}-`);
   const deleted = changedResources(steps).filter(
     (step) =>
-      step.op === "delete" && !step.type.startsWith("random:") && !renewed.has(versionedConfigMapKey(step) ?? ""),
+      step.op === "delete" &&
+      !isDrainJob(step) &&
+      !step.type.startsWith("random:") &&
+      !renewed.has(versionedConfigMapKey(step) ?? ""),
   );
   return [
     ...deleted

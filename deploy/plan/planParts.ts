@@ -48,9 +48,14 @@ function newStackLines({ steps, newStackPlan = [] }: OperationResult): string[] 
   return [...newStackPlan, ...(isEmpty ? ["The stack's state is empty, so everything is created."] : [])];
 }
 
-/** Explains why such a plan changes nearly every object (see `forceFullUpdate` in stacks/state/interrupted.ts). */
+/**
+ * Explains why such a plan changes nearly every object (see `forceFullUpdate` in stacks/state/interrupted.ts). The annotation
+ * alone proves nothing, because the state of a single object may have an old value. A full update also runs the preflight Job.
+ */
 const resumptionLines = ({ steps }: OperationResult): string[] =>
-  steps.some(({ diff }) => diff.some((path) => path.includes("kafka-platform/resumed")))
+  steps.some(
+    ({ type, diff }) => type.endsWith(":Service") && diff.some((path) => path.includes("kafka-platform/resumed")),
+  ) && steps.some(({ type, name }) => type.endsWith(":Job") && name.endsWith("preflight-check"))
     ? ["The previous deployment did not finish, or nodes were added by hand. All objects are applied and all Jobs run."]
     : [];
 

@@ -7,6 +7,7 @@ import { pluralize } from "../../kafka/values/messageText.ts";
 import { isInPodTemplate } from "../../stacks/apiServer/fieldConflicts.ts";
 import { poolLabel } from "../../stacks/state/pools/podSetLabels.ts";
 import type { OperationResult, Step, StepPods } from "../engine/results.ts";
+import { isNodeSetStep } from "../progress/stepWords.ts";
 import { poolOfStep } from "./dataLoss.ts";
 import { findUndoneChanges } from "./manualChanges.ts";
 import { changedResources, formatObjectLabel } from "./objectChanges.ts";
@@ -70,11 +71,13 @@ export function formatPodChanges(plan: OperationResult): string[] {
     if (step.pods === undefined) return [];
     const predicted = predictedLines(restartPlan, step);
     const undoesEdits = findUndoneChanges(plan, step).some(isInPodTemplate);
-    const restart = predicted.some(isRestartLine) ? [] : formatRestart(step, step.pods, undoesEdits);
+    // A new template alone restarts no node, because the restart Job does only what `restartPlan` announces.
+    const isPredicted = predicted.some(isRestartLine) || (isNodeSetStep(step) && step.op === "update");
+    const restart = isPredicted ? [] : formatRestart(step, step.pods, undoesEdits);
     const scaling = predicted.some((line) => /added|removed/.test(line)) ? [] : formatScaling(step.pods);
     return restart.length + scaling.length === 0 ? [] : [{ step, restart, changes: [...restart, ...scaling] }];
   });
-  // The settings predict no restart if, for example, a refresh finds an edit that the program could not look up.
+  // The settings predict no restart if, for example, a StatefulSet is replaced.
   const contradicted = unpredicted
     .filter(({ restart }) => restart.length > 0)
     .map(({ step }) => `${planLabel(step)}: no restart`);

@@ -206,7 +206,22 @@ Warnings:
 
   it("explains why all objects change after an interrupted deployment", () => {
     const diffs = ['metadata.annotations["kafka-platform/resumed"]'];
-    assert.match(formatDeployPlan(planOf([object("update", "Service kafka", { diffs })])), /did not finish/);
+    const service = object("update", "Service kafka", { diffs });
+    const preflight = object("replace", "Job kafka-preflight-1", { id: "preflight-check" });
+    assert.match(formatDeployPlan(planOf([service, preflight])), /did not finish/);
+    for (const steps of [[service], [object("update", "Certificate nodes", { diffs }), preflight]])
+      assert.doesNotMatch(formatDeployPlan(planOf(steps)), /did not finish/);
+  });
+
+  it("announces no restart for the template of a StatefulSet that only the restart Job acts on", () => {
+    const plan = planOf([BROKERS]);
+    assert.notDeepEqual(linesOf(plan, "Pods"), []);
+    const steps = plan.steps.map((step) => ({ ...step, skipsAwait: true as const }));
+    assert.deepEqual(linesOf({ ...plan, steps }, "Pods"), []);
+  });
+
+  it("does not list the drain Job of the last scale-down as deleted", () => {
+    assert.deepEqual(linesOf(planOf([object("delete", "Job kafka-drain-0000aaaa")]), "Objects that are deleted"), []);
   });
 
   it("is one line if nothing changes", () => {
