@@ -68,7 +68,8 @@ export function describeRestartJob({ sets, statefulSets, pods, log }: RestartObs
     return waiting === undefined
       ? { detail: `${pluralize(left, "pod")} left to restart` }
       : withPosition("Waiting to restart the next pod", stopped.size + 1);
-  const ready = nodes.length > 0 ? countReadyPods(nodes.filter(({ pod }) => isReady(pod)).length, nodes.length) : {};
+  const ready: Activity =
+    nodes.length > 0 ? countReadyPods(nodes.filter(({ pod }) => isReady(pod)).length, nodes.length) : {};
   const details = [ready.detail ?? [], waiting ?? []].flat();
   return details.length > 0 ? { detail: details.join("; ") } : {};
 }

@@ -35,7 +35,11 @@ function hasChange(found: unknown, before: unknown, after: unknown): boolean {
  * Whether the pods are known to run `wanted`.
  * @param alternatives the other templates that they may run. An item is undefined if only its digest is known.
  */
-function runsTemplate(running: RolledOutTemplate | undefined, wanted: unknown, alternatives: readonly unknown[]) {
+function runsTemplate(
+  running: RolledOutTemplate | undefined,
+  wanted: unknown,
+  alternatives: readonly unknown[],
+): boolean {
   if (running === undefined) return false;
   const found = { metadata: running.metadata, spec: running.spec };
   return alternatives.every((other) =>

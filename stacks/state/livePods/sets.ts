@@ -1,11 +1,13 @@
 /** Pairs the running StatefulSets with their pods, for the parts of the plan that depend on what runs. */
-import type { V1Pod, V1StatefulSet } from "@kubernetes/client-node";
+import type { V1Pod, V1StatefulSetSpec, V1StatefulSetStatus } from "@kubernetes/client-node";
 import { NODE_ROLES, restartJobName } from "../../../components/rollout/names.ts";
 import { SHARED_SERVICES } from "../../../components/shared/services.ts";
 import type { LiveKubernetesObject } from "../manualEdits/objects.ts";
 
-export interface LiveStatefulSet extends Pick<V1StatefulSet, "spec" | "status"> {
+export interface LiveStatefulSet {
   readonly name: string;
+  readonly spec: V1StatefulSetSpec | undefined;
+  readonly status: V1StatefulSetStatus | undefined;
   /** Whether `status` describes the latest change of the StatefulSet. */
   readonly isObserved: boolean;
   /** The list is empty if the account may not list pods. */
@@ -25,11 +27,13 @@ export type RolledOutTemplates = Readonly<Partial<Record<string, RolledOutTempla
 const listPods = (objects: readonly LiveKubernetesObject[]): V1Pod[] => objects.filter(({ kind }) => kind === "Pod");
 
 export function listLiveStatefulSets(objects: readonly LiveKubernetesObject[]): LiveStatefulSet[] {
-  const sets: V1StatefulSet[] = objects.filter(({ kind }) => kind === "StatefulSet");
-  return sets.map((set) => {
+  const sets: (LiveKubernetesObject & Partial<Pick<LiveStatefulSet, "spec" | "status">>)[] = objects.filter(
+    ({ kind }) => kind === "StatefulSet",
+  );
+  return sets.map(({ spec, status, ...set }) => {
     const { name = "", generation } = set.metadata ?? {};
     const pods = listPods(objects).filter(({ metadata }) => metadata?.name?.replace(/-\d+$/, "") === name);
-    return { ...set, name, pods, isObserved: set.status !== undefined && set.status.observedGeneration === generation };
+    return { name, spec, status, pods, isObserved: status !== undefined && status.observedGeneration === generation };
   });
 }
 

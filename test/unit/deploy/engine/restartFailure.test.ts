@@ -8,7 +8,8 @@ import { parseJobFailure } from "../../../../deploy/engine/reports/jobFailure.ts
 import { formatResourceFailure } from "../../../../deploy/engine/reports/resourceFailure.ts";
 import { providerJobError } from "../../../support/engine/providerErrors.ts";
 
-const conditionOf = (status: object): string => readPodStatus({ metadata: { uid: "a" }, status } as PodJson).condition;
+const conditionOf = (status: object): string =>
+  readPodStatus({ metadata: { uid: "a" }, status } as unknown as PodJson).condition;
 const withState = (state: object): string =>
   conditionOf({ containerStatuses: [{ name: "kafka", restartCount: 3, state }] });
 

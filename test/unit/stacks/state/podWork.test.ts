@@ -120,6 +120,15 @@ describe("the work of the restart Jobs", () => {
   });
 });
 
+describe("the templates that pods run", () => {
+  it("are read from the state only for ksqlDB", () => {
+    const [set = assert.fail()] = brokers(OLD, [OLD, OLD, OLD]);
+    const sets = [set, { ...set, metadata: { name: "ksqldb", generation: 2 } }];
+    assert.deepEqual(Object.keys(readRolledOutTemplates(sets)), ["kafka"]);
+    assert.deepEqual(Object.keys(readRolledOutTemplates([], sets)), ["ksqldb"]);
+  });
+});
+
 describe("the plan's warnings about pods", () => {
   const outdated = (previous: PreviousUpdate, next: SettingsInput, live: LiveKubernetesObject[]): string =>
     findOutdatedPodWarnings(previous, settings(next), live).map(formatProblemBlock).join("\n");
