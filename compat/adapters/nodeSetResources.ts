@@ -1,12 +1,12 @@
 /** Creates the objects of one set of Kafka nodes as children of a caller's resource. */
 import type * as k8s from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
-import { nodeSetObjects } from "../../components/brokers/objects.ts";
 import { filterByKind } from "../../components/shared/objects.ts";
 import type { PodNamespaceArgs } from "../../components/shared/podAccount.ts";
 import { registerObjects } from "../../components/shared/register.ts";
 import type { NodeSetArgs } from "./nodeSets.ts";
 import { deferredValuesToOutputs } from "./outputs.ts";
+import { rollingNodeSetObjects } from "./rollingUpdates.ts";
 
 export interface NodeSetResourceContext extends PodNamespaceArgs {
   readonly parent: pulumi.ComponentResource;
@@ -21,7 +21,7 @@ export function createNodeSetResources(
   place: NodeSetResourceContext,
 ): k8s.apps.v1.StatefulSet {
   const { parent, namespace, before = [] } = place;
-  const objects = deferredValuesToOutputs(nodeSetObjects(args, place), args.clusterId);
+  const objects = deferredValuesToOutputs(rollingNodeSetObjects(args, place), args.clusterId);
   const prerequisites = objects.filter(({ kind }) => kind !== "StatefulSet");
   const { resource } = registerObjects(parent, name, namespace, prerequisites);
   // The StatefulSet is registered separately, because `after` cannot refer to the caller's resources.

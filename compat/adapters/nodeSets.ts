@@ -2,10 +2,10 @@
 import type * as k8s from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { kafkaPodSpec } from "../../components/brokers/nodePod.ts";
-import { kafkaStatefulSetSpec } from "../../components/brokers/nodeSet.ts";
 import type { KafkaNodeSetArgs } from "../../components/brokers/nodeSetArgs.ts";
 import { brokerNodeSetArgs, controllerNodeSetArgs } from "../../components/brokers/nodeSets.ts";
 import { deferredValuesToOutputs } from "./outputs.ts";
+import { rollingKafkaStatefulSetSpec } from "./rollingUpdates.ts";
 
 interface ClusterIdArgs {
   readonly clusterId: pulumi.Input<string>;
@@ -31,4 +31,4 @@ export const legacyKafkaPodSpec = (args: NodeSetArgs): k8s.types.input.core.v1.P
   deferredValuesToOutputs(kafkaPodSpec(args), args.clusterId);
 
 export const legacyKafkaStatefulSetSpec = (args: NodeSetArgs): k8s.types.input.apps.v1.StatefulSetSpec =>
-  deferredValuesToOutputs(kafkaStatefulSetSpec(args), args.clusterId);
+  deferredValuesToOutputs(rollingKafkaStatefulSetSpec(args), args.clusterId);

@@ -1,6 +1,6 @@
 /**
- * Wraps components as classes, for programs that use one component on its own. Each class registers the same objects as
- * the full platform does.
+ * Wraps components as classes, for programs that use one component on its own. Each class builds its objects with the same
+ * functions as the full platform does.
  */
 
 import * as pulumi from "@pulumi/pulumi";

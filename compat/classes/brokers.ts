@@ -7,12 +7,12 @@ import type { KafkaBrokersArgs, KafkaControllersArgs } from "../../components/br
 import { clusterIdObjects, type KafkaClusterIdArgs } from "../../components/brokers/clusterIdObjects.ts";
 import { type KafkaNodeMetricsArgs, nodeMetricsObjects } from "../../components/brokers/metricsObjects.ts";
 import { bootstrapAddress, brokerAddresses } from "../../components/brokers/nodeSets.ts";
-import { brokerObjects, controllerObjects } from "../../components/brokers/objects.ts";
 import { type KafkaSidecarArgs, sidecarObjects } from "../../components/brokers/sidecarObjects.ts";
 import { initialVotersConfigMapObjects, type KafkaVotersArgs } from "../../components/brokers/votersObjects.ts";
 import { externalBrokerAddresses } from "../../components/externalAccess/listener.ts";
 import { deferred } from "../../components/shared/deferred.ts";
 import { listBrokerIds } from "../../kafka/brokers/ids.ts";
+import { rollingBrokerObjects, rollingControllerObjects } from "../adapters/rollingUpdates.ts";
 import { defineComponentClass } from "./base.ts";
 
 export type { KafkaBrokersArgs } from "../../components/brokers/args.ts";
@@ -22,7 +22,7 @@ const externalAddresses = ({ externalAccess, kafka }: KafkaBrokersArgs["cluster"
 
 export class KafkaBrokers extends defineComponentClass("KafkaBrokers", (args: KafkaBrokersArgs) => ({
   place: args,
-  objects: brokerObjects(args),
+  objects: rollingBrokerObjects(args),
   outputs: ({ one }) => ({
     /** The comma-separated `host:port` addresses of all brokers. Clients should use this list. */
     brokers: brokerAddresses(args.cluster),
@@ -53,7 +53,7 @@ export type { KafkaControllersArgs } from "../../components/brokers/args.ts";
 
 export class KafkaControllers extends defineComponentClass("KafkaControllers", (args: KafkaControllersArgs) => ({
   place: args,
-  objects: controllerObjects(args),
+  objects: rollingControllerObjects(args),
   outputs: ({ one }) => ({
     /** The underlying StatefulSet, as an escape hatch. */
     statefulSet: one("StatefulSet", "nodes"),

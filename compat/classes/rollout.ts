@@ -3,17 +3,17 @@
  * expansion without the rest of the platform.
  */
 
-import { type KafkaPreflightArgs, preflightObjects } from "../../components/rollout/preflightObjects.ts";
 import { certificateRestartObjects, type KafkaRenewalsArgs } from "../../components/rollout/renewalsObjects.ts";
 import { type KafkaSettleArgs, postRolloutJobObjects } from "../../components/rollout/settleObjects.ts";
 import { type KafkaVolumesArgs, volumeExpansionObjects } from "../../components/rollout/volumesObjects.ts";
+import { type LegacyPreflightArgs, legacyPreflightObjects } from "../adapters/rolloutJobs.ts";
 import { defineComponentClass } from "./base.ts";
 
 export * from "../../components/rollout/preflightObjects.ts";
 
-export class KafkaPreflight extends defineComponentClass("KafkaPreflight", (args: KafkaPreflightArgs) => ({
+export class KafkaPreflight extends defineComponentClass("KafkaPreflight", (args: LegacyPreflightArgs) => ({
   place: args,
-  objects: preflightObjects(args),
+  objects: legacyPreflightObjects(args),
   outputs: ({ one }) => ({
     /** The name of the preflight Job that approved the current configuration. */
     job: one("Job", "check").metadata.name,

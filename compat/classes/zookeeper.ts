@@ -2,15 +2,15 @@
 
 import type { ZooKeeperEnsembleArgs } from "../../components/zookeeper/args.ts";
 import { type KafkaMigrationStepArgs, kraftMigrationObjects } from "../../components/zookeeper/migrationObjects.ts";
-import { zookeeperObjects } from "../../components/zookeeper/objects.ts";
 import { zookeeperConnectString } from "../../components/zookeeper/zookeeper.ts";
+import { rollingZooKeeperObjects } from "../adapters/rollingUpdates.ts";
 import { defineComponentClass } from "./base.ts";
 
 export type { ZooKeeperEnsembleArgs } from "../../components/zookeeper/args.ts";
 
 export class ZooKeeperEnsemble extends defineComponentClass("ZooKeeperEnsemble", (args: ZooKeeperEnsembleArgs) => ({
   place: args,
-  objects: zookeeperObjects(args),
+  objects: rollingZooKeeperObjects(args),
   outputs: ({ one }) => ({
     /** The value of `zookeeper.connect`, which is the `host:port` of every member followed by the chroot path. */
     connect: zookeeperConnectString(args.cluster),

@@ -1,10 +1,9 @@
 /**
- * The `renew` agent command, which restarts nodes that still use an old certificate. Listeners reload a renewed
- * certificate while they run. A node's connection to the controllers, however, keeps the certificate that the server
- * started with (KAFKA-20025), and cannot reconnect once that certificate has expired. The restarts do not depend on the
- * Kafka release. ZooKeeper members have the same limitation.
+ * The released loop that restarts nodes with an old certificate through a client of the caller. That client can only read
+ * and evict pods, which is not enough for the platform's restart loop.
  */
 import { setTimeout as sleep } from "node:timers/promises";
+import type { CertificateRestartReport } from "../../../components/rollout/job/renewals/command.ts";
 import {
   type CertificateFindings,
   type CertificateRestartTiming,
@@ -12,23 +11,13 @@ import {
   type StaleCertificateNode,
   type StatefulSetCertificateRef,
 } from "../../../components/rollout/job/renewals/nodes.ts";
+import { formatTime } from "../../../components/rollout/job/renewals/selector.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../components/shared/runtime/exit.ts";
 import type { Reporter } from "../../../components/shared/runtime/reporter.ts";
 import { retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import type { NodePodClient } from "./kubernetes.ts";
 import { nextCertificateRestartStep } from "./nextStep.ts";
-
-/** The report that `--json` prints. */
-export interface CertificateRestartReport {
-  readonly outcome: "restarted" | "unchanged" | "failed";
-  /** The nodes that were restarted, in restart order. */
-  readonly restarted: readonly string[];
-  /** The nodes that still use an old certificate, whether or not their restart is due. */
-  readonly older: readonly string[];
-  /** The reason why the run stopped early. */
-  readonly problem?: string;
-}
 
 export interface CertificateRestartOptions extends CertificateRestartTiming {
   /** The deadline, in milliseconds since the epoch. */
@@ -108,5 +97,3 @@ function reportResult(
   out.line(`${done}: ${rest}`);
   return AGENT_EXIT_CODES.ok;
 }
-
-const formatTime = (milliseconds: number): string => new Date(milliseconds).toISOString().replace(/\.\d+Z$/, "Z");
