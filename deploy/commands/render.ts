@@ -2,11 +2,7 @@
 
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
-import { POOL_UNSUPPORTED_RULE } from "../../components/brokers/rules/pools.ts";
 import type { Settings } from "../../components/settings.ts";
-import { SettingsError } from "../../components/shared/settings/problem.ts";
-import { hasPools } from "../../kafka/brokers/ids.ts";
-import { commandLine } from "../../kafka/values/commandLine.ts";
 import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { LATEST_POD_DEFAULTS } from "../../stacks/state/automaticSettings.ts";
 import { lacksClusterId } from "../render/clusterId.ts";
@@ -23,7 +19,6 @@ interface RenderInput extends SettingsFlags, OutputFlags {
 export async function runRender(input: RenderInput): Promise<void> {
   const { out, clusterId } = input;
   const { settings, warnings } = loadSettingsFromFlags(input);
-  assertHasNoPools(settings);
   if (warnings.length > 0) printStderr(formatProblemsFor(process.stderr, warnings));
   const title = `The ${settings.preset} platform, ${settings.environment}; written by \`kafka-platform render\`.`;
   // The import is lazy because it loads the Pulumi SDK, and invalid settings should be reported without that delay.
@@ -39,21 +34,6 @@ export async function runRender(input: RenderInput): Promise<void> {
     ...applyAfterStart.map((file) => `Once all nodes are Ready: kubectl apply --server-side -f ${join(out, file)}`),
   ];
   printResult({ folder: out, files, applyAfterStart, notes }, lines.join("\n"), input);
-}
-
-function assertHasNoPools(settings: Settings): void {
-  if (!hasPools(settings)) return;
-  throw new SettingsError([
-    {
-      rule: POOL_UNSUPPORTED_RULE.id,
-      severity: "error",
-      summary: POOL_UNSUPPORTED_RULE.summary,
-      path: "kafka.pools",
-      found: Object.keys(settings.kafka.pools ?? {}).join(", "),
-      expected: "no pools, because applying the manifests would restart a broker of every pool at the same time",
-      remedy: `deploy the stack with \`${commandLine("up <stack>")}\`, which restarts one pool after the other`,
-    },
-  ]);
 }
 
 /** Returns the choices that a deployment would make by itself, and that the user has to make for manifests. */

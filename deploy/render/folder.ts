@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { AFTER_FIRST_START_ANNOTATION } from "../../components/brokers/votersObjects.ts";
+import { RENDERED_ROLLOUT_LABEL } from "../../components/rollout/names.ts";
 import { TLS_FILES } from "../../kafka/security/tls.ts";
 import { CLUSTER_ID_PLACEHOLDER, lacksClusterId } from "./clusterId.ts";
 import { formatManifestYaml, type RenderedManifest } from "./manifests.ts";
@@ -92,12 +93,18 @@ function buildKustomization(rendered: readonly RenderedManifest[], title: string
       `Its ca.crt must be the ca.crt of Secret ${clientCaSecrets.join(", followed by that of Secret ")}:`,
       `  ${file}`,
     ]),
-    "This file is not listed, because the nodes must start first. Once all are Ready, apply it with `kubectl apply --server-side -f`. Without it,",
-    "voters that lose their volumes can elect an empty log, which loses all topics:",
+    ...(later.length > 0
+      ? [
+          "This file is not listed, because the nodes must start first. Once all are Ready, apply it with `kubectl apply --server-side -f`. Without it,",
+          "voters that lose their volumes can elect an empty log, which loses all topics:",
+        ]
+      : []),
     ...later.map((file) => `  ${file}`),
     "Apply this folder with `kubectl apply --server-side -k .`. Without that flag, kubectl copies each object into an annotation, which is too small.",
-    "Everything is applied at once, so you must prepare a scale-down yourself. Move all replicas off a broker before you remove it, and",
-    "take a controller out of the quorum before you remove it. A static quorum (controller.quorum.voters) cannot change its size.",
+    "The Job kafka-rollout-<hash> restarts the Kafka and ZooKeeper pods, one at a time. It runs only once, so if you patch their templates",
+    `or if the Job has failed, run \`kubectl delete job -l ${RENDERED_ROLLOUT_LABEL}\` in its namespace, and apply this folder again.`,
+    "Kubernetes removes pods at once, so you must prepare a scale-down yourself. Move all replicas off a broker or a pool before you remove it,",
+    "and take a controller out of the quorum before you remove it. A static quorum (controller.quorum.voters) cannot change its size.",
   ];
   const header = comments.map((line) => `# ${line}\n`).join("");
   const list = {

@@ -19,8 +19,8 @@ interface JobSpec {
 export function adaptJobForKubectl(manifest: RenderedManifest): RenderedManifest {
   if (manifest.kind !== "Job") return manifest;
   const { metadata, spec } = manifest.object as { metadata: { name: string }; spec: JobSpec };
-  // A Job's template is immutable, so a changed template needs a new name.
-  const name = metadata.name.replace(/-[0-9a-f]{8}$/, `-${shortDigest(spec.template)}`);
+  // A Job's template is immutable, so a changed template needs a new name. The old name covers the Job's input files.
+  const name = metadata.name.replace(/-[0-9a-f]{8}$/, `-${shortDigest([metadata.name, spec.template])}`);
   const deadline = Math.max(MIN_DEADLINE_SECONDS, spec.activeDeadlineSeconds ?? 0);
   return {
     ...manifest,

@@ -272,14 +272,15 @@ spec:
       assert.doesNotMatch(readFileSync(join(path, "configmap-other-kafka-config.yaml"), "utf8"), /is a placeholder/);
     });
 
-    it("refuses a stack with pools, and writes nothing", async () => {
+    it("writes a stack with pools", async () => {
       const parent = folder();
       const sets = ["controllers.mode=dedicated", "kafka.pools.a.firstId=10", "kafka.pools.a.replicas=1"];
       const flags = sets.flatMap((set) => ["--set", set]);
       const { status, stderr } = await command("--stack", "dev", ...flags, "--out", join(parent, "out"));
-      assert.notEqual(status, 0);
-      assert.match(stderr, /pool-unsupported.*every pool at the same time/s);
-      assert.deepEqual(readdirSync(parent), []);
+      assert.equal(status, 0, stderr);
+      const kustomization = readFileSync(join(parent, "out", "kustomization.yaml"), "utf8");
+      assert.match(kustomization, /^ *- statefulset-kafka-kafka-a\.yaml$/m);
+      assert.match(kustomization, /^ *- job-kafka-kafka-rollout-[0-9a-f]{8}\.yaml$/m);
     });
 
     it("suggests the settings that a first deployment would choose, until the stack has them", async () => {
