@@ -157,3 +157,10 @@ describe("the reconcile Job of rendered manifests", () => {
     assert.notEqual(await name(3), await name(6));
   });
 });
+
+describe("the verify Job of rendered manifests", () => {
+  it("does not run again during a rolling restart", async () => {
+    const name = async (heap: string) => nameOf(findJob(await render({ kafka: { heap } }), "kafka-verify-"));
+    assert.equal(await name("300m"), await name("310m"));
+  });
+});
