@@ -38,10 +38,16 @@ clouds/platformPages:
   class: rotation
   folders: [docs/platforms, stacks/clusterCheck]
   last: {passed: 4, seconds: 40, date: 2026-12-30, commit: "d7b0b6bb"}
+clouds/poolBudget:
+  class: rotation
+  folders: [components/brokers/objects.ts, components/shared/availability.ts]
 clouds/productionStack:
   class: rotation
   folders: [stacks/clusterCheck, stacks/presets, components/shared]
   last: {passed: 4, seconds: 164, date: 2026-12-31, commit: 0dbe782d}
+clouds/updateStrategy:
+  class: rotation
+  folders: [components/brokers/nodeSet.ts, components/shared/statefulSets.ts]
 clouds/wrongCluster:
   class: rotation
   folders: [deploy/engine, stacks/ownership, stacks/clusterCheck]
@@ -187,7 +193,7 @@ endurance/backup:
   last: {passed: 4, seconds: 461, date: 2026-12-29, commit: "e0422859"}
 endurance/balance:
   class: rotation
-  folders: [components/balance, components/rollout/job/planner]
+  folders: [components/balance, components/rollout/job/planner, components/shared/runtime/lease.ts]
   last: {passed: 5, seconds: 380, date: 2026-12-29, commit: "e0422859"}
 endurance/broughtBack:
   class: rotation
@@ -243,7 +249,7 @@ endurance/dataLoss:
   last: {passed: 4, seconds: 200, date: 2026-12-31, commit: "c64ad516"}
 endurance/dayOne:
   class: rotation
-  folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/next]
+  folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/next, components/rollout/job/restart]
   last: {passed: 8, seconds: 260, date: 2026-12-31, commit: "7d2c6d78"}
 endurance/deployService:
   class: rotation
@@ -263,7 +269,7 @@ endurance/diskGuardRelease:
   last: {passed: 9, seconds: 320, date: 2026-12-30, commit: "f761c51d"}
 endurance/dnsCache:
   class: rotation
-  folders: [components/brokers/job, components/rollout/job/settle]
+  folders: [components/brokers/job, components/rollout/job/settle, components/rollout/job/restart]
   last: {passed: 4, seconds: 633, date: 2026-12-30, commit: "e368b2d0"}
 endurance/emptyVoter:
   class: rotation
@@ -320,7 +326,7 @@ endurance/listenerSecret:
   last: {passed: 5, seconds: 219, date: 2026-12-29, commit: "912e7e3e"}
 endurance/llmAnalyticsHub:
   class: rotation
-  folders: [stacks/presets, components/zookeeper]
+  folders: [stacks/presets, components/zookeeper, components/rollout/job/restart]
   last: {passed: 9, seconds: 485, date: 2026-12-30, commit: "c90c6572"}
 endurance/lockedOut:
   class: rotation
@@ -387,7 +393,7 @@ endurance/poolMove:
   last: {passed: 4, seconds: 506, date: 2026-12-30, commit: "e368b2d0"}
 endurance/poolRestarts:
   class: rotation
-  folders: [kafka/brokers, components/rollout/job/preflight]
+  folders: [kafka/brokers, components/rollout/job/restart]
   last: {passed: 3, seconds: 569, date: 2026-12-30, commit: "e368b2d0"}
 endurance/poolZones:
   class: rotation
@@ -442,7 +448,7 @@ endurance/renderedVerboseLogs:
   last: {passed: 4, seconds: 40, date: 2026-12-29, commit: "b3a61222"}
 endurance/renewals:
   class: rotation
-  folders: [components/rollout/job/renewals, components/certificates]
+  folders: [components/rollout/job/renewals, components/certificates, components/rollout/job/restart]
   last: {passed: 1, seconds: 344, date: 2026-12-29, commit: "4fd25486"}
 endurance/runbooks:
   class: rotation
@@ -489,7 +495,7 @@ endurance/voterMissing:
   last: {passed: 1, seconds: 139, date: 2026-12-29, commit: "4e0a7b9d"}
 endurance/wayBack:
   class: rotation
-  folders: [components/rollout/job/preflight]
+  folders: [components/rollout/job/preflight, components/rollout/job/restart]
   last: {passed: 3, seconds: 423, date: 2026-12-31, commit: d62082dc}
 endurance/wholePlatform:
   class: rotation
@@ -527,7 +533,7 @@ engine/localCluster:
   last: {passed: 4, seconds: 19, date: 2026-12-30, commit: "d7b0b6bb"}
 engine/lostPod:
   class: rotation
-  folders: [components/rollout]
+  folders: [components/rollout, components/shared/statefulSets.ts]
   last: {passed: 1, seconds: 6, date: 2026-12-30, commit: "d7b0b6bb"}
 engine/manualChanges:
   class: rotation
@@ -557,10 +563,6 @@ engine/status:
   class: rotation
   folders: [deploy/status]
   last: {passed: 7, seconds: 23, date: 2026-12-30, commit: "d7b0b6bb"}
-engine/templateFingerprint:
-  class: rotation
-  folders: [components/rollout/job/preflight, components/shared]
-  last: {passed: 4, seconds: 4, date: 2026-12-30, commit: "d7b0b6bb"}
 engine/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]

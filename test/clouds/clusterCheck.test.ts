@@ -240,10 +240,9 @@ describe("the cluster check", function () {
         verbs: ["get", "list", "watch", "create", "patch", "delete"],
       });
       await bind("check-grant", "check-objects");
-      assert.match(
-        await check("tenant", stack),
-        /^error .*may not get controllerrevisions\.apps; patch deployments\.apps\/scale; create pods\/eviction,/,
-      );
+      const [, missing = ""] = /^error .*? may not (.*?), expected /.exec(await check("tenant", stack)) ?? [];
+      for (const resource of ["leases.coordination.k8s.io", "deployments.apps/scale", "pods/eviction"])
+        assert.ok(missing.includes(resource), `${resource} is not among: ${missing}`);
       await createRole("check-escalate", { apiGroups: [RBAC], resources: ["roles"], verbs: ["escalate", "bind"] });
       await bind("check-grant", "check-escalate");
       assert.doesNotMatch(await check("tenant", stack), /permission-missing/);

@@ -15,7 +15,12 @@ const BROKER_RESTART = "brokers: kafka-0 to kafka-2 restart, one at a time, beca
 
 const section = (plan: OperationResult, title: string): readonly string[] =>
   planParts(plan).find((part) => part.title === title)?.lines ?? [];
-const runsPreflight = ({ steps }: OperationResult): boolean => steps.some(({ name }) => name === "preflight-check");
+const runsNodeJobs = ({ steps }: OperationResult): boolean =>
+  steps.some(({ name }) => ["preflight-check", "brokers-restart"].includes(name));
+const announcesBrokerRestart = (plan: OperationResult): boolean =>
+  section(plan, "Pods").some(
+    (line) => line.startsWith(BROKER_RESTART) || /^StatefulSet kafka: .*pods? restart/.test(line),
+  );
 
 describe("a stack whose objects were edited with kubectl", () => {
   let cloud: ImitatedCloud;
@@ -28,12 +33,13 @@ describe("a stack whose objects were edited with kubectl", () => {
     cloud.api.get(`/apis/apps/v1/namespaces/${stack.namespace}/statefulsets/kafka`);
   const patchTemplate = (template: object, ...flags: string[]): Promise<string> =>
     kubectl("patch", "sts/kafka", "--patch", JSON.stringify({ spec: { template } }), ...flags);
-  /** Waits for a rolling restart to finish, and returns the brokers' uids. */
-  async function brokerUids(): Promise<string[]> {
-    await kubectl("rollout", "status", "sts/kafka", "--timeout=180s");
-    return (
-      await kubectl("get", "pod", "kafka-0", "kafka-1", "kafka-2", "-o", "jsonpath={.items[*].metadata.uid}")
-    ).split(" ");
+  const brokerUids = async (): Promise<string[]> =>
+    (await kubectl("get", "pod", "kafka-0", "kafka-1", "kafka-2", "-o", "jsonpath={.items[*].metadata.uid}")).split(
+      " ",
+    );
+  async function editTemplate(): Promise<void> {
+    await kubectl("rollout", "restart", "sts/kafka");
+    await patchTemplate({ spec: { tolerations: [{ key: "incident", operator: "Exists" }] } });
   }
 
   before(async () => {
@@ -47,30 +53,29 @@ describe("a stack whose objects were edited with kubectl", () => {
       deletionProtection: false,
     });
     await stack.up();
-    await kubectl("rollout", "restart", "sts/kafka");
-    await patchTemplate({ spec: { tolerations: [{ key: "incident", operator: "Exists" }] } });
     await patchTemplate({ metadata: { annotations: { reloaded: "1" } } }, "--field-manager=reloader");
   });
   after(() => stack.remove());
 
-  it("expands its volumes without restarting a broker and without the preflight Job", async () => {
+  it("expands its volumes and undoes the edits of its template without restarting a broker", async () => {
+    await editTemplate();
     const before = await brokerUids();
     stack.configure({ kafka: { storage: { data: "20Gi" } } });
     const result = await stack.up();
     assert.deepEqual(await brokerUids(), before);
     assert.ok(result.steps.some(({ name, type }) => name.startsWith("volumes-") && type.endsWith(":Job")));
-    assert.equal(runsPreflight(result), false);
-    assert.deepEqual(section(result, UNDONE), []);
-    assert.equal(result.outputs["restartPlan"], undefined);
+    assert.deepEqual([runsNodeJobs(result), announcesBrokerRestart(result)], [false, false]);
+    assert.doesNotMatch(await kubectl("get", "sts/kafka", "-o", "yaml"), /restartedAt|incident/);
   });
 
-  it("lists each field that a refreshing deployment undoes, announces the restarts and runs the preflight Job", async () => {
+  it("lists each field that a refreshing deployment undoes, and restarts no broker for them", async () => {
+    await editTemplate();
     await patchTemplate({ spec: { terminationGracePeriodSeconds: 999 } });
     await kubectl("set", "env", "sts/kafka", "--containers=kafka", "LOG_DIR-");
     await kubectl("rollout", "restart", "deploy/kafka-disk-guard");
     await kubectl("scale", "deploy/kafka-disk-guard", "--replicas=2");
-    await kubectl("annotate", "service/kafka-0", "role/kafka-repair", "note=1");
-    await kubectl("label", "--overwrite", "role/kafka-repair", "app=other");
+    await kubectl("annotate", "service/kafka-0", "role/kafka-rollout", "note=1");
+    await kubectl("label", "--overwrite", "role/kafka-rollout", "app=other");
     const before = await brokerUids();
     assert.equal((await stack.preview()).isUpToDate, true);
 
@@ -78,28 +83,24 @@ describe("a stack whose objects were edited with kubectl", () => {
     assert.deepEqual(section(plan, UNDONE).toSorted(), [
       "Deployment kafka-disk-guard: the deployment overwrites spec.replicas",
       `Deployment kafka-disk-guard: the deployment removes ${RESTARTED_AT}`,
-      "Role kafka-repair: the deployment overwrites metadata.labels.app",
-      "Role kafka-repair: the deployment removes metadata.annotations.note",
+      "Role kafka-rollout: the deployment overwrites metadata.labels.app",
+      "Role kafka-rollout: the deployment removes metadata.annotations.note",
       "StatefulSet kafka: the deployment overwrites spec.template.spec.terminationGracePeriodSeconds",
       `StatefulSet kafka: the deployment removes ${RESTARTED_AT}`,
       "StatefulSet kafka: the deployment removes spec.template.spec.tolerations",
       "StatefulSet kafka: the deployment restores spec.template.spec.containers[name=kafka].env[name=LOG_DIR]",
     ]);
+    assert.equal(announcesBrokerRestart(plan), false);
     assert.deepEqual(
-      section(plan, "Pods").filter((line) => !line.startsWith(" ")),
+      section(plan, "Pods").filter((line) => line.startsWith("Deployment ")),
       [
-        "controllers: no restart",
-        BROKER_RESTART,
         "Deployment kafka-disk-guard: 1 pod restarts because of a manual change that is undone; 1 pod is removed (2 → 1)",
       ],
     );
 
-    assert.equal(runsPreflight(await stack.up({ refresh: true })), true);
-    assert.deepEqual(
-      (await brokerUids()).filter((uid) => before.includes(uid)),
-      [],
-    );
-    const updated = await kubectl("get", "sts/kafka", "deploy/kafka-disk-guard", "role/kafka-repair", "-o", "yaml");
+    assert.equal(runsNodeJobs(await stack.up({ refresh: true })), false);
+    assert.deepEqual(await brokerUids(), before);
+    const updated = await kubectl("get", "sts/kafka", "deploy/kafka-disk-guard", "role/kafka-rollout", "-o", "yaml");
     assert.doesNotMatch(updated, /restartedAt|incident|note:|Seconds: 999/);
     assert.equal((await readBrokers()).spec?.template.metadata?.annotations?.["reloaded"], "1");
 
@@ -124,29 +125,33 @@ describe("a stack whose objects were edited with kubectl", () => {
       );
     await setReady("False");
     stack.configure({ kafka: { storage: { data: "30Gi" } } });
-    const result = await stack.up({
-      refresh: true,
-      onEvent: (event) => {
-        if (event.kind === "done" && event.step.name === "volumes-grow") void setReady("True");
-      },
-    });
-    assert.deepEqual([await brokerUids(), runsPreflight(result)], [before, false]);
+    const result = await stack.up({ refresh: true }).finally(() => setReady("True"));
+    assert.deepEqual([await brokerUids(), runsNodeJobs(result)], [before, false]);
     assert.deepEqual((await stack.preview()).steps, []);
   });
 
-  it("announces the restart if a setting updates the StatefulSet without changing its pod template", async () => {
+  it("announces no restart if a setting updates the StatefulSet without changing its pod template", async () => {
+    await kubectl("rollout", "restart", "sts/kafka");
     await kubectl("annotate", "--all", "certificates", "note=1");
     stack.configure({ deletionProtection: true });
     const plan = await stack.preview();
-    assert.deepEqual(plan.restartPlan.slice(1), [
-      BROKER_RESTART,
-      `  a manual change: the deployment removes ${RESTARTED_AT}`,
-    ]);
-    assert.equal(runsPreflight(plan), true);
+    assert.deepEqual(section(plan, UNDONE), [`StatefulSet kafka: the deployment removes ${RESTARTED_AT}`]);
+    assert.deepEqual([runsNodeJobs(plan), announcesBrokerRestart(plan)], [false, false]);
     assert.ok(plan.warnings.some(({ text }) => text.includes("added metadata.annotations.note to Certificate")));
     assert.deepEqual(
       plan.steps.filter(({ name }) => name === "brokers-nodes").map(({ op }) => op),
       ["update"],
+    );
+  });
+
+  it("replaces every broker once a setting changes the pod template", async () => {
+    const before = await brokerUids();
+    stack.configure({ kafka: { terminationGrace: "200s" } });
+    const result = await stack.up();
+    assert.deepEqual([runsNodeJobs(result), announcesBrokerRestart(result)], [true, true]);
+    assert.deepEqual(
+      (await brokerUids()).filter((uid) => before.includes(uid)),
+      [],
     );
   });
 });

@@ -9,6 +9,7 @@ import { resolveKubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { componentSpecsForSettings } from "../../stacks/contents.ts";
 import { type Deployer, type ImitatedCloud, sharedCloud } from "../support/clouds/imitatedCloud.ts";
 import type { PodJson } from "../support/clouds/infrastructure.ts";
+import { restartOutdatedPods } from "../support/clouds/restartJobs.ts";
 import { loadTestSettings, type SetValues } from "../support/settings/load.ts";
 
 const LARGE = { "controllers.replicas": 5, "kafka.replicas": 6 };
@@ -145,6 +146,11 @@ describe("zones on the real scheduler", function () {
 
     // Controllers 0 and 1 still share a zone, so the rolling restart stops at controller 1.
     await applyNodeSets({ "kafka.replicas": 1 });
+    const restart = restartOutdatedPods(cloud.api, namespace, [
+      { name: "kafka-controller", replicas: 3, existing: 3, restart: "changed" },
+      { name: "kafka", replicas: 1, existing: 1, restart: "changed" },
+    ]);
+    restart.catch(() => undefined);
     await cloud.waitUntil("the limit to keep kafka-controller-1 from its volume", async () => {
       const pod = (await cloud.pods(namespace)).find(({ metadata }) => metadata.name === "kafka-controller-1");
       return findRemediesForError((pod && schedulerMessage(pod)) ?? "").some((remedy) =>
@@ -152,11 +158,9 @@ describe("zones on the real scheduler", function () {
       );
     });
     await replaceVolume("kafka-controller-1", B);
-    await cloud.waitUntil("the rolling restart to finish", async () => {
-      const pods = await cloud.pods(namespace);
-      const limited = pods.filter(({ spec }) => spec.nodeName && spec.topologySpreadConstraints?.[0]?.minDomains);
-      return limited.length === 4;
-    });
+    await restart;
+    const limited = (await cloud.pods(namespace)).filter(({ spec }) => spec.topologySpreadConstraints?.[0]?.minDomains);
+    assert.equal(limited.length, 4);
     assert.deepEqual(await zonesOf("kafka-controller", 3), [A, B, C]);
   });
 

@@ -146,7 +146,7 @@ describe("rebalancing two unevenly loaded brokers while a client writes", functi
     await platform.up({ kafka: { rebalance: { throttle: "20Mi" } } });
     const { outcome, reason } = await ended;
     assert.equal(outcome, "paused");
-    assert.match(reason ?? "", /a deployment is in progress/);
+    assert.match(reason ?? "", /Job kafka-(?:preflight|settle)-/);
   });
 
   it("evens out the disk usage without losing records, and has nothing to do in a second run", async () => {

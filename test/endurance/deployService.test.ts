@@ -265,7 +265,7 @@ describe("the deploy service, in a browser", function () {
     await kill();
     await shows(/The service does not answer/, ".offline:not([hidden])");
     await start();
-    await shows(/exited during this update.*StatefulSet \S+ was in progress/s);
+    await shows(/exited during this update.*Job \S+ was in progress/s);
     await photograph("interrupted");
     await browser.submit("Preview again");
     await shows(/^Needs approval/);

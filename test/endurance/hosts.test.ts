@@ -262,7 +262,6 @@ describe("a stack on three hosts in three zones", function () {
   });
 
   it("loses no write and finishes a rolling restart during which another broker's host dies", async () => {
-    const host = await hostOf("kafka-0");
     const brokers = ["kafka-0", "kafka-1", "kafka-2"];
     const uids = await Promise.all(brokers.map(uidOf));
     const change = { kafka: { heap: "264m" } };
@@ -271,9 +270,20 @@ describe("a stack on three hosts in three zones", function () {
       const deployment = platform.up(change);
       deployment.catch(() => undefined);
       await pollUntil("kafka-2 has stopped", 400, async () => (await uidOf("kafka-2")) !== uids[2]);
+      // The restart Job runs on one of the hosts too, and the deployment would end with it.
+      const job = (await platform.pods.list("kafka-agent")).find(
+        ({ metadata, status }) => metadata?.name?.startsWith("kafka-restart-brokers-") && status?.phase === "Running",
+      );
+      const [lost, spared] = (await hostOf("kafka-0")) === job?.spec?.nodeName ? [1, 0] : [0, 1];
+      const host = await hostOf(`kafka-${lost}`);
       await loseHost("kill", host);
       await load.more(300, 180);
-      assert.equal(await uidOf("kafka-1"), uids[1], "kafka-1 keeps running while the host is dead");
+      const { metadata } = await platform.pods.get(`kafka-${spared}`);
+      assert.deepEqual(
+        [metadata?.uid, metadata?.deletionTimestamp],
+        [uids[spared], undefined],
+        `kafka-${spared} keeps running while the host is dead`,
+      );
       await runLocal(`host start ${host}`);
       await deployment;
     });

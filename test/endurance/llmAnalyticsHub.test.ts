@@ -12,9 +12,10 @@ import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { topicFacts, untilInSync, withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { startLoad } from "../support/clients/load.ts";
 import type { KafkaTestClient } from "../support/clients/topicReader.ts";
-import { connectedAddresses, sendFourLetterWord } from "../support/clients/zookeeper.ts";
+import { connectedAddresses, sendFourLetterWord, waitForEnsembleLeader } from "../support/clients/zookeeper.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { renewCertificate } from "../support/cluster/renewCertificate.ts";
+import { listRestartsInLog } from "../support/cluster/restarts.ts";
 import { clientCertificate, createTestCa } from "../support/security/certificates.ts";
 import { connectionOutcome, tryHandshake } from "../support/security/handshakes.ts";
 import { MODERN_TLS_SCAN, scanTls } from "../support/security/tlsScan.ts";
@@ -142,10 +143,14 @@ describe("three secured brokers on ZooKeeper: LLM Analytics Hub's production cas
     await renewCertificate(platform.stack, "zookeeper-certificate");
     const pod = await platform.pods.podOfCronJob("kafka-renewals");
     amendCommandInput(certificateRestartCommand, pod, { grace: 0, settle: 0 });
+    const leader = await waitForEnsembleLeader(platform.pods, 3);
     const { log, succeeded } = await platform.runPod("renewals", pod, platform.stack.namespace, 600);
     assert.ok(succeeded, log);
-    const restarted = [...log.matchAll(/^~ restart (\S+)/gm)].map(([, name]) => name);
-    assert.deepEqual(restarted, ["zookeeper-2", "zookeeper-1", "zookeeper-0"]);
+    const leaderLast = [...[2, 1, 0].filter((member) => member !== leader), leader];
+    assert.deepEqual(
+      listRestartsInLog(log),
+      leaderLast.map((member) => `zookeeper-${member}`),
+    );
     assert.deepEqual(
       (await uids()).filter((uid) => before.includes(uid)),
       [],

@@ -2,7 +2,6 @@
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { CancelledError } from "../../deploy/index.ts";
 import type { EventName } from "../../tools/docs/reliabilityEvents.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { untilInSync, watchIsr } from "../support/clients/kafkaAdmin.ts";
@@ -10,6 +9,7 @@ import { loadRoles, type RunningLoad, startLoad } from "../support/clients/load.
 import type { KafkaTestClient } from "../support/clients/topicReader.ts";
 import { isPodReady, pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { assertFailsAtPod, listRestartsInLog } from "../support/cluster/restarts.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "orders";
@@ -72,6 +72,7 @@ describe("restarts of three pools", function () {
       return PODS.filter((pod) => now.has(pod) && now.get(pod) !== before.get(pod));
     };
   };
+  const restartOrder = async () => listRestartsInLog((await platform.pods.jobLog("kafka-restart-brokers")).log);
   const assertNothingLost = async (event: EventName) => {
     assert.ok(load && isr);
     await platform.pods.untilReady("kafka", PODS.length);
@@ -92,7 +93,7 @@ describe("restarts of three pools", function () {
     await assertNothingLost("A broker is evicted, and an eviction in another pool is refused");
   });
 
-  it("waits for each pool, even if its broker needs longer to catch up than the stop gate waits", async () => {
+  it("starts with the pool of restartFirst, and waits for it longer than the stop gate would, even with restartTogether", async () => {
     const replaced = await trackReplacedPods();
     const delayPoolB = async () => {
       await pollUntil("kafka-b-0 is replaced", 400, async () => (await replaced()).includes("kafka-b-0"));
@@ -100,45 +101,30 @@ describe("restarts of three pools", function () {
       process.kill(server, "SIGSTOP");
       try {
         await sleep(2 * GATE_MS);
-        assert.deepEqual(await replaced(), ["kafka-a-0", "kafka-b-0"]);
-        assert.ok(isPodReady(await platform.pods.get("kafka-c-0")), "kafka-c-0 has not been told to stop");
+        assert.deepEqual(await replaced(), ["kafka-b-0"]);
+        for (const pod of ["kafka-a-0", "kafka-c-0"])
+          assert.ok(isPodReady(await platform.pods.get(pod)), `${pod} has not been told to stop`);
       } finally {
         process.kill(server, "SIGCONT");
       }
     };
     platform.keep({ kafka: { jvmOptions: ["-Drestart=1"] } });
-    await Promise.all([platform.up(), delayPoolB()]);
+    await Promise.all([platform.up({ kafka: { restartFirst: "b", restartTogether: true } }), delayPoolB()]);
     assert.deepEqual(await replaced(), PODS);
+    assert.deepEqual(await restartOrder(), ["kafka-b-0", "kafka-a-0", "kafka-c-0"]);
     await assertNothingLost("A deployment restarts three pools, and a broker of the second pool is slow to catch up");
   });
 
-  it("reverts a change that broke the second pool only if that pool restarts first", async () => {
+  it("stops at a change that breaks the second pool, and starts with that pool when the change is reverted", async () => {
     const replaced = await trackReplacedPods();
     // The JVM rejects a soft limit above the heap, and only the heap of pool b is that small.
     const broken = { kafka: { jvmOptions: ["-XX:SoftMaxHeapSize=240m"] } };
-    const stop = new AbortController();
-    const interrupted = assert.rejects(platform.up(broken, { signal: stop.signal }), CancelledError);
-    const failsToStart = pollUntil("kafka-b-0 fails to start", 400, async () => {
-      const { status } = await platform.pods.get("kafka-b-0");
-      return status?.containerStatuses?.some(({ name, restartCount }) => name === "kafka" && restartCount > 1) ?? false;
-    });
-    await Promise.race([failsToStart, interrupted]).finally(() => {
-      stop.abort();
-    });
-    await interrupted;
+    await assertFailsAtPod(platform.up(broken), /kafka-b-0 keeps crashing/);
     assert.deepEqual(await replaced(), ["kafka-a-0", "kafka-b-0"]);
 
-    const replacedSince = await trackReplacedPods();
-    await assert.rejects(platform.up());
-    assert.match((await platform.pods.jobLog("kafka-preflight")).log, /set kafka\.restartFirst=b/);
-    assert.deepEqual(await replacedSince(), []);
-
-    await platform.up({ kafka: { restartFirst: "b" } });
-    assert.deepEqual(await replacedSince(), ["kafka-a-0", "kafka-b-0"]);
-    await assertNothingLost("A setting prevents the second pool from starting, and is reverted");
-
-    const replacedAtLast = await trackReplacedPods();
     await platform.up();
-    assert.deepEqual(await replacedAtLast(), [], "removing kafka.restartFirst restarts no broker");
+    assert.deepEqual(await restartOrder(), ["kafka-b-0", "kafka-a-0"]);
+    assert.deepEqual(await replaced(), ["kafka-a-0", "kafka-b-0"]);
+    await assertNothingLost("A setting prevents the second pool from starting, and is reverted");
   });
 });

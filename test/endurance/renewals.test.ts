@@ -9,6 +9,7 @@ import { loadRoles, startLoad } from "../support/clients/load.ts";
 import { isPodReady, pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { renewCertificate } from "../support/cluster/renewCertificate.ts";
+import { listRestartsInLog } from "../support/cluster/restarts.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const TOPIC = "user.events";
@@ -71,7 +72,7 @@ describe("restarts after a certificate renewal", function () {
     await load.more(300);
     assertIntactDelivery(await load.stop(), 600, "Kafka nodes restart to load renewed certificates");
     const after = await uids();
-    assert.deepEqual([...log.matchAll(/^~ restart (\S+)/gm)].map(([, name]) => name).sort(), all);
+    assert.deepEqual(listRestartsInLog(log).sort(), all);
     assert.equal(after.filter((uid) => before.includes(uid)).length, 0, "every node was replaced");
     assert.deepEqual([...unreadyPods].sort(), ["", ...all], "one at a time");
     assert.match(await runCronJob(), /^nothing to restart: all 6 have their newest certificate$/m);

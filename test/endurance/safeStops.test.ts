@@ -7,6 +7,7 @@ import { untilInSync, watchIsr } from "../support/clients/kafkaAdmin.ts";
 import { startLoad } from "../support/clients/load.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { assertFailsAtPod } from "../support/cluster/restarts.ts";
 import { SELFMONITOR_TOPIC_NAMES } from "../support/settings/selfMonitor.ts";
 
 const COMBINED = {
@@ -121,14 +122,7 @@ describe("stopping three combined Kafka nodes", function () {
       kafka: { heap: "264m", jvmOptions: ["-Xlog:nosuchtag"] },
       allowUnsafe: [{ rule: "jvm-flag-unknown", reason: "the test needs a broker that cannot start" }],
     };
-    const stop = new AbortController();
-    const interrupted = assert.rejects(platform.up(broken, { signal: stop.signal }), CancelledError);
-    await pollUntil("kafka-2 fails to start", 300, async () => {
-      const { status } = await platform.pods.get("kafka-2");
-      return status?.containerStatuses?.some(({ name, restartCount }) => name === "kafka" && restartCount > 0) ?? false;
-    });
-    stop.abort();
-    await interrupted;
+    await assertFailsAtPod(platform.up(broken), /kafka-\d keeps crashing/);
     assert.deepEqual((await uids()).filter((uid) => before.includes(uid)).length, 2, "the other nodes keep running");
     await platform.up({ kafka: { heap: "268m" } });
     await untilReplaced(before);
@@ -154,9 +148,12 @@ describe("stopping three combined Kafka nodes", function () {
   });
 
   it("without the stop gate, deleting two nodes at once leaves partitions below min.insync.replicas", async () => {
-    const before = await uids();
     await platform.pods.withoutGate("kafka");
-    await untilReplaced(before);
+    // Only a new pod gets the changed template.
+    for (const [ordinal, uid] of (await uids()).slice(0, 2).entries()) {
+      await platform.pods.remove(`kafka-${ordinal}`);
+      await untilReplaced([uid]);
+    }
     isr = watchIsr(platform.client, TOPIC);
     const [zero = "", one = ""] = await uids();
     await Promise.all([platform.pods.remove("kafka-0"), platform.pods.remove("kafka-1")]);

@@ -183,6 +183,8 @@ describe("scaling from three brokers to five and back", function () {
       preflight.log,
       /ready for a rolling restart: no replicas on brokers 3 and higher, \d+ partitions moved/,
     );
+    const drain = await platform.pods.jobLog("kafka-drain");
+    assert.match(drain.log, /no replicas on brokers 3 and higher$/m, "the second drain has nothing left to move");
     const settle = await platform.pods.jobLog("kafka-settle");
     assert.match(settle.log, /brokers 3, 4 unregistered/);
   });

@@ -7,6 +7,7 @@ import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, ResourceFailedError } from "../../deploy/index.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { assertFailsAtPod, listRestartsInLog } from "../support/cluster/restarts.ts";
 import { allowUntilTomorrow } from "../support/settings/overrides.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
@@ -30,7 +31,13 @@ const tooLittleMemory = (section: "kafka" | "controllers", heap: number): Settin
   ...allowUntilTomorrow("the crash is what is tested", "heap-over-limit"),
 });
 
-/** Deploys until the expected remedy is printed, and then interrupts the deployment as a user would. */
+const listMessages = ({ events }: PlatformUnderTest): string[] =>
+  events.flatMap((event) => (event.kind === "message" ? [event.message.text] : []));
+
+/**
+ * Deploys until the expected remedy is printed, and then interrupts the deployment as a user would. The restart Job
+ * would give the pods of a new cluster three minutes.
+ */
 async function interruptAt(platform: PlatformUnderTest, change: SettingsInput, remedy: RegExp): Promise<void> {
   const stop = new AbortController();
   const deployment = platform.up(change, {
@@ -40,8 +47,7 @@ async function interruptAt(platform: PlatformUnderTest, change: SettingsInput, r
     },
   });
   await assert.rejects(deployment, CancelledError);
-  const messages = platform.events.flatMap((event) => (event.kind === "message" ? [event.message.text] : []));
-  assert.ok(stop.signal.aborted, `the remedy was not printed:\n${messages.slice(-20).join("\n")}`);
+  assert.ok(stop.signal.aborted, `the remedy was not printed:\n${listMessages(platform).slice(-20).join("\n")}`);
 }
 
 describe("recovering from a bad setting with one controller", function () {
@@ -78,14 +84,11 @@ describe("recovering from a bad setting with one controller", function () {
 
   it("a memory limit that kills the controller is reported, and the previous limit repairs the controller", async () => {
     const broker = await uidOf("kafka-0");
-    await interruptAt(
-      platform,
-      tooLittleMemory("controllers", 128),
-      /OOMKilled.*controllers\.resources\.limits\.memory/,
-    );
+    await assertFailsAtPod(platform.up(tooLittleMemory("controllers", 128)), /kafka-controller-0 .*OOMKilled/);
+    assert.match(listMessages(platform).join("\n"), /OOMKilled.*controllers\.resources\.limits\.memory/);
     await platform.up();
-    const { log } = await platform.pods.jobLog("kafka-preflight");
-    assert.match(log, /replaces pods that are down: kafka-controller-0\./);
+    const { log } = await platform.pods.jobLog("kafka-restart-controllers");
+    assert.match(log, /^Replacing kafka-controller-0, which is down,/m);
     await platform.pods.untilReady("kafka-controller", 1, 10);
     assert.equal(await uidOf("kafka-0"), broker);
   });
@@ -101,11 +104,12 @@ describe("recovering from a bad setting with three combined nodes", function () 
   });
   after(() => platform.close());
 
-  // Kubernetes alone replaces one pod, and then waits for ever because that node finds no quorum.
+  // A single replaced node would find no quorum, and so never become Ready.
   it("a memory limit that kills every broker is reported, and a higher limit replaces all of them", async () => {
     await interruptAt(platform, tooLittleMemory("kafka", 256), /OOMKilled.*kafka\.resources\.limits\.memory/);
     await platform.up();
     await platform.pods.untilReady("kafka", 3, 10);
-    assert.match((await platform.pods.jobLog("kafka-repair")).log, /Deleted kafka-0/);
+    const { log } = await platform.pods.jobLog("kafka-restart-brokers");
+    assert.deepEqual(listRestartsInLog(log).sort(), ["kafka-0", "kafka-1", "kafka-2"]);
   });
 });

@@ -38,39 +38,32 @@ const CASES: Readonly<Record<string, Case>> = {
     may: ["get nodes local"],
     mayNot: ["list nodes", "patch nodes local", "get secrets kafka-nodes", "get configmaps", "get pods kafka-0"],
   },
-  "R-USR-16 the ServiceAccount for restarts can read certificates and Kafka pods, and evict those pods": {
+  "R-USR-16 the ServiceAccount for restarts can read certificates and Kafka pods, and stop those pods": {
     account: `${HOME}/kafka-renewals`,
     may: [
       ...["get certificates.cert-manager.io kafka-certificate", "get pods kafka-0"],
-      ...["create pods/eviction kafka-0", "create pods/eviction kafka-controller-2"],
+      ...["create pods/eviction kafka-0", "create pods/eviction kafka-controller-2", "delete pods kafka-0"],
+      "patch leases.coordination.k8s.io kafka-operations",
     ],
     mayNot: [
-      ...["create pods/eviction other-0", "create pods/eviction kafka-3", "delete pods kafka-0", "list pods"],
+      ...["create pods/eviction other-0", "create pods/eviction kafka-3", "delete pods other-0", "list pods"],
       ...["get secrets kafka-certificate", "get secrets kafka-ca", "get certificates.cert-manager.io other"],
       ...["patch certificates.cert-manager.io kafka-certificate", "get nodes local"],
     ],
   },
-  "the preflight's account reads the nodes and scales the image check": {
-    account: `${HOME}/kafka-preflight`,
+  "the account of a deployment's Jobs stops the nodes' pods, ends Jobs, holds the Lease and scales the image check": {
+    account: `${HOME}/kafka-rollout`,
     may: [
-      ...["get pods kafka-0", "list pods", "get statefulsets.apps kafka", "get controllerrevisions.apps kafka-1a"],
+      ...["get pods kafka-0", "list pods", "list events", "get statefulsets.apps kafka"],
+      ...["delete pods kafka-0", "delete pods kafka-controller-2", "create pods/eviction kafka-0"],
+      ...["list jobs.batch", "delete jobs.batch kafka-settle-1a", "patch leases.coordination.k8s.io kafka-operations"],
       ...["get deployments.apps kafka-image-check", "patch deployments.apps/scale kafka-image-check"],
     ],
     mayNot: [
-      ...["delete pods kafka-0", "create pods", "create pods/eviction kafka-0", "get secrets kafka-admin"],
+      ...["delete pods other-0", "delete pods kafka-3", "create pods/eviction other-0", "create pods"],
+      ...["create jobs.batch", "patch leases.coordination.k8s.io other", "get secrets kafka-admin"],
       ...["patch deployments.apps kafka-image-check", "patch deployments.apps/scale kafka-disk-guard"],
       ...["patch statefulsets.apps kafka", "get statefulsets.apps other"],
-    ],
-  },
-  "the repair Job's account reads the nodes and deletes their pods": {
-    account: `${HOME}/kafka-repair`,
-    may: [
-      ...["get pods kafka-0", "get statefulsets.apps kafka", "get controllerrevisions.apps kafka-1a"],
-      ...["delete pods kafka-0", "delete pods kafka-controller-2"],
-    ],
-    mayNot: [
-      ...["delete pods other-0", "delete pods kafka-3", "list pods", "create pods", "get secrets kafka-admin"],
-      ...["patch deployments.apps/scale kafka-image-check", "patch statefulsets.apps kafka"],
     ],
   },
   "R-USR-16 the agent's account asks nothing": {

@@ -224,13 +224,11 @@ describe("a stack's lifecycle on the Pulumi engine", function () {
           },
         },
       });
-    const checks = () => jobsOf("kafka-preflight");
-    const before = await checks();
+    const generation = async () => (await statefulSet()).metadata?.generation;
+    const before = await generation();
     const stop = new AbortController();
     const interrupted = assert.rejects(stack.up(beside(9192), { signal: stop.signal }), CancelledError);
-    await pollUntil("nodes are about to change", 240, async () =>
-      (await checks()).some((name) => !before.includes(name)),
-    );
+    await pollUntil("nodes are about to change", 240, async () => (await generation()) !== before);
     stop.abort();
     await interrupted;
     await assert.rejects(stack.preview(beside(9292)), (error) => {
@@ -253,6 +251,8 @@ describe("a stack's lifecycle on the Pulumi engine", function () {
     await killed;
     await stack.up(ADOPTED);
     assert.equal(await isLarger(), false);
+    const pod = await stack.core.readNamespacedPod({ name: "kafka-0", namespace: stack.namespace });
+    assert.match(JSON.stringify(pod.spec), /-Xmx256m/);
     await stack.preview(ADOPTED, { expectNoChanges: true });
   });
 

@@ -217,6 +217,8 @@ export class ControlPlane {
       "--runtime-config=admissionregistration.k8s.io/v1beta1=true",
       // local/cluster/controlPlane.ts explains the two gates that are switched off.
       "--feature-gates=SizeBasedListCostEstimate=false,WatchList=false,MutatingAdmissionPolicy=true",
+      // Newer releases of Kubernetes add this default to the update strategy of every StatefulSet.
+      "--feature-gates=MaxUnavailableStatefulSet=true",
     ]);
   }
 

@@ -1,7 +1,8 @@
 /** Simulates the kubelets, a provisioner of zonal disks and load balancers by updating API objects. */
 import type { V1Node, V1PersistentVolume, V1PersistentVolumeClaim, V1Pod, V1Service } from "@kubernetes/client-node";
 import type { KubernetesObjectJson } from "../../../components/shared/runtime/apiObjects.ts";
-import type { ApiClient } from "./apiClient.ts";
+import { type ApiClient, ignoreStatus } from "./apiClient.ts";
+import { readRestartedSets, restartOutdatedPods } from "./restartJobs.ts";
 
 export const ZONE_LABEL = "topology.kubernetes.io/zone";
 
@@ -14,36 +15,65 @@ type VolumeJson = KubernetesObjectJson<V1PersistentVolume, "name">;
 /** The address that a Service of the type LoadBalancer gets: an IP address, a host name as on AWS, or none. */
 export type LoadBalancerMode = "ip" | "hostname" | "never";
 
+const podPath = ({ metadata }: PodJson): string => `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
+
 /** Marks each scheduled pod as ready at once, or as succeeded if it belongs to a Job. Pods get no address. */
 export function runKubelets(api: ApiClient): void {
-  api.watch("/api/v1/pods", async ({ metadata, spec, status }: PodJson) => {
-    const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
+  const restartJobUids = new Set<string | undefined>();
+  api.watch("/api/v1/pods", async (pod: PodJson) => {
+    const { metadata, spec, status } = pod;
     if (metadata.deletionTimestamp !== undefined) {
-      if (metadata.deletionGracePeriodSeconds !== 0) await api.delete(path);
+      if (metadata.deletionGracePeriodSeconds !== 0) await api.delete(podPath(pod));
       return;
     }
-    if (spec.nodeName === undefined || status?.phase !== "Pending") return;
-    const isRunning = spec.restartPolicy === "Always";
-    const now = new Date().toISOString();
-    const condition = (type: string, isTrue: boolean) => ({
-      type,
-      status: isTrue ? "True" : "False",
-      lastTransitionTime: now,
-    });
-    await api.patch(`${path}/status`, {
-      status: {
-        phase: isRunning ? "Running" : "Succeeded",
-        conditions: [condition("PodScheduled", true), condition("Initialized", true), condition("Ready", isRunning)],
-        containerStatuses: spec.containers?.map(({ name, image }) => ({
-          name,
-          image,
-          imageID: "",
-          restartCount: 0,
-          ready: isRunning,
-          state: isRunning ? { running: { startedAt: now } } : { terminated: { exitCode: 0 } },
-        })),
-      },
-    });
+    if (spec.nodeName === undefined || status?.phase !== "Pending" || restartJobUids.has(metadata.uid)) return;
+    const sets = readRestartedSets(spec.containers?.[0]?.command);
+    if (sets === undefined) {
+      await reportStatus(api, pod, spec.restartPolicy === "Always" ? "Running" : "Succeeded");
+      return;
+    }
+    restartJobUids.add(metadata.uid);
+    // The watch must continue in the meantime, because it starts the pods that the Job waits for.
+    void restartOutdatedPods(api, metadata.namespace, sets)
+      .then(
+        () => reportStatus(api, pod, "Succeeded"),
+        (error: unknown) => reportStatus(api, pod, "Failed", String(error)),
+      )
+      .catch(ignoreStatus(404))
+      .catch((error: unknown) => {
+        console.error(`The imitation cannot finish ${metadata.name}: ${String(error)}`);
+      });
+  });
+}
+
+/** @param message the termination message of a failed pod */
+function reportStatus(
+  api: ApiClient,
+  pod: PodJson,
+  phase: "Running" | "Succeeded" | "Failed",
+  message?: string,
+): Promise<void> {
+  const isRunning = phase === "Running";
+  const now = new Date().toISOString();
+  const condition = (type: string, isTrue: boolean) => ({
+    type,
+    status: isTrue ? "True" : "False",
+    lastTransitionTime: now,
+  });
+  const terminated = { exitCode: phase === "Failed" ? 1 : 0, message };
+  return api.patch(`${podPath(pod)}/status`, {
+    status: {
+      phase,
+      conditions: [condition("PodScheduled", true), condition("Initialized", true), condition("Ready", isRunning)],
+      containerStatuses: pod.spec.containers?.map(({ name, image }) => ({
+        name,
+        image,
+        imageID: "",
+        restartCount: 0,
+        ready: isRunning,
+        state: isRunning ? { running: { startedAt: now } } : { terminated },
+      })),
+    },
   });
 }
 

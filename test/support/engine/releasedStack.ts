@@ -1,6 +1,7 @@
 /** Tests that a stack which a released commit deployed continues under the current program. */
 import assert from "node:assert/strict";
 import type { SettingsInput } from "../../../components/schema.ts";
+import type { Step } from "../../../deploy/engine/results.ts";
 import { EMBEDDED_VERSIONS } from "../../../local/versions.ts";
 import { assertIntactDelivery } from "../clients/deliveryCheck.ts";
 import { startLoad } from "../clients/load.ts";
@@ -12,6 +13,18 @@ const STACK: SettingsInput = {
   kafka: { version: EMBEDDED_VERSIONS.kafka.at(-1) },
   topics: { items: { sessions: { partitions: 2, retention: "1h" } } },
 };
+
+/** Earlier releases had separate accounts for the preflight Job and the repair Job. */
+const isObsoleteAccount = ({ op, type, objectName = "" }: Step): boolean =>
+  op === "delete" &&
+  /:(?:ServiceAccount|Role|RoleBinding)$/.test(type) &&
+  ["kafka-preflight", "kafka-repair"].includes(objectName);
+
+/** Returns the steps that replace or delete an object which the stack still needs. */
+export const findDestructiveSteps = (steps: readonly Step[]): Step[] =>
+  steps.filter(
+    (step) => /replace|delete/.test(step.op) && !/:(?:Job|ConfigMap)$/.test(step.type) && !isObsoleteAccount(step),
+  );
 
 export function describeReleasedStack(commit: string): void {
   describe(`a stack of the released commit ${commit}`, function () {
@@ -36,10 +49,7 @@ export function describeReleasedStack(commit: string): void {
       const pods = await uids();
       assert.equal((await platform.stack.status()).deployment, "finished");
       const { steps, restartPlan } = await platform.preview();
-      const destructive = steps.filter(
-        ({ op, type }) => /replace|delete/.test(op) && !/:(?:Job|ConfigMap)$/.test(type),
-      );
-      assert.deepEqual(destructive, []);
+      assert.deepEqual(findDestructiveSteps(steps), []);
       await platform.up();
       const restarted = JSON.stringify(await uids()) !== JSON.stringify(pods);
       assert.equal(
