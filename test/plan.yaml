@@ -278,6 +278,9 @@ endurance/emptyVoter:
 endurance/ensembleGrowth:
   class: release
   last: {passed: 1, seconds: 1218, date: 2026-12-29, commit: "03b2df85"}
+endurance/failingBroker:
+  class: rotation
+  folders: [components/rollout/job/restart]
 endurance/firstStack:
   class: rotation
   folders: [deploy/start, deploy/init]
@@ -316,6 +319,14 @@ endurance/keycloak:
   class: rotation
   folders: [components/brokers/subjects]
   last: {passed: 8, seconds: 203, date: 2026-12-30, commit: "72040c5c"}
+endurance/killedDrain:
+  class: rotation
+  folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine, components/rollout/job/preflight]
+endurance/killedRestart:
+  class: rotation
+  folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine]
+endurance/laggingReplica:
+  class: release
 endurance/languages:
   class: rotation
   folders: [provider, examples]
@@ -379,6 +390,9 @@ endurance/passwords:
   class: rotation
   folders: [components/users]
   last: {passed: 4, seconds: 668, date: 2026-12-29, commit: "4fd25486"}
+endurance/pendingBroker:
+  class: rotation
+  folders: [components/rollout/job/restart, components/rollout/job/preflight, components/rollout/job/settle, components/verify, stacks/state/podWork.ts]
 endurance/planContract:
   class: rotation
   folders: [components/topics, stacks/approvals, deploy/plan]
@@ -418,6 +432,9 @@ endurance/recovery:
   class: rotation
   folders: [components/backup, deploy/backup]
   last: {passed: 1, seconds: 221, date: 2026-12-31, commit: "c64ad516"}
+endurance/releasedBrokers:
+  class: rotation
+  folders: [components/brokers, components/shared/statefulSets.ts, components/rollout/restartObjects.ts]
 endurance/releasedCommands:
   class: rotation
   folders: [deploy/cli, deploy/commands]
@@ -450,6 +467,9 @@ endurance/renewals:
   class: rotation
   folders: [components/rollout/job/renewals, components/certificates, components/rollout/job/restart]
   last: {passed: 1, seconds: 344, date: 2026-12-29, commit: "4fd25486"}
+endurance/restartOrder:
+  class: rotation
+  folders: [components/rollout/job/restart, deploy/status, stacks/state/podWork.ts]
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]

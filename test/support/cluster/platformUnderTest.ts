@@ -51,6 +51,12 @@ export class PlatformUnderTest {
     return platform;
   }
 
+  /** Writes the base settings, merged with `change`, into the stack file, for a command that reads that file. */
+  configure(change: SettingsInput = {}): void {
+    this.#applied = undefined;
+    this.stack.configure(deepMergeSettings(this.#base, change));
+  }
+
   /** Deploys the base settings, merged with `change`. */
   async up(
     change: SettingsInput = {},

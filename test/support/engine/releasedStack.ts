@@ -21,7 +21,7 @@ const isObsoleteAccount = ({ op, type, objectName = "" }: Step): boolean =>
   ["kafka-preflight", "kafka-repair"].includes(objectName);
 
 /** Returns the steps that replace or delete an object which the stack still needs. */
-export const findDestructiveSteps = (steps: readonly Step[]): Step[] =>
+const findDestructiveSteps = (steps: readonly Step[]): Step[] =>
   steps.filter(
     (step) => /replace|delete/.test(step.op) && !/:(?:Job|ConfigMap)$/.test(step.type) && !isObsoleteAccount(step),
   );

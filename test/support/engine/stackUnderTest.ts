@@ -3,7 +3,8 @@
  * in a temporary folder. `remove` deletes both.
  */
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import {
   constants,
   copyFileSync,
@@ -17,8 +18,8 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import { promisify } from "node:util";
 import { ApiException, CoreV1Api, KubeConfig, type V1Namespace } from "@kubernetes/client-node";
 import { stringify } from "yaml";
 import type { SettingsInput } from "../../../components/schema.ts";
@@ -56,6 +57,14 @@ export const SMALL_STACK_SETTINGS: SettingsInput = {
   topics: { drift: { schedule: null } },
   clients: { namespaces: {} },
 };
+
+export interface CommandResult {
+  /** Null if the command was killed. */
+  readonly code: number | null;
+  readonly stdout: string;
+  /** Standard error, followed by standard output. */
+  readonly output: string;
+}
 
 export class StackUnderTest {
   readonly name: string;
@@ -209,15 +218,28 @@ export class StackUnderTest {
 
   /** Runs `npm run deploy -- <verb>` with the current stack file, and returns its standard output. */
   async command(verb: string, ...flags: string[]): Promise<string> {
+    const { code, stdout, output } = await this.#spawn(["deploy", verb, this.name, ...flags]);
+    assert.equal(code, 0, output);
+    return stdout;
+  }
+
+  /** Runs `kafka-platform <verb> <stack>` with the current stack file. The command may fail. */
+  run(verb: string, ...flags: string[]): Promise<CommandResult> {
+    return this.#spawn([verb, this.name, ...flags]);
+  }
+
+  async #spawn(args: readonly string[]): Promise<CommandResult> {
     const { configFile, env } = this.#options;
     await openPulumiStack(this.name, this.#options);
     // The command reads stack files only from the project's folder.
     const copy = join(PROJECT_ROOT, `Pulumi.${this.name}.yaml`);
     copyFileSync(configFile, copy, constants.COPYFILE_EXCL);
     try {
-      const args = ["deploy/command.mjs", "deploy", verb, this.name, ...flags];
       const options = { cwd: PROJECT_ROOT, env: { ...process.env, ...env } };
-      return (await promisify(execFile)(process.execPath, args, options)).stdout;
+      const child = spawn(process.execPath, ["deploy/command.mjs", ...args], options);
+      child.stdin.end();
+      const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
+      return { code: child.exitCode, stdout, output: stderr + stdout };
     } finally {
       copyFileSync(copy, configFile);
       rmSync(copy);
@@ -240,6 +262,12 @@ export class StackUnderTest {
 
   /** Kills the engine and its child processes, as if the machine had been lost, and then unlocks the stack. */
   async kill(): Promise<void> {
+    this.killProcesses();
+    await deploy.cancel(this.name, this.#options);
+  }
+
+  /** Kills the commands and the engine that were started for this stack, which have its backend in their environment. */
+  killProcesses(): void {
     const own = `PULUMI_BACKEND_URL=${this.#options.env?.["PULUMI_BACKEND_URL"]}\0`;
     for (const pid of readdirSync("/proc").map(Number).filter(Number.isInteger)) {
       try {
@@ -248,7 +276,6 @@ export class StackUnderTest {
         // The process has already exited.
       }
     }
-    await deploy.cancel(this.name, this.#options);
   }
 
   /** Returns the contents of the engine's files by path: the current state, earlier states and the update history. */
