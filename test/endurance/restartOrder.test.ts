@@ -9,7 +9,7 @@ import { BROKER_PODS, runUnderLoad, THREE_BROKERS } from "../support/cluster/thr
 import { runShell } from "../support/pages/recipes.ts";
 
 const STACK = "restart-order";
-const RESTART_COMMAND = new RegExp(`restart\\s+${STACK}\\s+--outdated`);
+const RESTART_COMMAND = new RegExp(`restart\\s+(?:${STACK}|<stack>)\\s+--outdated`);
 
 describe("restarts of three combined nodes", function () {
   this.timeout(900_000);
