@@ -32,7 +32,8 @@ const program = new Command("bench")
   .option("--no-write", "print the results, and leave bench/results.md unchanged")
   .parse();
 
-const { write } = program.opts<{ write: boolean }>();
+// The page must not attribute the results of another checkout to this commit.
+const write = program.opts<{ write: boolean }>().write && process.env["BENCH_CHECKOUT"] === undefined;
 const unknown = program.args.filter((name) => !rows.some((row) => row.name === name));
 if (unknown.length > 0)
   program.error(`error: no row ${unknown.join(", ")}; expected ${rows.map((row) => row.name).join(", ")}`);

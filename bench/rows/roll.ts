@@ -1,132 +1,162 @@
 /**
- * Measures how much longer a rolling restart of three brokers takes than their individual stops and starts, on pods of
- * the embedded cluster.
+ * Measures a rolling restart from the command to its end, and as a Java producer sees it, on pods of the embedded
+ * cluster. `BENCH_CHECKOUT` selects the checkout whose command is measured, and `BENCH_ROUNDS` the number of restarts.
  */
-import { readFileSync } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
-import { deepMergeSettings } from "../../stacks/settings/merge.ts";
-import { acceptsConnections, untilInSync } from "../../test/support/clients/kafkaAdmin.ts";
-import { isPodReady, pollUntil } from "../../test/support/cluster/kube.ts";
+import { cpus } from "node:os";
+import { join, resolve } from "node:path";
+import type { KafkaClusterClientOptions } from "../../kafka/client/connection.ts";
+import { sum } from "../../kafka/values/lists.ts";
+import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
+import { untilInSync } from "../../test/support/clients/kafkaAdmin.ts";
 import { PlatformUnderTest } from "../../test/support/cluster/platformUnderTest.ts";
-import { DEFAULT_JVM_SETTINGS } from "../../test/support/settings/jvmOptions.ts";
-import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../../test/support/settings/selfMonitor.ts";
-import {
-  type BenchMeasurement,
-  type BenchScenario,
-  formatMsAsSeconds,
-  formatTimeRatio,
-  median,
-  runContendersInTurns,
-} from "../row.ts";
+import { type RecordEvent, type Stop, watchElections, watchPodsAndJobs } from "../roll/observers.ts";
+import { timeProcessRestart } from "../roll/processRestart.ts";
+import { LOAD, startProducer } from "../roll/producer.ts";
+import { findPauses, type RoundFigures, summarizeRound, type TimelineEvent } from "../roll/round.ts";
+import { BROKERS, createCommandStack, rollSettings, USER_SECRET } from "../roll/stack.ts";
+import { formatTimeline } from "../roll/timeline.ts";
+import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, formatTimeRatio, median } from "../row.ts";
+import { ensureKafkaHome, withTemporaryFolder } from "../tools.ts";
 
-const ROUNDS = 3;
 const GOAL = 1.3;
-const BROKERS = ["kafka-0", "kafka-1", "kafka-2"];
-const POLL_INTERVAL_MS = 50;
+const WARM_UP_MS = 15_000;
 
-export const rollingRestartBenchmark: BenchScenario = { name: "roll", run: measure };
+type Log = (line: string) => void;
+type Round = RoundFigures & { readonly idlePercent: number };
 
-async function measure(log: (line: string) => void): Promise<BenchMeasurement[]> {
-  const platform = await PlatformUnderTest.open("roll", deepMergeSettings(SELFMONITOR_STAGING, DEFAULT_JVM_SETTINGS));
+export const rollingRestartBenchmark: BenchScenario = {
+  name: "roll",
+  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
+};
+
+async function measure(folder: string, log: Log): Promise<BenchMeasurement[]> {
+  const { BENCH_CHECKOUT: checkout, BENCH_ROUNDS: count = "3" } = process.env;
+  if (!/^[1-9]\d?$/.test(count)) throw new Error(`BENCH_ROUNDS: found "${count}", expected a number from 1 to 99`);
+  const cleanups: Stop[] = [];
   try {
-    await platform.up();
-    const deploymentTimes: number[] = [];
-    const measureRollingRestart = async (round: number): Promise<number> => {
-      await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
-      const begin = performance.now();
-      const [roll] = await Promise.all([
-        timeRollingRestart(platform),
-        platform.up({ kafka: { heap: `${260 + round}m` } }),
-      ]);
-      deploymentTimes.push(performance.now() - begin);
-      log(`roll: ${formatMsAsSeconds(roll)}, the whole \`up\` ${formatMsAsSeconds(deploymentTimes.at(-1) ?? 0)}`);
-      return roll;
-    };
-    const measureBareRestarts = async (): Promise<number> => {
-      let sum = 0;
-      for (const broker of BROKERS) {
-        await platform.pods.untilReady("kafka", BROKERS.length);
-        await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
-        sum += await timeProcessRestart(platform, broker);
-      }
-      log(`bare stops and starts: ${formatMsAsSeconds(sum)}`);
-      return sum;
-    };
-    const [rollingMs, bareMs] = (await runContendersInTurns(ROUNDS, measureRollingRestart, measureBareRestarts)).map(
-      median,
-    ) as [number, number];
-    const how =
-      `The results are medians of ${ROUNDS} rolling restarts on the local cluster, each triggered by changing the heap size. The restarts alternate with ` +
-      `${ROUNDS} rounds of the baseline. A rolling restart lasts from the moment the first pod is told to stop until the last pod is ready ` +
-      "and in sync. The baseline is the sum of the three brokers' shutdown and startup times. A shutdown lasts from SIGTERM until the " +
-      "process exits, and a startup lasts until the broker's port answers.";
-    return [
-      {
-        what: "Rolling restart of three brokers, compared with Kafka's own stops and starts",
-        figure: formatTimeRatio(rollingMs, bareMs),
-        goal: `≤ ${GOAL}×`,
-        met: rollingMs / bareMs <= GOAL,
-        how,
-      },
-      {
-        what: "The whole deployment, including Pulumi and the Jobs before and after the restart",
-        figure: formatMsAsSeconds(median(deploymentTimes)),
-        how,
-      },
+    const stack = await createCommandStack(resolve(checkout ?? PROJECT_ROOT), folder);
+    cleanups.push(() => {
+      stack.remove();
+      return Promise.resolve();
+    });
+    const platform = await PlatformUnderTest.open("roll", {});
+    cleanups.push(() => platform.close());
+    const namespaces = { platform: platform.stack.namespace, clients: platform.clientNamespace };
+    const [kafkaHome, first] = [
+      await ensureKafkaHome(join(folder, "kafka"), log),
+      await stack.up(rollSettings(namespaces, 0), log),
     ];
+    log(`first deployment: ${formatMsAsSeconds(first.end - first.start)}`);
+
+    const events: TimelineEvent[] = [];
+    const record: RecordEvent = (kind, subject) => {
+      events.push({ at: Date.now(), kind, subject });
+    };
+    const { client, properties } = await readLogin(platform);
+    const producer = startProducer({ folder, kafkaHome, properties, bootstrap: client.brokers.join() }, record);
+    cleanups.push(producer.stop, watchElections(client, LOAD.topic, record));
+    cleanups.push(await watchPodsAndJobs(platform.stack.kubeconfig, namespaces.platform, record));
+    await producer.untilAcknowledged(Date.now());
+
+    const rounds: Round[] = [];
+    for (let round = 1; round <= Number(count); round += 1) {
+      await producer.untilAcknowledged(Date.now() + WARM_UP_MS);
+      const controller = events.findLast(({ kind }) => kind === "controller")?.subject ?? "unknown";
+      log(`restart ${round} of ${count}; the active controller is ${controller}`);
+      const readIdlePercent = startIdleMeter();
+      const span = await stack.up(rollSettings(namespaces, round), (line) => {
+        record("output", line);
+      });
+      const idlePercent = readIdlePercent();
+      await producer.untilAcknowledged(span.end);
+      const own = events.filter(({ at }) => at >= span.start);
+      for (const line of formatTimeline(span, own, findPauses(producer.acknowledgements, span))) log(line);
+      const figures = { ...summarizeRound(span, own, producer.acknowledgements, BROKERS.length), idlePercent };
+      for (const { what, figure } of toMeasurements([figures], undefined)) log(`${what}: ${figure}`);
+      rounds.push(figures);
+    }
+    return toMeasurements(rounds, checkout === undefined ? await measureBaseline(platform) : undefined);
   } finally {
-    await platform.close();
+    for (const cleanup of cleanups.toReversed())
+      await cleanup().catch((error: unknown) => {
+        log(`cleanup failed: ${String(error)}`);
+      });
   }
 }
 
-/**
- * Returns the milliseconds from when the first pod starts terminating until all pods have been replaced and are Ready.
- */
-async function timeRollingRestart({ pods }: PlatformUnderTest): Promise<number> {
-  const uids = async () => (await pods.list("kafka")).map(({ metadata }) => metadata?.uid);
-  const before = await uids();
-  await pollUntil("a pod is told to stop", 300, async () =>
-    (await pods.list("kafka")).some(({ metadata }) => metadata?.deletionTimestamp),
-  );
-  const begin = performance.now();
-  await pollUntil("every pod is another one, and Ready", 600, async () => {
-    const now = await pods.list("kafka");
-    return now.length === before.length && now.every((pod) => isPodReady(pod) && !before.includes(pod.metadata?.uid));
-  });
-  return performance.now() - begin;
+async function readLogin({
+  pods,
+  clientNamespace: namespace,
+}: PlatformUnderTest): Promise<{ client: KafkaClusterClientOptions; properties: string }> {
+  const { data = {} } = await pods.core.readNamespacedSecret({ name: USER_SECRET, namespace });
+  const text = (key: string): string => Buffer.from(data[key] ?? "", "base64").toString();
+  const sasl = { mechanism: "SCRAM-SHA-512", username: text("username"), password: text("password") } as const;
+  const security = { protocol: "SASL_SSL", sasl, tls: { ca: text("ca.crt") } } as const;
+  return { client: { brokers: text("bootstrap.servers").split(","), security }, properties: text("client.properties") };
 }
 
-/**
- * Returns the milliseconds that a broker's process takes to exit after SIGTERM, plus the time from its restart until it
- * accepts connections.
- */
-async function timeProcessRestart({ pods }: PlatformUnderTest, name: string): Promise<number> {
-  const old = await pods.mainProcess(name);
-  const address = `${(await pods.get(name)).status?.podIP ?? ""}:9092`;
-  const signalTime = performance.now();
-  process.kill(old, "SIGTERM");
-  while (processStartMs(old) !== undefined) await sleep(POLL_INTERVAL_MS);
-  const stopped = performance.now() - signalTime;
-  const next = await pollUntil(`${name} is started again`, 120, async () => {
-    const found = await pods.mainProcess(name);
-    return found !== old && found;
-  });
-  while (!(await acceptsConnections(address))) await sleep(POLL_INTERVAL_MS);
-  return stopped + (uptimeMs() - (processStartMs(next) ?? 0));
+/** Returns a function that gives the share of this machine's CPU time that has been idle since this call. */
+function startIdleMeter(): () => number {
+  const read = () => {
+    const all = cpus().map(({ times }) => times);
+    const busy = sum(all.map(({ user, nice, sys, irq }) => user + nice + sys + irq));
+    return { busy, idle: sum(all.map(({ idle }) => idle)) };
+  };
+  const before = read();
+  return () => {
+    const { busy, idle } = read();
+    return (100 * (idle - before.idle)) / (idle - before.idle + busy - before.busy);
+  };
 }
 
-/**
- * Returns the start time of a process in milliseconds since boot, or undefined if the process is gone or is a zombie.
- */
-function processStartMs(pid: number): number | undefined {
-  try {
-    const fields = readFileSync(`/proc/${pid}/stat`, "utf8")
-      .replace(/^.*\) /, "")
-      .split(" ");
-    return fields[0] === "Z" ? undefined : Number(fields[19]) * 10;
-  } catch {
-    return undefined;
+/** The baseline runs last, because it leaves the leaders unbalanced. */
+async function measureBaseline(platform: PlatformUnderTest): Promise<number> {
+  const login = await platform.login(USER_SECRET);
+  const port = login.brokers[0]?.split(":")[1] ?? "";
+  let total = 0;
+  for (const broker of BROKERS) {
+    await platform.pods.untilReady("kafka", BROKERS.length);
+    await untilInSync(login, [LOAD.topic]);
+    total += await timeProcessRestart(platform.pods, broker, port);
   }
+  return total;
 }
 
-const uptimeMs = (): number => Number(readFileSync("/proc/uptime", "utf8").split(" ")[0]) * 1000;
+function toMeasurements(rounds: readonly Round[], baseline: number | undefined): BenchMeasurement[] {
+  const how =
+    `The results are medians of ${rounds.length} rolling restarts of three combined nodes with TLS and SCRAM on the local cluster. Each ` +
+    "restart is one run of `up --yes` in a new process, after a change of the heap size. A Job lasts from its creation until it has " +
+    `finished. Kafka's Java producer sends ${LOAD.recordsPerSecond} records a second to ${LOAD.partitions} partitions with its default ` +
+    `settings, which include \`acks=all\`, and runs for ${WARM_UP_MS / 1000} s before each command. A pause is a period in which a ` +
+    "partition acknowledges no record. The baseline is measured once, and is the sum of the three brokers' shutdown and startup times. " +
+    "A shutdown lasts from SIGTERM until the process exits, and a startup lasts until the broker's port answers.";
+  const time = (what: string, read: (round: Round) => number | undefined): BenchMeasurement => ({
+    what,
+    figure: formatMsAsSeconds(median(rounds.flatMap((round) => read(round) ?? []))),
+    how,
+  });
+  const restart = median(rounds.map((round) => round.restart));
+  const jobs = new Set(rounds.flatMap((round) => [...round.jobs.keys()]));
+  const comparison = (bare: number): BenchMeasurement => ({
+    what: "Rolling restart of three brokers, compared with Kafka's own stops and starts",
+    figure: formatTimeRatio(restart, bare),
+    goal: `≤ ${GOAL}×`,
+    met: restart / bare <= GOAL,
+    how,
+  });
+  return [
+    ...(baseline === undefined ? [] : [comparison(baseline)]),
+    time("The whole command", (round) => round.total),
+    time("From the command until the first pod is told to stop", (round) => round.beforeFirstStop),
+    time("From the first stop until the last pod is Ready", (round) => round.restart),
+    time("From the last Ready pod until the command exits", (round) => round.afterLastReady),
+    ...[...jobs].map((name) => time(`The Job \`${name}\``, (round) => round.jobs.get(name))),
+    time("The producer's longest pause of a partition", (round) => round.longestPause),
+    time("The producer's p99 latency", (round) => round.p99),
+    {
+      what: "Idle CPU time of the machine during the command",
+      figure: `${median(rounds.map((round) => round.idlePercent)).toFixed(0)} %`,
+      how,
+    },
+  ];
+}
