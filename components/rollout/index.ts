@@ -72,8 +72,12 @@ export const volumeExpansion = {
     const { stack, rollout, brokers } = context;
     const hasEnsemble = migrationPhaseLayout(stack.coordination).ensemble;
     const ensemble = hasEnsemble ? [{ ...stack.zookeeper, name: stack.names.zookeeper }] : [];
+    const { resources } = context.adminAgent;
+    // This Job and a restart Job can wait for each other, and a ResourceQuota may have room for only one of them.
+    const requests = stack.namespace.quota ? { ...resources.requests, cpu: "0", memory: "0" } : resources.requests;
     return volumeExpansionObjects({
       ...jobArgs(context),
+      agent: { ...context.adminAgent, resources: { ...resources, requests } },
       name: stack.names.volumesJob,
       brokers,
       sets: [...kafkaNodeSets(stack, rollout.firstVoters), ...ensemble],

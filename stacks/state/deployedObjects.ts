@@ -2,6 +2,7 @@
  * Describes the objects that earlier deployments created, as far as a plan needs them. The applied settings do not
  * replace this, because another release may have built different objects from the same settings.
  */
+import type { V1PolicyRule } from "@kubernetes/client-node";
 import { getAtPath, isJsonObject } from "../../components/shared/settings/path.ts";
 import type { StateResources } from "./engineCalls.ts";
 
@@ -10,6 +11,7 @@ export interface DeployedObjects {
   /** The DNS names and IP addresses of each Certificate. */
   readonly certificateNames: ReadonlyMap<string, readonly string[]>;
   readonly serviceAnnotations: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
+  readonly roleRules: ReadonlyMap<string, readonly V1PolicyRule[]>;
 }
 
 export const objectKey = (namespace: string, name: string): string => `${namespace}/${name}`;
@@ -39,6 +41,12 @@ export function extractDeployedObjects(
         key,
         [...stringsIn(read("spec.dnsNames")), ...stringsIn(read("spec.ipAddresses"))],
       ]),
+    ),
+    roleRules: new Map(
+      ofType("kubernetes:rbac.authorization.k8s.io/v1:Role").map(({ key, read }) => {
+        const rules = read("rules");
+        return [key, Array.isArray(rules) ? (rules as V1PolicyRule[]) : []];
+      }),
     ),
     serviceAnnotations: new Map(
       ofType("kubernetes:core/v1:Service").map(({ key, read }) => {
