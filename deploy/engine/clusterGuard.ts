@@ -82,7 +82,7 @@ export async function assertStoredClusterIsOwn(
 }
 
 /** Returns the access that the provider has, which runs in the project's folder and with the engine's variables. */
-function providerAccess(
+export function providerAccess(
   provider: ExportedResource["inputs"],
   env: NodeJS.ProcessEnv,
   workDir: string,

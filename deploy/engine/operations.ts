@@ -15,8 +15,10 @@ import { losesData } from "../plan/dataLoss.ts";
 import { diffFingerprints } from "../plan/fingerprint.ts";
 import { findLiveTopics, type PreviewRun, previewWithLiveTopics, withLiveTopics } from "../plan/livePlan.ts";
 import { findRunningDeploymentWarnings } from "../status/deploymentProgress.ts";
+import type { WatchOptions } from "./clusterWatchers.ts";
 import { type EngineOptions, requireStackFile } from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
+import { cancelKilledOperation, prepareStackForDeployment } from "./killed/cleanup.ts";
 import { withProgramProcess } from "./programProcess.ts";
 import type { OperationResult, Outputs, UpResult } from "./results.ts";
 import { type DeployOptions, type EngineCall, findCachedPreview, runOperation } from "./runOperation.ts";
@@ -125,6 +127,8 @@ async function previewForChecks(
 }
 
 async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResult> {
+  // A plan that the caller has already shown must not change, and the engine reports a lock at once.
+  if (options.plan === undefined) await prepareStackForDeployment(stack, options);
   // The engine detects unexpected changes only after making them, so a preview checks for them first.
   let { plan } = options;
   const { approved } = options;
@@ -192,9 +196,9 @@ export async function outputs(stack: string, options: EngineOptions = {}): Promi
 }
 
 /**
- * Releases the lock that a dead operation left behind. Do not use it on a running operation, because that operation's
- * state may be lost.
+ * Releases the lock that a dead operation left behind, and clears its pending operations. Do not use it on a running
+ * operation, because that operation's state may be lost.
  */
-export async function cancel(stack: string, options: EngineOptions = {}): Promise<void> {
-  await runOperation(stack, "cancel", options, (opened) => opened.cancel());
+export async function cancel(stack: string, options: WatchOptions = {}): Promise<void> {
+  await cancelKilledOperation(stack, options);
 }

@@ -95,5 +95,11 @@ export function connectStackToProgram(stack: Stack, address: string): Stack {
   });
 }
 
+/** Returns a view of the stack whose operations run the engine with these additional variables. */
+export const withEngineVariables = (stack: Stack, env: Readonly<Record<string, string>>): Stack =>
+  withOverrides(stack, {
+    workspace: withOverrides(stack.workspace, { envVars: { ...stack.workspace.envVars, ...env } }),
+  });
+
 const withOverrides = <T extends object>(base: T, overrides: object): T =>
   Object.create(base, Object.getOwnPropertyDescriptors(overrides)) as T;

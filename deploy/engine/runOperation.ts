@@ -14,7 +14,8 @@ import { startActivityWatcher, startAdmissionWatcher, startPodWatcher, type Watc
 import { createEngineEventCollector, type EngineEventSummary } from "./collect.ts";
 import { type OpenedPulumiStack, openPulumiStack, stackFilePath } from "./engine.ts";
 import { readEscDefinition } from "./esc.ts";
-import { connectStackToProgram, type ProgramProcess } from "./programProcess.ts";
+import { startWatchdog } from "./killed/watchdog.ts";
+import { connectStackToProgram, type ProgramProcess, withEngineVariables } from "./programProcess.ts";
 import { redactEngineOutput } from "./redact.ts";
 import { readFailedJobLogs } from "./reports/jobLogs.ts";
 import type { Operation, OperationResult, Outputs } from "./results.ts";
@@ -101,7 +102,7 @@ export const findCachedPreview = (plan: OperationResult): PreviewCacheEntry | un
 /** @param openedStack the stack, if a preview has already opened it */
 export async function runOperation<T>(
   name: string,
-  operation: Operation | "outputs" | "cancel",
+  operation: Operation | "outputs" | "cancel" | "state",
   options: DeployOptions,
   call: (stack: Stack, engine: EngineCall, isNew: boolean) => Promise<T>,
   openedStack?: OpenedPulumiStack,
@@ -120,6 +121,7 @@ export async function runOperation<T>(
     options.onEvent?.(isStopped ? { ...event, stopped: true } : event);
   });
   const begin = performance.now();
+  const watchdog = operation === "outputs" || operation === "cancel" ? undefined : startWatchdog();
   let opened = false;
   try {
     options.signal?.throwIfAborted();
@@ -128,7 +130,8 @@ export async function runOperation<T>(
     // The shared process is not used with ESC, because only a program that the engine starts inherits the ESC
     // variables.
     const address = readEscDefinition(name, options) === undefined ? await options.program?.address : undefined;
-    const stack = address === undefined ? found.stack : connectStackToProgram(found.stack, address);
+    const watched = watchdog ? withEngineVariables(found.stack, watchdog.env) : found.stack;
+    const stack = address === undefined ? watched : connectStackToProgram(watched, address);
     opened = true;
     if (operation === "destroy" || operation === "refresh" || (operation === "up" && options.refresh))
       await (await import("./clusterGuard.ts")).assertStoredClusterIsOwn(name, found.stack, operation, options);
@@ -148,6 +151,7 @@ export async function runOperation<T>(
       events.onEvent(event);
     };
     const value = await call(stack, { ...toEngineCall(options, onEvent), ...(signal ? { signal } : {}) }, isNew);
+    watchdog?.dismiss();
     const { changes, steps, messages, changesOutputs, outputs, ...plans } = events.collected();
     const { restartPlan, topicPlan, userPlan, volumePlan } = isPreview ? plans : EMPTY_SUMMARY;
     const warnings = messages.filter(({ severity }) => severity === "warning");
@@ -188,6 +192,7 @@ export async function runOperation<T>(
     };
     throw classifyEngineFailure(error, context);
   } finally {
+    watchdog?.trigger();
     pods?.stop();
     activity?.stop();
     admission?.stop();

@@ -1,9 +1,10 @@
-/** Implements `refresh`, `outputs` and `cancel`, which work on Pulumi's state and change nothing in the cluster. */
+/** Implements `refresh`, `outputs` and `cancel`, which work on Pulumi's state. */
 import type { ClusterGuardOptions } from "../../engine/clusterGuard.ts";
 import * as operations from "../../engine/operations.ts";
 import { formatStackOutputs } from "../../plan/progress.ts";
 import { requireConfirmation } from "../confirm.ts";
 import { printResult } from "../output.ts";
+import { printMessageEvent } from "./messages.ts";
 import { formatPlanFor, type OperationInput, prepareOperation, withLiveProgress } from "./operation.ts";
 
 export async function runRefresh(input: OperationInput & Pick<ClusterGuardOptions, "clusterIsGone">): Promise<void> {
@@ -27,6 +28,6 @@ export async function runCancel(input: OperationInput): Promise<void> {
     `Release the lock of stack "${stack}"? Do this only if its operation is no longer running.`,
     input,
   );
-  await operations.cancel(stack, options);
+  await operations.cancel(stack, { ...options, onEvent: printMessageEvent });
   printResult({ stack, cancelled: true }, `The lock of stack "${stack}" is released.`, input);
 }

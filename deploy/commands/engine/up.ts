@@ -12,6 +12,7 @@ import { findNetworkWarnings } from "../../cluster/network/warnings.ts";
 import { resolveStackAccess } from "../../cluster/stackAccess.ts";
 import { stackFilePath } from "../../engine/engine.ts";
 import { NotApprovedError, ResourceFailedError } from "../../engine/errors.ts";
+import { prepareStackForDeployment } from "../../engine/killed/cleanup.ts";
 import * as operations from "../../engine/operations.ts";
 import { withProgramProcess } from "../../engine/programProcess.ts";
 import { readReconcileWarnings } from "../../engine/reports/jobLogs.ts";
@@ -22,6 +23,7 @@ import { formatDeployClosing } from "../../progress/closing.ts";
 import { loadStackSettings } from "../../stackSettings.ts";
 import { confirmDataLoss, DataLossNotAllowedError, DryRunEnd, requireConfirmation } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
+import { printMessageEvent } from "./messages.ts";
 import {
   formatPlanFor,
   type OperationInput,
@@ -51,6 +53,8 @@ function snapshotSettings(stack: string, options: UpOptions): string | undefined
 /** Prints the plan and asks the user to confirm it. */
 async function previewAndConfirm(input: UpInput, { options, context }: PreparedOperation): Promise<OperationResult> {
   const { stack, dryRun } = input;
+  if (!dryRun) await prepareStackForDeployment(stack, { ...options, onEvent: printMessageEvent });
+  assertNotStopped(stack, options.signal);
   const previewedSettings = snapshotSettings(stack, options);
   const plan = await operations.preview(stack, options);
   assertNotStopped(stack, options.signal);

@@ -1,0 +1,75 @@
+/** Looks up a pending object in the cluster that its provider in the state refers to. */
+import {
+  createConfiguration,
+  KubernetesObjectApi,
+  PatchStrategy,
+  type RequestContext,
+  type ResponseContext,
+  ServerConfiguration,
+} from "@kubernetes/client-node";
+import { type KubeconfigSource, loadKubeconfig } from "../../../stacks/apiServer/kubeconfig.ts";
+import { describeApiError, ignoreStatus } from "../../../stacks/apiServer/retry.ts";
+import { readStoredText } from "../../../stacks/ownership/footprint.ts";
+import { providerAccess } from "../clusterGuard.ts";
+import type { PendingObject, PendingObjectClient, StateResource } from "./pendingCreates.ts";
+
+const REQUEST_TIMEOUT_MS = 10_000;
+/** The Job's log may explain what happened, so it is kept for a while. */
+const JOB_LIFETIME_SECONDS = 3_600;
+
+function createObjectApi(access: KubeconfigSource): KubernetesObjectApi {
+  const kubeconfig = loadKubeconfig(access);
+  const pre = (request: RequestContext): Promise<RequestContext> => {
+    request.setSignal(AbortSignal.timeout(REQUEST_TIMEOUT_MS));
+    return Promise.resolve(request);
+  };
+  return new KubernetesObjectApi(
+    createConfiguration({
+      baseServer: new ServerConfiguration(kubeconfig.getCurrentCluster()?.server ?? "", {}),
+      authMethods: { default: kubeconfig },
+      promiseMiddleware: [{ pre, post: (response: ResponseContext) => Promise.resolve(response) }],
+    }),
+  );
+}
+
+const toHeader = ({ apiVersion, kind, metadata }: PendingObject) => ({ apiVersion, kind, metadata: { ...metadata } });
+
+const explainFailure =
+  ({ kind, metadata }: PendingObject) =>
+  (error: unknown): never => {
+    throw new Error(`A request for ${kind} ${metadata.name} failed (${describeApiError(error)}).`, { cause: error });
+  };
+
+/** @param resources the state's resources with decrypted secrets, because a kubeconfig may be a secret */
+export function createPendingObjectClient(
+  resources: readonly StateResource[],
+  env: NodeJS.ProcessEnv,
+  workDir: string,
+): PendingObjectClient {
+  const connect = ({ resource }: PendingObject): KubernetesObjectApi | undefined => {
+    const provider = resources.find(({ urn }) => resource.provider?.startsWith(`${urn}::`));
+    if (provider === undefined || readStoredText(provider.inputs, "renderYamlToDirectory")) return undefined;
+    return createObjectApi(providerAccess(provider.inputs, env, workDir));
+  };
+  return {
+    find: async (object) => {
+      const found = await connect(object)
+        ?.read(toHeader(object))
+        .catch(ignoreStatus(404))
+        .catch(explainFailure(object));
+      const { uid, labels = {}, managedFields = [], deletionTimestamp } = found?.metadata ?? {};
+      const fieldManager = managedFields.find(({ manager }) => manager?.startsWith("pulumi-kubernetes"))?.manager;
+      // Another stack's object with the same name differs in a label, such as the environment.
+      const { labels: wanted = {} } = object.resource.inputs?.["metadata"] as { readonly labels?: object };
+      const isOwn = Object.entries(wanted).every(([key, value]) => labels[key] === value);
+      return uid && fieldManager && isOwn && !deletionTimestamp ? { uid, fieldManager } : undefined;
+    },
+    expireJob: async (job) => {
+      const patch = { ...toHeader(job), spec: { ttlSecondsAfterFinished: JOB_LIFETIME_SECONDS } };
+      await connect(job)
+        ?.patch(patch, undefined, undefined, undefined, undefined, PatchStrategy.MergePatch)
+        .catch(ignoreStatus(404))
+        .catch(explainFailure(job));
+    },
+  };
+}

@@ -1,0 +1,118 @@
+/** Finds out who holds a stack's lock. The Pulumi CLI has no command for that, so each kind of backend needs its own way. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { homedir, hostname } from "node:os";
+import { basename, join, resolve } from "node:path";
+import { parse } from "yaml";
+import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
+import { findStateBackend } from "../../commands/target/stateBackend.ts";
+import { determineProgress } from "../../status/deploymentProgress.ts";
+import { type ExportedState, exportState, readHistory } from "../../status/pulumiState.ts";
+import type { EngineOptions } from "../engine.ts";
+import { StackLockedError } from "../errors.ts";
+import { runOperation } from "../runOperation.ts";
+import { runStackCommand } from "./stackCommand.ts";
+
+const READ_TIMEOUT_MS = 20_000;
+
+/** Returns undefined if the state cannot be read, which the operation that follows reports. */
+export const tryExportState = (stack: string, options: EngineOptions): Promise<ExportedState | undefined> =>
+  exportState(stack, { ...options, timeoutMs: READ_TIMEOUT_MS }).catch(() => undefined);
+
+/**
+ * Returns one line for each holder of the lock. The list is also empty if the backend cannot be read, so only the lock
+ * that the engine takes later keeps two operations apart.
+ * @param state the stack's state, if the caller is already reading it
+ */
+export async function findLockHolders(
+  stack: string,
+  options: EngineOptions,
+  state?: Promise<ExportedState | undefined>,
+): Promise<readonly string[]> {
+  const workDir = options.workDir ?? PROJECT_ROOT;
+  const backend = findStateBackend({ ...process.env, ...options.env }, workDir);
+  if (backend === undefined) return [];
+  try {
+    if (backend.startsWith("file://")) return readLockFiles(stack, backend, workDir);
+    if (/^https?:/.test(backend)) return await findCloudOperation(stack, options);
+    const stored = await (state ?? tryExportState(stack, options));
+    return stored && showsUnfinishedOperation(stored) ? await probeLock(stack, options) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** @throws StackLockedError */
+export async function assertStackUnlocked(
+  stack: string,
+  options: EngineOptions,
+  state?: Promise<ExportedState | undefined>,
+): Promise<void> {
+  const holders = await findLockHolders(stack, options, state);
+  if (holders.length > 0) throw new StackLockedError(stack, holders, options.target);
+}
+
+/** Whether a line of {@link findLockHolders} refers to a process that still exists on this machine. */
+export function isHolderRunningHere(holder: string): boolean {
+  const [, host, pid] = /@(\S+) \(pid (\d+)\)/.exec(holder) ?? [];
+  try {
+    return host === hostname() && process.kill(Number(pid), 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "EPERM";
+  }
+}
+
+interface LockFile {
+  readonly username: string;
+  readonly hostname: string;
+  readonly pid: number;
+  readonly timestamp: string;
+}
+
+const readYaml = (file: string): Readonly<Record<string, unknown>> =>
+  existsSync(file) ? (parse(readFileSync(file, "utf8")) as Record<string, unknown>) : {};
+
+function readLockFiles(stack: string, backend: string, workDir: string): string[] {
+  const path = backend.replace(/^file:\/\/|\?.*/g, "").replace(/^~/, homedir());
+  const root = join(resolve(workDir, path), ".pulumi");
+  // The legacy layout has no folders for projects.
+  const hasProjects = readYaml(join(root, "meta.yaml"))["version"] === 1;
+  const project = stack.split("/").at(-3) ? stack.split("/").at(-2) : readYaml(join(workDir, "Pulumi.yaml"))["name"];
+  const folder = join(root, "locks", ...(hasProjects ? ["organization", String(project)] : []), basename(stack));
+  const files = existsSync(folder) ? readdirSync(folder).filter((file) => file.endsWith(".json")) : [];
+  return files.map((file) => {
+    const lock = JSON.parse(readFileSync(join(folder, file), "utf8")) as LockFile;
+    return `created by ${lock.username}@${lock.hostname} (pid ${lock.pid}) at ${lock.timestamp.replace(/\.\d+/, "")}`;
+  });
+}
+
+/** The history is read first, because `pulumi stack` loads the whole state and does not tell a preview from an update. */
+async function findCloudOperation(stack: string, options: EngineOptions): Promise<string[]> {
+  const history = await readHistory(stack, { ...options, timeoutMs: READ_TIMEOUT_MS });
+  const latest = history.find(({ kind }) => kind !== "preview");
+  if (latest?.result !== "in-progress") return [];
+  const { value } = await runOperation(stack, "state", options, (opened) => runStackCommand(opened, ["stack"]));
+  const [, since, author] = / in progress:\s+Started: (.+)\s+Requested By: (.+)/.exec(value) ?? [];
+  return since === undefined ? [] : [`${latest.kind} requested by ${author}, started ${since}`];
+}
+
+const showsUnfinishedOperation = (state: ExportedState): boolean =>
+  (state.pending_operations ?? []).length > 0 || determineProgress(state, undefined) === "unfinished";
+
+const MISSING_RESOURCE_URN = "urn:pulumi:none::none::kafka:index:LockProbe::none";
+
+/**
+ * Asks a backend such as S3 or PostgreSQL, whose locks only the CLI can read. The CLI locks the stack before it previews
+ * a refresh, and the preview then fails on the missing target, so nothing is written. This holds a free lock for a
+ * moment, so it is done only after an unfinished operation.
+ */
+export async function probeLock(stack: string, options: EngineOptions): Promise<readonly string[]> {
+  try {
+    await runOperation(stack, "state", options, async (opened, { configFile }) => {
+      const config = configFile === undefined ? [] : ["--config-file", configFile];
+      await runStackCommand(opened, ["refresh", "--yes", "--target", MISSING_RESOURCE_URN, ...config]);
+    });
+  } catch (error) {
+    if (error instanceof StackLockedError) return error.holders;
+  }
+  return [];
+}

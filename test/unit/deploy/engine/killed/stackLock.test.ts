@@ -1,0 +1,97 @@
+import assert from "node:assert/strict";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { hostname, tmpdir } from "node:os";
+import { delimiter, dirname, join } from "node:path";
+import { findLockHolders } from "../../../../../deploy/engine/killed/stackLock.ts";
+import { cancel, type EngineOptions } from "../../../../../deploy/index.ts";
+import { Workstation } from "../../../../support/releasedForms/workstation.ts";
+
+const LOCK = { pid: 7, username: "ci", hostname: "runner", timestamp: "2027-01-01T10:00:00.5Z" };
+const HOLDER = "created by ci@runner (pid 7) at 2027-01-01T10:00:00Z";
+const PENDING_STATE = `echo '{"deployment":{"pending_operations":[{}]}}'`;
+
+describe("the lock of a stack", () => {
+  let workDir: string;
+  const write = (path: string, content: string): void => {
+    mkdirSync(dirname(join(workDir, path)), { recursive: true });
+    writeFileSync(join(workDir, path), content, { mode: 0o755 });
+  };
+  /** @param answers the branches of a shell `case` over the arguments of the Pulumi CLI */
+  function withCli(backend: string, answers = ""): EngineOptions {
+    write(
+      "bin/pulumi",
+      `#!/bin/sh\necho "$*" >> "${workDir}/calls"\ncase "$*" in\nversion) echo v3.230.0 ;;\n${answers}\nesac\n`,
+    );
+    const PATH = [join(workDir, "bin"), "/bin"].join(delimiter);
+    return { workDir, env: { PULUMI_BACKEND_URL: backend, PATH } };
+  }
+  const calls = (): string => readFileSync(join(workDir, "calls"), "utf8");
+  beforeEach(() => {
+    workDir = mkdtempSync(join(tmpdir(), "stack-lock-"));
+    write("Pulumi.yaml", "name: project\n");
+  });
+  afterEach(() => {
+    rmSync(workDir, { recursive: true });
+  });
+
+  it("is read from a folder in both layouts", async () => {
+    const options = withCli("file://./state?no_tmp_dir=true");
+    write("state/.pulumi/locks/old/a.json", JSON.stringify(LOCK));
+    assert.deepEqual(await findLockHolders("old", options), [HOLDER]);
+    write("state/.pulumi/meta.yaml", "version: 1\n");
+    write("state/.pulumi/locks/organization/project/shop/a.json", JSON.stringify(LOCK));
+    for (const stack of ["shop", "organization/project/shop"])
+      assert.deepEqual(await findLockHolders(stack, options), [HOLDER]);
+    for (const stack of ["old", "organization/other/shop"]) assert.deepEqual(await findLockHolders(stack, options), []);
+  });
+
+  it("is probed in a bucket only after an unfinished operation", async () => {
+    const locked = `refresh*) printf 'error: the stack is currently locked by 1 lock(s).\\n  s3://a: ${HOLDER}' >&2; exit 1 ;;`;
+    assert.deepEqual(await findLockHolders("shop", withCli("s3://a", `"stack export"*) echo {} ;;\n${locked}`)), []);
+    assert.doesNotMatch(calls(), /refresh/);
+    const options = withCli("s3://a", `"stack export"*) ${PENDING_STATE} ;;\n${locked}`);
+    assert.deepEqual(await findLockHolders("shop", options), [`s3://a: ${HOLDER}`]);
+  });
+
+  it("is held in Pulumi Cloud by an operation in progress, unless that is a preview", async () => {
+    const holders = (kind: string, result: string) => {
+      const history = `"stack history"*) echo '${JSON.stringify([{ kind, result }])}' ;;`;
+      const summary = `"stack --stack"*) printf '    Update in progress:\\n\\tStarted: 3 minutes ago\\n\\tRequested By: ci\\n' ;;`;
+      return findLockHolders("shop", withCli("https://pulumi.example", `${history}\n${summary}`));
+    };
+    assert.deepEqual(await holders("update", "in-progress"), ["update requested by ci, started 3 minutes ago"]);
+    assert.deepEqual(await holders("update", "failed"), []);
+    assert.deepEqual(await holders("preview", "in-progress"), []);
+  });
+
+  it("is released without a look at the state if its holder still runs on this machine", async () => {
+    write(".pulumi/locks/shop/a.json", JSON.stringify({ ...LOCK, pid: process.pid, hostname: hostname() }));
+    await cancel("shop", withCli("file://.", `"stack export"*) ${PENDING_STATE} ;;`));
+    assert.match(calls(), /^cancel /m);
+    assert.doesNotMatch(calls(), /export|import/);
+  });
+
+  describe("in a command", () => {
+    const workstation = new Workstation();
+    before(() => workstation.open());
+    after(() => {
+      workstation.close();
+    });
+    const runLocked = (line: string) => {
+      write(".pulumi/locks/shop/a.json", JSON.stringify(LOCK));
+      return workstation.run(line, { answer: "y", env: { PULUMI_BACKEND_URL: `file://${workDir}` } });
+    };
+
+    for (const line of ["up shop", "migrate shop security"]) {
+      it(`stops ${line} before the preview`, async () => {
+        const { status, stderr, effects } = await runLocked(line);
+        assert.deepEqual([status, effects], [6, []]);
+        assert.match(stderr, /ci@runner \(pid 7\) at 2027.*cancel shop/s);
+      });
+    }
+
+    it("does not stop a dry run", async () => {
+      assert.match((await runLocked("up shop --dry-run")).effects.join(), /preview shop$/);
+    });
+  });
+});
