@@ -19,13 +19,16 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { clearPendingOperations } from "../../deploy/engine/killed/pendingOperations.ts";
 import { probeLock } from "../../deploy/engine/killed/stackLock.ts";
-import { cancel, type DeployEvent, StackLockedError, type UpOptions, up } from "../../deploy/index.ts";
+import { cancel, type DeployEvent, preview, StackLockedError, type UpOptions, up } from "../../deploy/index.ts";
 import { ensurePulumiEngine } from "../../local/index.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { describeOnLinux } from "../support/linuxOnly.ts";
 import { projectPath } from "../support/paths.ts";
 
 const PASSWORD = "a-password-in-the-state";
+/** The provider stores a Secret's data in this form. */
+const ENCODED_PASSWORD = btoa(PASSWORD);
+const PENDING_OR_PLAIN = new RegExp(`pending_operations|${PASSWORD}|${ENCODED_PASSWORD}`);
 const PROGRAM = `
 const k8s = require("@pulumi/kubernetes");
 const provider = new k8s.Provider("files", { renderYamlToDirectory: "files", kubeconfig: "" });
@@ -135,9 +138,9 @@ describeOnLinux("an update that is killed while it creates an object", function 
     const before = plainResources();
     await cancel("dev", options());
     assert.deepEqual(messages, ["Cleared 1 pending operation of a killed deployment."]);
-    assert.doesNotMatch(readState(), new RegExp(`pending_operations|${PASSWORD}`));
+    assert.doesNotMatch(readState(), PENDING_OR_PLAIN);
     assert.deepEqual(plainResources(), before);
-    assert.ok(JSON.stringify(before).includes(PASSWORD));
+    assert.ok(JSON.stringify(before).includes(ENCODED_PASSWORD));
   });
 
   it("is not reported as locked afterwards, and the probe writes nothing", async () => {
@@ -158,7 +161,12 @@ describeOnLinux("an update that is killed while it creates an object", function 
     await clearPendingOperations("dev", { ...options(), keepsPlan: true }, connect);
     assert.equal(readState(), before);
     await clearPendingOperations("dev", options(), connect);
-    assert.doesNotMatch(readState(), new RegExp(`pending_operations|${PASSWORD}`), messages.join("\n"));
+    assert.doesNotMatch(readState(), PENDING_OR_PLAIN, messages.join("\n"));
+    const { steps } = await preview("dev", options("first,third"));
+    assert.deepEqual(
+      steps.map(({ op, name }) => `${op} ${name}`),
+      ["update third"],
+    );
     await up("dev", options());
     assert.deepEqual(["first", "third"].map(manifestOf).map(existsSync), [true, false]);
   });
@@ -170,6 +178,6 @@ describeOnLinux("an update that is killed while it creates an object", function 
     await up("dev", options("first,fourth"));
     assert.doesNotMatch(messages.join("\n"), /Attempting to deploy/);
     assert.doesNotMatch(readState(), /pending_operations/);
-    assert.match(readFileSync(manifestOf("fourth"), "utf8"), new RegExp(PASSWORD));
+    assert.match(readFileSync(manifestOf("fourth"), "utf8"), new RegExp(ENCODED_PASSWORD));
   });
 });
