@@ -51,11 +51,13 @@ export async function assertStackUnlocked(
   if (holders.length > 0) throw new StackLockedError(stack, holders, options.target);
 }
 
-/** Whether a line of {@link findLockHolders} refers to a process that still exists on this machine. */
+/** Whether a line of {@link findLockHolders} refers to a process that is still running on this machine. */
 export function isHolderRunningHere(holder: string): boolean {
   const [, host, pid] = /@(\S+) \(pid (\d+)\)/.exec(holder) ?? [];
   try {
-    return host === hostname() && process.kill(Number(pid), 0);
+    if (host !== hostname() || !process.kill(Number(pid), 0)) return false;
+    // A killed process stays listed as a zombie until it is reaped, which may never happen in a container.
+    return process.platform !== "linux" || !/^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, "utf8"));
   } catch (error) {
     return (error as NodeJS.ErrnoException).code === "EPERM";
   }
