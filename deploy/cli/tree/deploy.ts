@@ -114,7 +114,8 @@ const cancel: CommandDefinition = {
   name: "cancel",
   summary: "Release the lock of a killed operation",
   details:
-    "Make sure that the operation has ended. If it is still running, its changes may be missing from the state afterwards.",
+    "Make sure that the operation has ended. If it is still running, its changes may be missing from the state afterwards. " +
+    "The command also clears the operation's pending steps from the state.",
   stack: {},
   options: [YES_OPTION, JSON_OPTION, ...CLUSTER_OPTIONS],
   examples: ["cancel shop"],

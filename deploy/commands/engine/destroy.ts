@@ -1,6 +1,7 @@
 /** Implements `destroy`. */
 import { colorsFor } from "../../cli/colors.ts";
 import type { ClusterGuardOptions } from "../../engine/clusterGuard.ts";
+import { assertStackUnlocked } from "../../engine/killed/stackLock.ts";
 import * as operations from "../../engine/operations.ts";
 import { destroyedData } from "../../index.ts";
 import { formatOperationSummary } from "../../plan/progress.ts";
@@ -14,6 +15,7 @@ export async function runDestroy(input: OperationInput & Pick<ClusterGuardOption
   const { stack } = input;
   const { context, ...prepared } = await prepareOperation({ ...input, usesStoredProvider: true });
   const options = { ...prepared.options, clusterIsGone: input.clusterIsGone };
+  if (!input.dryRun) await assertStackUnlocked(stack, options);
   const plan = await operations.previewDestroy(stack, options);
   assertNotStopped(stack, options.signal);
   if (input.dryRun) {

@@ -1,6 +1,7 @@
 /** Implements `upgrade`, `rotate` and `migrate`, which take the next step of a change that needs several deployments. */
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import { UsageError } from "../../cli/definition.ts";
+import { assertStackUnlocked } from "../../engine/killed/stackLock.ts";
 import * as operations from "../../engine/operations.ts";
 import {
   applyProcedureStep,
@@ -44,6 +45,8 @@ async function replaceVolumes(input: StepInput): Promise<void> {
       "A volume migration has no step back. To return, restore the previous kafka.storage in the stack file, and migrate again.",
     );
   const { engine, context } = await resolveEngineTarget(stack, input);
+  // The migration deletes the StatefulSet before it deploys, so a lock must not be found only then.
+  if (!input.dryRun) await assertStackUnlocked(stack, engine);
   // Only the engine is stopped gracefully. Before and after it runs, a signal exits this process and any Job keeps
   // running.
   const up = async (options: operations.UpOptions): Promise<void> => {

@@ -82,7 +82,7 @@ describe("the lock of a stack", () => {
       return workstation.run(line, { answer: "y", env: { PULUMI_BACKEND_URL: `file://${workDir}` } });
     };
 
-    for (const line of ["up shop", "migrate shop security"]) {
+    for (const line of ["up shop", "migrate shop security", "migrate shop volumes", "destroy shop"]) {
       it(`stops ${line} before the preview`, async () => {
         const { status, stderr, effects } = await runLocked(line);
         assert.deepEqual([status, effects], [6, []]);
