@@ -434,7 +434,7 @@ endurance/recovery:
   last: {passed: 1, seconds: 221, date: 2026-12-31, commit: "c64ad516"}
 endurance/releasedBrokers:
   class: rotation
-  folders: [components/brokers, components/shared/statefulSets.ts, components/rollout/restartObjects.ts]
+  folders: [components/brokers, components/shared/statefulSets.ts, components/restartJobs.ts]
 endurance/releasedCommands:
   class: rotation
   folders: [deploy/cli, deploy/commands]
@@ -459,6 +459,9 @@ endurance/renderedLogLevels:
   class: rotation
   folders: [kafka/logLevels.ts]
   last: {passed: 3, seconds: 34, date: 2026-12-29, commit: "b3a61222"}
+endurance/renderedRollout:
+  class: rotation
+  folders: [deploy/render]
 endurance/renderedVerboseLogs:
   class: rotation
   folders: [kafka/logLevels.ts]
@@ -467,6 +470,9 @@ endurance/renewals:
   class: rotation
   folders: [components/rollout/job/renewals, components/certificates, components/rollout/job/restart]
   last: {passed: 1, seconds: 344, date: 2026-12-29, commit: "4fd25486"}
+endurance/restartCommand:
+  class: rotation
+  folders: [deploy/cluster/restart, deploy/commands/restart]
 endurance/restartOrder:
   class: rotation
   folders: [components/rollout/job/restart, deploy/status, stacks/state/podWork.ts]
@@ -547,6 +553,9 @@ engine/javaFlags:
   class: rotation
   folders: [kafka/java]
   last: {passed: 5, seconds: 5, date: 2026-12-30, commit: "d7b0b6bb"}
+engine/killedUpdate:
+  class: rotation
+  folders: [deploy/engine]
 engine/localCluster:
   class: rotation
   folders: [local/cluster, local/build]

@@ -6,7 +6,7 @@ import { isDynamicQuorum } from "../../kafka/quorum.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
 import { buildAllNodeSetArgs, isNodeSetProtected, sidecarRuntime } from "../nodeSets.ts";
-import { withRestartJob } from "../rollout/restartObjects.ts";
+import { withRestartJob } from "../restartJobs.ts";
 import { votersConfigMapName } from "../shared/statefulSets.ts";
 import { CLUSTER_ID_COMPONENT, clusterIdObjects } from "./clusterIdObjects.ts";
 import { nodeMetricsObjects } from "./metricsObjects.ts";

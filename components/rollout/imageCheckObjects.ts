@@ -27,6 +27,7 @@ import {
 import { type CheckedWorkload, type ImageProbe, listImageProbes } from "./imageProbes.ts";
 import { checkImagesCommand } from "./job/index.ts";
 import type { ImageCheckSpec } from "./job/preflight/images.ts";
+import { ROLLOUT_ACCOUNT } from "./names.ts";
 
 export interface ImageCheckArgs {
   /** The name of the preflight's ServiceAccount. */
@@ -125,7 +126,13 @@ export function applicationImageCheckObjects(args: ImageCheckArgs, after: readon
     labels,
     name: "kafka-application-images",
     agent: apiOnlyAgentRuntime(agent, name),
-    run: { ...checkImagesCommand.withInput({ checks }), brokers, inputs: {}, apiToken: true },
+    run: {
+      ...checkImagesCommand.withInput({ checks }),
+      brokers,
+      inputs: {},
+      apiToken: true,
+      usesLease: name === ROLLOUT_ACCOUNT,
+    },
     subject: null,
     deadline: checks.length * IMAGE_DOWNLOAD_MS + JOB_OVERHEAD_MS,
     after: [...after, ...objectIds(deployments)],

@@ -65,7 +65,7 @@ export const volumeSizesAnnotation = (storage: NodeStorageSettings): Record<stri
 
 /**
  * The update strategy of brokers, controllers and ZooKeeper. Kubernetes' rolling update would stop a healthy pod while
- * another pod is down, so a Job restarts the pods instead (see components/rollout/restartObjects.ts). A pod that is
+ * another pod is down, so a Job restarts the pods instead (see components/restartJobs.ts). A pod that is
  * lost in the meantime comes back with the new template, which matches the new ConfigMap.
  */
 export const NODE_UPDATE_STRATEGY = { type: "OnDelete" } as const;

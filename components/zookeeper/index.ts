@@ -6,7 +6,7 @@ import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
 import { buildAllNodeSetArgs, isNodeSetProtected, kafkaNodeSets } from "../nodeSets.ts";
-import { withRestartJob } from "../rollout/restartObjects.ts";
+import { withRestartJob } from "../restartJobs.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { usesZooKeeperTls } from "./ensembleTls.ts";
 import { kraftMigrationObjects } from "./migrationObjects.ts";

@@ -45,6 +45,8 @@ export function diagnoseContainers({ metadata, spec, status }: Pod): ContainerFa
   const { name = "", namespace = "", labels = {} } = metadata ?? {};
   const app = labels["app"] ?? "";
   const section = SETTINGS_SECTION_BY_APP[app];
+  // A restart Job gives up on a failing node by itself.
+  const stopFirst = section === undefined ? ` ${STOP_FIRST}` : "";
   const containers = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])];
   const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
   return statuses.flatMap((containerStatus): ContainerFailure[] => {
@@ -54,20 +56,20 @@ export function diagnoseContainers({ metadata, spec, status }: Pod): ContainerFa
     if (isImagePullFailing(containerStatus)) {
       const other = app === "kafka-agent" || isConnectorRestartsName(app) ? "agent.image" : "the setting of this image";
       const remedy = imagePullRemedy(section === undefined ? other : imageSettingPath(app, containerName));
-      return [{ text: `${subject} cannot pull "${container?.image ?? ""}". ${remedy} ${STOP_FIRST}`, isUrgent: true }];
+      return [{ text: `${subject} cannot pull "${container?.image ?? ""}". ${remedy}${stopFirst}`, isUrgent: true }];
     }
     if (ranOutOfMemory(containerStatus)) {
       const limit = container?.resources?.limits?.["memory"] ?? "none";
       const raise = isConnectorRestartsName(app) ? RAISE_SIDECAR_MEMORY : memoryRemedy(section, containerName);
       const remedy = `${raise}, and deploy again.`;
-      return [{ text: `${subject} was OOMKilled (memory limit: ${limit}). ${remedy} ${STOP_FIRST}`, isUrgent: true }];
+      return [{ text: `${subject} was OOMKilled (memory limit: ${limit}). ${remedy}${stopFirst}`, isUrgent: true }];
     }
     // Other components may crash until the brokers are up.
     if (section === undefined || !isCrashLooping(containerStatus)) return [];
     const logs = `\`kubectl -n ${namespace} logs ${name} -c ${containerName} --previous\` shows why.`;
     const flags = containerName === "kafka" ? `, such as ${section}.jvmOptions,` : "";
     const remedy = `If a setting${flags} is the cause, correct it and deploy again.`;
-    return [{ text: `${subject} keeps crashing. ${logs} ${remedy} ${STOP_FIRST}`, isUrgent: false }];
+    return [{ text: `${subject} keeps crashing. ${logs} ${remedy}${stopFirst}`, isUrgent: false }];
   });
 }
 

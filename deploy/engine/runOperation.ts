@@ -1,5 +1,6 @@
 import { dirname, resolve } from "node:path";
 import type { EngineEvent, Stack } from "@pulumi/pulumi/automation/index.js";
+import { completeCommands } from "../../kafka/values/commandLine.ts";
 import { listStackFileNames } from "../../stacks/settings/files/stackNames.ts";
 import type { AffectedOptions } from "../affected/find.ts";
 import {
@@ -154,7 +155,9 @@ export async function runOperation<T>(
     watchdog?.dismiss();
     const { changes, steps, messages, changesOutputs, outputs, ...plans } = events.collected();
     const { restartPlan, topicPlan, userPlan, volumePlan } = isPreview ? plans : EMPTY_SUMMARY;
-    const warnings = messages.filter(({ severity }) => severity === "warning");
+    const warnings = messages
+      .filter(({ severity }) => severity === "warning")
+      .map((warning) => ({ ...warning, text: completeCommands(warning.text, name, options.target) }));
     const seconds = Math.round((performance.now() - begin) / 100) / 10;
     const result: OperationResult = {
       stack: name,

@@ -1,26 +1,17 @@
 /** Lists the running Jobs of deployments, and the Job that holds the Lease for moving replicas and stopping pods. */
 import type { V1Job } from "@kubernetes/client-node";
 import { OPERATIONS_LEASE } from "../../components/shared/jobs/operationsLease.ts";
+import { currentHolder } from "../../components/shared/runtime/lease.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import type { StatusContext } from "./context.ts";
 import type { ChangeStatus } from "./report.ts";
 
-interface Lease {
-  readonly spec?: {
-    readonly holderIdentity?: string;
-    readonly renewTime?: string;
-    readonly leaseDurationSeconds?: number;
-  };
-}
-
 /** Returns undefined if the Lease is free. A 403 is not reported, because Kubernetes' role `view` does not cover Leases. */
 export async function readLeaseHolderName({ kubernetes, namespace, skip }: StatusContext): Promise<string | undefined> {
   const place = { group: "coordination.k8s.io", version: "v1", plural: "leases", namespace, name: OPERATIONS_LEASE };
-  const request = kubernetes.custom.getNamespacedCustomObject(place) as Promise<Lease>;
+  const request = kubernetes.custom.getNamespacedCustomObject(place) as Promise<Parameters<typeof currentHolder>[0]>;
   const lease = await request.catch(ignoreStatus(403, 404)).catch(skip("the Jobs of commands and CronJobs"));
-  const { holderIdentity, renewTime = "", leaseDurationSeconds = 0 } = lease?.spec ?? {};
-  const isHeld = Date.parse(renewTime) + leaseDurationSeconds * 1000 > Date.now();
-  return isHeld && holderIdentity ? holderIdentity : undefined;
+  return currentHolder(lease);
 }
 
 /** @param holder may be missing from `jobs`, because the Jobs of commands lack the platform's labels */

@@ -5,8 +5,11 @@ import { connectorRestartsName } from "../../components/connect/autoRestart.ts";
 import { SWITCHED_OVER_CONNECTOR_KEY } from "../../components/connect/config/connector.ts";
 import { CONNECT_APP } from "../../components/connect/connectors.ts";
 import { ConnectRestClient } from "../../components/connect/job/rest.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { runCommandInProcess } from "../support/processes/inProcessCommand.ts";
 import { type PluginServer, startPluginServer } from "../support/processes/pluginServer.ts";
 
 const TOPIC = "orders";
@@ -148,6 +151,13 @@ describe("automatic restarts of connectors", function () {
   it("skip a paused connector, a switched-over connector and a connector that has opted out", async () => {
     assert.deepEqual(await readStates(), { ...FAILED_STATES, recovering: "RUNNING RUNNING" });
     assert.doesNotMatch(await readRestartsLog(), /restarted (?!recovering)/);
+  });
+
+  it("can be requested from the command line for a connector that has opted out", async () => {
+    const { kubeconfig } = embeddedClusterPaths(cacheFolder());
+    const flags = ["--connector", "opted-out", "--failed", "--yes", "--kubeconfig", kubeconfig];
+    const { status, stderr } = await runCommandInProcess("restart", [platform.stack.configFile, ...flags]);
+    assert.deepEqual([status, (await readStates())["opted-out"]], [0, "RUNNING RUNNING"], stderr);
   });
 
   it("can be disabled without a worker restart", async () => {

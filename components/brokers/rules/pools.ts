@@ -137,7 +137,7 @@ export const POOL_LAYOUT_RULES: readonly SettingsRule[] = [
   },
 ];
 
-export const POOL_UNSUPPORTED_RULE: SettingsRule = {
+const POOL_UNSUPPORTED_RULE: SettingsRule = {
   id: "pool-unsupported",
   severity: ALWAYS_ERROR,
   overridable: false,

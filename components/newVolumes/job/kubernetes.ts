@@ -61,11 +61,14 @@ type StatefulSet = KubernetesObjectJson<V1StatefulSet> & HasReplicaCountSpec;
 function findStatefulSetProblem(set: StatefulSet | undefined, desired: DesiredBrokerVolumes): string | undefined {
   const name = `StatefulSet ${desired.set}`;
   if (set === undefined || set.metadata.deletionTimestamp !== undefined) return `there is no ${name}`;
-  const { spec } = set;
+  const { spec, status } = set;
   if (!claimTemplatesMatch(spec.volumeClaimTemplates ?? [], desired))
     return `${name} has different volume claim templates`;
   if (spec.replicas !== desired.replicas) return `${name} has ${spec.replicas} replicas, expected ${desired.replicas}`;
-  return undefined;
+  // Kubernetes itself restarts the pods of a StatefulSet that an earlier release has deployed.
+  const isRolled =
+    status?.observedGeneration === set.metadata.generation && status?.updatedReplicas === status?.replicas;
+  return isRolled || spec.updateStrategy?.type === "OnDelete" ? undefined : `${name} is in a rolling restart`;
 }
 
 export function createBrokerVolumeClient(api: ApiServerClient, desired: DesiredBrokerVolumes): BrokerVolumeClient {

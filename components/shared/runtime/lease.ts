@@ -60,7 +60,7 @@ export function readLeaseHolder({ JOB_NAME: name, JOB_UID: uid }: NodeJS.Process
 const microTimeNow = (): string => new Date().toISOString().replace("Z", "000Z");
 
 /** Returns the name of the Job that holds the Lease, or undefined if the Lease is free. */
-function currentHolder(lease: Lease | undefined): string | undefined {
+export function currentHolder(lease: Pick<Lease, "spec"> | undefined): string | undefined {
   const { holderIdentity, renewTime = "", leaseDurationSeconds = 0 } = lease?.spec ?? {};
   return holderIdentity && Date.parse(renewTime) + leaseDurationSeconds * 1000 > Date.now()
     ? holderIdentity

@@ -1,6 +1,8 @@
 /** Implements `up`, which shows the plan, asks for confirmation and deploys. */
+
 import { formatAffected } from "../../affected/format.ts";
 import { colorsFor } from "../../cli/colors.ts";
+import { formatClusterFlags } from "../../cli/formatClusterFlags.ts";
 import { fitsOnScreen, wrapLines, wrapProse } from "../../cli/wrapLines.ts";
 import {
   findFailingComponents,
@@ -110,7 +112,7 @@ async function printDeployment(input: UpInput, options: UpOptions, result: UpRes
       : []),
     // Somebody who was asked has just read the losses.
     ...(input.isReleasedForm || input.yes || input.approved ? formatPlanDataLosses(result, colors) : []),
-    ...(input.isReleasedForm ? [] : [formatDeployClosing(result, colors)]),
+    ...(input.isReleasedForm ? [] : [formatDeployClosing(result, colors, formatClusterFlags(input))]),
   ];
   printResult(
     { ...losses(result), ...result, warnings: [...result.warnings, ...jobWarnings], waiting: warnings },

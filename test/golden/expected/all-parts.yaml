@@ -1153,7 +1153,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - balance
-                      - '{"action":"scheduled","replicas":3,"volumeBytes":21474836480,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","renewals":"kafka-renewals","balance":"kafka-balance"},"nodeSets":["kafka","kafka-controller","zookeeper"]}'
+                      - '{"action":"scheduled","replicas":3,"volumeBytes":21474836480,"within":10,"throttle":52428800,"keepFree":0.1}'
                       - --timeout
                       - 14400000ms
                       - --client-config
@@ -1161,6 +1161,14 @@ resources:
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                      - name: JOB_NAME
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                      - name: JOB_UID
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                     image: docker.io/library/node:24.21.0-bookworm-slim
                     resources:
                       limits:
@@ -1271,21 +1279,20 @@ resources:
           kafka-platform/system: kafka
       rules:
         - apiGroups:
-            - batch
+            - coordination.k8s.io
           resources:
-            - jobs
+            - leases
           verbs:
-            - list
+            - create
         - apiGroups:
-            - apps
+            - coordination.k8s.io
           resourceNames:
-            - kafka
-            - kafka-controller
-            - zookeeper
+            - kafka-operations
           resources:
-            - statefulsets
+            - leases
           verbs:
             - get
+            - patch
         - apiGroups:
             - ""
           resourceNames:
@@ -1338,7 +1345,6 @@ resources:
       - brokers-broker-0
       - brokers-broker-1
       - brokers-broker-2
-      - brokers-budget
       - brokers-config
       - brokers-external-bootstrap
       - brokers-external-broker-0
@@ -1364,6 +1370,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=20Gi
           pulumi.com/deletionPropagationPolicy: background
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka
           app.kubernetes.io/managed-by: pulumi
@@ -1654,9 +1661,7 @@ resources:
                 configMap:
                   name: kafka-metrics-78caad8a
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -1668,6 +1673,144 @@ resources:
               resources:
                 requests:
                   storage: 20Gi
+  kafka:index:KafkaBrokers$kubernetes:batch/v1:Job::brokers-restart:
+    parent: brokers
+    provider: kubernetes
+    dependsOn:
+      - brokers-budget
+      - brokers-nodes
+      - namespace
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1380s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-restart-brokers-1ed282f2
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      spec:
+        activeDeadlineSeconds: 1320
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: dev
+              kafka-platform/system: kafka
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: restart-outdated
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - restart-outdated
+                  - '{"role":"brokers","sets":[{"name":"kafka","replicas":3,"firstId":0,"existing":0,"restart":"changed"}],"startTimeout":4500000,"checks":true}'
+                  - --timeout
+                  - 1200000ms
+                  - --client-config
+                  - /etc/kafka-platform/login/client.properties
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: secrets-0
+                    mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-rollout
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaBrokers$kubernetes:core/v1:ConfigMap::brokers-config:
     parent: brokers
     provider: kubernetes
@@ -3212,7 +3355,6 @@ resources:
     dependsOn:
       - cluster
       - controllers-account
-      - controllers-budget
       - controllers-config
       - controllers-headless
       - namespace
@@ -3231,6 +3373,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=10Gi
           pulumi.com/deletionPropagationPolicy: background
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka-controller
           app.kubernetes.io/managed-by: pulumi
@@ -3473,9 +3616,7 @@ resources:
                 configMap:
                   name: kafka-metrics-78caad8a
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -3487,6 +3628,144 @@ resources:
               resources:
                 requests:
                   storage: 10Gi
+  kafka:index:KafkaControllers$kubernetes:batch/v1:Job::controllers-restart:
+    parent: controllers
+    provider: kubernetes
+    dependsOn:
+      - controllers-budget
+      - controllers-nodes
+      - namespace
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1080s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-restart-controllers-ddfbfc33
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      spec:
+        activeDeadlineSeconds: 1020
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: dev
+              kafka-platform/system: kafka
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: restart-outdated
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - restart-outdated
+                  - '{"role":"controllers","sets":[{"name":"kafka-controller","replicas":3,"firstId":100,"existing":0,"restart":"changed"}],"startTimeout":1020000,"checks":true}'
+                  - --timeout
+                  - 900000ms
+                  - --client-config
+                  - /etc/kafka-platform/login/client.properties
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: secrets-0
+                    mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-rollout
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaControllers$kubernetes:core/v1:ConfigMap::controllers-config:
     parent: controllers
     provider: kubernetes
@@ -3715,7 +3994,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: ksqldb-volumes-49a6ca03
+        name: ksqldb-volumes-96dec367
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3757,7 +4036,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - '{"claims":[{"name":"data-ksqldb-0","size":"10Gi"}],"isNew":false}'
+                  - '{"claims":[{"name":"data-ksqldb-0","size":"10Gi","template":["ksqldb","data"]}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -3870,6 +4149,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - ksqldb
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaKsqldb$kafka:index:KafkaVolumes$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::ksqldb-volumes-binding:
     parent: ksqldb-volumes
     provider: kubernetes
@@ -5738,7 +6025,7 @@ resources:
                 labels:
                   namespace: kafka
                 record: kafka_available
-              - expr: max by (namespace, statefulset) (kube_statefulset_status_update_revision{namespace="kafka",statefulset=~"kafka|kafka-controller|zookeeper"} unless on (namespace, statefulset, revision) kube_statefulset_status_current_revision{namespace="kafka",statefulset=~"kafka|kafka-controller|zookeeper"}) and on (namespace, statefulset) (max by (namespace, statefulset) (changes(kube_statefulset_status_replicas_updated{namespace="kafka",statefulset=~"kafka|kafka-controller|zookeeper"}[600s])) > 0)
+              - expr: max by (namespace, statefulset) ((kube_statefulset_status_update_revision{namespace="kafka",statefulset=~"kafka|kafka-controller|zookeeper"} and on (namespace) (kube_job_status_active{namespace="kafka",job_name=~"kafka-(restart|manual-restart|rollout)-.+"} > 0)) or ((kube_statefulset_status_update_revision{namespace="kafka",statefulset=~"kafka|kafka-controller|zookeeper"} unless on (namespace, statefulset, revision) kube_statefulset_status_current_revision{namespace="kafka",statefulset=~"kafka|kafka-controller|zookeeper"}) unless on (namespace) kube_job_status_active{namespace="kafka",job_name=~"kafka-(restart|manual-restart|rollout)-.+"})) and on (namespace, statefulset) (max by (namespace, statefulset) (changes(kube_statefulset_status_replicas_updated{namespace="kafka",statefulset=~"kafka|kafka-controller|zookeeper"}[600s])) > 0)
                 record: kafka_nodes_rolling
               - expr: max by (namespace, job) (up{namespace="kafka"} == 1 or last_over_time(kafka_job_answered{namespace="kafka"}[1d]))
                 record: kafka_job_answered
@@ -5779,6 +6066,17 @@ resources:
                   namespace: kafka
                   environment: dev
                   severity: critical
+                  system: kafka
+              - alert: KafkaPodsOutdated
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#outdated-pods
+                  summary: StatefulSet {{ $labels.statefulset }} has pods that still run with an earlier pod template
+                expr: max by (statefulset) (kube_statefulset_status_replicas_ready{namespace="kafka",statefulset=~"kafka|kafka-controller|zookeeper"}) - max by (statefulset) (kube_statefulset_status_replicas_updated{namespace="kafka",statefulset=~"kafka|kafka-controller|zookeeper"}) > 0 unless on () kafka_nodes_rolling{namespace="kafka"}
+                for: 1h
+                labels:
+                  namespace: kafka
+                  environment: dev
+                  severity: warning
                   system: kafka
               - alert: KafkaVoterMissing
                 annotations:
@@ -7752,12 +8050,12 @@ resources:
     provider: kubernetes
     dependsOn:
       - namespace
-      - preflight-account
       - preflight-agent-image
       - preflight-application-images
-      - preflight-binding
       - preflight-ksqldb-images
-      - preflight-role
+      - preflight-rollout-account
+      - preflight-rollout-binding
+      - preflight-rollout-role
     deleteBeforeReplace: true
     customTimeouts:
       create: 1860s
@@ -7765,7 +8063,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-application-images-4e2288a7
+        name: kafka-application-images-d44925a9
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -7811,6 +8109,14 @@ resources:
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -7847,7 +8153,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -7877,22 +8183,22 @@ resources:
     dependsOn:
       - cluster
       - namespace
-      - preflight-account
       - preflight-agent-image
       - preflight-application-check
       - preflight-application-images
-      - preflight-binding
       - preflight-images
       - preflight-ksqldb-images
-      - preflight-role
+      - preflight-rollout-account
+      - preflight-rollout-binding
+      - preflight-rollout-role
     deleteBeforeReplace: true
     customTimeouts:
-      create: 960s
+      create: 15060s
     inputs:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-b83586a8
+        name: kafka-preflight-5a5caf94
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -7904,7 +8210,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       spec:
-        activeDeadlineSeconds: 900
+        activeDeadlineSeconds: 15000
         backoffLimit: 0
         podFailurePolicy:
           rules:
@@ -7934,9 +8240,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"48ed953e","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"2cc05882","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"2efd2799","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{}}}}'
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"imageCheck":{"digest":"2efd2799","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
                   - --timeout
-                  - 600000ms
+                  - 14700000ms
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -7944,6 +8250,14 @@ resources:
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
                   - name: CLUSTER_ID
                     value: mafb0KGmYh53k7imgaPd8w
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -7983,7 +8297,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -8010,131 +8324,7 @@ resources:
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-repair:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-      - preflight-check
-      - preflight-repair-account
-      - preflight-repair-binding
-      - preflight-repair-role
-    deleteBeforeReplace: true
-    customTimeouts:
-      create: 1020s
-    inputs:
-      apiVersion: batch/v1
-      kind: Job
-      metadata:
-        name: kafka-repair-97f96821
-        namespace: kafka
-        annotations:
-          pulumi.com/skipAwait: "true"
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: kafka
-      spec:
-        activeDeadlineSeconds: 960
-        backoffLimit: 0
-        podFailurePolicy:
-          rules:
-            - action: Ignore
-              onPodConditions:
-                - status: "True"
-                  type: DisruptionTarget
-        template:
-          metadata:
-            annotations:
-              consul.hashicorp.com/connect-inject: "false"
-              linkerd.io/inject: disabled
-            labels:
-              app: kafka-agent
-              app.kubernetes.io/managed-by: pulumi
-              app.kubernetes.io/name: kafka-agent
-              app.kubernetes.io/part-of: kafka-platform
-              kafka-platform/environment: dev
-              kafka-platform/system: kafka
-              kuma.io/sidecar-injection: disabled
-              sidecar.istio.io/inject: "false"
-          spec:
-            automountServiceAccountToken: false
-            containers:
-              - name: repair
-                command:
-                  - node
-                  - /opt/agent/agent.mjs
-                  - repair
-                  - '{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"48ed953e","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"2cc05882","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
-                  - --timeout
-                  - 900000ms
-                env:
-                  - name: KAFKA_BROKERS
-                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
-                image: docker.io/library/node:24.21.0-bookworm-slim
-                resources:
-                  limits:
-                    memory: 256Mi
-                  requests:
-                    cpu: 100m
-                    ephemeral-storage: 128Mi
-                    memory: 128Mi
-                securityContext:
-                  allowPrivilegeEscalation: false
-                  capabilities:
-                    drop:
-                      - ALL
-                  readOnlyRootFilesystem: true
-                terminationMessagePolicy: FallbackToLogsOnError
-                volumeMounts:
-                  - name: program
-                    mountPath: /opt/agent
-                    readOnly: true
-                  - name: api
-                    mountPath: /run/secrets/kafka-platform/api
-                    readOnly: true
-                  - name: tmp
-                    mountPath: /tmp
-            enableServiceLinks: false
-            nodeSelector:
-              kubernetes.io/os: linux
-            restartPolicy: Never
-            securityContext:
-              fsGroup: 1000
-              fsGroupChangePolicy: OnRootMismatch
-              runAsGroup: 1000
-              runAsNonRoot: true
-              runAsUser: 1000
-              seccompProfile:
-                type: RuntimeDefault
-            serviceAccountName: kafka-repair
-            volumes:
-              - name: program
-                configMap:
-                  name: kafka-agent-00000000
-              - name: api
-                projected:
-                  sources:
-                    - serviceAccountToken:
-                        expirationSeconds: 3600
-                        path: token
-                    - configMap:
-                        name: kube-root-ca.crt
-                        items:
-                          - key: ca.crt
-                            path: ca.crt
-                    - downwardAPI:
-                        items:
-                          - fieldRef:
-                              fieldPath: metadata.namespace
-                            path: namespace
-              - name: tmp
-                emptyDir:
-                  sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-account:
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-rollout-account:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -8143,7 +8333,7 @@ resources:
       apiVersion: v1
       kind: ServiceAccount
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -8153,26 +8343,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-    inputs:
-      apiVersion: v1
-      kind: ServiceAccount
-      metadata:
-        name: kafka-repair
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: kafka
-      automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-rollout-role:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -8181,7 +8352,7 @@ resources:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata:
-        name: kafka-repair
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -8192,26 +8363,34 @@ resources:
           kafka-platform/system: kafka
       rules:
         - apiGroups:
+            - coordination.k8s.io
+          resources:
+            - leases
+          verbs:
+            - create
+        - apiGroups:
+            - coordination.k8s.io
+          resourceNames:
+            - kafka-operations
+          resources:
+            - leases
+          verbs:
+            - get
+            - patch
+        - apiGroups:
+            - batch
+          resources:
+            - jobs
+          verbs:
+            - list
+            - patch
+            - delete
+        - apiGroups:
             - ""
           resources:
             - pods
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
-        - apiGroups:
-            - apps
-          resourceNames:
-            - kafka-controller
-            - kafka
-          resources:
-            - statefulsets
-          verbs:
-            - get
+            - list
         - apiGroups:
             - ""
           resourceNames:
@@ -8224,38 +8403,27 @@ resources:
           resources:
             - pods
           verbs:
+            - get
             - delete
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: Role
-      metadata:
-        name: kafka-preflight
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: kafka
-      rules:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-controller-0
+            - kafka-controller-1
+            - kafka-controller-2
+            - kafka-0
+            - kafka-1
+            - kafka-2
+          resources:
+            - pods/eviction
+          verbs:
+            - create
         - apiGroups:
             - ""
           resources:
-            - pods
+            - events
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
+            - list
         - apiGroups:
             - apps
           resourceNames:
@@ -8291,17 +8459,27 @@ resources:
             - deployments/scale
           verbs:
             - patch
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-0-external
+            - kafka-1-external
+            - kafka-2-external
+          resources:
+            - services
+          verbs:
+            - get
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-rollout-binding:
     parent: preflight
     provider: kubernetes
     dependsOn:
       - namespace
-      - preflight-role
+      - preflight-rollout-role
     inputs:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -8312,38 +8490,11 @@ resources:
           kafka-platform/system: kafka
       roleRef:
         kind: Role
-        name: kafka-preflight
+        name: kafka-rollout
         apiGroup: rbac.authorization.k8s.io
       subjects:
         - kind: ServiceAccount
-          name: kafka-preflight
-          namespace: kafka
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-      - preflight-repair-role
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: RoleBinding
-      metadata:
-        name: kafka-repair
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: kafka
-      roleRef:
-        kind: Role
-        name: kafka-repair
-        apiGroup: rbac.authorization.k8s.io
-      subjects:
-        - kind: ServiceAccount
-          name: kafka-repair
+          name: kafka-rollout
           namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
@@ -8406,12 +8557,22 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - renew
-                      - '{"sets":[{"name":"kafka-controller","replicas":3,"certificate":"kafka-controller-certificate"},{"name":"kafka","replicas":3,"certificate":"kafka-certificate"}],"grace":259200000,"settle":4500000}'
+                      - '{"sets":[{"name":"kafka-controller","replicas":3,"certificate":"kafka-controller-certificate"},{"name":"kafka","replicas":3,"certificate":"kafka-certificate"}],"groups":[{"role":"controllers","sets":[{"name":"kafka-controller","replicas":3,"firstId":100}],"startTimeout":1020000},{"role":"brokers","sets":[{"name":"kafka","replicas":3,"firstId":0}],"startTimeout":4500000}],"grace":259200000,"settle":4500000}'
                       - --timeout
                       - 14400000ms
+                      - --client-config
+                      - /etc/kafka-platform/login/client.properties
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                      - name: JOB_NAME
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                      - name: JOB_UID
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                     image: docker.io/library/node:24.21.0-bookworm-slim
                     resources:
                       limits:
@@ -8430,6 +8591,9 @@ resources:
                     volumeMounts:
                       - name: program
                         mountPath: /opt/agent
+                        readOnly: true
+                      - name: secrets-0
+                        mountPath: /etc/kafka-platform/login
                         readOnly: true
                       - name: api
                         mountPath: /run/secrets/kafka-platform/api
@@ -8453,6 +8617,9 @@ resources:
                   - name: program
                     configMap:
                       name: kafka-agent-00000000
+                  - name: secrets-0
+                    secret:
+                      secretName: kafka-admin
                   - name: api
                     projected:
                       sources:
@@ -8536,6 +8703,7 @@ resources:
             - pods
           verbs:
             - get
+            - delete
         - apiGroups:
             - ""
           resourceNames:
@@ -8549,6 +8717,27 @@ resources:
             - pods/eviction
           verbs:
             - create
+        - apiGroups:
+            - ""
+          resources:
+            - events
+          verbs:
+            - list
+        - apiGroups:
+            - coordination.k8s.io
+          resources:
+            - leases
+          verbs:
+            - create
+        - apiGroups:
+            - coordination.k8s.io
+          resourceNames:
+            - kafka-operations
+          resources:
+            - leases
+          verbs:
+            - get
+            - patch
   kafka:index:KafkaRenewals$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::renewals-binding:
     parent: renewals
     provider: kubernetes
@@ -9230,7 +9419,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-43d2331d
+        name: kafka-settle-a54a0ed5
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -9280,6 +9469,14 @@ resources:
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -9302,6 +9499,9 @@ resources:
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
                     readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
@@ -9316,7 +9516,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-agent
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -9324,6 +9524,22 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
@@ -10597,7 +10813,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","closed":{"host":"kafka-0.kafka-headless.kafka.svc.cluster.local","port":9080,"path":"/livez"},"health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-2"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-2"],"dataSize":"20Gi"}}'
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","closed":{"host":"kafka-0.kafka-headless.kafka.svc.cluster.local","port":9080,"path":"/livez"},"toleratesDownNodes":true,"health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-2"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-2"],"dataSize":"20Gi"}}'
                   - --timeout
                   - 150000ms
                   - --client-config
@@ -10741,7 +10957,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-643b9224
+        name: kafka-volumes-2eb47523
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -10783,7 +10999,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - '{"claims":[{"name":"data-kafka-0","size":"20Gi"},{"name":"data-kafka-1","size":"20Gi"},{"name":"data-kafka-2","size":"20Gi"},{"name":"data-kafka-controller-0","size":"10Gi"},{"name":"data-kafka-controller-1","size":"10Gi"},{"name":"data-kafka-controller-2","size":"10Gi"}],"isNew":true}'
+                  - '{"claims":[{"name":"data-kafka-0","size":"20Gi","template":["kafka","data"]},{"name":"data-kafka-1","size":"20Gi","template":["kafka","data"]},{"name":"data-kafka-2","size":"20Gi","template":["kafka","data"]},{"name":"data-kafka-controller-0","size":"10Gi","template":["kafka-controller","data"]},{"name":"data-kafka-controller-1","size":"10Gi","template":["kafka-controller","data"]},{"name":"data-kafka-controller-2","size":"10Gi","template":["kafka-controller","data"]}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -10901,6 +11117,15 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+            - kafka-controller
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaVolumes$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::volumes-binding:
     parent: volumes
     provider: kubernetes

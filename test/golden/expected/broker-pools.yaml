@@ -259,7 +259,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - balance
-                      - '{"action":"scheduled","replicas":5,"volumeBytes":21474836480,"volumes":[{"id":0,"bytes":21474836480,"path":"kafka"},{"id":1,"bytes":21474836480,"path":"kafka"},{"id":10,"bytes":21474836480,"path":"kafka.pools.a"},{"id":11,"bytes":21474836480,"path":"kafka.pools.a"},{"id":30,"bytes":107374182400,"path":"kafka.pools.fast"}],"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","renewals":"kafka-renewals","balance":"kafka-balance"},"nodeSets":["kafka","kafka-a","kafka-fast","kafka-controller","zookeeper"]}'
+                      - '{"action":"scheduled","replicas":5,"volumeBytes":21474836480,"volumes":[{"id":0,"bytes":21474836480,"path":"kafka"},{"id":1,"bytes":21474836480,"path":"kafka"},{"id":10,"bytes":21474836480,"path":"kafka.pools.a"},{"id":11,"bytes":21474836480,"path":"kafka.pools.a"},{"id":30,"bytes":107374182400,"path":"kafka.pools.fast"}],"within":10,"throttle":52428800,"keepFree":0.1}'
                       - --timeout
                       - 14400000ms
                       - --client-config
@@ -267,6 +267,14 @@ resources:
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-fast-0.kafka-headless.kafka.svc.cluster.local:9092
+                      - name: JOB_NAME
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                      - name: JOB_UID
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                     image: docker.io/library/node:24.21.0-bookworm-slim
                     resources:
                       limits:
@@ -377,23 +385,20 @@ resources:
           kafka-platform/system: kafka
       rules:
         - apiGroups:
-            - batch
+            - coordination.k8s.io
           resources:
-            - jobs
+            - leases
           verbs:
-            - list
+            - create
         - apiGroups:
-            - apps
+            - coordination.k8s.io
           resourceNames:
-            - kafka
-            - kafka-a
-            - kafka-fast
-            - kafka-controller
-            - zookeeper
+            - kafka-operations
           resources:
-            - statefulsets
+            - leases
           verbs:
             - get
+            - patch
         - apiGroups:
             - ""
           resourceNames:
@@ -448,7 +453,6 @@ resources:
       - brokers-broker-10
       - brokers-broker-11
       - brokers-broker-30
-      - brokers-budget
       - brokers-config
       - brokers-external-bootstrap
       - brokers-external-broker-0
@@ -477,6 +481,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=20Gi
           pulumi.com/deletionPropagationPolicy: orphan
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka
           app.kubernetes.io/managed-by: pulumi
@@ -780,9 +785,7 @@ resources:
                           - key: ca.crt
                             path: ca.crt
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -805,7 +808,6 @@ resources:
       - brokers-broker-10
       - brokers-broker-11
       - brokers-broker-30
-      - brokers-budget
       - brokers-config-a
       - brokers-external-bootstrap
       - brokers-external-broker-0
@@ -834,6 +836,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=20Gi
           pulumi.com/deletionPropagationPolicy: orphan
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka
           app.kubernetes.io/managed-by: pulumi
@@ -1069,9 +1072,7 @@ resources:
               - name: logs
                 emptyDir: {}
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -1095,7 +1096,6 @@ resources:
       - brokers-broker-10
       - brokers-broker-11
       - brokers-broker-30
-      - brokers-budget
       - brokers-config-fast
       - brokers-external-bootstrap
       - brokers-external-broker-0
@@ -1124,6 +1124,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=100Gi,logs=1Gi
           pulumi.com/deletionPropagationPolicy: orphan
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka
           app.kubernetes.io/managed-by: pulumi
@@ -1430,9 +1431,7 @@ resources:
                           - key: ca.crt
                             path: ca.crt
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -1458,6 +1457,146 @@ resources:
                 requests:
                   storage: 1Gi
               storageClassName: io2
+  kafka:index:KafkaBrokers$kubernetes:batch/v1:Job::brokers-restart:
+    parent: brokers
+    provider: kubernetes
+    dependsOn:
+      - brokers-budget
+      - brokers-nodes
+      - brokers-nodes-a
+      - brokers-nodes-fast
+      - namespace
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1380s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-restart-brokers-ec95ebe2
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: kafka
+      spec:
+        activeDeadlineSeconds: 1320
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: staging
+              kafka-platform/system: kafka
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: restart-outdated
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - restart-outdated
+                  - '{"role":"brokers","sets":[{"name":"kafka","replicas":2,"firstId":0,"existing":0,"restart":"changed"},{"name":"kafka-a","replicas":2,"firstId":10,"existing":0,"restart":"changed"},{"name":"kafka-fast","replicas":1,"firstId":30,"existing":0,"restart":"changed"}],"startTimeout":4500000,"checks":true}'
+                  - --timeout
+                  - 1200000ms
+                  - --client-config
+                  - /etc/kafka-platform/login/client.properties
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-fast-0.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: secrets-0
+                    mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-rollout
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaBrokers$kubernetes:core/v1:ConfigMap::brokers-config:
     parent: brokers
     provider: kubernetes
@@ -2469,6 +2608,9 @@ resources:
     parent: brokers
     provider: kubernetes
     dependsOn:
+      - brokers-nodes
+      - brokers-nodes-a
+      - brokers-nodes-fast
       - namespace
     inputs:
       apiVersion: policy/v1
@@ -2484,7 +2626,7 @@ resources:
           kafka-platform/environment: staging
           kafka-platform/system: kafka
       spec:
-        maxUnavailable: 1
+        minAvailable: 4
         selector:
           matchLabels:
             app: kafka
@@ -2850,7 +2992,6 @@ resources:
     dependsOn:
       - cluster
       - controllers-account
-      - controllers-budget
       - controllers-config
       - controllers-headless
       - namespace
@@ -2870,6 +3011,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=10Gi
           pulumi.com/deletionPropagationPolicy: orphan
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka-controller
           app.kubernetes.io/managed-by: pulumi
@@ -3120,9 +3262,7 @@ resources:
               - name: logs
                 emptyDir: {}
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -3134,6 +3274,144 @@ resources:
               resources:
                 requests:
                   storage: 10Gi
+  kafka:index:KafkaControllers$kubernetes:batch/v1:Job::controllers-restart:
+    parent: controllers
+    provider: kubernetes
+    dependsOn:
+      - controllers-budget
+      - controllers-nodes
+      - namespace
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1080s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-restart-controllers-71fbbf8c
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: staging
+          kafka-platform/system: kafka
+      spec:
+        activeDeadlineSeconds: 1020
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: staging
+              kafka-platform/system: kafka
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: restart-outdated
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - restart-outdated
+                  - '{"role":"controllers","sets":[{"name":"kafka-controller","replicas":3,"firstId":100,"existing":0,"restart":"changed"}],"startTimeout":1020000,"checks":true}'
+                  - --timeout
+                  - 900000ms
+                  - --client-config
+                  - /etc/kafka-platform/login/client.properties
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-fast-0.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: secrets-0
+                    mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-rollout
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaControllers$kubernetes:core/v1:ConfigMap::controllers-config:
     parent: controllers
     provider: kubernetes
@@ -3708,19 +3986,19 @@ resources:
     dependsOn:
       - cluster
       - namespace
-      - preflight-account
       - preflight-agent-image
-      - preflight-binding
       - preflight-images
-      - preflight-role
+      - preflight-rollout-account
+      - preflight-rollout-binding
+      - preflight-rollout-role
     deleteBeforeReplace: true
     customTimeouts:
-      create: 960s
+      create: 15060s
     inputs:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-301f1fcd
+        name: kafka-preflight-c9cfc2a8
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3732,7 +4010,7 @@ resources:
           kafka-platform/environment: staging
           kafka-platform/system: kafka
       spec:
-        activeDeadlineSeconds: 900
+        activeDeadlineSeconds: 15000
         backoffLimit: 0
         podFailurePolicy:
           rules:
@@ -3762,9 +4040,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":5,"brokers":[{"id":0,"address":"kafka-0.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka"},{"id":1,"address":"kafka-1.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka"},{"id":10,"address":"kafka-a-0.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka.pools.a"},{"id":11,"address":"kafka-a-1.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka.pools.a"},{"id":30,"address":"kafka-fast-0.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka.pools.fast"}],"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":["kafka-2.kafka-headless.kafka.svc.cluster.local","kafka-a-2.kafka-headless.kafka.svc.cluster.local","kafka-fast-1.kafka-headless.kafka.svc.cluster.local"],"former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"7c93f878","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":2,"votes":false,"template":"2d5efb37","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka-a","role":"brokers","replicas":2,"pool":{"name":"a","firstId":10},"votes":false,"template":"2dd276ad","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/pool","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka-fast","role":"brokers","replicas":1,"pool":{"name":"fast","firstId":30},"votes":false,"template":"7775fedf","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/pool","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"2efd2799","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{}}}}'
+                  - '{"replicas":5,"brokers":[{"id":0,"address":"kafka-0.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka"},{"id":1,"address":"kafka-1.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka"},{"id":10,"address":"kafka-a-0.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka.pools.a"},{"id":11,"address":"kafka-a-1.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka.pools.a"},{"id":30,"address":"kafka-fast-0.kafka-headless.kafka.svc.cluster.local:9092","poolPath":"kafka.pools.fast"}],"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":["kafka-2.kafka-headless.kafka.svc.cluster.local","kafka-a-2.kafka-headless.kafka.svc.cluster.local","kafka-fast-1.kafka-headless.kafka.svc.cluster.local"],"former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"imageCheck":{"digest":"2efd2799","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
                   - --timeout
-                  - 600000ms
+                  - 14700000ms
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -3772,6 +4050,14 @@ resources:
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-fast-0.kafka-headless.kafka.svc.cluster.local:9092
                   - name: CLUSTER_ID
                     value: mafb0KGmYh53k7imgaPd8w
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -3811,7 +4097,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -3838,131 +4124,7 @@ resources:
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-repair:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-      - preflight-check
-      - preflight-repair-account
-      - preflight-repair-binding
-      - preflight-repair-role
-    deleteBeforeReplace: true
-    customTimeouts:
-      create: 1020s
-    inputs:
-      apiVersion: batch/v1
-      kind: Job
-      metadata:
-        name: kafka-repair-7f4bebce
-        namespace: kafka
-        annotations:
-          pulumi.com/skipAwait: "true"
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: staging
-          kafka-platform/system: kafka
-      spec:
-        activeDeadlineSeconds: 960
-        backoffLimit: 0
-        podFailurePolicy:
-          rules:
-            - action: Ignore
-              onPodConditions:
-                - status: "True"
-                  type: DisruptionTarget
-        template:
-          metadata:
-            annotations:
-              consul.hashicorp.com/connect-inject: "false"
-              linkerd.io/inject: disabled
-            labels:
-              app: kafka-agent
-              app.kubernetes.io/managed-by: pulumi
-              app.kubernetes.io/name: kafka-agent
-              app.kubernetes.io/part-of: kafka-platform
-              kafka-platform/environment: staging
-              kafka-platform/system: kafka
-              kuma.io/sidecar-injection: disabled
-              sidecar.istio.io/inject: "false"
-          spec:
-            automountServiceAccountToken: false
-            containers:
-              - name: repair
-                command:
-                  - node
-                  - /opt/agent/agent.mjs
-                  - repair
-                  - '{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"7c93f878","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":2,"votes":false,"template":"2d5efb37","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka-a","role":"brokers","replicas":2,"pool":{"name":"a","firstId":10},"votes":false,"template":"2dd276ad","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/pool","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka-fast","role":"brokers","replicas":1,"pool":{"name":"fast","firstId":30},"votes":false,"template":"7775fedf","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/pool","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
-                  - --timeout
-                  - 900000ms
-                env:
-                  - name: KAFKA_BROKERS
-                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-fast-0.kafka-headless.kafka.svc.cluster.local:9092
-                image: docker.io/library/node:24.21.0-bookworm-slim
-                resources:
-                  limits:
-                    memory: 256Mi
-                  requests:
-                    cpu: 100m
-                    ephemeral-storage: 128Mi
-                    memory: 128Mi
-                securityContext:
-                  allowPrivilegeEscalation: false
-                  capabilities:
-                    drop:
-                      - ALL
-                  readOnlyRootFilesystem: true
-                terminationMessagePolicy: FallbackToLogsOnError
-                volumeMounts:
-                  - name: program
-                    mountPath: /opt/agent
-                    readOnly: true
-                  - name: api
-                    mountPath: /run/secrets/kafka-platform/api
-                    readOnly: true
-                  - name: tmp
-                    mountPath: /tmp
-            enableServiceLinks: false
-            nodeSelector:
-              kubernetes.io/os: linux
-            restartPolicy: Never
-            securityContext:
-              fsGroup: 1000
-              fsGroupChangePolicy: OnRootMismatch
-              runAsGroup: 1000
-              runAsNonRoot: true
-              runAsUser: 1000
-              seccompProfile:
-                type: RuntimeDefault
-            serviceAccountName: kafka-repair
-            volumes:
-              - name: program
-                configMap:
-                  name: kafka-agent-00000000
-              - name: api
-                projected:
-                  sources:
-                    - serviceAccountToken:
-                        expirationSeconds: 3600
-                        path: token
-                    - configMap:
-                        name: kube-root-ca.crt
-                        items:
-                          - key: ca.crt
-                            path: ca.crt
-                    - downwardAPI:
-                        items:
-                          - fieldRef:
-                              fieldPath: metadata.namespace
-                            path: namespace
-              - name: tmp
-                emptyDir:
-                  sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-account:
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-rollout-account:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -3971,7 +4133,7 @@ resources:
       apiVersion: v1
       kind: ServiceAccount
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -3981,26 +4143,7 @@ resources:
           kafka-platform/environment: staging
           kafka-platform/system: kafka
       automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-    inputs:
-      apiVersion: v1
-      kind: ServiceAccount
-      metadata:
-        name: kafka-repair
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: staging
-          kafka-platform/system: kafka
-      automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-rollout-role:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -4009,7 +4152,7 @@ resources:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata:
-        name: kafka-repair
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -4020,28 +4163,34 @@ resources:
           kafka-platform/system: kafka
       rules:
         - apiGroups:
+            - coordination.k8s.io
+          resources:
+            - leases
+          verbs:
+            - create
+        - apiGroups:
+            - coordination.k8s.io
+          resourceNames:
+            - kafka-operations
+          resources:
+            - leases
+          verbs:
+            - get
+            - patch
+        - apiGroups:
+            - batch
+          resources:
+            - jobs
+          verbs:
+            - list
+            - patch
+            - delete
+        - apiGroups:
             - ""
           resources:
             - pods
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
-        - apiGroups:
-            - apps
-          resourceNames:
-            - kafka-controller
-            - kafka
-            - kafka-a
-            - kafka-fast
-          resources:
-            - statefulsets
-          verbs:
-            - get
+            - list
         - apiGroups:
             - ""
           resourceNames:
@@ -4056,38 +4205,29 @@ resources:
           resources:
             - pods
           verbs:
+            - get
             - delete
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: Role
-      metadata:
-        name: kafka-preflight
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: staging
-          kafka-platform/system: kafka
-      rules:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-controller-0
+            - kafka-controller-1
+            - kafka-controller-2
+            - kafka-0
+            - kafka-1
+            - kafka-a-0
+            - kafka-a-1
+            - kafka-fast-0
+          resources:
+            - pods/eviction
+          verbs:
+            - create
         - apiGroups:
             - ""
           resources:
-            - pods
+            - events
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
+            - list
         - apiGroups:
             - apps
           resourceNames:
@@ -4121,17 +4261,29 @@ resources:
             - deployments/scale
           verbs:
             - patch
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-0-external
+            - kafka-1-external
+            - kafka-a-0-external
+            - kafka-a-1-external
+            - kafka-fast-0-external
+          resources:
+            - services
+          verbs:
+            - get
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-rollout-binding:
     parent: preflight
     provider: kubernetes
     dependsOn:
       - namespace
-      - preflight-role
+      - preflight-rollout-role
     inputs:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -4142,38 +4294,11 @@ resources:
           kafka-platform/system: kafka
       roleRef:
         kind: Role
-        name: kafka-preflight
+        name: kafka-rollout
         apiGroup: rbac.authorization.k8s.io
       subjects:
         - kind: ServiceAccount
-          name: kafka-preflight
-          namespace: kafka
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-      - preflight-repair-role
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: RoleBinding
-      metadata:
-        name: kafka-repair
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: staging
-          kafka-platform/system: kafka
-      roleRef:
-        kind: Role
-        name: kafka-repair
-        apiGroup: rbac.authorization.k8s.io
-      subjects:
-        - kind: ServiceAccount
-          name: kafka-repair
+          name: kafka-rollout
           namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
@@ -4235,12 +4360,22 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - renew
-                      - '{"sets":[{"name":"kafka-controller","replicas":3,"certificate":"kafka-controller-certificate"},{"name":"kafka-fast","replicas":1,"certificate":"kafka-certificate"},{"name":"kafka-a","replicas":2,"certificate":"kafka-certificate"},{"name":"kafka","replicas":2,"certificate":"kafka-certificate"}],"grace":259200000,"settle":4500000}'
+                      - '{"sets":[{"name":"kafka-controller","replicas":3,"certificate":"kafka-controller-certificate"},{"name":"kafka-fast","replicas":1,"certificate":"kafka-certificate"},{"name":"kafka-a","replicas":2,"certificate":"kafka-certificate"},{"name":"kafka","replicas":2,"certificate":"kafka-certificate"}],"groups":[{"role":"controllers","sets":[{"name":"kafka-controller","replicas":3,"firstId":100}],"startTimeout":1020000},{"role":"brokers","sets":[{"name":"kafka","replicas":2,"firstId":0},{"name":"kafka-a","replicas":2,"firstId":10},{"name":"kafka-fast","replicas":1,"firstId":30}],"startTimeout":4500000}],"grace":259200000,"settle":4500000}'
                       - --timeout
                       - 14400000ms
+                      - --client-config
+                      - /etc/kafka-platform/login/client.properties
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-fast-0.kafka-headless.kafka.svc.cluster.local:9092
+                      - name: JOB_NAME
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                      - name: JOB_UID
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                     image: docker.io/library/node:24.21.0-bookworm-slim
                     resources:
                       limits:
@@ -4259,6 +4394,9 @@ resources:
                     volumeMounts:
                       - name: program
                         mountPath: /opt/agent
+                        readOnly: true
+                      - name: secrets-0
+                        mountPath: /etc/kafka-platform/login
                         readOnly: true
                       - name: api
                         mountPath: /run/secrets/kafka-platform/api
@@ -4282,6 +4420,9 @@ resources:
                   - name: program
                     configMap:
                       name: kafka-agent-00000000
+                  - name: secrets-0
+                    secret:
+                      secretName: kafka-admin
                   - name: api
                     projected:
                       sources:
@@ -4367,6 +4508,7 @@ resources:
             - pods
           verbs:
             - get
+            - delete
         - apiGroups:
             - ""
           resourceNames:
@@ -4382,6 +4524,27 @@ resources:
             - pods/eviction
           verbs:
             - create
+        - apiGroups:
+            - ""
+          resources:
+            - events
+          verbs:
+            - list
+        - apiGroups:
+            - coordination.k8s.io
+          resources:
+            - leases
+          verbs:
+            - create
+        - apiGroups:
+            - coordination.k8s.io
+          resourceNames:
+            - kafka-operations
+          resources:
+            - leases
+          verbs:
+            - get
+            - patch
   kafka:index:KafkaRenewals$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::renewals-binding:
     parent: renewals
     provider: kubernetes
@@ -4425,7 +4588,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-ae67a785
+        name: kafka-settle-1bb576ef
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4475,6 +4638,14 @@ resources:
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-a-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-fast-0.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -4497,6 +4668,9 @@ resources:
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
                     readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
@@ -4511,7 +4685,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-agent
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -4519,6 +4693,22 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
@@ -5025,7 +5215,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-a-0","kafka-a-1","kafka-fast-0"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-a-0","data-kafka-a-1","data-kafka-fast-0"],"dataSize":"20Gi","volumes":[{"id":0,"claim":"data-kafka-0","size":"20Gi","path":"kafka"},{"id":1,"claim":"data-kafka-1","size":"20Gi","path":"kafka"},{"id":10,"claim":"data-kafka-a-0","size":"20Gi","path":"kafka.pools.a"},{"id":11,"claim":"data-kafka-a-1","size":"20Gi","path":"kafka.pools.a"},{"id":30,"claim":"data-kafka-fast-0","size":"100Gi","path":"kafka.pools.fast"}]}}'
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","toleratesDownNodes":true,"health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-a-0","kafka-a-1","kafka-fast-0"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-a-0","data-kafka-a-1","data-kafka-fast-0"],"dataSize":"20Gi","volumes":[{"id":0,"claim":"data-kafka-0","size":"20Gi","path":"kafka"},{"id":1,"claim":"data-kafka-1","size":"20Gi","path":"kafka"},{"id":10,"claim":"data-kafka-a-0","size":"20Gi","path":"kafka.pools.a"},{"id":11,"claim":"data-kafka-a-1","size":"20Gi","path":"kafka.pools.a"},{"id":30,"claim":"data-kafka-fast-0","size":"100Gi","path":"kafka.pools.fast"}]}}'
                   - --timeout
                   - 150000ms
                   - --client-config
@@ -5161,7 +5351,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-c4d6f830
+        name: kafka-volumes-98b4f476
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5203,7 +5393,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - '{"claims":[{"name":"data-kafka-0","size":"20Gi"},{"name":"data-kafka-1","size":"20Gi"},{"name":"data-kafka-a-0","size":"20Gi"},{"name":"data-kafka-a-1","size":"20Gi"},{"name":"data-kafka-fast-0","size":"100Gi"},{"name":"logs-kafka-fast-0","size":"1Gi"},{"name":"data-kafka-controller-0","size":"10Gi"},{"name":"data-kafka-controller-1","size":"10Gi"},{"name":"data-kafka-controller-2","size":"10Gi"}],"isNew":true}'
+                  - '{"claims":[{"name":"data-kafka-0","size":"20Gi","template":["kafka","data"]},{"name":"data-kafka-1","size":"20Gi","template":["kafka","data"]},{"name":"data-kafka-a-0","size":"20Gi","template":["kafka-a","data"]},{"name":"data-kafka-a-1","size":"20Gi","template":["kafka-a","data"]},{"name":"data-kafka-fast-0","size":"100Gi","template":["kafka-fast","data"]},{"name":"logs-kafka-fast-0","size":"1Gi","template":["kafka-fast","logs"]},{"name":"data-kafka-controller-0","size":"10Gi","template":["kafka-controller","data"]},{"name":"data-kafka-controller-1","size":"10Gi","template":["kafka-controller","data"]},{"name":"data-kafka-controller-2","size":"10Gi","template":["kafka-controller","data"]}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -5324,6 +5514,17 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+            - kafka-a
+            - kafka-fast
+            - kafka-controller
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaVolumes$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::volumes-binding:
     parent: volumes
     provider: kubernetes

@@ -248,12 +248,20 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - balance
-                      - '{"action":"scheduled","replicas":1,"volumeBytes":10737418240,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","renewals":"kafka-renewals","balance":"kafka-balance"},"nodeSets":["kafka","kafka-controller","zookeeper"]}'
+                      - '{"action":"scheduled","replicas":1,"volumeBytes":10737418240,"within":10,"throttle":52428800,"keepFree":0.1}'
                       - --timeout
                       - 14400000ms
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
+                      - name: JOB_NAME
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                      - name: JOB_UID
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                     image: docker.io/library/node:24.21.0-bookworm-slim
                     resources:
                       limits:
@@ -358,21 +366,20 @@ resources:
           kafka-platform/system: selfmonitor
       rules:
         - apiGroups:
-            - batch
+            - coordination.k8s.io
           resources:
-            - jobs
+            - leases
           verbs:
-            - list
+            - create
         - apiGroups:
-            - apps
+            - coordination.k8s.io
           resourceNames:
-            - kafka
-            - kafka-controller
-            - zookeeper
+            - kafka-operations
           resources:
-            - statefulsets
+            - leases
           verbs:
             - get
+            - patch
         - apiGroups:
             - ""
           resourceNames:
@@ -419,7 +426,6 @@ resources:
       - brokers-account
       - brokers-bootstrap
       - brokers-broker-0
-      - brokers-budget
       - brokers-config
       - brokers-headless
       - cluster
@@ -439,6 +445,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=10Gi
           pulumi.com/deletionPropagationPolicy: background
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka
           app.kubernetes.io/managed-by: pulumi
@@ -649,9 +656,7 @@ resources:
               - name: logs
                 emptyDir: {}
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -663,6 +668,136 @@ resources:
               resources:
                 requests:
                   storage: 10Gi
+  kafka:index:KafkaBrokers$kubernetes:batch/v1:Job::brokers-restart:
+    parent: brokers
+    provider: kubernetes
+    dependsOn:
+      - brokers-budget
+      - brokers-nodes
+      - namespace
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1380s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-restart-brokers-5bee1096
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: selfmonitor
+      spec:
+        activeDeadlineSeconds: 1320
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: dev
+              kafka-platform/system: selfmonitor
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: restart-outdated
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - restart-outdated
+                  - '{"role":"brokers","sets":[{"name":"kafka","replicas":1,"firstId":0,"existing":0,"restart":"changed"}],"startTimeout":4260000,"checks":true}'
+                  - --timeout
+                  - 1200000ms
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-rollout
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaBrokers$kubernetes:core/v1:ConfigMap::brokers-config:
     parent: brokers
     provider: kubernetes
@@ -1586,7 +1721,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: ksqldb-volumes-a1318caa
+        name: ksqldb-volumes-1bd3c5f2
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -1628,7 +1763,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - '{"claims":[{"name":"data-ksqldb-0","size":"10Gi"}],"isNew":false}'
+                  - '{"claims":[{"name":"data-ksqldb-0","size":"10Gi","template":["ksqldb","data"]}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -1741,6 +1876,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - ksqldb
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaKsqldb$kafka:index:KafkaVolumes$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::ksqldb-volumes-binding:
     parent: ksqldb-volumes
     provider: kubernetes
@@ -2583,12 +2726,12 @@ resources:
     provider: kubernetes
     dependsOn:
       - namespace
-      - preflight-account
       - preflight-agent-image
       - preflight-application-images
-      - preflight-binding
       - preflight-ksqldb-images
-      - preflight-role
+      - preflight-rollout-account
+      - preflight-rollout-binding
+      - preflight-rollout-role
     deleteBeforeReplace: true
     customTimeouts:
       create: 1860s
@@ -2596,7 +2739,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-application-images-a1882e80
+        name: kafka-application-images-93e76a51
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2642,6 +2785,14 @@ resources:
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -2678,7 +2829,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -2708,22 +2859,22 @@ resources:
     dependsOn:
       - cluster
       - namespace
-      - preflight-account
       - preflight-agent-image
       - preflight-application-check
       - preflight-application-images
-      - preflight-binding
       - preflight-images
       - preflight-ksqldb-images
-      - preflight-role
+      - preflight-rollout-account
+      - preflight-rollout-binding
+      - preflight-rollout-role
     deleteBeforeReplace: true
     customTimeouts:
-      create: 960s
+      create: 15060s
     inputs:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-1f6e1450
+        name: kafka-preflight-8da764bd
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2735,7 +2886,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: selfmonitor
       spec:
-        activeDeadlineSeconds: 900
+        activeDeadlineSeconds: 15000
         backoffLimit: 0
         podFailurePolicy:
           rules:
@@ -2765,14 +2916,22 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":1,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-1.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka","role":"brokers","replicas":1,"votes":true,"template":"c9df01bd","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"3fbcbe5a","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka"],"nodeSelector":{}}}}'
+                  - '{"replicas":1,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-1.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"imageCheck":{"digest":"3fbcbe5a","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
                   - --timeout
-                  - 600000ms
+                  - 14700000ms
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
                   - name: CLUSTER_ID
                     value: mafb0KGmYh53k7imgaPd8w
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -2809,7 +2968,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -2833,131 +2992,7 @@ resources:
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-repair:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-      - preflight-check
-      - preflight-repair-account
-      - preflight-repair-binding
-      - preflight-repair-role
-    deleteBeforeReplace: true
-    customTimeouts:
-      create: 1020s
-    inputs:
-      apiVersion: batch/v1
-      kind: Job
-      metadata:
-        name: kafka-repair-4a62487e
-        namespace: kafka
-        annotations:
-          pulumi.com/skipAwait: "true"
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: selfmonitor
-      spec:
-        activeDeadlineSeconds: 960
-        backoffLimit: 0
-        podFailurePolicy:
-          rules:
-            - action: Ignore
-              onPodConditions:
-                - status: "True"
-                  type: DisruptionTarget
-        template:
-          metadata:
-            annotations:
-              consul.hashicorp.com/connect-inject: "false"
-              linkerd.io/inject: disabled
-            labels:
-              app: kafka-agent
-              app.kubernetes.io/managed-by: pulumi
-              app.kubernetes.io/name: kafka-agent
-              app.kubernetes.io/part-of: kafka-platform
-              kafka-platform/environment: dev
-              kafka-platform/system: selfmonitor
-              kuma.io/sidecar-injection: disabled
-              sidecar.istio.io/inject: "false"
-          spec:
-            automountServiceAccountToken: false
-            containers:
-              - name: repair
-                command:
-                  - node
-                  - /opt/agent/agent.mjs
-                  - repair
-                  - '{"sets":[{"name":"kafka","role":"brokers","replicas":1,"votes":true,"template":"c9df01bd","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
-                  - --timeout
-                  - 900000ms
-                env:
-                  - name: KAFKA_BROKERS
-                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
-                image: docker.io/library/node:24.21.0-bookworm-slim
-                resources:
-                  limits:
-                    memory: 256Mi
-                  requests:
-                    cpu: 100m
-                    ephemeral-storage: 128Mi
-                    memory: 128Mi
-                securityContext:
-                  allowPrivilegeEscalation: false
-                  capabilities:
-                    drop:
-                      - ALL
-                  readOnlyRootFilesystem: true
-                terminationMessagePolicy: FallbackToLogsOnError
-                volumeMounts:
-                  - name: program
-                    mountPath: /opt/agent
-                    readOnly: true
-                  - name: api
-                    mountPath: /run/secrets/kafka-platform/api
-                    readOnly: true
-                  - name: tmp
-                    mountPath: /tmp
-            enableServiceLinks: false
-            nodeSelector:
-              kubernetes.io/os: linux
-            restartPolicy: Never
-            securityContext:
-              fsGroup: 1000
-              fsGroupChangePolicy: OnRootMismatch
-              runAsGroup: 1000
-              runAsNonRoot: true
-              runAsUser: 1000
-              seccompProfile:
-                type: RuntimeDefault
-            serviceAccountName: kafka-repair
-            volumes:
-              - name: program
-                configMap:
-                  name: kafka-agent-00000000
-              - name: api
-                projected:
-                  sources:
-                    - serviceAccountToken:
-                        expirationSeconds: 3600
-                        path: token
-                    - configMap:
-                        name: kube-root-ca.crt
-                        items:
-                          - key: ca.crt
-                            path: ca.crt
-                    - downwardAPI:
-                        items:
-                          - fieldRef:
-                              fieldPath: metadata.namespace
-                            path: namespace
-              - name: tmp
-                emptyDir:
-                  sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-account:
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-rollout-account:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -2966,7 +3001,7 @@ resources:
       apiVersion: v1
       kind: ServiceAccount
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -2976,26 +3011,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: selfmonitor
       automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-    inputs:
-      apiVersion: v1
-      kind: ServiceAccount
-      metadata:
-        name: kafka-repair
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: selfmonitor
-      automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-rollout-role:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -3004,7 +3020,7 @@ resources:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata:
-        name: kafka-repair
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -3015,25 +3031,34 @@ resources:
           kafka-platform/system: selfmonitor
       rules:
         - apiGroups:
+            - coordination.k8s.io
+          resources:
+            - leases
+          verbs:
+            - create
+        - apiGroups:
+            - coordination.k8s.io
+          resourceNames:
+            - kafka-operations
+          resources:
+            - leases
+          verbs:
+            - get
+            - patch
+        - apiGroups:
+            - batch
+          resources:
+            - jobs
+          verbs:
+            - list
+            - patch
+            - delete
+        - apiGroups:
             - ""
           resources:
             - pods
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
-        - apiGroups:
-            - apps
-          resourceNames:
-            - kafka
-          resources:
-            - statefulsets
-          verbs:
-            - get
+            - list
         - apiGroups:
             - ""
           resourceNames:
@@ -3041,38 +3066,22 @@ resources:
           resources:
             - pods
           verbs:
+            - get
             - delete
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: Role
-      metadata:
-        name: kafka-preflight
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: selfmonitor
-      rules:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-0
+          resources:
+            - pods/eviction
+          verbs:
+            - create
         - apiGroups:
             - ""
           resources:
-            - pods
+            - events
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
+            - list
         - apiGroups:
             - apps
           resourceNames:
@@ -3107,17 +3116,17 @@ resources:
             - deployments/scale
           verbs:
             - patch
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-rollout-binding:
     parent: preflight
     provider: kubernetes
     dependsOn:
       - namespace
-      - preflight-role
+      - preflight-rollout-role
     inputs:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -3128,38 +3137,11 @@ resources:
           kafka-platform/system: selfmonitor
       roleRef:
         kind: Role
-        name: kafka-preflight
+        name: kafka-rollout
         apiGroup: rbac.authorization.k8s.io
       subjects:
         - kind: ServiceAccount
-          name: kafka-preflight
-          namespace: kafka
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-      - preflight-repair-role
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: RoleBinding
-      metadata:
-        name: kafka-repair
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: selfmonitor
-      roleRef:
-        kind: Role
-        name: kafka-repair
-        apiGroup: rbac.authorization.k8s.io
-      subjects:
-        - kind: ServiceAccount
-          name: kafka-repair
+          name: kafka-rollout
           namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
@@ -3772,7 +3754,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-81608ed1
+        name: kafka-settle-27cfb792
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3820,6 +3802,14 @@ resources:
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -3839,6 +3829,9 @@ resources:
                   - name: program
                     mountPath: /opt/agent
                     readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
@@ -3853,11 +3846,27 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-agent
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
                   name: kafka-agent-00000000
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
@@ -4601,7 +4610,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":1,"__transaction_state":1,"__share_group_state":1,"__remote_log_metadata":1},"services":["kafka-headless","kafka-0"],"dataClaims":["data-kafka-0"],"dataSize":"10Gi"}}'
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","toleratesDownNodes":true,"health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":1,"__transaction_state":1,"__share_group_state":1,"__remote_log_metadata":1},"services":["kafka-headless","kafka-0"],"dataClaims":["data-kafka-0"],"dataSize":"10Gi"}}'
                   - --timeout
                   - 150000ms
                 env:
@@ -4735,7 +4744,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-6a041e06
+        name: kafka-volumes-6d2eb465
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4777,7 +4786,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - '{"claims":[{"name":"data-kafka-0","size":"10Gi"}],"isNew":true}'
+                  - '{"claims":[{"name":"data-kafka-0","size":"10Gi","template":["kafka","data"]}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -4890,6 +4899,14 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaVolumes$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::volumes-binding:
     parent: volumes
     provider: kubernetes

@@ -260,7 +260,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - balance
-                      - '{"action":"scheduled","replicas":3,"volumeBytes":536870912000,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","renewals":"kafka-renewals","balance":"kafka-balance"},"nodeSets":["kafka","kafka-controller","zookeeper"]}'
+                      - '{"action":"scheduled","replicas":3,"volumeBytes":536870912000,"within":10,"throttle":52428800,"keepFree":0.1}'
                       - --timeout
                       - 14400000ms
                       - --client-config
@@ -268,6 +268,14 @@ resources:
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092
+                      - name: JOB_NAME
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                      - name: JOB_UID
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                     image: docker.io/library/node:24.21.0-bookworm-slim
                     resources:
                       limits:
@@ -379,21 +387,20 @@ resources:
           kafka-platform/system: llm-analytics-hub
       rules:
         - apiGroups:
-            - batch
+            - coordination.k8s.io
           resources:
-            - jobs
+            - leases
           verbs:
-            - list
+            - create
         - apiGroups:
-            - apps
+            - coordination.k8s.io
           resourceNames:
-            - kafka
-            - kafka-controller
-            - zookeeper
+            - kafka-operations
           resources:
-            - statefulsets
+            - leases
           verbs:
             - get
+            - patch
         - apiGroups:
             - ""
           resourceNames:
@@ -444,7 +451,6 @@ resources:
       - brokers-broker-0
       - brokers-broker-1
       - brokers-broker-2
-      - brokers-budget
       - brokers-config
       - brokers-external-bootstrap
       - brokers-external-broker-0
@@ -471,6 +477,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=500Gi,logs=100Gi
           pulumi.com/deletionPropagationPolicy: orphan
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka
           app.kubernetes.io/managed-by: pulumi
@@ -760,9 +767,7 @@ resources:
                 configMap:
                   name: kafka-metrics-78caad8a
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -786,6 +791,145 @@ resources:
                 requests:
                   storage: 100Gi
               storageClassName: fast-ssd
+  kafka:index:KafkaBrokers$kubernetes:batch/v1:Job::brokers-restart:
+    parent: brokers
+    provider: kubernetes
+    dependsOn:
+      - brokers-budget
+      - brokers-nodes
+      - namespace-namespace
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1380s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-restart-brokers-73d9f299
+        namespace: llm-analytics-hub
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: llm-analytics-hub
+      spec:
+        activeDeadlineSeconds: 1320
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/system: llm-analytics-hub
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: restart-outdated
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - restart-outdated
+                  - '{"role":"brokers","sets":[{"name":"kafka","replicas":3,"firstId":0,"existing":0,"restart":"changed"}],"startTimeout":4500000,"checks":true}'
+                  - --timeout
+                  - 1200000ms
+                  - --client-config
+                  - /etc/kafka-platform/login/client.properties
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    cpu: "8"
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: secrets-0
+                    mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-rollout
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaBrokers$kubernetes:core/v1:ConfigMap::brokers-config:
     parent: brokers
     provider: kubernetes
@@ -2102,7 +2246,7 @@ resources:
                 labels:
                   namespace: llm-analytics-hub
                 record: kafka_available
-              - expr: max by (namespace, statefulset) (kube_statefulset_status_update_revision{namespace="llm-analytics-hub",statefulset=~"kafka|kafka-controller|zookeeper"} unless on (namespace, statefulset, revision) kube_statefulset_status_current_revision{namespace="llm-analytics-hub",statefulset=~"kafka|kafka-controller|zookeeper"}) and on (namespace, statefulset) (max by (namespace, statefulset) (changes(kube_statefulset_status_replicas_updated{namespace="llm-analytics-hub",statefulset=~"kafka|kafka-controller|zookeeper"}[600s])) > 0)
+              - expr: max by (namespace, statefulset) ((kube_statefulset_status_update_revision{namespace="llm-analytics-hub",statefulset=~"kafka|kafka-controller|zookeeper"} and on (namespace) (kube_job_status_active{namespace="llm-analytics-hub",job_name=~"kafka-(restart|manual-restart|rollout)-.+"} > 0)) or ((kube_statefulset_status_update_revision{namespace="llm-analytics-hub",statefulset=~"kafka|kafka-controller|zookeeper"} unless on (namespace, statefulset, revision) kube_statefulset_status_current_revision{namespace="llm-analytics-hub",statefulset=~"kafka|kafka-controller|zookeeper"}) unless on (namespace) kube_job_status_active{namespace="llm-analytics-hub",job_name=~"kafka-(restart|manual-restart|rollout)-.+"})) and on (namespace, statefulset) (max by (namespace, statefulset) (changes(kube_statefulset_status_replicas_updated{namespace="llm-analytics-hub",statefulset=~"kafka|kafka-controller|zookeeper"}[600s])) > 0)
                 record: kafka_nodes_rolling
               - expr: max by (namespace, job) (up{namespace="llm-analytics-hub"} == 1 or last_over_time(kafka_job_answered{namespace="llm-analytics-hub"}[1d]))
                 record: kafka_job_answered
@@ -2132,6 +2276,17 @@ resources:
                   namespace: llm-analytics-hub
                   environment: prod
                   severity: critical
+                  system: llm-analytics-hub
+              - alert: KafkaPodsOutdated
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#outdated-pods
+                  summary: StatefulSet {{ $labels.statefulset }} has pods that still run with an earlier pod template
+                expr: max by (statefulset) (kube_statefulset_status_replicas_ready{namespace="llm-analytics-hub",statefulset=~"kafka|kafka-controller|zookeeper"}) - max by (statefulset) (kube_statefulset_status_replicas_updated{namespace="llm-analytics-hub",statefulset=~"kafka|kafka-controller|zookeeper"}) > 0 unless on () kafka_nodes_rolling{namespace="llm-analytics-hub"}
+                for: 1h
+                labels:
+                  namespace: llm-analytics-hub
+                  environment: prod
+                  severity: warning
                   system: llm-analytics-hub
               - alert: KafkaNoActiveController
                 annotations:
@@ -3414,19 +3569,19 @@ resources:
     dependsOn:
       - cluster
       - namespace-namespace
-      - preflight-account
       - preflight-agent-image
-      - preflight-binding
       - preflight-images
-      - preflight-role
+      - preflight-rollout-account
+      - preflight-rollout-binding
+      - preflight-rollout-role
     deleteBeforeReplace: true
     customTimeouts:
-      create: 960s
+      create: 15060s
     inputs:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-9e6fd83b
+        name: kafka-preflight-b1d59ad3
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3438,7 +3593,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: llm-analytics-hub
       spec:
-        activeDeadlineSeconds: 900
+        activeDeadlineSeconds: 15000
         backoffLimit: 0
         podFailurePolicy:
           rules:
@@ -3468,9 +3623,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.llm-analytics-hub.svc.cluster.local","leaving":"kafka-3.kafka-headless.llm-analytics-hub.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"c9bb0348","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"0327f696","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"ad1da9a5","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.3","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}}}'
+                  - '{"replicas":3,"discovery":"kafka-headless.llm-analytics-hub.svc.cluster.local","leaving":"kafka-3.kafka-headless.llm-analytics-hub.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"imageCheck":{"digest":"ad1da9a5","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.3","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
                   - --timeout
-                  - 600000ms
+                  - 14700000ms
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -3478,6 +3633,14 @@ resources:
                     value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092
                   - name: CLUSTER_ID
                     value: mafb0KGmYh53k7imgaPd8w
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -3518,7 +3681,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -3545,132 +3708,7 @@ resources:
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-repair:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace-namespace
-      - preflight-check
-      - preflight-repair-account
-      - preflight-repair-binding
-      - preflight-repair-role
-    deleteBeforeReplace: true
-    customTimeouts:
-      create: 1020s
-    inputs:
-      apiVersion: batch/v1
-      kind: Job
-      metadata:
-        name: kafka-repair-f92175f3
-        namespace: llm-analytics-hub
-        annotations:
-          pulumi.com/skipAwait: "true"
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: prod
-          kafka-platform/system: llm-analytics-hub
-      spec:
-        activeDeadlineSeconds: 960
-        backoffLimit: 0
-        podFailurePolicy:
-          rules:
-            - action: Ignore
-              onPodConditions:
-                - status: "True"
-                  type: DisruptionTarget
-        template:
-          metadata:
-            annotations:
-              consul.hashicorp.com/connect-inject: "false"
-              linkerd.io/inject: disabled
-            labels:
-              app: kafka-agent
-              app.kubernetes.io/managed-by: pulumi
-              app.kubernetes.io/name: kafka-agent
-              app.kubernetes.io/part-of: kafka-platform
-              kafka-platform/environment: prod
-              kafka-platform/system: llm-analytics-hub
-              kuma.io/sidecar-injection: disabled
-              sidecar.istio.io/inject: "false"
-          spec:
-            automountServiceAccountToken: false
-            containers:
-              - name: repair
-                command:
-                  - node
-                  - /opt/agent/agent.mjs
-                  - repair
-                  - '{"sets":[{"name":"zookeeper","role":"zookeeper","replicas":3,"votes":true,"template":"c9bb0348","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar"]}},{"name":"kafka","role":"brokers","replicas":3,"votes":false,"template":"0327f696","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
-                  - --timeout
-                  - 900000ms
-                env:
-                  - name: KAFKA_BROKERS
-                    value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092
-                image: docker.io/library/node:24.21.0-bookworm-slim
-                resources:
-                  limits:
-                    cpu: "8"
-                    memory: 256Mi
-                  requests:
-                    cpu: 100m
-                    ephemeral-storage: 128Mi
-                    memory: 128Mi
-                securityContext:
-                  allowPrivilegeEscalation: false
-                  capabilities:
-                    drop:
-                      - ALL
-                  readOnlyRootFilesystem: true
-                terminationMessagePolicy: FallbackToLogsOnError
-                volumeMounts:
-                  - name: program
-                    mountPath: /opt/agent
-                    readOnly: true
-                  - name: api
-                    mountPath: /run/secrets/kafka-platform/api
-                    readOnly: true
-                  - name: tmp
-                    mountPath: /tmp
-            enableServiceLinks: false
-            nodeSelector:
-              kubernetes.io/os: linux
-            restartPolicy: Never
-            securityContext:
-              fsGroup: 1000
-              fsGroupChangePolicy: OnRootMismatch
-              runAsGroup: 1000
-              runAsNonRoot: true
-              runAsUser: 1000
-              seccompProfile:
-                type: RuntimeDefault
-            serviceAccountName: kafka-repair
-            volumes:
-              - name: program
-                configMap:
-                  name: kafka-agent-00000000
-              - name: api
-                projected:
-                  sources:
-                    - serviceAccountToken:
-                        expirationSeconds: 3600
-                        path: token
-                    - configMap:
-                        name: kube-root-ca.crt
-                        items:
-                          - key: ca.crt
-                            path: ca.crt
-                    - downwardAPI:
-                        items:
-                          - fieldRef:
-                              fieldPath: metadata.namespace
-                            path: namespace
-              - name: tmp
-                emptyDir:
-                  sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-account:
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-rollout-account:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -3679,7 +3717,7 @@ resources:
       apiVersion: v1
       kind: ServiceAccount
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: llm-analytics-hub
         labels:
           app: kafka-agent
@@ -3689,26 +3727,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: llm-analytics-hub
       automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace-namespace
-    inputs:
-      apiVersion: v1
-      kind: ServiceAccount
-      metadata:
-        name: kafka-repair
-        namespace: llm-analytics-hub
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: prod
-          kafka-platform/system: llm-analytics-hub
-      automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-rollout-role:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -3717,7 +3736,7 @@ resources:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata:
-        name: kafka-repair
+        name: kafka-rollout
         namespace: llm-analytics-hub
         labels:
           app: kafka-agent
@@ -3728,26 +3747,34 @@ resources:
           kafka-platform/system: llm-analytics-hub
       rules:
         - apiGroups:
+            - coordination.k8s.io
+          resources:
+            - leases
+          verbs:
+            - create
+        - apiGroups:
+            - coordination.k8s.io
+          resourceNames:
+            - kafka-operations
+          resources:
+            - leases
+          verbs:
+            - get
+            - patch
+        - apiGroups:
+            - batch
+          resources:
+            - jobs
+          verbs:
+            - list
+            - patch
+            - delete
+        - apiGroups:
             - ""
           resources:
             - pods
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
-        - apiGroups:
-            - apps
-          resourceNames:
-            - zookeeper
-            - kafka
-          resources:
-            - statefulsets
-          verbs:
-            - get
+            - list
         - apiGroups:
             - ""
           resourceNames:
@@ -3760,38 +3787,27 @@ resources:
           resources:
             - pods
           verbs:
+            - get
             - delete
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace-namespace
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: Role
-      metadata:
-        name: kafka-preflight
-        namespace: llm-analytics-hub
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: prod
-          kafka-platform/system: llm-analytics-hub
-      rules:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - zookeeper-0
+            - zookeeper-1
+            - zookeeper-2
+            - kafka-0
+            - kafka-1
+            - kafka-2
+          resources:
+            - pods/eviction
+          verbs:
+            - create
         - apiGroups:
             - ""
           resources:
-            - pods
+            - events
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
+            - list
         - apiGroups:
             - apps
           resourceNames:
@@ -3823,17 +3839,27 @@ resources:
             - deployments/scale
           verbs:
             - patch
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-0-external
+            - kafka-1-external
+            - kafka-2-external
+          resources:
+            - services
+          verbs:
+            - get
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-rollout-binding:
     parent: preflight
     provider: kubernetes
     dependsOn:
       - namespace-namespace
-      - preflight-role
+      - preflight-rollout-role
     inputs:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: llm-analytics-hub
         labels:
           app: kafka-agent
@@ -3844,38 +3870,11 @@ resources:
           kafka-platform/system: llm-analytics-hub
       roleRef:
         kind: Role
-        name: kafka-preflight
+        name: kafka-rollout
         apiGroup: rbac.authorization.k8s.io
       subjects:
         - kind: ServiceAccount
-          name: kafka-preflight
-          namespace: llm-analytics-hub
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace-namespace
-      - preflight-repair-role
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: RoleBinding
-      metadata:
-        name: kafka-repair
-        namespace: llm-analytics-hub
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: prod
-          kafka-platform/system: llm-analytics-hub
-      roleRef:
-        kind: Role
-        name: kafka-repair
-        apiGroup: rbac.authorization.k8s.io
-      subjects:
-        - kind: ServiceAccount
-          name: kafka-repair
+          name: kafka-rollout
           namespace: llm-analytics-hub
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
@@ -3938,12 +3937,22 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - renew
-                      - '{"sets":[{"name":"zookeeper","replicas":3,"certificate":"zookeeper-certificate"}],"grace":259200000,"settle":4500000}'
+                      - '{"sets":[{"name":"zookeeper","replicas":3,"certificate":"zookeeper-certificate"}],"groups":[{"role":"zookeeper","sets":[{"name":"zookeeper","replicas":3}],"members":["zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181"],"startTimeout":1260000}],"grace":259200000,"settle":4500000}'
                       - --timeout
                       - 3780000ms
+                      - --client-config
+                      - /etc/kafka-platform/login/client.properties
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092
+                      - name: JOB_NAME
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                      - name: JOB_UID
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                     image: docker.io/library/node:24.21.0-bookworm-slim
                     resources:
                       limits:
@@ -3963,6 +3972,9 @@ resources:
                     volumeMounts:
                       - name: program
                         mountPath: /opt/agent
+                        readOnly: true
+                      - name: secrets-0
+                        mountPath: /etc/kafka-platform/login
                         readOnly: true
                       - name: api
                         mountPath: /run/secrets/kafka-platform/api
@@ -3986,6 +3998,9 @@ resources:
                   - name: program
                     configMap:
                       name: kafka-agent-00000000
+                  - name: secrets-0
+                    secret:
+                      secretName: kafka-admin
                   - name: api
                     projected:
                       sources:
@@ -4065,6 +4080,7 @@ resources:
             - pods
           verbs:
             - get
+            - delete
         - apiGroups:
             - ""
           resourceNames:
@@ -4075,6 +4091,27 @@ resources:
             - pods/eviction
           verbs:
             - create
+        - apiGroups:
+            - ""
+          resources:
+            - events
+          verbs:
+            - list
+        - apiGroups:
+            - coordination.k8s.io
+          resources:
+            - leases
+          verbs:
+            - create
+        - apiGroups:
+            - coordination.k8s.io
+          resourceNames:
+            - kafka-operations
+          resources:
+            - leases
+          verbs:
+            - get
+            - patch
   kafka:index:KafkaRenewals$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::renewals-binding:
     parent: renewals
     provider: kubernetes
@@ -4118,7 +4155,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-54a22928
+        name: kafka-settle-64a97e33
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4168,6 +4205,14 @@ resources:
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -4191,6 +4236,9 @@ resources:
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
                     readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
@@ -4205,7 +4253,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-agent
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -4213,6 +4261,22 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
@@ -4829,7 +4893,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","closed":{"host":"kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local","port":9080,"path":"/livez"},"health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-2"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-2"],"dataSize":"500Gi"}}'
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","closed":{"host":"kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local","port":9080,"path":"/livez"},"toleratesDownNodes":true,"health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":3,"__transaction_state":3,"__share_group_state":3,"__remote_log_metadata":3},"services":["kafka-headless","kafka-0","kafka-1","kafka-2"],"dataClaims":["data-kafka-0","data-kafka-1","data-kafka-2"],"dataSize":"500Gi"}}'
                   - --timeout
                   - 150000ms
                   - --client-config
@@ -4955,7 +5019,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-ea7c07fe
+        name: kafka-volumes-39ed8196
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4997,7 +5061,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - '{"claims":[{"name":"data-kafka-0","size":"500Gi"},{"name":"logs-kafka-0","size":"100Gi"},{"name":"data-kafka-1","size":"500Gi"},{"name":"logs-kafka-1","size":"100Gi"},{"name":"data-kafka-2","size":"500Gi"},{"name":"logs-kafka-2","size":"100Gi"},{"name":"data-zookeeper-0","size":"100Gi"},{"name":"logs-zookeeper-0","size":"50Gi"},{"name":"data-zookeeper-1","size":"100Gi"},{"name":"logs-zookeeper-1","size":"50Gi"},{"name":"data-zookeeper-2","size":"100Gi"},{"name":"logs-zookeeper-2","size":"50Gi"}],"isNew":true}'
+                  - '{"claims":[{"name":"data-kafka-0","size":"500Gi","template":["kafka","data"]},{"name":"logs-kafka-0","size":"100Gi","template":["kafka","logs"]},{"name":"data-kafka-1","size":"500Gi","template":["kafka","data"]},{"name":"logs-kafka-1","size":"100Gi","template":["kafka","logs"]},{"name":"data-kafka-2","size":"500Gi","template":["kafka","data"]},{"name":"logs-kafka-2","size":"100Gi","template":["kafka","logs"]},{"name":"data-zookeeper-0","size":"100Gi","template":["zookeeper","data"]},{"name":"logs-zookeeper-0","size":"50Gi","template":["zookeeper","logs"]},{"name":"data-zookeeper-1","size":"100Gi","template":["zookeeper","data"]},{"name":"logs-zookeeper-1","size":"50Gi","template":["zookeeper","logs"]},{"name":"data-zookeeper-2","size":"100Gi","template":["zookeeper","data"]},{"name":"logs-zookeeper-2","size":"50Gi","template":["zookeeper","logs"]}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -5009,9 +5073,9 @@ resources:
                     cpu: "8"
                     memory: 256Mi
                   requests:
-                    cpu: 100m
+                    cpu: "0"
                     ephemeral-storage: 128Mi
-                    memory: 128Mi
+                    memory: "0"
                 securityContext:
                   allowPrivilegeEscalation: false
                   capabilities:
@@ -5122,6 +5186,15 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+            - zookeeper
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaVolumes$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::volumes-binding:
     parent: volumes
     provider: kubernetes
@@ -5209,6 +5282,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=100Gi,logs=50Gi
           pulumi.com/deletionPropagationPolicy: orphan
+          pulumi.com/skipAwait: "true"
         labels:
           app: zookeeper
           app.kubernetes.io/managed-by: pulumi
@@ -5432,9 +5506,7 @@ resources:
                           - key: ca.crt
                             path: ca.crt
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -5458,6 +5530,145 @@ resources:
                 requests:
                   storage: 50Gi
               storageClassName: fast-ssd
+  kafka:index:ZooKeeperEnsemble$kubernetes:batch/v1:Job::zookeeper-restart:
+    parent: zookeeper
+    provider: kubernetes
+    dependsOn:
+      - namespace-namespace
+      - zookeeper-budget
+      - zookeeper-nodes
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1140s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-restart-zookeeper-de8d4157
+        namespace: llm-analytics-hub
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: llm-analytics-hub
+      spec:
+        activeDeadlineSeconds: 1080
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: prod
+              kafka-platform/system: llm-analytics-hub
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: restart-outdated
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - restart-outdated
+                  - '{"role":"zookeeper","sets":[{"name":"zookeeper","replicas":3,"existing":0,"restart":"changed"}],"members":["zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181"],"startTimeout":1260000,"checks":true}'
+                  - --timeout
+                  - 960000ms
+                  - --client-config
+                  - /etc/kafka-platform/login/client.properties
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-1.kafka-headless.llm-analytics-hub.svc.cluster.local:9092,kafka-2.kafka-headless.llm-analytics-hub.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    cpu: "8"
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: secrets-0
+                    mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-rollout
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:ZooKeeperEnsemble$kubernetes:core/v1:ConfigMap::zookeeper-config:
     parent: zookeeper
     provider: kubernetes

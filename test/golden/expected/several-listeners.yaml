@@ -259,7 +259,7 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - balance
-                      - '{"action":"scheduled","replicas":2,"volumeBytes":21474836480,"within":10,"throttle":52428800,"keepFree":0.1,"jobs":{"preflight":"kafka-preflight","settle":"kafka-settle","renewals":"kafka-renewals","balance":"kafka-balance"},"nodeSets":["kafka","kafka-controller","zookeeper"]}'
+                      - '{"action":"scheduled","replicas":2,"volumeBytes":21474836480,"within":10,"throttle":52428800,"keepFree":0.1}'
                       - --timeout
                       - 14400000ms
                       - --client-config
@@ -267,6 +267,14 @@ resources:
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092
+                      - name: JOB_NAME
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                      - name: JOB_UID
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                     image: docker.io/library/node:24.21.0-bookworm-slim
                     resources:
                       limits:
@@ -377,21 +385,20 @@ resources:
           kafka-platform/system: kafka
       rules:
         - apiGroups:
-            - batch
+            - coordination.k8s.io
           resources:
-            - jobs
+            - leases
           verbs:
-            - list
+            - create
         - apiGroups:
-            - apps
+            - coordination.k8s.io
           resourceNames:
-            - kafka
-            - kafka-controller
-            - zookeeper
+            - kafka-operations
           resources:
-            - statefulsets
+            - leases
           verbs:
             - get
+            - patch
         - apiGroups:
             - ""
           resourceNames:
@@ -440,7 +447,6 @@ resources:
       - brokers-bootstrap
       - brokers-broker-0
       - brokers-broker-1
-      - brokers-budget
       - brokers-config
       - brokers-external-bootstrap
       - brokers-external-broker-0
@@ -469,6 +475,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=20Gi
           pulumi.com/deletionPropagationPolicy: background
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka
           app.kubernetes.io/managed-by: pulumi
@@ -748,9 +755,7 @@ resources:
                   optional: true
                   secretName: public-tls
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -762,6 +767,144 @@ resources:
               resources:
                 requests:
                   storage: 20Gi
+  kafka:index:KafkaBrokers$kubernetes:batch/v1:Job::brokers-restart:
+    parent: brokers
+    provider: kubernetes
+    dependsOn:
+      - brokers-budget
+      - brokers-nodes
+      - namespace
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1380s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-restart-brokers-83eadb04
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      spec:
+        activeDeadlineSeconds: 1320
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: dev
+              kafka-platform/system: kafka
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: restart-outdated
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - restart-outdated
+                  - '{"role":"brokers","sets":[{"name":"kafka","replicas":2,"firstId":0,"existing":0,"restart":"changed"}],"startTimeout":4500000,"checks":true}'
+                  - --timeout
+                  - 1200000ms
+                  - --client-config
+                  - /etc/kafka-platform/login/client.properties
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: secrets-0
+                    mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-rollout
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaBrokers$kubernetes:core/v1:ConfigMap::brokers-config:
     parent: brokers
     provider: kubernetes
@@ -1962,7 +2105,6 @@ resources:
     dependsOn:
       - cluster
       - controllers-account
-      - controllers-budget
       - controllers-config
       - controllers-headless
       - namespace
@@ -1981,6 +2123,7 @@ resources:
         annotations:
           kafka-platform/volumes: data=10Gi
           pulumi.com/deletionPropagationPolicy: background
+          pulumi.com/skipAwait: "true"
         labels:
           app: kafka-controller
           app.kubernetes.io/managed-by: pulumi
@@ -2215,9 +2358,7 @@ resources:
               - name: logs
                 emptyDir: {}
         updateStrategy:
-          rollingUpdate:
-            partition: 0
-          type: RollingUpdate
+          type: OnDelete
         volumeClaimTemplates:
           - metadata:
               name: data
@@ -2229,6 +2370,144 @@ resources:
               resources:
                 requests:
                   storage: 10Gi
+  kafka:index:KafkaControllers$kubernetes:batch/v1:Job::controllers-restart:
+    parent: controllers
+    provider: kubernetes
+    dependsOn:
+      - controllers-budget
+      - controllers-nodes
+      - namespace
+    deleteBeforeReplace: true
+    customTimeouts:
+      create: 1080s
+    inputs:
+      apiVersion: batch/v1
+      kind: Job
+      metadata:
+        name: kafka-restart-controllers-05d55cfd
+        namespace: kafka
+        annotations:
+          pulumi.com/replaceUnready: "true"
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      spec:
+        activeDeadlineSeconds: 1020
+        backoffLimit: 0
+        podFailurePolicy:
+          rules:
+            - action: Ignore
+              onPodConditions:
+                - status: "True"
+                  type: DisruptionTarget
+        template:
+          metadata:
+            annotations:
+              consul.hashicorp.com/connect-inject: "false"
+              linkerd.io/inject: disabled
+            labels:
+              app: kafka-agent
+              app.kubernetes.io/managed-by: pulumi
+              app.kubernetes.io/name: kafka-agent
+              app.kubernetes.io/part-of: kafka-platform
+              kafka-platform/environment: dev
+              kafka-platform/system: kafka
+              kuma.io/sidecar-injection: disabled
+              sidecar.istio.io/inject: "false"
+          spec:
+            automountServiceAccountToken: false
+            containers:
+              - name: restart-outdated
+                command:
+                  - node
+                  - /opt/agent/agent.mjs
+                  - restart-outdated
+                  - '{"role":"controllers","sets":[{"name":"kafka-controller","replicas":3,"firstId":100,"existing":0,"restart":"changed"}],"startTimeout":1020000,"checks":true}'
+                  - --timeout
+                  - 900000ms
+                  - --client-config
+                  - /etc/kafka-platform/login/client.properties
+                env:
+                  - name: KAFKA_BROKERS
+                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
+                image: docker.io/library/node:24.21.0-bookworm-slim
+                resources:
+                  limits:
+                    memory: 256Mi
+                  requests:
+                    cpu: 100m
+                    ephemeral-storage: 128Mi
+                    memory: 128Mi
+                securityContext:
+                  allowPrivilegeEscalation: false
+                  capabilities:
+                    drop:
+                      - ALL
+                  readOnlyRootFilesystem: true
+                terminationMessagePolicy: FallbackToLogsOnError
+                volumeMounts:
+                  - name: program
+                    mountPath: /opt/agent
+                    readOnly: true
+                  - name: secrets-0
+                    mountPath: /etc/kafka-platform/login
+                    readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
+                  - name: tmp
+                    mountPath: /tmp
+            enableServiceLinks: false
+            nodeSelector:
+              kubernetes.io/os: linux
+            restartPolicy: Never
+            securityContext:
+              fsGroup: 1000
+              fsGroupChangePolicy: OnRootMismatch
+              runAsGroup: 1000
+              runAsNonRoot: true
+              runAsUser: 1000
+              seccompProfile:
+                type: RuntimeDefault
+            serviceAccountName: kafka-rollout
+            volumes:
+              - name: program
+                configMap:
+                  name: kafka-agent-00000000
+              - name: secrets-0
+                secret:
+                  secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
+              - name: tmp
+                emptyDir:
+                  sizeLimit: 64Mi
   kafka:index:KafkaControllers$kubernetes:core/v1:ConfigMap::controllers-config:
     parent: controllers
     provider: kubernetes
@@ -3118,19 +3397,19 @@ resources:
     dependsOn:
       - cluster
       - namespace
-      - preflight-account
       - preflight-agent-image
-      - preflight-binding
       - preflight-images
-      - preflight-role
+      - preflight-rollout-account
+      - preflight-rollout-binding
+      - preflight-rollout-role
     deleteBeforeReplace: true
     customTimeouts:
-      create: 960s
+      create: 15060s
     inputs:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-00dc4ab2
+        name: kafka-preflight-23108ff0
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3142,7 +3421,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       spec:
-        activeDeadlineSeconds: 900
+        activeDeadlineSeconds: 15000
         backoffLimit: 0
         podFailurePolicy:
           rules:
@@ -3172,9 +3451,9 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":2,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-2.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"ca2e5458","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":2,"votes":false,"template":"21c8d0c5","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}],"imageCheck":{"digest":"2efd2799","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{}}}}'
+                  - '{"replicas":2,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-2.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"imageCheck":{"digest":"2efd2799","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
                   - --timeout
-                  - 600000ms
+                  - 14700000ms
                   - --client-config
                   - /etc/kafka-platform/login/client.properties
                 env:
@@ -3182,6 +3461,14 @@ resources:
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092
                   - name: CLUSTER_ID
                     value: mafb0KGmYh53k7imgaPd8w
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -3221,7 +3508,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-preflight
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -3248,131 +3535,7 @@ resources:
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:batch/v1:Job::preflight-repair:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-      - preflight-check
-      - preflight-repair-account
-      - preflight-repair-binding
-      - preflight-repair-role
-    deleteBeforeReplace: true
-    customTimeouts:
-      create: 1020s
-    inputs:
-      apiVersion: batch/v1
-      kind: Job
-      metadata:
-        name: kafka-repair-d221e6b6
-        namespace: kafka
-        annotations:
-          pulumi.com/skipAwait: "true"
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: kafka
-      spec:
-        activeDeadlineSeconds: 960
-        backoffLimit: 0
-        podFailurePolicy:
-          rules:
-            - action: Ignore
-              onPodConditions:
-                - status: "True"
-                  type: DisruptionTarget
-        template:
-          metadata:
-            annotations:
-              consul.hashicorp.com/connect-inject: "false"
-              linkerd.io/inject: disabled
-            labels:
-              app: kafka-agent
-              app.kubernetes.io/managed-by: pulumi
-              app.kubernetes.io/name: kafka-agent
-              app.kubernetes.io/part-of: kafka-platform
-              kafka-platform/environment: dev
-              kafka-platform/system: kafka
-              kuma.io/sidecar-injection: disabled
-              sidecar.istio.io/inject: "false"
-          spec:
-            automountServiceAccountToken: false
-            containers:
-              - name: repair
-                command:
-                  - node
-                  - /opt/agent/agent.mjs
-                  - repair
-                  - '{"sets":[{"name":"kafka-controller","role":"controllers","replicas":3,"votes":true,"template":"ca2e5458","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}},{"name":"kafka","role":"brokers","replicas":2,"votes":false,"template":"21c8d0c5","metadataKeys":{"labels":["app","app.kubernetes.io/managed-by","app.kubernetes.io/name","app.kubernetes.io/part-of","kafka-platform/environment","kafka-platform/system"],"annotations":["kafka-platform/config","sidecar.istio.io/nativeSidecar","traffic.sidecar.istio.io/excludeInboundPorts","traffic.sidecar.istio.io/excludeOutboundPorts"]}}]}'
-                  - --timeout
-                  - 900000ms
-                env:
-                  - name: KAFKA_BROKERS
-                    value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092
-                image: docker.io/library/node:24.21.0-bookworm-slim
-                resources:
-                  limits:
-                    memory: 256Mi
-                  requests:
-                    cpu: 100m
-                    ephemeral-storage: 128Mi
-                    memory: 128Mi
-                securityContext:
-                  allowPrivilegeEscalation: false
-                  capabilities:
-                    drop:
-                      - ALL
-                  readOnlyRootFilesystem: true
-                terminationMessagePolicy: FallbackToLogsOnError
-                volumeMounts:
-                  - name: program
-                    mountPath: /opt/agent
-                    readOnly: true
-                  - name: api
-                    mountPath: /run/secrets/kafka-platform/api
-                    readOnly: true
-                  - name: tmp
-                    mountPath: /tmp
-            enableServiceLinks: false
-            nodeSelector:
-              kubernetes.io/os: linux
-            restartPolicy: Never
-            securityContext:
-              fsGroup: 1000
-              fsGroupChangePolicy: OnRootMismatch
-              runAsGroup: 1000
-              runAsNonRoot: true
-              runAsUser: 1000
-              seccompProfile:
-                type: RuntimeDefault
-            serviceAccountName: kafka-repair
-            volumes:
-              - name: program
-                configMap:
-                  name: kafka-agent-00000000
-              - name: api
-                projected:
-                  sources:
-                    - serviceAccountToken:
-                        expirationSeconds: 3600
-                        path: token
-                    - configMap:
-                        name: kube-root-ca.crt
-                        items:
-                          - key: ca.crt
-                            path: ca.crt
-                    - downwardAPI:
-                        items:
-                          - fieldRef:
-                              fieldPath: metadata.namespace
-                            path: namespace
-              - name: tmp
-                emptyDir:
-                  sizeLimit: 64Mi
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-account:
+  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-rollout-account:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -3381,7 +3544,7 @@ resources:
       apiVersion: v1
       kind: ServiceAccount
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -3391,26 +3554,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:core/v1:ServiceAccount::preflight-repair-account:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-    inputs:
-      apiVersion: v1
-      kind: ServiceAccount
-      metadata:
-        name: kafka-repair
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: kafka
-      automountServiceAccountToken: false
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-repair-role:
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-rollout-role:
     parent: preflight
     provider: kubernetes
     dependsOn:
@@ -3419,7 +3563,7 @@ resources:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: Role
       metadata:
-        name: kafka-repair
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -3430,26 +3574,34 @@ resources:
           kafka-platform/system: kafka
       rules:
         - apiGroups:
+            - coordination.k8s.io
+          resources:
+            - leases
+          verbs:
+            - create
+        - apiGroups:
+            - coordination.k8s.io
+          resourceNames:
+            - kafka-operations
+          resources:
+            - leases
+          verbs:
+            - get
+            - patch
+        - apiGroups:
+            - batch
+          resources:
+            - jobs
+          verbs:
+            - list
+            - patch
+            - delete
+        - apiGroups:
             - ""
           resources:
             - pods
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
-        - apiGroups:
-            - apps
-          resourceNames:
-            - kafka-controller
-            - kafka
-          resources:
-            - statefulsets
-          verbs:
-            - get
+            - list
         - apiGroups:
             - ""
           resourceNames:
@@ -3461,38 +3613,26 @@ resources:
           resources:
             - pods
           verbs:
+            - get
             - delete
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:Role::preflight-role:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: Role
-      metadata:
-        name: kafka-preflight
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: kafka
-      rules:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-controller-0
+            - kafka-controller-1
+            - kafka-controller-2
+            - kafka-0
+            - kafka-1
+          resources:
+            - pods/eviction
+          verbs:
+            - create
         - apiGroups:
             - ""
           resources:
-            - pods
+            - events
           verbs:
-            - get
-        - apiGroups:
-            - apps
-          resources:
-            - controllerrevisions
-          verbs:
-            - get
+            - list
         - apiGroups:
             - apps
           resourceNames:
@@ -3524,17 +3664,30 @@ resources:
             - deployments/scale
           verbs:
             - patch
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-binding:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-0-external
+            - kafka-1-external
+            - kafka-0-external-office
+            - kafka-1-external-office
+            - kafka-0-external-partners
+            - kafka-1-external-partners
+          resources:
+            - services
+          verbs:
+            - get
+  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-rollout-binding:
     parent: preflight
     provider: kubernetes
     dependsOn:
       - namespace
-      - preflight-role
+      - preflight-rollout-role
     inputs:
       apiVersion: rbac.authorization.k8s.io/v1
       kind: RoleBinding
       metadata:
-        name: kafka-preflight
+        name: kafka-rollout
         namespace: kafka
         labels:
           app: kafka-agent
@@ -3545,38 +3698,11 @@ resources:
           kafka-platform/system: kafka
       roleRef:
         kind: Role
-        name: kafka-preflight
+        name: kafka-rollout
         apiGroup: rbac.authorization.k8s.io
       subjects:
         - kind: ServiceAccount
-          name: kafka-preflight
-          namespace: kafka
-  kafka:index:KafkaPreflight$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::preflight-repair-binding:
-    parent: preflight
-    provider: kubernetes
-    dependsOn:
-      - namespace
-      - preflight-repair-role
-    inputs:
-      apiVersion: rbac.authorization.k8s.io/v1
-      kind: RoleBinding
-      metadata:
-        name: kafka-repair
-        namespace: kafka
-        labels:
-          app: kafka-agent
-          app.kubernetes.io/managed-by: pulumi
-          app.kubernetes.io/name: kafka-agent
-          app.kubernetes.io/part-of: kafka-platform
-          kafka-platform/environment: dev
-          kafka-platform/system: kafka
-      roleRef:
-        kind: Role
-        name: kafka-repair
-        apiGroup: rbac.authorization.k8s.io
-      subjects:
-        - kind: ServiceAccount
-          name: kafka-repair
+          name: kafka-rollout
           namespace: kafka
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
@@ -3639,12 +3765,22 @@ resources:
                       - node
                       - /opt/agent/agent.mjs
                       - renew
-                      - '{"sets":[{"name":"kafka-controller","replicas":3,"certificate":"kafka-controller-certificate"},{"name":"kafka","replicas":2,"certificate":"kafka-certificate"}],"grace":259200000,"settle":4500000}'
+                      - '{"sets":[{"name":"kafka-controller","replicas":3,"certificate":"kafka-controller-certificate"},{"name":"kafka","replicas":2,"certificate":"kafka-certificate"}],"groups":[{"role":"controllers","sets":[{"name":"kafka-controller","replicas":3,"firstId":100}],"startTimeout":1020000},{"role":"brokers","sets":[{"name":"kafka","replicas":2,"firstId":0}],"startTimeout":4500000}],"grace":259200000,"settle":4500000}'
                       - --timeout
                       - 12060000ms
+                      - --client-config
+                      - /etc/kafka-platform/login/client.properties
                     env:
                       - name: KAFKA_BROKERS
                         value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092
+                      - name: JOB_NAME
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                      - name: JOB_UID
+                        valueFrom:
+                          fieldRef:
+                            fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                     image: docker.io/library/node:24.21.0-bookworm-slim
                     resources:
                       limits:
@@ -3663,6 +3799,9 @@ resources:
                     volumeMounts:
                       - name: program
                         mountPath: /opt/agent
+                        readOnly: true
+                      - name: secrets-0
+                        mountPath: /etc/kafka-platform/login
                         readOnly: true
                       - name: api
                         mountPath: /run/secrets/kafka-platform/api
@@ -3686,6 +3825,9 @@ resources:
                   - name: program
                     configMap:
                       name: kafka-agent-00000000
+                  - name: secrets-0
+                    secret:
+                      secretName: kafka-admin
                   - name: api
                     projected:
                       sources:
@@ -3768,6 +3910,7 @@ resources:
             - pods
           verbs:
             - get
+            - delete
         - apiGroups:
             - ""
           resourceNames:
@@ -3780,6 +3923,27 @@ resources:
             - pods/eviction
           verbs:
             - create
+        - apiGroups:
+            - ""
+          resources:
+            - events
+          verbs:
+            - list
+        - apiGroups:
+            - coordination.k8s.io
+          resources:
+            - leases
+          verbs:
+            - create
+        - apiGroups:
+            - coordination.k8s.io
+          resourceNames:
+            - kafka-operations
+          resources:
+            - leases
+          verbs:
+            - get
+            - patch
   kafka:index:KafkaRenewals$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::renewals-binding:
     parent: renewals
     provider: kubernetes
@@ -3823,7 +3987,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-settle-d16c7dd3
+        name: kafka-settle-de13eade
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3873,6 +4037,14 @@ resources:
                 env:
                   - name: KAFKA_BROKERS
                     value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092
+                  - name: JOB_NAME
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/job-name']
+                  - name: JOB_UID
+                    valueFrom:
+                      fieldRef:
+                        fieldPath: metadata.labels['batch.kubernetes.io/controller-uid']
                 image: docker.io/library/node:24.21.0-bookworm-slim
                 resources:
                   limits:
@@ -3895,6 +4067,9 @@ resources:
                   - name: secrets-0
                     mountPath: /etc/kafka-platform/login
                     readOnly: true
+                  - name: api
+                    mountPath: /run/secrets/kafka-platform/api
+                    readOnly: true
                   - name: tmp
                     mountPath: /tmp
             enableServiceLinks: false
@@ -3909,7 +4084,7 @@ resources:
               runAsUser: 1000
               seccompProfile:
                 type: RuntimeDefault
-            serviceAccountName: kafka-agent
+            serviceAccountName: kafka-rollout
             volumes:
               - name: program
                 configMap:
@@ -3917,6 +4092,22 @@ resources:
               - name: secrets-0
                 secret:
                   secretName: kafka-admin
+              - name: api
+                projected:
+                  sources:
+                    - serviceAccountToken:
+                        expirationSeconds: 3600
+                        path: token
+                    - configMap:
+                        name: kube-root-ca.crt
+                        items:
+                          - key: ca.crt
+                            path: ca.crt
+                    - downwardAPI:
+                        items:
+                          - fieldRef:
+                              fieldPath: metadata.namespace
+                            path: namespace
               - name: tmp
                 emptyDir:
                   sizeLimit: 64Mi
@@ -4444,7 +4635,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - verify
-                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","closed":{"host":"kafka-0.kafka-headless.kafka.svc.cluster.local","port":9080,"path":"/livez"},"health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":2,"__transaction_state":2,"__share_group_state":2,"__remote_log_metadata":2},"services":["kafka-headless","kafka-0","kafka-1"],"dataClaims":["data-kafka-0","data-kafka-1"],"dataSize":"20Gi"}}'
+                  - '{"spec":"/etc/kafka-platform/verify/spec.json","topics":"/etc/kafka-platform/topics","roundTrip":"_kafka-platform-verify","closed":{"host":"kafka-0.kafka-headless.kafka.svc.cluster.local","port":9080,"path":"/livez"},"toleratesDownNodes":true,"health":{"minFreePercent":10,"internalTopics":{"__consumer_offsets":2,"__transaction_state":2,"__share_group_state":2,"__remote_log_metadata":2},"services":["kafka-headless","kafka-0","kafka-1"],"dataClaims":["data-kafka-0","data-kafka-1"],"dataSize":"20Gi"}}'
                   - --timeout
                   - 150000ms
                   - --client-config
@@ -4573,7 +4764,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-volumes-d6ef5f80
+        name: kafka-volumes-8f8ff04d
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4615,7 +4806,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - grow
-                  - '{"claims":[{"name":"data-kafka-0","size":"20Gi"},{"name":"data-kafka-1","size":"20Gi"},{"name":"data-kafka-controller-0","size":"10Gi"},{"name":"data-kafka-controller-1","size":"10Gi"},{"name":"data-kafka-controller-2","size":"10Gi"}],"isNew":true}'
+                  - '{"claims":[{"name":"data-kafka-0","size":"20Gi","template":["kafka","data"]},{"name":"data-kafka-1","size":"20Gi","template":["kafka","data"]},{"name":"data-kafka-controller-0","size":"10Gi","template":["kafka-controller","data"]},{"name":"data-kafka-controller-1","size":"10Gi","template":["kafka-controller","data"]},{"name":"data-kafka-controller-2","size":"10Gi","template":["kafka-controller","data"]}],"isNew":false}'
                   - --timeout
                   - 1740000ms
                 env:
@@ -4732,6 +4923,15 @@ resources:
           verbs:
             - get
             - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka
+            - kafka-controller
+          resources:
+            - statefulsets
+          verbs:
+            - get
   kafka:index:KafkaVolumes$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::volumes-binding:
     parent: volumes
     provider: kubernetes

@@ -12,6 +12,7 @@ import { projectPath } from "../paths.ts";
 export const RELEASES = ["dfaa90f", "740816e", "12e4443", "7152b08", "68ae1e10"] as const;
 
 export interface ReleasedProgram {
+  readonly folder: string;
   readonly deploy: typeof deploy;
   remove(): void;
 }
@@ -34,6 +35,7 @@ export async function checkOutRelease(commit: string): Promise<ReleasedProgram> 
     symlinkSync(projectPath("node_modules", name), join(folder, "node_modules", name));
   const url = pathToFileURL(join(folder, "deploy/index.ts")).href;
   return {
+    folder,
     deploy: (await import(url)) as typeof deploy,
     remove: () => {
       rmSync(folder, { recursive: true });

@@ -3,8 +3,10 @@ import { describeError } from "../../../../kafka/client/retry.ts";
 import type { AgentCommandContext } from "../../../shared/runtime/agentCommand.ts";
 import { createInClusterApiClient } from "../../../shared/runtime/apiServer.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
+import { readLeaseHolder } from "../../../shared/runtime/lease.ts";
 import { runDeploymentStep } from "../deploymentStep.ts";
 import type { PreflightInput } from "../index.ts";
+import { endOlderJobs } from "../olderJobs.ts";
 import { remainingBrokerIds, toRemainingBrokers } from "../reassign/remaining.ts";
 import { findUnreadyBrokers } from "../restart/downPods.ts";
 import { isStuck } from "../restart/patience.ts";
@@ -60,6 +62,9 @@ export async function runImageChecks(
   checks: readonly ImageCheckSpec[],
   context: AgentCommandContext,
 ): Promise<AgentExitCode> {
+  // This is the first step of rendered manifests. Even if it fails, applying the earlier manifests must run their Job again.
+  const job = readLeaseHolder(context.env);
+  if (job) await endOlderJobs(createInClusterApiClient(context.env), job, context.retry());
   const problems: string[] = [];
   for (const check of checks) problems.push(...(await findImageProblems(check, context)));
   if (problems.length === 0) return AGENT_EXIT_CODES.ok;

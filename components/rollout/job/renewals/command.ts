@@ -53,9 +53,16 @@ export async function restartForRenewals(
 ): Promise<AgentExitCode> {
   const selector = new StaleCertificateSelector(context.api, sets, timing);
   const asOneGroup: NodeGroup = { role: "brokers", sets, startTimeout: deadline - Date.now() };
-  const { restarted, problems } = await restartGroups(context, groups ?? [asOneGroup], () => selector.select, deadline);
+  const { restarted, problems, ignored } = await restartGroups(
+    context,
+    groups ?? [asOneGroup],
+    () => selector.select,
+    deadline,
+  );
   const nodes = sets.reduce((total, { replicas }) => total + replicas, 0);
-  return reportResult(selector.older, nodes, restarted, problems.join("; "), out);
+  // A pod that was replaced because it was down, and that is still down, has not loaded its certificate.
+  const failed = ignored.filter((line) => restarted.some((name) => line.startsWith(`${name} `)));
+  return reportResult(selector.older, nodes, restarted, [...problems, ...failed].join("; "), out);
 }
 
 /** @param problem is empty if the run succeeded */

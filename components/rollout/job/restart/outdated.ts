@@ -1,12 +1,13 @@
 /** Selects the pods that were created from an earlier template than the one that their StatefulSet has now. */
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import { TransientError } from "../../../../kafka/client/retry.ts";
-import { pluralize } from "../../../../kafka/values/messageText.ts";
+import { summarizeList } from "../../../../kafka/values/messageText.ts";
 import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts";
-import { type ApiServerClient, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
+import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import { TEMPLATE_DIGEST_ANNOTATION } from "../../names.ts";
+import type { PodJson } from "./nodePod.ts";
 import { isPodOutdated } from "./revision.ts";
-import type { NodeSetRef, PodSelector } from "./target.ts";
+import type { FoundPod, NodeSetRef, PodSelector } from "./target.ts";
 
 /** What a deployment does to the pods of one StatefulSet. */
 export interface PodSetWork {
@@ -27,8 +28,11 @@ export interface DeployedNodeSet extends NodeSetRef, PodSetWork {
 
 type StatefulSet = KubernetesObjectJson<V1StatefulSet, "generation"> & HasReplicaCountSpec;
 
+/** The kubelet reports a pod as gone shortly after its grace period, unless its Kubernetes node is dead. */
+const REMOVAL_MARGIN_MS = 30_000;
+
 /** @throws TransientError until the StatefulSet controller has acted on the latest change */
-async function readUpdateRevision(api: ApiServerClient, { name, template }: DeployedNodeSet): Promise<string> {
+async function readProcessedSet(api: ApiServerClient, { name, template }: DeployedNodeSet): Promise<StatefulSet> {
   const subject = `StatefulSet ${name}`;
   const answer = await api.send<StatefulSet>("GET", { api: "apis/apps/v1", plural: "statefulsets", name });
   const set = bodyOrUndefined(answer, subject);
@@ -38,21 +42,48 @@ async function readUpdateRevision(api: ApiServerClient, { name, template }: Depl
     throw new TransientError(`${subject} does not have the pod template of these manifests`);
   if (observedGeneration < set.metadata.generation || updateRevision === undefined)
     throw new TransientError(`Kubernetes has not processed the change of ${subject} yet`);
-  if (replicas > set.spec.replicas)
-    throw new TransientError(`${subject} is removing ${pluralize(replicas - set.spec.replicas, "pod")}`);
-  return updateRevision;
+  const removed = replicas > set.spec.replicas ? await listStoppingPods(api, name, set.spec.replicas) : [];
+  if (removed.length > 0) throw new TransientError(`${subject} is removing ${summarizeList(removed)}`);
+  return set;
+}
+
+/** Returns the pods that a scale-down removes and that may still be running. */
+async function listStoppingPods(api: ApiServerClient, statefulSet: string, replicas: number): Promise<string[]> {
+  const answer = await api.send<{ items: PodJson[] }>("GET", { api: "api/v1", plural: "pods", metadataOnly: true });
+  return responseBodyOrThrow(answer, "pods").items.flatMap(({ metadata: { name = "", deletionTimestamp } }) => {
+    const [, set, ordinal] = /^(.+)-(\d+)$/.exec(name) ?? [];
+    const isOverdue = deletionTimestamp !== undefined && Date.now() > Date.parse(deletionTimestamp) + REMOVAL_MARGIN_MS;
+    return set === statefulSet && Number(ordinal) >= replicas && !isOverdue ? [name] : [];
+  });
+}
+
+/**
+ * Returns whether a pod would not be created again. The StatefulSet controller stops at the lowest pod that lacks the
+ * volume of a claim template, so a new log volume must reach the pods from the lowest ordinal upwards.
+ */
+function isAbovePodWithoutVolume({ set, ordinal }: FoundPod, pods: readonly FoundPod[], live?: StatefulSet): boolean {
+  const claims = live?.spec.volumeClaimTemplates ?? [];
+  const lacksClaim = ({ spec: { volumes = [] } }: PodJson): boolean =>
+    claims.some(
+      ({ metadata }) => !volumes.some((volume) => volume.name === metadata?.name && volume.persistentVolumeClaim),
+    );
+  return pods.some((other) => other.set === set && other.ordinal < ordinal && other.pod && lacksClaim(other.pod));
 }
 
 export const selectOutdatedPods =
   (api: ApiServerClient, sets: readonly DeployedNodeSet[]): PodSelector<DeployedNodeSet> =>
   async (pods) => {
-    const revisions = new Map(
-      await Promise.all(sets.map(async (set) => [set, await readUpdateRevision(api, set)] as const)),
+    const liveSets = new Map(
+      await Promise.all(sets.map(async (set) => [set, await readProcessedSet(api, set)] as const)),
     );
-    return pods.map(({ set, ordinal, pod }) => {
-      const restarts = set.restart !== "none" && pod !== undefined && isPodOutdated(pod, revisions.get(set));
+    return pods.map((found) => {
+      const { set, ordinal, pod } = found;
+      const live = liveSets.get(set);
+      const isOutdated =
+        set.restart !== "none" && pod !== undefined && isPodOutdated(pod, live?.status?.updateRevision);
       return {
-        restartReason: restarts ? "its pod template has changed" : undefined,
+        restartReason:
+          isOutdated && !isAbovePodWithoutVolume(found, pods, live) ? "its pod template has changed" : undefined,
         required: ordinal >= set.existing ? "added" : set.restart === "changed" ? "changed" : undefined,
       };
     });

@@ -1,6 +1,6 @@
 /** Tests that replica placement is not planned around a broker that is down, and does not overfill a volume. */
 import assert from "node:assert/strict";
-import { findConflictingJob, type JobSummary } from "../../../../../components/balance/job/otherJobs.ts";
+import { findConflictingJob, type JobSummary } from "../../../../../compat/adapters/balance/otherJobs.ts";
 import { drainBrokers, spreadOntoNewBrokers } from "../../../../../components/rollout/job/reassign/reassign.ts";
 import {
   applyReplicationFactors,

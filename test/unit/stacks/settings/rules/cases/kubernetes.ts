@@ -121,13 +121,13 @@ export const KUBERNETES: CasesByRule = {
     },
   ],
   "name-clash": [
-    ...["kafka-drain", "kafka-manual-restart", "kafka-restart", "kafka-restart-brokers"].map((verifyJob) => ({
-      what: `a Job that would be confused with ${verifyJob}`,
-      bad: names({ verifyJob }),
+    {
+      what: "a Job with the name of a restart Job",
+      bad: names({ verifyJob: "kafka-restart-brokers" }),
       good: names({ verifyJob: "check" }),
       at: "names.verifyJob",
       says: "one of the platform's objects",
-    })),
+    },
     {
       what: "a volumes Job whose ServiceAccount has the name of the account that restarts nodes",
       bad: names({ volumesJob: "kafka-rollout" }),

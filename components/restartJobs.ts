@@ -2,14 +2,20 @@
  * Builds the Job that restarts the outdated pods of one role and waits for its new pods. The StatefulSets have the
  * strategy `OnDelete`, so no pod restarts without this Job.
  */
-import type { PlatformContext } from "../context.ts";
-import { describePodSets } from "../podSets.ts";
-import { agentJobObject } from "../shared/jobs/contentJob.ts";
-import { filterByKind, objectIds, type PlatformObject } from "../shared/objects.ts";
-import { restartOutdatedCommand } from "./job/index.ts";
-import type { DeployedNodeSet, PodSetWork } from "./job/restart/outdated.ts";
-import { type NodeRole, RESTART_JOB_ID, ROLLOUT_ACCOUNT, restartJobName, TEMPLATE_DIGEST_ANNOTATION } from "./names.ts";
-import { listNodeGroups, nodeGroupTimeout } from "./nodeGroups.ts";
+import type { PlatformContext } from "./context.ts";
+import { describePodSets } from "./podSets.ts";
+import { restartOutdatedCommand } from "./rollout/job/index.ts";
+import type { DeployedNodeSet, PodSetWork } from "./rollout/job/restart/outdated.ts";
+import {
+  type NodeRole,
+  RESTART_JOB_ID,
+  ROLLOUT_ACCOUNT,
+  restartJobName,
+  TEMPLATE_DIGEST_ANNOTATION,
+} from "./rollout/names.ts";
+import { listNodeGroups, nodeGroupTimeout } from "./rollout/nodeGroups.ts";
+import { agentJobObject } from "./shared/jobs/contentJob.ts";
+import { filterByKind, objectIds, type PlatformObject } from "./shared/objects.ts";
 
 /** The time that the pod needs to start and to report its result. */
 const JOB_OVERHEAD_MS = 120_000;
