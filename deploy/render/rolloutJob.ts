@@ -55,7 +55,7 @@ export function mergeRolloutJobs(specs: readonly ComponentSpec[], overrides: Rul
  */
 function withoutImageCheckReplicas(object: PlatformObject): PlatformObject {
   if (object.kind !== "Deployment" || object.labels["app"] !== IMAGE_CHECK_APP) return object;
-  const fields = Object.entries(object.body.spec ?? {}).filter(([key]) => key !== "replicas");
+  const fields = Object.entries(object.body.spec as object).filter(([key]) => key !== "replicas");
   return { ...object, body: { spec: Object.fromEntries(fields) } } as unknown as PlatformObject;
 }
 

@@ -57,7 +57,8 @@ export function createPendingObjectClient(
         ?.read(toHeader(object))
         .catch(ignoreStatus(404))
         .catch(explainFailure(object));
-      const { uid, labels = {}, managedFields = [], deletionTimestamp } = found?.metadata ?? {};
+      if (found?.metadata === undefined) return undefined;
+      const { uid, labels = {}, managedFields = [], deletionTimestamp } = found.metadata;
       const fieldManager = managedFields.find(({ manager }) => manager?.startsWith("pulumi-kubernetes"))?.manager;
       // Another stack's object with the same name differs in a label, such as the environment.
       const { labels: wanted = {} } = object.resource.inputs?.["metadata"] as { readonly labels?: object };

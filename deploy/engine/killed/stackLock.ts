@@ -55,7 +55,9 @@ export async function assertStackUnlocked(
 export function isHolderRunningHere(holder: string): boolean {
   const [, host, pid] = /@(\S+) \(pid (\d+)\)/.exec(holder) ?? [];
   try {
-    if (host !== hostname() || !process.kill(Number(pid), 0)) return false;
+    if (host !== hostname()) return false;
+    // Signal 0 only throws if the process does not exist.
+    process.kill(Number(pid), 0);
     // A killed process stays listed as a zombie until it is reaped, which may never happen in a container.
     return process.platform !== "linux" || !/^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, "utf8"));
   } catch (error) {

@@ -24,14 +24,15 @@ export interface RolledOutTemplate {
 /** The key is the name of the StatefulSet. A StatefulSet is missing if its pods differ, or if nothing is known about them. */
 export type RolledOutTemplates = Readonly<Partial<Record<string, RolledOutTemplate>>>;
 
-const listPods = (objects: readonly LiveKubernetesObject[]): V1Pod[] => objects.filter(({ kind }) => kind === "Pod");
+const listPods = (objects: readonly LiveKubernetesObject[]): V1Pod[] =>
+  objects.filter(({ kind }) => kind === "Pod") as unknown as V1Pod[];
 
 export function listLiveStatefulSets(objects: readonly LiveKubernetesObject[]): LiveStatefulSet[] {
   const sets: (LiveKubernetesObject & Partial<Pick<LiveStatefulSet, "spec" | "status">>)[] = objects.filter(
     ({ kind }) => kind === "StatefulSet",
   );
   return sets.map(({ spec, status, ...set }) => {
-    const { name = "", generation } = set.metadata ?? {};
+    const [name, generation] = [set.metadata?.name ?? "", set.metadata?.generation];
     const pods = listPods(objects).filter(({ metadata }) => metadata?.name?.replace(/-\d+$/, "") === name);
     return { name, spec, status, pods, isObserved: status !== undefined && status.observedGeneration === generation };
   });

@@ -94,7 +94,9 @@ describe("the rollout Job of rendered manifests", () => {
         .find(({ name }) => name === step)
         ?.volumeMounts?.map(({ name, mountPath }) => ({
           mountPath,
-          volumes: podOf(job).volumes?.flatMap((volume) => (volume.name === name ? [{ ...volume, name: "" }] : [])),
+          volumes: podOf(job).volumes?.flatMap((volume) =>
+            volume.name === name ? [{ ...(volume as object), name: "" }] : [],
+          ),
         })) ?? [];
     const [separate, merged] = [await render(), await render(CHANGES_REPLICATION)];
     const job = findJob(merged);
@@ -117,8 +119,8 @@ describe("the rollout Job of rendered manifests", () => {
 
   it("deletes the finished Job of the previous manifests, and is not ended by the other Jobs of its own", async () => {
     const created = (job: V1Job, second: number, conditions: object[] = []) => ({
-      ...job,
-      metadata: { ...job.metadata, uid: nameOf(job), creationTimestamp: `2026-11-21T00:00:0${second}Z` },
+      ...(job as object),
+      metadata: { ...(job.metadata as object), uid: nameOf(job), creationTimestamp: `2026-11-21T00:00:0${second}Z` },
       status: { conditions },
     });
     const previous = findJob(await render({ kafka: { heap: "300m" } }));

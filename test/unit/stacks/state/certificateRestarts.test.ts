@@ -25,7 +25,7 @@ describe("the later restarts for a Certificate that already has the new names", 
     );
     const plan = (previous: PreviousUpdate): string =>
       formatCertificateRestarts(
-        { ...previous, deployed: { certificateNames, serviceAnnotations: new Map() } },
+        { ...previous, deployed: { certificateNames, serviceAnnotations: new Map(), roleRules: new Map() } },
         next,
       ).join("\n");
     assert.match(plan(begun(deployed(stack(3)), stack(4))), /restarts the pods of kafka,.*\n {2}added: kafka-3/);
