@@ -72,7 +72,7 @@ describe("KafkaKsqldb", () => {
     assert.equal(inputAt(servers, "spec.persistentVolumeClaimRetentionPolicy.whenDeleted"), "Retain");
     assert.equal(inputAt(servers, "spec.volumeClaimTemplates.0.spec.resources.requests.storage"), "10Gi");
     const { claims } = readCommandInput(expandVolumesCommand, one("Job", "ksqldb-volumes-grow"));
-    assert.deepEqual(claims[0], { name: "data-ksqldb-0", size: "10Gi" });
+    assert.deepEqual(claims[0], { name: "data-ksqldb-0", size: "10Gi", template: ["ksqldb", "data"] });
   });
 
   it("raises max.request.size to fit the topics' largest records", async () => {

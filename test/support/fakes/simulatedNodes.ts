@@ -107,6 +107,10 @@ export class SimulatedNodes {
   events: readonly { readonly type: string; readonly reason: string; readonly message: string }[] = [];
   /** The fields that replace those of the StatefulSets' status. */
   setStatus: object = {};
+  /** The metadata of the pods that a scale-down removes. */
+  removedPods: readonly { readonly name: string; readonly deletionTimestamp?: string }[] = [];
+  /** The claim templates of the StatefulSets. Only pods of the new template have these volumes. */
+  newClaims: readonly string[] = [];
   /** The status of every Certificate. */
   certificate: object | undefined;
   /** Returns the response that replaces the simulated one, for a request such as `POST kafka-2`. */
@@ -234,8 +238,10 @@ export class SimulatedNodes {
     if (plural === "statefulsets") {
       const replicas = this.sets.find((set) => set.name === name)?.replicas;
       const status = { observedGeneration: 2, updateRevision: "new", replicas, ...this.setStatus };
-      return found({ metadata: { generation: 2 }, spec: { replicas }, status });
+      const volumeClaimTemplates = this.newClaims.map((claim) => ({ metadata: { name: claim } }));
+      return found({ metadata: { generation: 2 }, spec: { replicas, volumeClaimTemplates }, status });
     }
+    if (name === undefined) return found({ items: this.removedPods.map((metadata) => ({ metadata })) });
     const pod = this.#pods.find((each) => each.name === name);
     if (pod === undefined || this.#state(pod) === "rejected") return found(undefined);
     if (method === "GET") return found(this.#toJson(pod));
@@ -257,6 +263,9 @@ export class SimulatedNodes {
         uid,
         labels: { "controller-revision-hash": revision },
         ...(deletedAt !== undefined && { deletionTimestamp: formatTime(deletedAt) }),
+      },
+      spec: {
+        volumes: (revision === "new" ? this.newClaims : []).map((name) => ({ name, persistentVolumeClaim: {} })),
       },
       status: {
         conditions: [

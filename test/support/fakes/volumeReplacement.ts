@@ -124,7 +124,10 @@ export class VolumeReplacementCluster {
     const node = this.nodes.find(({ id }) => name.endsWith(`kafka-${id}`));
     if (node === undefined) {
       const volumeClaimTemplates = [{ metadata: { name: "data" }, spec: spec(this.template) }];
-      return ok({ metadata: { generation: 1 }, spec: { replicas: 3, volumeClaimTemplates } });
+      return ok({
+        metadata: { generation: 1 },
+        spec: { replicas: 3, updateStrategy: { type: "OnDelete" }, volumeClaimTemplates },
+      });
     }
     const metadata = (uid: string, isDeleted: boolean) => ({ uid, ...(isDeleted ? { deletionTimestamp: "now" } : {}) });
     const { claim, podUid } = node;

@@ -7,6 +7,7 @@ import { getAtPath } from "../../../../components/shared/settings/path.ts";
 import { listServingBrokers } from "../../../../kafka/brokers/ids.ts";
 import { createPlatformContext } from "../../../../stacks/context.ts";
 import { stackResourceDemand } from "../../../../stacks/resourceDemand.ts";
+import { labelPodSets } from "../../../../stacks/state/pools/podSetLabels.ts";
 import { STUB_PROGRAMS } from "../../../support/mocks/stacks.ts";
 import { BROKER_POOLS } from "../../../support/settings/brokerPools.ts";
 import { loadTestSettings, type SetValues } from "../../../support/settings/load.ts";
@@ -178,7 +179,7 @@ describe("the order in which pools are updated", () => {
   });
 
   it("begins with the pool of kafka.restartFirst in the plan", () => {
-    const planned = describePodSets(load({ "kafka.restartFirst": "fast" })).filter(({ role }) => role === "brokers");
+    const planned = labelPodSets(load({ "kafka.restartFirst": "fast" })).filter(({ role }) => role === "brokers");
     assert.deepEqual(
       planned.map(({ name }) => name),
       ["kafka-fast", "kafka", "kafka-a"],

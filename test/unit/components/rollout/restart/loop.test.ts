@@ -98,12 +98,23 @@ describe("the restart loop", () => {
   it("waits until Kubernetes has processed the new template and has removed the pods of a scale-down", async () => {
     for (const [setStatus, reason] of [
       [{ observedGeneration: 1, updateRevision: "old" }, /has not processed the change of StatefulSet kafka/],
-      [{ replicas: 4 }, /StatefulSet kafka is removing 1 pod/],
+      [{ replicas: 4 }, /StatefulSet kafka is removing kafka-3/],
     ] as const) {
-      const nodes = Object.assign(new SimulatedNodes(), { setStatus });
+      const nodes = Object.assign(new SimulatedNodes(), { setStatus, removedPods: [{ name: "kafka-3" }] });
       assert.match((await nodes.run({ seconds: 5 })).problems.join(), reason);
       assert.deepEqual(nodes.stopped, []);
     }
+  });
+
+  it("does not wait for a removed pod that has outlasted its grace period on a dead Kubernetes node", async () => {
+    const removedPods = [{ name: "kafka-3", deletionTimestamp: "2026-11-30T00:00:00Z" }, { name: "kafka-a-3" }];
+    const nodes = Object.assign(new SimulatedNodes(), { setStatus: { replicas: 4 }, removedPods });
+    assert.deepEqual((await nodes.run()).restarted, ALL);
+  });
+
+  it("restarts the lowest ordinal first if the pods get another volume, because Kubernetes would not create the others", async () => {
+    const nodes = Object.assign(new SimulatedNodes(), { newClaims: ["logs"] });
+    assert.deepEqual((await nodes.run()).restarted, ["kafka-0", "kafka-1", "kafka-2"]);
   });
 
   it("waits until a rendered StatefulSet has the template of its own manifests", async () => {
