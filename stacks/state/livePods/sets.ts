@@ -24,8 +24,10 @@ export interface RolledOutTemplate {
 /** The key is the name of the StatefulSet. A StatefulSet is missing if its pods differ, or if nothing is known about them. */
 export type RolledOutTemplates = Readonly<Partial<Record<string, RolledOutTemplate>>>;
 
-const listPods = (objects: readonly LiveKubernetesObject[]): V1Pod[] =>
-  objects.filter(({ kind }) => kind === "Pod") as unknown as V1Pod[];
+function listPods(objects: readonly LiveKubernetesObject[]): V1Pod[] {
+  const pods: unknown = objects.filter(({ kind }) => kind === "Pod");
+  return pods as V1Pod[];
+}
 
 export function listLiveStatefulSets(objects: readonly LiveKubernetesObject[]): LiveStatefulSet[] {
   const sets: (LiveKubernetesObject & Partial<Pick<LiveStatefulSet, "spec" | "status">>)[] = objects.filter(
