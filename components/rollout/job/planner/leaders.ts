@@ -5,6 +5,7 @@
 import { sum } from "../../../../kafka/values/lists.ts";
 import {
   getOrCreate,
+  hasCordonedReplica,
   MIN_BALANCE_IMPROVEMENT,
   type PlannedBroker,
   type PlannedPartition,
@@ -35,6 +36,7 @@ export function balanceLeaders({ nodes, items, changed }: ReplicaAssignment, { w
   const handOver = (from: PlannedBroker): boolean => {
     let best: { item: PlannedPartition; to: PlannedBroker; gain: number } | undefined;
     for (const item of excess(from) > 0 ? partitionsLedBy(from) : []) {
+      if (hasCordonedReplica(item)) continue;
       const relief = excess(from) - excess(from, -leaderOutboundRate(item), -1);
       for (const to of item.replicas.slice(1).filter(({ index }) => index >= 0)) {
         const gain = relief + excess(to) - excess(to, leaderOutboundRate(item), 1);

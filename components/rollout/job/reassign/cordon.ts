@@ -163,5 +163,5 @@ export const markCordonedBrokers = (
 
 /** Explains why a broker is left out of a plan, and how to change that. */
 export const describeCordonedBroker = (id: number): string =>
-  `broker ${id} is cordoned and gets no replicas; to change that, run ` +
+  `broker ${id} is cordoned and gets no replicas, and its partitions are not rebalanced; to change that, run ` +
   `kafka-configs.sh --alter --entity-type brokers --entity-name ${id} --delete-config ${CORDON_KEY}`;

@@ -222,5 +222,28 @@ async function announceAndStart(
   retry.say(
     `moving ${pluralize(moves.length, "partition")}, ${formatBytes(sum(moves.map(({ bytes }) => bytes)))}${limit}`,
   );
-  await startReassignments(cluster, state, moves, throttle, run);
+  try {
+    await startReassignments(cluster, state, moves, throttle, run);
+  } catch (error) {
+    if (error instanceof TransientError && error.message.includes("are cordoned"))
+      await assertNoCordonedTargets(cluster, state, moves);
+    throw error;
+  }
+}
+
+/** A retry helps only if the cordon has been removed, and the controller has not learnt of that yet. */
+async function assertNoCordonedTargets(
+  cluster: KafkaClusterClient,
+  { brokers }: ClusterState,
+  moves: readonly PartitionMove[],
+): Promise<void> {
+  const targets = brokers.filter(({ id }) => moves.some(({ replicas }) => replicas.includes(id)));
+  const cordoned = await findCordonedBrokers(cluster, targets);
+  if (cordoned.length === 0) return;
+  const names = moves
+    .filter(({ replicas }) => replicas.some((id) => cordoned.includes(id)))
+    .map(({ topic, partition }) => formatTopicPartition(topic, partition));
+  const found = `Kafka cannot reassign ${pluralize(names.length, "partition")} with a replica on a cordoned broker: ${summarizeList(names)}`;
+  const started = names.length < moves.length ? ["Kafka finishes the other moves that it has accepted"] : [];
+  throw new ImpossibleReassignmentError([found, ...started, ...cordoned.map(describeCordonedBroker)].join("; "));
 }

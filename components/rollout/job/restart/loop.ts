@@ -62,7 +62,7 @@ const REPEAT_PROGRESS_MS = 30_000;
 /** What the run remembers about the pods of one name. */
 interface PodRecord {
   readonly initialFault: PodFault | undefined;
-  /** When this run first saw that the pod is not Ready. It is used if the API server shows no time. */
+  /** When this run first saw that the pod is not Ready. */
   unreadySince: number | undefined;
   /** Set from the moment that this run stops the pod until its successor is Ready. */
   stopped: { readonly uid: string | undefined; readonly at: number; readonly wasUp: boolean } | undefined;
@@ -162,7 +162,10 @@ class RestartRun {
     const { initialFault, unreadySince } = this.#record(pod);
     const now = this.#clock.now();
     const isLastHope = this.#pods.every(({ isReady }) => !isReady);
-    return { initialFault, isLastHope, unreadyFor: now - (pod.unreadySince ?? unreadySince ?? now) };
+    // The deployment may be fixing the outage without a restart, for example by expanding full volumes.
+    const startsAfresh = isLastHope && pod.required === undefined;
+    const since = startsAfresh ? unreadySince : (pod.unreadySince ?? unreadySince);
+    return { initialFault, isLastHope, unreadyFor: now - (since ?? now) };
   }
 
   #isStuck(pod: NodePod): boolean {

@@ -60,7 +60,10 @@ async function readEvents(api: ApiServerClient, fieldSelector: string): Promise<
     query,
   });
   return (code === 200 ? body.items : [])
-    .map(({ lastTimestamp = "", reason = "", message = "" }) => ({ at: Date.parse(lastTimestamp), reason, message }))
+    .map(({ series, lastTimestamp, eventTime, reason = "", message = "" }) => {
+      // An event that was written through the API group events.k8s.io has no `lastTimestamp`.
+      return { at: Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? ""), reason, message };
+    })
     .filter(({ at }) => Date.now() - at < EVENT_AGE_MS)
     .sort((a, b) => a.at - b.at);
 }

@@ -99,7 +99,9 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
         if (!pod.isReady) this.#unconfirmedSince = undefined;
         if (pod.restartReason === undefined || pod.isReady) return pod;
         // A server that runs beside a failing container still counts for its partitions, but never becomes Ready.
-        const mayStopUnready = pod.mayStopUnready === true || pod.fault !== undefined;
+        // The only server of a role has no peer to catch up with.
+        const isAlone = found.length === 1 && pod.isServing;
+        const mayStopUnready = pod.mayStopUnready === true || pod.fault !== undefined || isAlone;
         return { ...pod, mayStopUnready, isDown: await this.#isDown(pod) };
       }),
     );
@@ -136,6 +138,10 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
       return choice;
     } catch (error) {
       if (this.#group.role === "controllers" && (await this.#mayRelyOnReadiness(pods))) return first;
+      if (this.#group.role === "brokers" && this.#isPortClosed(error, pods)) {
+        this.#context.say("All brokers are Ready, but refuse connections to the client port, so readiness decides.");
+        return first;
+      }
       this.#rejectedSince = isTransientError(error) ? undefined : (this.#rejectedSince ?? Date.now());
       if (Date.now() - (this.#rejectedSince ?? Date.now()) >= PERMANENT_ERROR_MS) throw error;
       return [`Kafka does not show whether ${first.name} may stop: ${describeError(error)}`];
@@ -151,6 +157,14 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     this.#unconfirmedSince ??= Date.now();
     if (Date.now() - this.#unconfirmedSince >= READINESS_DELAY_MS) return true;
     return (await readLiveBrokerIds(this.#context.cluster).catch(() => undefined)) === undefined;
+  }
+
+  /** If a deployment changes the client port, no broker listens on it until the first broker has restarted. */
+  #isPortClosed(error: unknown, pods: readonly NodePod[]): boolean {
+    const causes = describeError(error).split("; ");
+    const isRefused = causes.every((cause) => cause.includes("ECONNREFUSED")) && pods.every(({ isReady }) => isReady);
+    this.#unconfirmedSince = isRefused ? (this.#unconfirmedSince ?? Date.now()) : undefined;
+    return Date.now() - (this.#unconfirmedSince ?? Date.now()) >= READINESS_DELAY_MS;
   }
 
   /** The active controller restarts last, so that there is only one election. */

@@ -89,6 +89,24 @@ describe("the restart loop", () => {
     assert.deepEqual([(await nodes.run()).problems, nodes.stopped], [[], ["kafka-0"]]);
   });
 
+  it("replaces a single broker that runs, but is not Ready and does not answer", async () => {
+    const nodes = Object.assign(new SimulatedNodes([changedSet("kafka", 1)]), { kafkaError: new Error("no login") });
+    nodes.break("kafka-0", "fenced");
+    assert.deepEqual([(await nodes.run()).problems, describeStops(nodes)], [[], ["deleted kafka-0"]]);
+  });
+
+  it("relies on readiness if Ready brokers keep refusing the new client port, but not after other errors", async () => {
+    const run = async (message: string, seconds: number) => {
+      const nodes = Object.assign(new SimulatedNodes(), { kafkaError: new TransientError(message) });
+      await nodes.run({ seconds });
+      assert.deepEqual(unsafeStops(nodes), []);
+      return nodes.stopped;
+    };
+    assert.deepEqual(await run("connect ECONNREFUSED", 300), ALL);
+    assert.deepEqual(await run("connect ECONNREFUSED", 25), []);
+    assert.deepEqual(await run("connect ECONNREFUSED; timed out", 300), []);
+  });
+
   it("waits for the pods that a deployment adds, and leaves the pods whose restart the plan did not announce", async () => {
     const nodes = new SimulatedNodes([{ ...changedSet("kafka", 4), existing: 3, restart: "none" }]);
     const { problems, seconds } = await nodes.break("kafka-3", "starting", 500).run();

@@ -37,6 +37,14 @@ describe("the restart loop's patience", () => {
       assertTook(seconds, expected);
     });
 
+  it("reads events that have no lastTimestamp", async () => {
+    const nodes = new SimulatedNodes();
+    nodes.newPods = "unschedulable";
+    const event = { ...SCALE_UP, lastTimestamp: null, eventTime: new Date(nodes.now).toISOString() };
+    nodes.intercept = (request) => (request === "GET events" ? { code: 200, body: { items: [event] } } : undefined);
+    assert.match((await nodes.run()).problems.join(), /^kafka-2 is waiting for a Kubernetes node/);
+  });
+
   it("ends after 20 s if a replaced pod has the fault of its predecessor, and stops no healthy pod", async () => {
     const nodes = new SimulatedNodes().break("kafka-0", "unschedulable");
     nodes.newPods = "unschedulable";
@@ -72,6 +80,18 @@ describe("the restart loop's patience", () => {
     assert.equal(code, 0);
     assert.match(lines.join("\n"), /^Warning: kafka-0 keeps crashing/);
     assert.match((await nodes.break("kafka-1", "crashing").run()).problems.join(), /keeps crashing/);
+  });
+
+  it("gives a role that has long been down ten minutes to recover, because its volumes may be growing", async () => {
+    const run = (recoversAfter: number) => {
+      const nodes = new SimulatedNodes([{ ...changedSet("kafka", 2), restart: "none" }]);
+      for (const name of ["kafka-0", "kafka-1"]) nodes.break(name, "crashing", 3_600 + recoversAfter);
+      return nodes.advance(3_600).run();
+    };
+    assert.partialDeepStrictEqual(await run(300), { seconds: 300 });
+    const { problems, seconds } = await run(900);
+    assert.match(problems.join(), /keeps crashing/);
+    assertTook(seconds, 600);
   });
 
   it("fails after a minute if Kafka keeps rejecting the Job, and at once if the API server does", async () => {
