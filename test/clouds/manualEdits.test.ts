@@ -61,10 +61,11 @@ describe("a stack whose objects were edited with kubectl", () => {
     await editTemplate();
     const before = await brokerUids();
     stack.configure({ kafka: { storage: { data: "20Gi" } } });
+    const plan = await stack.preview();
     const result = await stack.up();
     assert.deepEqual(await brokerUids(), before);
     assert.ok(result.steps.some(({ name, type }) => name.startsWith("volumes-") && type.endsWith(":Job")));
-    assert.deepEqual([runsNodeJobs(result), announcesBrokerRestart(result)], [false, false]);
+    assert.deepEqual([runsNodeJobs(result), announcesBrokerRestart(plan)], [false, false]);
     assert.doesNotMatch(await kubectl("get", "sts/kafka", "-o", "yaml"), /restartedAt|incident/);
   });
 
@@ -147,8 +148,8 @@ describe("a stack whose objects were edited with kubectl", () => {
   it("replaces every broker once a setting changes the pod template", async () => {
     const before = await brokerUids();
     stack.configure({ kafka: { terminationGrace: "200s" } });
-    const result = await stack.up();
-    assert.deepEqual([runsNodeJobs(result), announcesBrokerRestart(result)], [true, true]);
+    assert.equal(announcesBrokerRestart(await stack.preview()), true);
+    assert.equal(runsNodeJobs(await stack.up()), true);
     assert.deepEqual(
       (await brokerUids()).filter((uid) => before.includes(uid)),
       [],
