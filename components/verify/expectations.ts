@@ -51,7 +51,9 @@ export function verifyJobExpectations(settings: Settings): Pick<KafkaVerifyArgs,
         pools: Object.entries(kafka.pools ?? {}).map(([name, pool]) => [name, withoutPodTuning(pool)]),
       },
       controllers: withoutPodTuning(controllers),
-      ...{ names, listeners, topics },
+      names,
+      listeners,
+      topics,
     },
   };
 }

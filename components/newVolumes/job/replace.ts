@@ -139,7 +139,12 @@ function toNodePod(broker: BrokerWithClaims): NodePod {
   const uid = podUid ?? claims.find(({ isDeleted }) => !isDeleted)?.uid;
   const isGone = uid === undefined && claims.length > 0;
   return {
-    ...{ name, uid, isReady, isServing: false, mayStopUnready: true, required: "changed" },
+    name,
+    uid,
+    isReady,
+    isServing: false,
+    mayStopUnready: true,
+    required: "changed",
     condition: isGone ? "still has its old pod and claims" : "is not Ready",
     restartReason: claims.length > 0 ? "it gets new volumes" : undefined,
   };

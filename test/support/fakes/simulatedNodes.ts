@@ -82,7 +82,9 @@ export interface SimulatedRun {
 
 /** A StatefulSet whose template the deployment has changed. */
 export const changedSet = (name: string, replicas: number, firstId = 0): DeployedNodeSet => ({
-  ...{ name, replicas, firstId },
+  name,
+  replicas,
+  firstId,
   existing: replicas,
   restart: "changed",
 });

@@ -47,8 +47,21 @@ describe("the released preflight", () => {
     let text = "";
     const stream = { write: (line: string) => (text += line) };
     const options = {
-      ...{ replicas: 3, brokers: [], discovery: null, leaving: null, former: null, phase: null, reads: null },
-      ...{ members: [], voters: [], clusterId: null, checks: true, wait: 0, grace: 0, throttle: null, deadline: 0 },
+      replicas: 3,
+      brokers: [],
+      discovery: null,
+      leaving: null,
+      former: null,
+      phase: null,
+      reads: null,
+      members: [],
+      voters: [],
+      clusterId: null,
+      checks: true,
+      wait: 0,
+      grace: 0,
+      throttle: null,
+      deadline: 0,
       nodeChecks: { imageProblems: () => Promise.resolve(["the image is missing"]) },
     };
     const code = await legacyRunPreflight(

@@ -26,7 +26,10 @@ export function runPreflightCommand(
   const ids = remainingBrokerIds(toRemainingBrokers({ ...input, declaredBrokers }));
   const options: PreflightOptions = {
     ...input,
-    ...{ brokers, declaredBrokers, clusterId, deadline },
+    brokers,
+    declaredBrokers,
+    clusterId,
+    deadline,
     findImageProblems: nodes && input.checks ? () => findImageProblems(nodes.imageCheck, context) : undefined,
     findStuckBrokers: input.hasRestartJobs ? () => findStuckBrokers(ids, context) : undefined,
   };

@@ -67,7 +67,10 @@ export async function findBrokerBlockers(
       .filter(({ replicaNodes }) => replicaNodes.includes(id))
       .map(({ partitionIndex: partition, leaderId: leader, replicaNodes: replicas, isrNodes: isr }) => ({
         topic: name ?? "",
-        ...{ partition, leader, replicas, isr },
+        partition,
+        leader,
+        replicas,
+        isr,
       })),
   );
   const otherIds = declaredIds.filter((other) => other !== id);

@@ -21,7 +21,8 @@ export function runSettleCommand(
   const listeners = [loadBalancers ?? [], additionalLoadBalancers].flat();
   const options: PostRolloutOptions = {
     ...input,
-    ...{ declaredBrokers, deadline },
+    declaredBrokers,
+    deadline,
     voters: voters && new Map(voters),
     waitUntilReachable:
       listeners.length > 0 ? (brokers, retry) => waitForNewLoadBalancers(api(), listeners, brokers, retry) : undefined,

@@ -63,7 +63,10 @@ describe("the verify Job of a deployment", () => {
           { spec, toleratesDownNodes: toleratesDownNodes === true },
           {
             ...{ out, retry, env: {}, brokers: [], clusterId: undefined, clientConfig: undefined },
-            ...{ timeout: 0, deadline: 0, login: () => "", stopped: () => new AbortController().signal },
+            timeout: 0,
+            deadline: 0,
+            login: () => "",
+            stopped: () => new AbortController().signal,
             connected: (body) => body(fake.cluster, OPTIONS),
           },
           { records: 1, health },
