@@ -44,7 +44,7 @@ describe("`up` that is killed during a rolling restart", function () {
           releaseBudget(),
         ]);
         const heaps = (await platform.pods.list("kafka")).map(
-          ({ spec }) => /-Xmx(\w+)/.exec(JSON.stringify(spec))?.[1],
+          ({ spec }) => /.*-Xmx(\w+)/.exec(JSON.stringify(spec?.containers[0]?.command))?.[1],
         );
         assert.deepEqual(heaps, ["240m", "240m", "240m"]);
       },
