@@ -16,7 +16,7 @@ import { cacheFolder } from "../../local/cache.ts";
 import { findKubectl } from "../../local/embedded.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { pollUntil } from "../support/cluster/kube.ts";
+import { isPodReady, pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { CI_TOKEN, PROXY_SECRET, ProjectRepository, proxyHeaders } from "../support/deployService/fixtures.ts";
 import { SMALL_STACK_SETTINGS } from "../support/engine/stackUnderTest.ts";
@@ -267,6 +267,10 @@ describe("the deploy service, in a browser", function () {
     await start();
     await shows(/exited during this update.*Job \S+ was in progress/s);
     await photograph("interrupted");
+    // The Job finishes the restart by itself, which changes the plan and would invalidate an earlier approval.
+    await pollUntil("the new broker is Ready", 300, async () =>
+      (await platform.pods.list("kafka")).some((pod) => pod.metadata?.uid !== former && isPodReady(pod)),
+    );
     await browser.submit("Preview again");
     await shows(/^Needs approval/);
     await browser.submit("Approve");
