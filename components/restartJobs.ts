@@ -51,7 +51,8 @@ export function withRestartJob(
       ...restartOutdatedCommand.withInput({ ...group, sets, checks: !overrides.preflight }, timeout),
       ...{ brokers, inputs: {}, apiToken: true, usesLease: true },
     },
-    subject: rollout.number,
+    // Every attempt at a first deployment has the number 1, so the number alone would miss a corrected template.
+    subject: [rollout.number, sets.map(({ name }) => templateOf(name))],
     deadline: timeout + JOB_OVERHEAD_MS,
     after: objectIds([...filterByKind(objects, "StatefulSet"), ...filterByKind(objects, "PodDisruptionBudget")]),
   });

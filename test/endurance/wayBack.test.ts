@@ -7,7 +7,7 @@ import type { SettingsInput } from "../../components/schema.ts";
 import { CancelledError, ResourceFailedError } from "../../deploy/index.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
-import { assertFailsAtPod, listRestartsInLog } from "../support/cluster/restarts.ts";
+import { assertFailsAtPod } from "../support/cluster/restarts.ts";
 import { allowUntilTomorrow } from "../support/settings/overrides.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
@@ -107,9 +107,12 @@ describe("recovering from a bad setting with three combined nodes", function () 
   // A single replaced node would find no quorum, and so never become Ready.
   it("a memory limit that kills every broker is reported, and a higher limit replaces all of them", async () => {
     await interruptAt(platform, tooLittleMemory("kafka", 256), /OOMKilled.*kafka\.resources\.limits\.memory/);
+    const crashed = (await platform.pods.list("kafka")).map(({ metadata }) => metadata?.uid);
     await platform.up();
-    await platform.pods.untilReady("kafka", 3, 10);
-    const { log } = await platform.pods.jobLog("kafka-restart-brokers");
-    assert.deepEqual(listRestartsInLog(log).sort(), ["kafka-0", "kafka-1", "kafka-2"]);
+    const pods = await platform.pods.untilReady("kafka", 3, 10);
+    assert.deepEqual(
+      pods.filter(({ metadata }) => crashed.includes(metadata?.uid)),
+      [],
+    );
   });
 });

@@ -1687,7 +1687,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-1ed282f2
+        name: kafka-restart-brokers-7924bc25
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3642,7 +3642,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-controllers-ddfbfc33
+        name: kafka-restart-controllers-99ecfe4e
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

@@ -684,7 +684,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-8a66e0b2
+        name: kafka-restart-brokers-e197534f
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2857,7 +2857,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-zookeeper-3e4395df
+        name: kafka-restart-zookeeper-7be86e4f
         namespace: amazon-api
         annotations:
           pulumi.com/replaceUnready: "true"

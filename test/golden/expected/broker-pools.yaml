@@ -1473,7 +1473,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-ec95ebe2
+        name: kafka-restart-brokers-d7606186
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3288,7 +3288,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-controllers-71fbbf8c
+        name: kafka-restart-controllers-98effaa9
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

@@ -682,7 +682,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-5bee1096
+        name: kafka-restart-brokers-70dbda5c
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

@@ -805,7 +805,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-73d9f299
+        name: kafka-restart-brokers-8be336b9
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -5544,7 +5544,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-zookeeper-de8d4157
+        name: kafka-restart-zookeeper-5788f775
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"

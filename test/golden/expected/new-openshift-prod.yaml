@@ -723,7 +723,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-eb84b265
+        name: kafka-restart-brokers-1652d692
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2605,7 +2605,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-controllers-577b64b8
+        name: kafka-restart-controllers-c513aefa
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

@@ -742,7 +742,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-3d3a2df8
+        name: kafka-restart-brokers-471b7322
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2616,7 +2616,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-controllers-e924f3c8
+        name: kafka-restart-controllers-03ba7a58
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

@@ -722,7 +722,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-3d3a2df8
+        name: kafka-restart-brokers-2782cecb
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -7064,7 +7064,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-zookeeper-b4bec9b7
+        name: kafka-restart-zookeeper-9a5b827d
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

@@ -781,7 +781,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-83eadb04
+        name: kafka-restart-brokers-c49309a1
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2384,7 +2384,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-controllers-05d55cfd
+        name: kafka-restart-controllers-c5322a7e
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

@@ -693,7 +693,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-7dadf9ee
+        name: kafka-restart-brokers-93df5c77
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2084,7 +2084,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-controllers-e9811995
+        name: kafka-restart-controllers-e7492f66
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

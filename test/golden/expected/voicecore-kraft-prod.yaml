@@ -693,7 +693,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-f1dcd038
+        name: kafka-restart-brokers-11fdfb74
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

@@ -691,7 +691,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-efb6c3fe
+        name: kafka-restart-brokers-10c6a633
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4778,7 +4778,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-zookeeper-a1f0025f
+        name: kafka-restart-zookeeper-aa001929
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"

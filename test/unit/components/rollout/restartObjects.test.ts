@@ -70,6 +70,12 @@ describe("the restart Jobs", () => {
     );
   });
 
+  it("run again if the template changes after a first deployment that failed, whose number is used again", () => {
+    const name = (heap: string) =>
+      deployment({ ...DEDICATED, kafka: { heap } }, { number: 1, isNew: true }).job("brokers").name;
+    assert.notEqual(name("256m"), name("300m"));
+  });
+
   it("get the pools in the order of kafka.restartFirst, with their node ids", () => {
     const { inputOf } = deployment({ ...BROKER_POOLS, kafka: { ...BROKER_POOLS.kafka, restartFirst: "fast" } });
     assert.deepEqual(
