@@ -3,19 +3,17 @@
  * and evict pods, which is not enough for the platform's restart loop.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { CertificateRestartReport } from "../../../components/rollout/job/renewals/command.ts";
+import { reportRenewalResult } from "../../../components/rollout/job/renewals/command.ts";
 import {
-  type CertificateFindings,
   type CertificateRestartTiming,
   findStaleCertificates,
   type StaleCertificateNode,
   type StatefulSetCertificateRef,
 } from "../../../components/rollout/job/renewals/nodes.ts";
 import { formatTime } from "../../../components/rollout/job/renewals/selector.ts";
-import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../components/shared/runtime/exit.ts";
+import type { AgentExitCode } from "../../../components/shared/runtime/exit.ts";
 import type { Reporter } from "../../../components/shared/runtime/reporter.ts";
 import { retryUntilDeadline } from "../../../kafka/client/retry.ts";
-import { pluralize } from "../../../kafka/values/messageText.ts";
 import type { NodePodClient } from "./kubernetes.ts";
 import { nextCertificateRestartStep } from "./nextStep.ts";
 
@@ -61,7 +59,7 @@ export async function restartForNewCertificates(
       out.line(`  ${name} is Ready again after ${Math.round((Date.now() - at) / 1000)} s`);
     }
     const step = nextCertificateRestartStep(found, Date.now(), new Set(restarted.keys()));
-    const finish = (problem?: string) => reportResult(found, [...restarted.keys()], problem, out);
+    const finish = (problem = "") => reportRenewalResult(found.older, found.nodes, [...restarted.keys()], problem, out);
     if (step.kind === "done") return finish();
     if (step.kind === "stuck") return finish(step.why);
     const reason = step.kind === "wait" ? step.why : await restart(step.node);
@@ -70,30 +68,4 @@ export async function restartForNewCertificates(
     if (Date.now() + period > deadline) return finish(`timed out: ${reason ?? "a restart is still in progress"}`);
     await sleep(period);
   }
-}
-
-function reportResult(
-  { older, nodes }: CertificateFindings,
-  restarted: readonly string[],
-  problem: string | undefined,
-  out: Reporter,
-): AgentExitCode {
-  const outcome = problem !== undefined ? "failed" : restarted.length > 0 ? "restarted" : "unchanged";
-  const report = { outcome, restarted, older: older.map(({ name }) => name) } as const;
-  out.document({ ...report, ...(problem === undefined ? {} : { problem }) } satisfies CertificateRestartReport);
-  if (problem !== undefined) {
-    const due = older.filter((node) => node.due <= Date.now());
-    for (const { name, certificate } of due) out.error(`x ${name} is not using the newest ${certificate}`);
-    out.error(`failed: ${restarted.length} of ${pluralize(nodes, "node")} restarted; ${problem}`);
-    return AGENT_EXIT_CODES.failed;
-  }
-  const done =
-    restarted.length > 0 ? `${pluralize(restarted.length, "node")} of ${nodes} restarted` : "nothing to restart";
-  const [first] = older.map(({ due }) => due).sort((a, b) => a - b);
-  const rest =
-    first === undefined
-      ? `all ${nodes} have their newest certificate`
-      : `${older.length} of ${nodes} use an older certificate; restarts are due from ${formatTime(first)}`;
-  out.line(`${done}: ${rest}`);
-  return AGENT_EXIT_CODES.ok;
 }

@@ -62,11 +62,11 @@ export async function restartForRenewals(
   const nodes = sets.reduce((total, { replicas }) => total + replicas, 0);
   // A pod that was replaced because it was down, and that is still down, has not loaded its certificate.
   const failed = ignored.filter((line) => restarted.some((name) => line.startsWith(`${name} `)));
-  return reportResult(selector.older, nodes, restarted, [...problems, ...failed].join("; "), out);
+  return reportRenewalResult(selector.older, nodes, restarted, [...problems, ...failed].join("; "), out);
 }
 
 /** @param problem is empty if the run succeeded */
-function reportResult(
+export function reportRenewalResult(
   older: readonly StaleCertificateNode[],
   nodes: number,
   restarted: readonly string[],
