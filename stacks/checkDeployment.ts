@@ -29,7 +29,7 @@ import { findOutdatedPodWarnings, formatDownPodWarnings } from "./state/livePods
 import { findManualChanges } from "./state/manualChanges.ts";
 import { readStoredWorkloads } from "./state/manualEdits/objects.ts";
 import { formatLossNotices } from "./state/noticeText.ts";
-import { planPodWork } from "./state/podWork.ts";
+import { hasDeletedNodeSet, planPodWork } from "./state/podWork.ts";
 import {
   type PreviousUpdate,
   type RolloutRecord,
@@ -147,7 +147,8 @@ async function runChecks(
 
   // If somebody added Kafka nodes by hand, treat the previous deployment as unfinished. The preflight Job then runs
   // again and drains the extra nodes before they are removed.
-  const rolloutBase = manualChanges.hasExtraNodes ? markAsUnfinished(previous) : previous;
+  const mustRunJobs = manualChanges.hasExtraNodes || hasDeletedNodeSet(previous, settings, live);
+  const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
   return {
     previous,
     settings,
@@ -159,7 +160,7 @@ async function runChecks(
     stash,
     overwrite: mayOverwriteFields(problems),
     rolledOut,
-    podWork: planPodWork(previous, settings, rolledOut, manualChanges.hasExtraNodes),
+    podWork: planPodWork(previous, settings, rolledOut, mustRunJobs),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

@@ -22,7 +22,7 @@ export const isUnfinished = ({ record, stepsFinished }: PreviousUpdate): boolean
 
 /**
  * Marks the previous deployment as unfinished, so that this deployment sends every object and runs every Job again.
- * This is how the preflight Job gets to drain Kafka nodes that somebody added by hand.
+ * This is how the Jobs get to drain Kafka nodes that somebody added by hand, and to wait for nodes that were deleted.
  */
 export const markAsUnfinished = (previous: PreviousUpdate): PreviousUpdate => ({ ...previous, stepsFinished: 0 });
 

@@ -95,4 +95,11 @@ describe("changes made with kubectl", function () {
     assert.deepEqual(topics.get("stray")?.partitions[0]?.replicas, [0]);
     await platform.preview({}, { expectNoChanges: true });
   });
+
+  it("a deployment that creates a deleted StatefulSet again waits for its pods", async () => {
+    kubectl("delete", "statefulset/kafka", "--cascade=foreground");
+    await platform.up({}, { refresh: true });
+    assert.equal(kubectl("get", "statefulset/kafka", "--output", "jsonpath={.status.readyReplicas}"), "1");
+    await platform.preview({}, { expectNoChanges: true });
+  });
 });

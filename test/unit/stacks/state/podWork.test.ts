@@ -8,7 +8,7 @@ import { planPodChangesIfKnown } from "../../../../stacks/state/interruptedPods.
 import { readRolledOutTemplates } from "../../../../stacks/state/livePods/sets.ts";
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "../../../../stacks/state/livePods/warnings.ts";
 import type { LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
-import { planPodWork } from "../../../../stacks/state/podWork.ts";
+import { hasDeletedNodeSet, planPodWork } from "../../../../stacks/state/podWork.ts";
 import { type PreviousUpdate, parseRolloutRecord } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan } from "../../../../stacks/state/restartPlan.ts";
 import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
@@ -43,6 +43,23 @@ function brokers(applied: SettingsInput, pods: readonly SettingsInput[], lastSta
   ];
   return objects as LiveKubernetesObject[];
 }
+
+describe("a StatefulSet that was deleted by hand", () => {
+  const combined: SettingsInput = { controllers: { mode: "combined" } };
+  const service = { kind: "Service", metadata: { name: "kafka" } } as LiveKubernetesObject;
+  const isNoticed = (live: LiveKubernetesObject[]) => hasDeletedNodeSet(deployed(combined), settings(combined), live);
+  const all = brokers(combined, [combined, combined, combined]);
+
+  it("makes the Jobs run again if its pods are gone too", () => {
+    assert.equal(isNoticed([service]), true);
+  });
+
+  it("is not reported if its pods still run, or if nothing could be listed", () => {
+    assert.equal(isNoticed([service, ...all]), false);
+    assert.equal(isNoticed([service, ...all.filter(({ kind }) => kind === "Pod")]), false);
+    assert.equal(isNoticed([]), false);
+  });
+});
 
 describe("the work of the restart Jobs", () => {
   const interrupted = (): PreviousUpdate => begun(deployed(OLD), NEW);
