@@ -9,7 +9,7 @@ import { EMBEDDED_NETWORK } from "../../local/layout.ts";
 import type { RecordEvent, Stop } from "./observers.ts";
 import type { Acknowledgement } from "./round.ts";
 
-export const LOAD = { topic: "load", partitions: 12, recordsPerSecond: 120 } as const;
+export const LOAD = { topic: "load", partitions: 6, recordsPerSecond: 24 } as const;
 
 const MAX_SECONDS = 7_200;
 /** Longer than `delivery.timeout.ms`, after which the producer reports a record as failed. */
@@ -60,7 +60,7 @@ export function startProducer(options: ProducerOptions, record: RecordEvent): Ja
       newestSent[Number(partition)] = Number(sent);
     } else if (kind === "failed") failures.push(line);
     else if (/NetworkClient|WARN|ERROR/.test(line))
-      record("client", line.replace(/^.*? - (\[.*?\] )?/, "").slice(0, 200));
+      record("client", line.replace(/^.*?\[Producer [^\]]*\] /, "").slice(0, 200));
   });
 
   return {

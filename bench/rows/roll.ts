@@ -19,7 +19,7 @@ import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, formatTim
 import { ensureKafkaHome, withTemporaryFolder } from "../tools.ts";
 
 const GOAL = 1.3;
-const WARM_UP_MS = 15_000;
+const WARM_UP_MS = 30_000;
 
 type Log = (line: string) => void;
 type Round = RoundFigures & { readonly idlePercent: number };
@@ -60,14 +60,14 @@ async function measure(folder: string, log: Log): Promise<BenchMeasurement[]> {
 
     const rounds: Round[] = [];
     for (let round = 1; round <= Number(count); round += 1) {
+      const readIdlePercent = startIdleMeter();
       await producer.untilAcknowledged(Date.now() + WARM_UP_MS);
+      const idlePercent = readIdlePercent();
       const controller = events.findLast(({ kind }) => kind === "controller")?.subject ?? "unknown";
       log(`restart ${round} of ${count}; the active controller is ${controller}`);
-      const readIdlePercent = startIdleMeter();
       const span = await stack.up(rollSettings(namespaces, round), (line) => {
         record("output", line);
       });
-      const idlePercent = readIdlePercent();
       await producer.untilAcknowledged(span.end);
       const own = events.filter(({ at }) => at >= span.start);
       for (const line of formatTimeline(span, own, findPauses(producer.acknowledgements, span))) log(line);
@@ -154,7 +154,7 @@ function toMeasurements(rounds: readonly Round[], baseline: number | undefined):
     time("The producer's longest pause of a partition", (round) => round.longestPause),
     time("The producer's p99 latency", (round) => round.p99),
     {
-      what: "Idle CPU time of the machine during the command",
+      what: "Idle CPU time of the machine under this load, before the command",
       figure: `${median(rounds.map((round) => round.idlePercent)).toFixed(0)} %`,
       how,
     },
