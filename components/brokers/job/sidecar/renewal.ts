@@ -11,8 +11,8 @@ import type { NodeReadiness } from "./readiness.ts";
 const TIMES_MS = {
   /** The interval between checks. The kubelet takes up to two minutes to update a file. */
   period: 10_000,
-  /** The interval between checks while readiness is waiting for a certificate. */
-  starting: 1_000,
+  /** The interval between checks until the server accepts a reload, and while readiness is waiting for a certificate. */
+  starting: 500,
   /** The timeout for a handshake, and for the server to apply a reload that it has accepted. */
   reload: 5_000,
 };
@@ -70,14 +70,23 @@ export function watchCertificateRenewals(
   const loaded = new Map<TlsListener, string>();
   const lastErrors = new Map<TlsListener, string>();
   const awaited = () => listeners.filter((listener) => listener.certifiedHost !== undefined && !loaded.has(listener));
+  // A reload keeps a new JVM from applying changes of leadership for a second or more. The first one should therefore be
+  // over before a restarted broker gets its partitions back.
+  const neverReloaded = new Set(listeners);
+  const reloadAndNote: Reload = async (listener) => {
+    await reload(listener);
+    neverReloaded.delete(listener);
+  };
   const check = async (listener: TlsListener) => {
     const before = loaded.get(listener);
-    const current = await ensureCertificateLoaded(listener, before, reload, times.reload).catch((error: unknown) => {
-      const line = `certificate of ${listener.name}: ${error instanceof Error ? error.message : String(error)}`;
-      if (line !== lastErrors.get(listener)) log(line);
-      lastErrors.set(listener, line);
-      return before;
-    });
+    const current = await ensureCertificateLoaded(listener, before, reloadAndNote, times.reload).catch(
+      (error: unknown) => {
+        const line = `certificate of ${listener.name}: ${error instanceof Error ? error.message : String(error)}`;
+        if (line !== lastErrors.get(listener)) log(line);
+        lastErrors.set(listener, line);
+        return before;
+      },
+    );
     if (current === undefined || current === before) return;
     loaded.set(listener, current);
     lastErrors.delete(listener);
@@ -86,7 +95,8 @@ export function watchCertificateRenewals(
   const keepChecking = async () => {
     for (;;) {
       for (const listener of listeners) await check(listener);
-      await sleep(awaited().length > 0 ? times.starting : times.period, undefined, { ref: false });
+      const isStarting = neverReloaded.size > 0 || awaited().length > 0;
+      await sleep(isStarting ? times.starting : times.period, undefined, { ref: false });
     }
   };
   if (listeners.length > 0) void keepChecking();

@@ -1,41 +1,53 @@
 /**
- * Gives a restarted broker back the partitions that it is the preferred leader of. The broker gets them in growing
- * batches, because a JVM that has just started handles its first requests slowly.
+ * Gives a restarted broker back the partitions that it is the preferred leader of. A JVM that has just started handles
+ * its first requests slowly, and the followers have to connect to it first. The broker therefore gets its partitions in
+ * growing batches, and the smallest first, because these have the fewest writes that could be delayed.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeError, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { LeaseLostError } from "../../../shared/runtime/lease.ts";
+import { formatTopicPartition } from "../reassign/state.ts";
+import { readBrokerVolume } from "../reassign/volumes.ts";
 import { electLeaders } from "../settle/leaders.ts";
 
-const BATCH_PAUSE_MS = 200;
+const BATCH_PAUSE_MS = 1_000;
 const GROWTH_FACTOR = 4;
 /** Longer than the 30 s for which cluster DNS may return the broker's previous address. */
 const TIMEOUT_MS = 60_000;
 
-/** A failure is only reported, because Kafka also elects the preferred leaders by itself, every five minutes. */
+/**
+ * A failure is only reported, because Kafka also elects the preferred leaders by itself, every five minutes.
+ * @returns whether a partition has changed its leader
+ */
 export async function returnLeadership(
   cluster: KafkaClusterClient,
   id: number,
   say: (line: string) => void,
-): Promise<void> {
+): Promise<boolean> {
   const retry = { deadline: Date.now() + TIMEOUT_MS, say };
+  let hasElected = false;
   const attempt = async (): Promise<void> => {
     const { brokers, topics } = await cluster.call("any", "Metadata", null, false, false);
     const broker = brokers.find(({ nodeId }) => nodeId === id);
     if (broker === undefined) throw new TransientError(`Kafka does not list broker ${id} yet`);
-    // Clients could not reach a leader whose name still resolves to its previous address.
-    await cluster.call(broker, "Metadata", [], false, false);
+    // This request also shows that the broker's name no longer resolves to its previous address.
+    const volume = await readBrokerVolume(cluster, { id, host: broker.host, port: broker.port }, true);
     const pending = topics.flatMap(({ name, partitions }) =>
       partitions
         .filter(
           ({ replicaNodes, leaderId, isrNodes }) => replicaNodes[0] === id && leaderId !== id && isrNodes.includes(id),
         )
-        .map(({ partitionIndex }) => ({ topic: name ?? "", partition: partitionIndex })),
+        .map(({ partitionIndex: partition }) => {
+          const topic = name ?? "";
+          return { topic, partition, bytes: volume?.sizes.get(formatTopicPartition(topic, partition)) ?? 0 };
+        }),
     );
+    pending.sort((a, b) => a.bytes - b.bytes);
     for (let size = 1; pending.length > 0; size *= GROWTH_FACTOR) {
+      if (size > 1) await sleep(BATCH_PAUSE_MS);
       await electLeaders(cluster, pending.splice(0, size));
-      await sleep(BATCH_PAUSE_MS);
+      hasElected = true;
     }
   };
   try {
@@ -44,4 +56,5 @@ export async function returnLeadership(
     if (error instanceof LeaseLostError) throw error;
     say(`Broker ${id} does not lead all of its partitions yet: ${describeError(error)}`);
   }
+  return hasElected;
 }

@@ -59,6 +59,8 @@ const NOT_READY_MS = 30_000;
 const READINESS_DELAY_MS = 30_000;
 /** A broker that has just started may reject a valid password. */
 const PERMANENT_ERROR_MS = 60_000;
+/** Lets clients and followers find the new leaders, so that one pause of a producer does not run into the next. */
+const AFTER_ELECTION_MS = 3_000;
 
 /** Returns the pods with the highest ordinal of each StatefulSet first. */
 export const listPodRefs = <Set extends NodeSetRef>(sets: readonly Set[]): Omit<FoundPod<Set>, "pod">[] =>
@@ -74,6 +76,7 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
   readonly #ids = new Map<string, number>();
   readonly #missingSince = new Map<string, number>();
   #rejectedSince: number | undefined;
+  #electedAt = 0;
   /** Since when all pods have been Ready without an answer about the quorum. */
   #unconfirmedSince: number | undefined;
 
@@ -131,6 +134,7 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     if (!this.#context.checks || pods.length === 1) return first;
     if (this.#group.role === "zookeeper") return this.#chooseMember(candidates, first);
     if (this.#ids.size === 0) return first;
+    if (Date.now() - this.#electedAt < AFTER_ELECTION_MS) return [];
     try {
       const choice = await this.#chooseKafkaNode(candidates, first);
       this.#rejectedSince = undefined;
@@ -198,7 +202,7 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
 
   async afterReturn({ name }: NodePod): Promise<void> {
     const id = this.#ids.get(name);
-    if (this.#group.role === "brokers" && id !== undefined && this.#ids.size > 1)
-      await returnLeadership(this.#context.cluster, id, this.#context.say);
+    if (this.#group.role !== "brokers" || id === undefined || this.#ids.size === 1) return;
+    if (await returnLeadership(this.#context.cluster, id, this.#context.say)) this.#electedAt = Date.now();
   }
 }

@@ -157,6 +157,17 @@ describe("renewed certificates", () => {
     );
   });
 
+  it("are reloaded as soon as a starting server answers, and not only after a whole period", async () => {
+    const { listener, reload } = await port("CLIENT");
+    const lines: string[] = [];
+    let attempts = 0;
+    const reloadOnceUp = () => ((attempts += 1) < 3 ? Promise.reject(new Error("refused")) : reload());
+    const times = { period: 600_000, starting: 10, reload: 5_000 };
+    watchCertificateRenewals([listener], reloadOnceUp, (line) => lines.push(line), times);
+    await pollUntil("the first reload", 10, () => Promise.resolve(lines.length === 2));
+    assert.deepEqual(lines, ["certificate of CLIENT: refused", "CLIENT serves the mounted certificate"]);
+  });
+
   it("R-TLS-03 keep a broker unready until the external listener first serves one, without delaying other listeners", async () => {
     const [outside, inside] = [await port("EXTERNAL", HOST), await port("CLIENT")];
     Object.assign(outside.state, { mounted: second, fails: true });

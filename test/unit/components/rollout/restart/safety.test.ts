@@ -8,6 +8,7 @@ import {
   readControllerState,
 } from "../../../../../components/rollout/job/restart/safety.ts";
 import { LeaseLostError } from "../../../../../components/shared/runtime/lease.ts";
+import type { KafkaClusterClient } from "../../../../../kafka/client/connection.ts";
 import { stopBroker, topicLayout } from "../../../../support/agent/replicaCommands.ts";
 import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
 
@@ -72,6 +73,24 @@ describe("the leadership of a restarted broker", () => {
     };
     await returnLeadership(fake.cluster, 0, () => undefined);
     assert.deepEqual([...before, led()], [0, 1, 5, 7]);
+  });
+
+  it("returns first for the smallest partition", async () => {
+    const { fake } = restarted();
+    const partitions = [0, 1, 2, 3, 4, 5, 6].map((index) => ({
+      partitionIndex: index,
+      partitionSize: index === 4 ? 0n : 100n,
+    }));
+    const sizes = { results: [{ errorCode: 0, totalBytes: 1n, usableBytes: 1n, topics: [{ name: "a", partitions }] }] };
+    const elected: unknown[] = [];
+    const call = (target: never, name: string, ...args: never[]) => {
+      if (name === "ElectLeaders") elected.push(args[0]);
+      return name === "DescribeLogDirs"
+        ? Promise.resolve(sizes)
+        : fake.cluster.call(target, name as never, ...(args as never));
+    };
+    await returnLeadership({ ...fake.cluster, call } as KafkaClusterClient, 0, () => undefined);
+    assert.deepEqual(elected[0], [{ name: "a", partitions: [4] }]);
   });
 
   it("does not end the restart if the election fails, unless the Lease is lost", async () => {
