@@ -36,7 +36,8 @@ export function startPodWatcher(
       const { access, settings } = resolveStackAccess(stack, options);
       const [pods, routes, loadBalancers] = await Promise.all([
         diagnosePods(access, namespaces),
-        describeRejectedRoutes(access, namespaces),
+        // Without the Gateway API, the request would be retried for seconds, and would delay the exit of the command.
+        settings.externalAccess.gateway ? describeRejectedRoutes(access, namespaces) : [],
         findRejectedLoadBalancers(access, settings),
       ]);
       return { ...pods, stuck: [...pods.stuck, ...routes, ...loadBalancers] };
