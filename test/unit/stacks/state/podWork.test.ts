@@ -46,7 +46,7 @@ function brokers(applied: SettingsInput, pods: readonly SettingsInput[], lastSta
 
 describe("a StatefulSet that was deleted by hand", () => {
   const combined: SettingsInput = { controllers: { mode: "combined" } };
-  const service = { kind: "Service", metadata: { name: "kafka" } } as LiveKubernetesObject;
+  const service = JSON.parse('{"kind":"Service","metadata":{"name":"kafka"}}') as LiveKubernetesObject;
   const isNoticed = (live: LiveKubernetesObject[]) => hasDeletedNodeSet(deployed(combined), settings(combined), live);
   const all = brokers(combined, [combined, combined, combined]);
 
