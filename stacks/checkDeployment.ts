@@ -25,6 +25,7 @@ import { assertNoForeignObjects } from "./state/foreignObjects.ts";
 import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts";
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
 import { type RolledOutTemplates, readRolledOutTemplates } from "./state/livePods/sets.ts";
+import { listSetsWithFixedStrategy } from "./state/livePods/updateStrategy.ts";
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "./state/livePods/warnings.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
 import { readStoredWorkloads } from "./state/manualEdits/objects.ts";
@@ -53,6 +54,8 @@ export interface CheckedDeployment {
   readonly overwrite: boolean;
   readonly rolledOut: RolledOutTemplates;
   readonly podWork: PodWork | undefined;
+  /** The StatefulSets whose update strategy this preview must not change. The list is empty in a deployment. */
+  readonly fixedStrategySets: readonly string[];
   /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
   readonly certManager: CertManagerRelease | undefined;
 }
@@ -160,6 +163,7 @@ async function runChecks(
     stash,
     overwrite: mayOverwriteFields(problems),
     rolledOut,
+    fixedStrategySets: pulumi.runtime.isDryRun() ? listSetsWithFixedStrategy(live) : [],
     podWork: planPodWork(previous, settings, rolledOut, mustRunJobs),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
