@@ -277,7 +277,7 @@ endurance/emptyVoter:
   last: {passed: 2, seconds: 441, date: 2026-12-29, commit: "198c9a87"}
 endurance/ensembleGrowth:
   class: release
-  last: {passed: 1, seconds: 1218, date: 2026-12-29, commit: "03b2df85"}
+  last: {passed: 1, seconds: 406, date: 2026-12-31, commit: 2b51a88f}
 endurance/failingBroker:
   class: rotation
   folders: [components/rollout/job/restart]
@@ -311,7 +311,7 @@ endurance/hostCommands:
   last: {passed: 8, seconds: 149, date: 2026-12-29, commit: "b3a61222"}
 endurance/hosts:
   class: release
-  last: {passed: 10, seconds: 941, date: 2026-12-30, commit: "f761c51d"}
+  last: {passed: 10, seconds: 1056, date: 2026-12-31, commit: abd2379c}
 endurance/installedPackage:
   class: release
   last: {passed: 2, seconds: 981, date: 2026-12-29, commit: "4b29258f"}
@@ -408,7 +408,7 @@ endurance/poolMove:
 endurance/poolRestarts:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/restart]
-  last: {passed: 3, seconds: 569, date: 2026-12-30, commit: "e368b2d0"}
+  last: {passed: 3, seconds: 593, date: 2026-12-31, commit: abd2379c}
 endurance/poolZones:
   class: rotation
   folders: [kafka/brokers]
@@ -427,7 +427,7 @@ endurance/publicCertificate:
   last: {passed: 5, seconds: 413, date: 2026-12-29, commit: "4fd25486"}
 endurance/quorum:
   class: release
-  last: {passed: 8, seconds: 1003, date: 2026-12-30, commit: "e368b2d0"}
+  last: {passed: 8, seconds: 1200, date: 2026-12-31, commit: 2b51a88f}
 endurance/recovery:
   class: rotation
   folders: [components/backup, deploy/backup]
@@ -441,7 +441,7 @@ endurance/releasedCommands:
   last: {passed: 10, seconds: 284, date: 2026-12-31, commit: 0dbe782d}
 endurance/releasedStacks:
   class: rotation
-  folders: [stacks/state, stacks/settings, components/shared/register.ts]
+  folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
   last: {passed: 8, seconds: 481, date: 2026-12-31, commit: "c64ad516"}
 endurance/rendered:
   class: rotation
@@ -497,7 +497,7 @@ endurance/secrets:
   last: {passed: 3, seconds: 1173, date: 2026-12-29, commit: "31a2eec2"}
 endurance/securitySteps:
   class: release
-  last: {passed: 4, seconds: 2032, date: 2026-12-29, commit: "edbdb5c2"}
+  last: {passed: 4, seconds: 1661, date: 2026-12-31, commit: 2b51a88f}
 endurance/sharedHost:
   class: release
   last: {passed: 3, seconds: 1181, date: 2026-12-29, commit: "4e0a7b9d"}
