@@ -148,8 +148,8 @@ async function runChecks(
   for (const warning of [...notices, ...located.map(formatProblemBlock)])
     await pulumi.log.warn(warning, scope.options.parent);
 
-  // If somebody added Kafka nodes by hand, treat the previous deployment as unfinished. The preflight Job then runs
-  // again and drains the extra nodes before they are removed.
+  // If somebody added or deleted nodes by hand, treat the previous deployment as unfinished. The preflight Job then
+  // drains the extra nodes before they are removed, and the restart Job waits for the nodes that are created again.
   const mustRunJobs = manualChanges.hasExtraNodes || hasDeletedNodeSet(previous, settings, live);
   const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
   return {
