@@ -3,10 +3,7 @@
  * pod beyond the size of its pool, which is still running while it is drained.
  */
 import { type BrokerPodsView, listPoolRanges, poolStatefulSetName } from "../../kafka/brokers/ids.ts";
-
-export const statefulSetOfPod = (pod: string): string => pod.replace(/-\d+$/, "");
-
-export const ordinalOfPod = (pod: string): number => Number(/\d+$/.exec(pod)?.[0]);
+import { ordinalOfPod, statefulSetOfPod } from "../../kafka/podNames.ts";
 
 /** Returns undefined for the default pool. The pool need not be in the settings. */
 export function poolOfPod({ names }: Pick<BrokerPodsView, "names">, pod: string): string | undefined {

@@ -2,8 +2,10 @@
  * Tells a running restart from pods that only are outdated. Pods are compared with `updateRevision`, because Kubernetes
  * may never advance the `currentRevision` of a StatefulSet with the strategy `OnDelete`.
  */
+
 import type { V1Job, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
 import { isPodOutdated } from "../../components/rollout/job/restart/revision.ts";
+import { statefulSetOfPod } from "../../kafka/podNames.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
 import { isPodReadyOrDone } from "../cluster/cluster.ts";
 import { readRestartJobSets } from "../progress/restartActivity.ts";
@@ -31,7 +33,7 @@ function compareRevisions({ statefulSets, pods, jobs }: RestartObjects): SetRevi
     .flatMap(({ name, restart }) => (restart === "none" ? [] : name));
   return statefulSets.map(({ metadata, spec, status }) => {
     const name = metadata?.name ?? "";
-    const own = pods.filter((pod) => pod.metadata?.name?.replace(/-\d+$/, "") === name);
+    const own = pods.filter((pod) => statefulSetOfPod(pod.metadata?.name ?? "") === name);
     const outdated = own.filter((pod) => isPodOutdated(pod, status?.updateRevision));
     const done = own.filter((pod) => !outdated.includes(pod) && isPodReadyOrDone(pod)).length;
     const total = spec?.replicas ?? 0;

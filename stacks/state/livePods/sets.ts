@@ -1,7 +1,9 @@
 /** Pairs the running StatefulSets with their pods, for the parts of the plan that depend on what runs. */
+
 import type { V1Pod, V1StatefulSetSpec, V1StatefulSetStatus } from "@kubernetes/client-node";
 import { NODE_ROLES, restartJobName } from "../../../components/rollout/names.ts";
 import { SHARED_SERVICES } from "../../../components/shared/services.ts";
+import { statefulSetOfPod } from "../../../kafka/podNames.ts";
 import type { LiveKubernetesObject } from "../manualEdits/objects.ts";
 
 export interface LiveStatefulSet {
@@ -35,7 +37,7 @@ export function listLiveStatefulSets(objects: readonly LiveKubernetesObject[]): 
   );
   return sets.map(({ spec, status, ...set }) => {
     const [name, generation] = [set.metadata?.name ?? "", set.metadata?.generation];
-    const pods = listPods(objects).filter(({ metadata }) => metadata?.name?.replace(/-\d+$/, "") === name);
+    const pods = listPods(objects).filter(({ metadata }) => statefulSetOfPod(metadata?.name ?? "") === name);
     return { name, spec, status, pods, isObserved: status !== undefined && status.observedGeneration === generation };
   });
 }
