@@ -28,9 +28,9 @@ import { type RolledOutTemplates, readRolledOutTemplates } from "./state/livePod
 import { listSetsWithFixedStrategy } from "./state/livePods/updateStrategy.ts";
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "./state/livePods/warnings.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
-import { readStoredWorkloads } from "./state/manualEdits/objects.ts";
+import { type LiveKubernetesObject, readStoredWorkloads } from "./state/manualEdits/objects.ts";
 import { formatLossNotices } from "./state/noticeText.ts";
-import { hasDeletedNodeSet, planPodWork } from "./state/podWork.ts";
+import { listDeletedNodeSets, planPodWork } from "./state/podWork.ts";
 import {
   type PreviousUpdate,
   type RolloutRecord,
@@ -150,7 +150,11 @@ async function runChecks(
 
   // If somebody added or deleted nodes by hand, treat the previous deployment as unfinished. The preflight Job then
   // drains the extra nodes before they are removed, and the restart Job waits for the nodes that are created again.
-  const mustRunJobs = manualChanges.hasExtraNodes || hasDeletedNodeSet(previous, settings, live);
+  const deletedSets = listDeletedNodeSets(previous, settings, live);
+  const mustRunJobs = manualChanges.hasExtraNodes || deletedSets.length > 0;
+  // The first deployment of an earlier release may have failed after it had created the StatefulSets.
+  const listSets = async (): Promise<readonly LiveKubernetesObject[]> =>
+    previous.applied === undefined && stored.length > 0 ? lookups.listLiveObjects(settings).catch(() => []) : live;
   const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
   return {
     previous,
@@ -163,8 +167,8 @@ async function runChecks(
     stash,
     overwrite: mayOverwriteFields(problems),
     rolledOut,
-    fixedStrategySets: pulumi.runtime.isDryRun() ? listSetsWithFixedStrategy(live) : [],
-    podWork: planPodWork(previous, settings, rolledOut, mustRunJobs),
+    fixedStrategySets: pulumi.runtime.isDryRun() ? listSetsWithFixedStrategy(await listSets()) : [],
+    podWork: planPodWork(previous, settings, rolledOut, mustRunJobs, deletedSets),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

@@ -1,7 +1,9 @@
 /** Tells the restart Jobs what the plan has announced, so that they restart no other pods. */
+
 import type { PodWork } from "../../components/context.ts";
 import type { PodSetWork } from "../../components/rollout/job/restart/outdated.ts";
 import type { Settings } from "../../components/settings.ts";
+import { statefulSetOfPod } from "../../kafka/podNames.ts";
 import { isUnfinished } from "./interrupted.ts";
 import { planPodChangesIfKnown } from "./interruptedPods.ts";
 import type { RolledOutTemplates } from "./livePods/sets.ts";
@@ -17,6 +19,7 @@ function toPodSetWork({ replicas: [existing], restart, interruption }: PodSetCha
 /**
  * The first three arguments must be those from which the restart plan is built.
  * @param mustRunJobs whether nodes were added or deleted by hand, so that every Job must run
+ * @param deletedSets the StatefulSets whose pods are all created again
  * @returns undefined if no deployment has finished, or if its settings are unreadable
  */
 export function planPodWork(
@@ -24,26 +27,36 @@ export function planPodWork(
   settings: Settings,
   rolledOut: RolledOutTemplates = {},
   mustRunJobs = false,
+  deletedSets: readonly string[] = [],
 ): PodWork | undefined {
   const changes = planPodChangesIfKnown(previous, settings, rolledOut);
   if (changes === undefined) return undefined;
-  const sets = Object.fromEntries(changes.map((change) => [change.name, toPodSetWork(change)]));
+  const sets = Object.fromEntries(
+    changes.map((change) => [
+      change.name,
+      { ...toPodSetWork(change), ...(deletedSets.includes(change.name) && { existing: 0 }) },
+    ]),
+  );
   return { isResumed: mustRunJobs || isUnfinished(previous), sets };
 }
 
 /**
- * Returns whether somebody has deleted a StatefulSet of nodes together with its pods. Pulumi does not wait for the pods
- * when it creates the StatefulSet again, so the restart Job has to. If the Services are gone too, so are the Jobs.
+ * Returns the StatefulSets of nodes that somebody has deleted together with their pods. Pulumi does not wait for the pods
+ * when it creates a StatefulSet again, so the restart Job has to. If the Services are gone too, so are the Jobs.
  */
-export function hasDeletedNodeSet(
+export function listDeletedNodeSets(
   previous: PreviousUpdate,
   settings: Settings,
   live: readonly LiveKubernetesObject[],
-): boolean {
+): string[] {
   const namesOf = (wanted: string): string[] =>
-    live.flatMap(({ kind, metadata }) => (kind === wanted ? (metadata?.name ?? []) : []));
-  if (namesOf("Service").length === 0) return false;
-  const found = new Set([...namesOf("StatefulSet"), ...namesOf("Pod").map((name) => name.replace(/-\d+$/, ""))]);
+    live.flatMap(({ kind, metadata }) =>
+      kind === wanted && !metadata?.deletionTimestamp ? (metadata?.name ?? []) : [],
+    );
+  if (namesOf("Service").length === 0) return [];
+  const found = new Set([...namesOf("StatefulSet"), ...namesOf("Pod").map(statefulSetOfPod)]);
   const changes = planPodChangesIfKnown(previous, settings) ?? [];
-  return changes.some(({ name, replicas: [before, after] }) => before > 0 && after > 0 && !found.has(name));
+  return changes.flatMap(({ name, replicas: [before, after] }) =>
+    before > 0 && after > 0 && !found.has(name) ? name : [],
+  );
 }

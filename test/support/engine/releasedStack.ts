@@ -8,6 +8,7 @@ import { startLoad } from "../clients/load.ts";
 import { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
 import { checkOutRelease, type ReleasedProgram } from "./released.ts";
 
+const SAVED_PLAN_RELEASE = "7152b08";
 const TOPIC = "user.events";
 const STACK: SettingsInput = {
   kafka: { version: EMBEDDED_VERSIONS.kafka.at(-1) },
@@ -50,6 +51,8 @@ export function describeReleasedStack(commit: string): void {
       assert.equal((await platform.stack.status()).deployment, "finished");
       const { steps, restartPlan } = await platform.preview();
       assert.deepEqual(findDestructiveSteps(steps), []);
+      // One release is enough to show that the update matches a saved plan.
+      if (commit === SAVED_PLAN_RELEASE) await (await platform.stack.approve({}))({});
       await platform.up();
       const restarted = JSON.stringify(await uids()) !== JSON.stringify(pods);
       assert.equal(

@@ -8,7 +8,7 @@ import { planPodChangesIfKnown } from "../../../../stacks/state/interruptedPods.
 import { readRolledOutTemplates } from "../../../../stacks/state/livePods/sets.ts";
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "../../../../stacks/state/livePods/warnings.ts";
 import type { LiveKubernetesObject } from "../../../../stacks/state/manualChanges.ts";
-import { hasDeletedNodeSet, planPodWork } from "../../../../stacks/state/podWork.ts";
+import { listDeletedNodeSets, planPodWork } from "../../../../stacks/state/podWork.ts";
 import { type PreviousUpdate, parseRolloutRecord } from "../../../../stacks/state/read.ts";
 import { formatRestartPlan } from "../../../../stacks/state/restartPlan.ts";
 import { begun, deployed, finished, settings } from "../../../support/settings/deployments.ts";
@@ -47,11 +47,24 @@ function brokers(applied: SettingsInput, pods: readonly SettingsInput[], lastSta
 describe("a StatefulSet that was deleted by hand", () => {
   const combined: SettingsInput = { controllers: { mode: "combined" } };
   const service = JSON.parse('{"kind":"Service","metadata":{"name":"kafka"}}') as LiveKubernetesObject;
-  const isNoticed = (live: LiveKubernetesObject[]) => hasDeletedNodeSet(deployed(combined), settings(combined), live);
+  const isNoticed = (live: LiveKubernetesObject[]) =>
+    listDeletedNodeSets(deployed(combined), settings(combined), live).length > 0;
   const all = brokers(combined, [combined, combined, combined]);
 
   it("makes the Jobs run again if its pods are gone too", () => {
     assert.equal(isNoticed([service]), true);
+  });
+
+  it("is noticed while its pods are still stopping", () => {
+    const stopping = all.map((object) => ({
+      ...object,
+      metadata: { name: object.metadata?.name ?? "", deletionTimestamp: new Date() },
+    }));
+    assert.equal(isNoticed([service, ...stopping]), true);
+  });
+
+  it("has only new pods for the restart Job, which must wait for all of them", () => {
+    assert.equal(planPodWork(deployed(combined), settings(combined), {}, true, ["kafka"])?.sets["kafka"]?.existing, 0);
   });
 
   it("is not reported if its pods still run, or if nothing could be listed", () => {
