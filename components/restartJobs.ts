@@ -2,6 +2,7 @@
  * Builds the Job that restarts the outdated pods of one role and waits for its new pods. The StatefulSets have the
  * strategy `OnDelete`, so no pod restarts without this Job.
  */
+import { countBrokers } from "../kafka/brokers/ids.ts";
 import type { PlatformContext } from "./context.ts";
 import { describePodSets } from "./podSets.ts";
 import { restartOutdatedCommand } from "./rollout/job/index.ts";
@@ -14,6 +15,7 @@ import {
   TEMPLATE_DIGEST_ANNOTATION,
 } from "./rollout/names.ts";
 import { listNodeGroups, nodeGroupTimeout } from "./rollout/nodeGroups.ts";
+import { listRemainingBrokers } from "./rollout/remainingBrokers.ts";
 import { agentJobObject } from "./shared/jobs/contentJob.ts";
 import { filterByKind, objectIds, type PlatformObject } from "./shared/objects.ts";
 
@@ -42,13 +44,15 @@ export function withRestartJob(
   );
   const isFirstStart = !isRendered && sets.every(({ existing }) => existing === 0) && rollout.number === 1;
   const timeout = nodeGroupTimeout(stack, role, isFirstStart ? "create" : "update");
+  const isScalingDown = role === "brokers" && (rollout.formerBrokers ?? rollout.leavingBrokers) !== undefined;
+  const remainingBrokers = isScalingDown ? (listRemainingBrokers(stack) ?? countBrokers(stack)) : undefined;
   const job = agentJobObject({
     id: RESTART_JOB_ID,
     labels: labels("kafka-agent"),
     name: restartJobName(role),
     agent: { ...adminAgent, serviceAccount: ROLLOUT_ACCOUNT },
     run: {
-      ...restartOutdatedCommand.withInput({ ...group, sets, checks: !overrides.preflight }, timeout),
+      ...restartOutdatedCommand.withInput({ ...group, sets, checks: !overrides.preflight, remainingBrokers }, timeout),
       ...{ brokers, inputs: {}, apiToken: true, usesLease: true },
     },
     // Every attempt at a first deployment has the number 1, so the number alone would miss a corrected template.

@@ -347,6 +347,9 @@ endurance/logLevels:
   class: rotation
   folders: [kafka/logLevels.ts, components/brokers/job]
   last: {passed: 5, seconds: 183, date: 2026-12-30, commit: "f761c51d"}
+endurance/lateTopics:
+  class: rotation
+  folders: [components/rollout/job/restart/removedPods.ts, components/rollout/job/reassign]
 endurance/lostMajority:
   class: rotation
   folders: [components/brokers/start]

@@ -3,7 +3,7 @@ import type { VoterEndpoint } from "../../../kafka/client/apis.ts";
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import type { ImageCheckSpec } from "./preflight/images.ts";
 import type { PreflightOptions } from "./preflight/options.ts";
-import type { RemainingBroker } from "./reassign/remaining.ts";
+import type { RemainingBroker, RemainingBrokers } from "./reassign/remaining.ts";
 import type { CertificateRestartTiming, StatefulSetCertificateRef } from "./renewals/nodes.ts";
 import type { DeployedNodeSet } from "./restart/outdated.ts";
 import type { RequestedPod } from "./restart/requested.ts";
@@ -39,6 +39,8 @@ export const checkImagesCommand = defineJsonCommand<{ readonly checks: readonly 
 export interface RestartOutdatedInput extends NodeGroup<DeployedNodeSet> {
   /** False if the stack overrides the rule `preflight`. */
   readonly checks: boolean;
+  /** Set only if the deployment removes brokers. */
+  readonly remainingBrokers?: RemainingBrokers | undefined;
 }
 
 export const restartOutdatedCommand = defineJsonCommand<RestartOutdatedInput>({

@@ -77,7 +77,7 @@ export async function cordonLeavingBrokers(
     if (!(await supportsCordons(cluster))) {
       out.line(
         `Warning: cannot cordon ${formatBrokerIds(leavingIds)}, because the cluster's metadata version is below ${CORDON_METADATA_VERSION}. ` +
-          "Do not create topics or partitions until the deployment has finished, because they could get replicas there.",
+          "Do not create topics with a single replica until the deployment has finished.",
       );
       return;
     }

@@ -14,6 +14,7 @@ import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from
 import { readClusterLoad, readLoadForMoves } from "./load.ts";
 import { type ReassignmentOptions, runReassignmentLoop, startReassignments } from "./mover.ts";
 import { findPendingExpansion, withExpandedCapacity } from "./newVolumeSizes.ts";
+import { listOfflinePartitions } from "./offline.ts";
 import { declaredBytesById, formatVolumeSizeSettings, type RemainingBrokers, remainingBrokerIds } from "./remaining.ts";
 import { type ClusterState, formatTopicPartition, readClusterState } from "./state.ts";
 import type { ThrottleContext } from "./throttle.ts";
@@ -26,6 +27,8 @@ export interface BrokerDrainOptions extends ReassignmentOptions {
    * false.
    */
   readonly asTheyAre?: boolean;
+  /** If true, partitions that are only on removed brokers that have stopped are not waited for. Defaults to false. */
+  readonly skipsOffline?: boolean;
   /** How far a broker's metadata may lag behind the controller, in milliseconds. Defaults to 5 s. */
   readonly lag?: number | undefined;
 }
@@ -65,7 +68,10 @@ export async function drainBrokers(
   let idleSince = new Map<string, number>();
   const purpose = "Moving replicas off the removed brokers";
   await runReassignmentLoop(cluster, { ...options, purpose }, async (state, run) => {
-    const pending = state.partitions.filter((entry) => entry.replicas.some(isLeaving) || entry.target.some(isLeaving));
+    const onLeaving = state.partitions.filter(({ replicas, target }) => [...replicas, ...target].some(isLeaving));
+    const offline = options.skipsOffline ? listOfflinePartitions(state, remainingIds) : [];
+    const skipped = new Set(offline.map(({ topic, partition }) => formatTopicPartition(topic, partition)));
+    const pending = onLeaving.filter(({ topic, partition }) => !skipped.has(formatTopicPartition(topic, partition)));
     idleSince = trackIdleSince(idleSince, pending);
     // A broker may still list both the old and the new replicas of a move that the controller has finished. This run
     // recognises its own moves, but for the moves of an earlier run it can only wait.
@@ -73,7 +79,7 @@ export async function drainBrokers(
     const isKnown = ({ topic, partition, replicas: listed }: PartitionPlacement) => {
       const name = formatTopicPartition(topic, partition);
       const isLate = listed.some(isLeaving) && startedMoves.get(name)?.every((id) => listed.includes(id));
-      return !isLate && now - (idleSince.get(name) ?? 0) >= lag;
+      return !isLate && now - (idleSince.get(name) ?? 0) >= lag && !skipped.has(name);
     };
     if (!pending.some((entry) => entry.target.some(isLeaving) && isKnown(entry))) return pending;
     const { brokers, volumes, partitions } = await readLoadForMoves(

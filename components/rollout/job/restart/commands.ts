@@ -7,13 +7,14 @@ import { guardedByLease, openLease, runWithLease } from "../../../shared/runtime
 import { runDeploymentStep } from "../deploymentStep.ts";
 import type { RestartOutdatedInput, RestartRequestedInput } from "../index.ts";
 import { selectOutdatedPods } from "./outdated.ts";
+import { drainRemovedPods } from "./removedPods.ts";
 import { selectRequestedPods } from "./requested.ts";
 import { RESTART_REQUEST_TIMEOUT_MS, reportRestart, restartGroups } from "./restart.ts";
 import { RESTART_RUNBOOK } from "./runbook.ts";
 import { listPodRefs } from "./target.ts";
 
 export async function restartOutdatedPods(
-  { checks, ...group }: RestartOutdatedInput,
+  { checks, remainingBrokers, ...group }: RestartOutdatedInput,
   context: AgentCommandContext,
 ): Promise<AgentExitCode> {
   const { env, deadline, out } = context;
@@ -21,7 +22,12 @@ export async function restartOutdatedPods(
   const select = () => selectOutdatedPods(api, group.sets);
   const result = await runDeploymentStep(
     context,
-    (cluster, lease) => restartGroups({ api, cluster, lease, checks, say: out.progress }, [group], select, deadline),
+    async (cluster, lease) => {
+      const restartContext = { api, cluster, lease, checks, say: out.progress };
+      if (remainingBrokers !== undefined)
+        await drainRemovedPods(restartContext, group.sets, remainingBrokers, deadline);
+      return restartGroups(restartContext, [group], select, deadline);
+    },
     RESTART_REQUEST_TIMEOUT_MS,
   );
   if (result.ignored.length > 0)

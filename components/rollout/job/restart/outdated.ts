@@ -3,9 +3,10 @@ import type { V1StatefulSet } from "@kubernetes/client-node";
 import { TransientError } from "../../../../kafka/client/retry.ts";
 import { summarizeList } from "../../../../kafka/values/messageText.ts";
 import type { HasReplicaCountSpec, KubernetesObjectJson } from "../../../shared/runtime/apiObjects.ts";
-import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
+import { type ApiServerClient, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
 import { TEMPLATE_DIGEST_ANNOTATION } from "../../names.ts";
 import type { PodJson } from "./nodePod.ts";
+import { listRemovedPods } from "./removedPods.ts";
 import { isPodOutdated } from "./revision.ts";
 import type { FoundPod, NodeSetRef, PodSelector } from "./target.ts";
 
@@ -28,9 +29,6 @@ export interface DeployedNodeSet extends NodeSetRef, PodSetWork {
 
 type StatefulSet = KubernetesObjectJson<V1StatefulSet, "generation"> & HasReplicaCountSpec;
 
-/** The kubelet reports a pod as gone shortly after its grace period, unless its Kubernetes node is dead. */
-const REMOVAL_MARGIN_MS = 30_000;
-
 /** @throws TransientError until the StatefulSet controller has acted on the latest change */
 async function readProcessedSet(api: ApiServerClient, { name, template }: DeployedNodeSet): Promise<StatefulSet> {
   const subject = `StatefulSet ${name}`;
@@ -42,19 +40,10 @@ async function readProcessedSet(api: ApiServerClient, { name, template }: Deploy
     throw new TransientError(`${subject} does not have the pod template of these manifests`);
   if (observedGeneration < set.metadata.generation || updateRevision === undefined)
     throw new TransientError(`Kubernetes has not processed the change of ${subject} yet`);
-  const removed = replicas > set.spec.replicas ? await listStoppingPods(api, name, set.spec.replicas) : [];
+  const removed =
+    replicas > set.spec.replicas ? await listRemovedPods(api, [{ name, replicas: set.spec.replicas }]) : [];
   if (removed.length > 0) throw new TransientError(`${subject} is removing ${summarizeList(removed)}`);
   return set;
-}
-
-/** Returns the pods that a scale-down removes and that may still be running. */
-async function listStoppingPods(api: ApiServerClient, statefulSet: string, replicas: number): Promise<string[]> {
-  const answer = await api.send<{ items: PodJson[] }>("GET", { api: "api/v1", plural: "pods", metadataOnly: true });
-  return responseBodyOrThrow(answer, "pods").items.flatMap(({ metadata: { name = "", deletionTimestamp } }) => {
-    const [, set, ordinal] = /^(.+)-(\d+)$/.exec(name) ?? [];
-    const isOverdue = deletionTimestamp !== undefined && Date.now() > Date.parse(deletionTimestamp) + REMOVAL_MARGIN_MS;
-    return set === statefulSet && Number(ordinal) >= replicas && !isOverdue ? [name] : [];
-  });
 }
 
 /**

@@ -12,6 +12,7 @@ import { pluralize, summarizeList } from "../../../../kafka/values/messageText.t
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { describeCordonedBroker, findCordonedBrokers, uncordonBrokers } from "../reassign/cordon.ts";
+import { describeOfflinePartitions } from "../reassign/offline.ts";
 import { drainBrokers, reassignAndWait, spreadOntoNewBrokers } from "../reassign/reassign.ts";
 import {
   declaredBytesById,
@@ -83,6 +84,13 @@ export async function runPostRolloutTasks(
   const upIds = remainingIds.filter((id) => !downBrokers.includes(id));
 
   await waitForAllBrokers(cluster, upIds, retry);
+  const offline = await retryUntilDeadline("the partitions", retry, async () =>
+    describeOfflinePartitions(await readClusterState(cluster), remainingIds),
+  );
+  if (offline !== undefined) {
+    out.error(`failed: ${offline}`);
+    return AGENT_EXIT_CODES.failed;
+  }
   const voters = options.voters ? await addQuorumVoters(cluster, options.voters, retry) : [];
   // Remove the brokers from the quorum if dedicated controllers have replaced them as voters.
   const removedVoters = options.voters

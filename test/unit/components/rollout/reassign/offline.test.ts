@@ -1,0 +1,34 @@
+/** Tests how a scale-down treats partitions that are only on brokers which have already stopped. */
+import assert from "node:assert/strict";
+import { describeOfflinePartitions } from "../../../../../components/rollout/job/reassign/offline.ts";
+import { drainBrokers } from "../../../../../components/rollout/job/reassign/reassign.ts";
+import { readClusterState } from "../../../../../components/rollout/job/reassign/state.ts";
+import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
+
+/** Brokers 0 and 1 remain, broker 2 is stopping, and broker 3 has stopped. */
+function scaleDown(isrOfOffline: number[]) {
+  const fake = fakeBrokers(4, { "held-0": [2, 3] });
+  fake.up.delete(3);
+  fake.partitions.set("held-0", { replicas: [2, 3], isr: [2], leader: 2 });
+  fake.partitions.set("single-0", { replicas: [3], isr: isrOfOffline, leader: -1 });
+  return fake;
+}
+
+describe("a partition whose only replica is on a removed broker that has stopped", () => {
+  it("is reported, whether or not Kafka keeps the replica in the ISR", async () => {
+    for (const isr of [[3], []]) {
+      const state = await readClusterState(scaleDown(isr).cluster);
+      assert.match(describeOfflinePartitions(state, [0, 1]) ?? "", /broker 3 has left 1 partition offline: single-0\./);
+      assert.equal(describeOfflinePartitions(state, [0, 1, 2, 3]), undefined);
+    }
+  });
+
+  it("does not keep the other partitions from moving", async () => {
+    const fake = scaleDown([3]);
+    const retry = { deadline: Date.now() + 1_500, say: () => undefined };
+    const options = { retry, throttle: undefined, asTheyAre: true, skipsOffline: true, lag: 0 };
+    assert.equal(await drainBrokers(fake.cluster, 2, options), 1);
+    assert.deepEqual(fake.partitions.get("held-0")?.replicas.toSorted(), [0, 1]);
+    assert.deepEqual(fake.partitions.get("single-0")?.replicas, [3]);
+  });
+});
