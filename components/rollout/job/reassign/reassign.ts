@@ -3,12 +3,13 @@
  * whole plan is submitted at once, so that Kafka finishes it even if the Job is interrupted.
  */
 
+import { VERIFY_TOPIC } from "../../../../kafka/access/platformUsers.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { sum } from "../../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
-import type { PartitionMove, PartitionPlacement } from "../planner/model.ts";
+import type { PartitionMove, PartitionPlacement, PlacementPlan } from "../planner/model.ts";
 import { planDrain, planScaleUp } from "../planner/plan.ts";
 import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from "./cordon.ts";
 import { readClusterLoad, readLoadForMoves } from "./load.ts";
@@ -93,7 +94,10 @@ export async function drainBrokers(
       state.brokers.filter(({ id }) => !isLeaving(id)),
     );
     const live = markCordonedBrokers(brokers, cordoned).filter(({ id }) => !isLeaving(id));
-    const { moves, impossible } = planDrain(live, partitions.filter(isKnown), isLeaving);
+    const { moves, impossible } = shrinkVerifyTopic(
+      planDrain(live, partitions.filter(isKnown), isLeaving),
+      remainingIds,
+    );
     if (impossible.length > 0 && live.length < remainingIds.length && !options.asTheyAre) {
       throw new TransientError(
         `${live.length}/${remainingIds.length} remaining brokers are up, which is too few to take over the replicas`,
@@ -132,6 +136,21 @@ export async function drainBrokers(
     return pending;
   });
   return startedMoves.size;
+}
+
+/** No setting lowers the replication factor of the topic of `verify`, so it gets one replica on each remaining broker. */
+function shrinkVerifyTopic({ moves, impossible }: PlacementPlan, remainingIds: readonly number[]): PlacementPlan {
+  const tooWide = impossible.filter(
+    ({ topic, replicas }) => topic === VERIFY_TOPIC && replicas.length > remainingIds.length,
+  );
+  const shrunk = tooWide.map(({ topic, partition, replicas }) => ({
+    topic,
+    partition,
+    from: replicas,
+    replicas: remainingIds,
+    bytes: 0,
+  }));
+  return { moves: [...moves, ...shrunk], impossible: impossible.filter((entry) => !tooWide.includes(entry)) };
 }
 
 /** Returns, for each partition that is not being reassigned, the time at which it was first seen idle. */

@@ -7,10 +7,12 @@ import {
   findVoterBlockers,
   readControllerState,
 } from "../../../../../components/rollout/job/restart/safety.ts";
+import { NodeGroupTarget } from "../../../../../components/rollout/job/restart/target.ts";
 import { LeaseLostError } from "../../../../../components/shared/runtime/lease.ts";
 import type { KafkaClusterClient } from "../../../../../kafka/client/connection.ts";
 import { stopBroker, topicLayout } from "../../../../support/agent/replicaCommands.ts";
 import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
+import { changedSet, SimulatedNodes } from "../../../../support/fakes/simulatedNodes.ts";
 
 const IDS = [0, 1, 2];
 
@@ -91,6 +93,24 @@ describe("the leadership of a restarted broker", () => {
     };
     await returnLeadership({ ...fake.cluster, call } as KafkaClusterClient, 0, () => undefined);
     assert.deepEqual(elected[0], [{ name: "a", partitions: [4] }]);
+  });
+
+  it("delays the next stop by three seconds", async () => {
+    const nodes = new SimulatedNodes([changedSet("kafka", 2)]);
+    const { fake } = restarted();
+    const group = { role: nodes.role, sets: nodes.sets, startTimeout: 0 };
+    const target = new NodeGroupTarget({ ...nodes.context(), cluster: fake.cluster }, group, () => Promise.resolve([]));
+    const pods = await target.readPods();
+    const [next, returned] = pods;
+    assert.ok(next && returned);
+    fake.partitions.delete("behind-0");
+    await nodes.withClock(async () => {
+      await target.afterReturn(returned);
+      nodes.advance(2);
+      assert.deepEqual(await target.choose([next], pods), []);
+      nodes.advance(1);
+      assert.equal(await target.choose([next], pods), next);
+    });
   });
 
   it("does not end the restart if the election fails, unless the Lease is lost", async () => {

@@ -1,8 +1,9 @@
-/** Tests how a scale-down treats partitions that are only on brokers which have already stopped. */
+/** Tests how a scale-down treats partitions that it cannot move in the usual way. */
 import assert from "node:assert/strict";
 import { describeOfflinePartitions } from "../../../../../components/rollout/job/reassign/offline.ts";
 import { drainBrokers } from "../../../../../components/rollout/job/reassign/reassign.ts";
 import { readClusterState } from "../../../../../components/rollout/job/reassign/state.ts";
+import { VERIFY_TOPIC } from "../../../../../kafka/access/platformUsers.ts";
 import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
 
 /** Brokers 0 and 1 remain, broker 2 is stopping, and broker 3 has stopped. */
@@ -30,5 +31,14 @@ describe("a partition whose only replica is on a removed broker that has stopped
     assert.equal(await drainBrokers(fake.cluster, 2, options), 1);
     assert.deepEqual(fake.partitions.get("held-0")?.replicas.toSorted(), [0, 1]);
     assert.deepEqual(fake.partitions.get("single-0")?.replicas, [3]);
+  });
+});
+
+describe("the topic of `verify`", () => {
+  it("loses a replica if fewer brokers remain than it has replicas", async () => {
+    const fake = fakeBrokers(4, { [`${VERIFY_TOPIC}-0`]: [3, 0, 2] });
+    const retry = { deadline: Date.now() + 1_500, say: () => undefined };
+    await drainBrokers(fake.cluster, 2, { retry, throttle: null, lag: 0 });
+    assert.deepEqual(fake.partitions.get(`${VERIFY_TOPIC}-0`)?.replicas, [0, 1]);
   });
 });
