@@ -52,7 +52,7 @@ export function describeReleasedStack(commit: string): void {
       const { steps, restartPlan } = await platform.preview();
       assert.deepEqual(findDestructiveSteps(steps), []);
       // One release is enough to show that the update matches a saved plan.
-      if (commit === SAVED_PLAN_RELEASE) await (await platform.stack.approve({}))({});
+      if (commit === SAVED_PLAN_RELEASE) await platform.upWithSavedPlan();
       await platform.up();
       const restarted = JSON.stringify(await uids()) !== JSON.stringify(pods);
       assert.equal(
