@@ -3,7 +3,7 @@
  * pod beyond the size of its pool, which is still running while it is drained.
  */
 import { type BrokerPodsView, listPoolRanges, poolStatefulSetName } from "../../kafka/brokers/ids.ts";
-import { ordinalOfPod, statefulSetOfPod } from "../../kafka/podNames.ts";
+import { ordinalOfPod, statefulSetOfPod } from "../../kafka/values/podNames.ts";
 
 /** Returns undefined for the default pool. The pool need not be in the settings. */
 export function poolOfPod({ names }: Pick<BrokerPodsView, "names">, pod: string): string | undefined {

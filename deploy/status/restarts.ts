@@ -5,8 +5,8 @@
 
 import type { V1Job, V1Pod, V1StatefulSet } from "@kubernetes/client-node";
 import { isPodOutdated } from "../../components/rollout/job/restart/revision.ts";
-import { statefulSetOfPod } from "../../kafka/podNames.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
+import { statefulSetOfPod } from "../../kafka/values/podNames.ts";
 import { isPodReadyOrDone } from "../cluster/cluster.ts";
 import { readRestartJobSets } from "../progress/restartActivity.ts";
 import type { StatusContext } from "./context.ts";

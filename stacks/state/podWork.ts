@@ -3,7 +3,7 @@
 import type { PodWork } from "../../components/context.ts";
 import type { PodSetWork } from "../../components/rollout/job/restart/outdated.ts";
 import type { Settings } from "../../components/settings.ts";
-import { statefulSetOfPod } from "../../kafka/podNames.ts";
+import { statefulSetOfPod } from "../../kafka/values/podNames.ts";
 import { isUnfinished } from "./interrupted.ts";
 import { planPodChangesIfKnown } from "./interruptedPods.ts";
 import type { RolledOutTemplates } from "./livePods/sets.ts";

@@ -3,8 +3,8 @@
 import type { V1StatefulSet } from "@kubernetes/client-node";
 import type { AppLabel } from "../../../components/shared/labels.ts";
 import { listPoolRanges, poolStatefulSetName } from "../../../kafka/brokers/ids.ts";
-import { statefulSetOfPod } from "../../../kafka/podNames.ts";
 import { pluralize, printable } from "../../../kafka/values/messageText.ts";
+import { statefulSetOfPod } from "../../../kafka/values/podNames.ts";
 import { ignoreStatus } from "../../../stacks/apiServer/retry.ts";
 import { createStatusContext, type StatusContext, type StatusTarget } from "../../status/context.ts";
 import { readNodes } from "../../status/nodes.ts";

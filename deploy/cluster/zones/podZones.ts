@@ -5,7 +5,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { ZONE_LABEL } from "../../../components/shared/pod.ts";
 import { listStatefulNodeSets, type StatefulNodeSet } from "../../../components/statefulNodes.ts";
 import type { BrokerZones } from "../../../components/verify/zoneReport.ts";
-import { ordinalOfPod, statefulSetOfPod } from "../../../kafka/podNames.ts";
+import { ordinalOfPod, statefulSetOfPod } from "../../../kafka/values/podNames.ts";
 import { describeApiError, ignoreStatus } from "../../../stacks/apiServer/retry.ts";
 import { listPodsByApp } from "../cluster.ts";
 

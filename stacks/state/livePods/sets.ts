@@ -3,7 +3,7 @@
 import type { V1Pod, V1StatefulSetSpec, V1StatefulSetStatus } from "@kubernetes/client-node";
 import { NODE_ROLES, restartJobName } from "../../../components/rollout/names.ts";
 import { SHARED_SERVICES } from "../../../components/shared/services.ts";
-import { statefulSetOfPod } from "../../../kafka/podNames.ts";
+import { statefulSetOfPod } from "../../../kafka/values/podNames.ts";
 import type { LiveKubernetesObject } from "../manualEdits/objects.ts";
 
 export interface LiveStatefulSet {

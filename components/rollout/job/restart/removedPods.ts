@@ -4,8 +4,8 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { describeError, isTransientError } from "../../../../kafka/client/retry.ts";
-import { ordinalOfPod, statefulSetOfPod } from "../../../../kafka/podNames.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
+import { ordinalOfPod, statefulSetOfPod } from "../../../../kafka/values/podNames.ts";
 import { type ApiServerClient, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import { drainBrokers, ImpossibleReassignmentError } from "../reassign/reassign.ts";
 import type { RemainingBrokers } from "../reassign/remaining.ts";

@@ -86,13 +86,13 @@ describe("settle", () => {
       const fake = fakeBrokers(2, { "a-0": [0, 1] });
       const rate = "follower.replication.throttled.rate";
       fake.configs.set("broker:1", new Map([[rate, "1"]]));
-      Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0], target: { replicas: [0, 1], looks: 2 } });
+      Object.assign(fake.partitions.get("a-0") ?? {}, { isr: [0], target: { replicas: [0, 1], looks: 3 } });
       const seen: (string | undefined)[] = [];
       fake.before = (call) => {
         if (call === "ListPartitionReassignments") seen.push(fake.configs.get("broker:1")?.get(rate));
       };
       assert.equal((await settling(fake, { throttle })).code, 0);
-      assert.deepEqual(seen.slice(0, 2), ["1", holds]);
+      assert.deepEqual(seen.slice(0, 3), ["1", "1", holds]);
       assert.equal(countLeftoverConfigs(fake), 0);
     });
   }
