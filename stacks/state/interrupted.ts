@@ -161,12 +161,10 @@ export function forceFullUpdate(resumed: number): pulumi.ResourceTransformation 
  * watch events, and can tell a stale event only by its generation. It would therefore sometimes store the old
  * annotations, and the next preview would show a change.
  */
-function withNewGeneration(props: Readonly<Record<string, unknown>>, resumed: number): object {
-  // An output of the whole `spec` would be unknown if one field is, and a preview would then plan a replacement.
-  const spec = props["spec"] as { readonly minReadySeconds?: pulumi.Input<number> };
-  if (resumed % 2 === 0) return spec;
-  return { ...spec, minReadySeconds: pulumi.output(spec.minReadySeconds ?? 0).apply((seconds) => seconds + 1) };
-}
+const withNewGeneration = (props: Readonly<Record<string, unknown>>, resumed: number): pulumi.Output<object> =>
+  pulumi
+    .output(props["spec"] as pulumi.Input<{ readonly minReadySeconds?: number }>)
+    .apply((spec) => (resumed % 2 === 0 ? spec : { ...spec, minReadySeconds: (spec.minReadySeconds ?? 0) + 1 }));
 
 const WORKLOAD_TYPES: readonly string[] = ["kubernetes:apps/v1:StatefulSet", "kubernetes:apps/v1:Deployment"];
 

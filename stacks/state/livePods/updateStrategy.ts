@@ -3,7 +3,8 @@
  * request, so its field manager for server-side apply does not own `rollingUpdate`. A deployment first takes the field
  * over and then removes it. A preview skips the takeover, and the API server rejects `OnDelete` beside that field.
  */
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
+import { ROLLING_UPDATE_STRATEGY } from "../../../components/shared/pod.ts";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import type { LiveKubernetesObject } from "../manualEdits/objects.ts";
 
@@ -19,14 +20,16 @@ export const listSetsWithFixedStrategy = (live: readonly LiveKubernetesObject[])
   });
 
 /**
- * Returns a transformation that makes the update strategy of these StatefulSets unknown. The provider then skips the dry
- * run, and a saved plan accepts the real value. It is meant only for previews.
+ * Returns a transformation that keeps the update strategy of these StatefulSets. It is meant only for previews.
+ *
+ * The update therefore differs from a saved plan. An unknown strategy would not help, because the provider does not
+ * normalise an object with an unknown value, so other fields would differ, and would appear as changes.
  */
-export const deferUpdateStrategy =
+export const keepUpdateStrategy =
   (names: readonly string[]): pulumi.ResourceTransformation =>
   ({ type, props, opts }) => {
     const isListed = names.some((name) => name === getAtPath(props, ["metadata", "name"]));
     if (type !== "kubernetes:apps/v1:StatefulSet" || !isListed) return undefined;
-    const spec = { ...(props["spec"] as object), updateStrategy: pulumi.output(pulumi.unknown) };
+    const spec = { ...(props["spec"] as object), updateStrategy: ROLLING_UPDATE_STRATEGY };
     return { props: { ...props, spec }, opts };
   };

@@ -71,13 +71,6 @@ export class PlatformUnderTest {
     return result;
   }
 
-  /** Saves a Pulumi plan for the base settings, and applies it with the Pulumi CLI. */
-  async upWithSavedPlan(): Promise<void> {
-    this.#applied = undefined;
-    const apply = await this.stack.approve(this.#base);
-    await apply(this.#base);
-  }
-
   /** Applies the next step of a multi-step procedure. The step edits the stack file itself. */
   async next(...step: Parameters<StackUnderTest["next"]>): Promise<void> {
     this.#applied = undefined;

@@ -8,7 +8,6 @@ import { startLoad } from "../clients/load.ts";
 import { PlatformUnderTest } from "../cluster/platformUnderTest.ts";
 import { checkOutRelease, type ReleasedProgram } from "./released.ts";
 
-const SAVED_PLAN_RELEASE = "7152b08";
 const TOPIC = "user.events";
 const STACK: SettingsInput = {
   kafka: { version: EMBEDDED_VERSIONS.kafka.at(-1) },
@@ -51,8 +50,6 @@ export function describeReleasedStack(commit: string): void {
       assert.equal((await platform.stack.status()).deployment, "finished");
       const { steps, restartPlan } = await platform.preview();
       assert.deepEqual(findDestructiveSteps(steps), []);
-      // One release is enough to show that the update matches a saved plan.
-      if (commit === SAVED_PLAN_RELEASE) await platform.upWithSavedPlan();
       await platform.up();
       const restarted = JSON.stringify(await uids()) !== JSON.stringify(pods);
       assert.equal(
