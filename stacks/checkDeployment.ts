@@ -24,8 +24,8 @@ import { readPulumiConfig } from "./settings/files/source.ts";
 import { assertNoForeignObjects } from "./state/foreignObjects.ts";
 import { chooseInitialVoters, type PlatformIdentity } from "./state/identity.ts";
 import { createRolloutRecord, markAsUnfinished } from "./state/interrupted.ts";
+import { listObjectsWithFixedField } from "./state/livePods/fixedFields.ts";
 import { type RolledOutTemplates, readRolledOutTemplates } from "./state/livePods/sets.ts";
-import { listSetsWithFixedStrategy } from "./state/livePods/updateStrategy.ts";
 import { findOutdatedPodWarnings, formatDownPodWarnings } from "./state/livePods/warnings.ts";
 import { findManualChanges } from "./state/manualChanges.ts";
 import { type LiveKubernetesObject, readStoredWorkloads } from "./state/manualEdits/objects.ts";
@@ -54,8 +54,8 @@ export interface CheckedDeployment {
   readonly overwrite: boolean;
   readonly rolledOut: RolledOutTemplates;
   readonly podWork: PodWork | undefined;
-  /** The StatefulSets whose update strategy this preview must not change. The list is empty in a deployment. */
-  readonly fixedStrategySets: readonly string[];
+  /** The objects with a field that this preview cannot remove. The list is empty in a deployment. */
+  readonly fixedObjects: readonly LiveKubernetesObject[];
   /** The release of cert-manager that an earlier deployment installed, if the stack still installs cert-manager. */
   readonly certManager: CertManagerRelease | undefined;
 }
@@ -153,7 +153,7 @@ async function runChecks(
   const deletedSets = listDeletedNodeSets(previous, settings, live);
   const mustRunJobs = manualChanges.hasExtraNodes || deletedSets.length > 0;
   // The first deployment of an earlier release may have failed after it had created the StatefulSets.
-  const listSets = async (): Promise<readonly LiveKubernetesObject[]> =>
+  const listCreatedObjects = async (): Promise<readonly LiveKubernetesObject[]> =>
     previous.applied === undefined && stored.length > 0 ? lookups.listLiveObjects(settings).catch(() => []) : live;
   const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
   return {
@@ -167,7 +167,7 @@ async function runChecks(
     stash,
     overwrite: mayOverwriteFields(problems),
     rolledOut,
-    fixedStrategySets: pulumi.runtime.isDryRun() ? listSetsWithFixedStrategy(await listSets()) : [],
+    fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
     podWork: planPodWork(previous, settings, rolledOut, mustRunJobs, deletedSets),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
