@@ -250,7 +250,7 @@ endurance/dataLoss:
 endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/next, components/rollout/job/restart]
-  last: {passed: 8, seconds: 260, date: 2026-12-31, commit: "7d2c6d78"}
+  last: {passed: 8, seconds: 316, date: 2026-12-31, commit: 034931bd}
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine]
@@ -270,7 +270,7 @@ endurance/diskGuardRelease:
 endurance/dnsCache:
   class: rotation
   folders: [components/brokers/job, components/rollout/job/settle, components/rollout/job/restart]
-  last: {passed: 4, seconds: 633, date: 2026-12-30, commit: "e368b2d0"}
+  last: {passed: 4, seconds: 636, date: 2026-12-31, commit: 034931bd}
 endurance/emptyVoter:
   class: rotation
   folders: [components/brokers/start]
@@ -327,6 +327,7 @@ endurance/killedRestart:
   folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine]
 endurance/laggingReplica:
   class: release
+  last: {passed: 1, seconds: 828, date: 2026-12-31, commit: b8ad78ba}
 endurance/languages:
   class: rotation
   folders: [provider, examples]
@@ -350,6 +351,7 @@ endurance/logLevels:
 endurance/lateTopics:
   class: rotation
   folders: [components/rollout/job/restart/removedPods.ts, components/rollout/job/reassign]
+  last: {passed: 2, seconds: 317, date: 2026-12-31, commit: 08e6b60f}
 endurance/lostMajority:
   class: rotation
   folders: [components/brokers/start]
@@ -407,7 +409,7 @@ endurance/poolDiskGuard:
 endurance/poolMove:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/reassign]
-  last: {passed: 4, seconds: 506, date: 2026-12-30, commit: "e368b2d0"}
+  last: {passed: 4, seconds: 595, date: 2026-12-31, commit: 034931bd}
 endurance/poolRestarts:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/restart]
@@ -445,7 +447,7 @@ endurance/releasedCommands:
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
-  last: {passed: 8, seconds: 481, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 6, failed: 2, seconds: 540, date: 2026-12-31, commit: fa9d9c9f}
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
@@ -486,11 +488,11 @@ endurance/runbooks:
 endurance/safeStops:
   class: rotation
   folders: [components/brokers/job, components/rollout]
-  last: {passed: 7, seconds: 529, date: 2026-12-31, commit: d62082dc}
+  last: {passed: 7, seconds: 577, date: 2026-12-31, commit: 034931bd}
 endurance/scale:
   class: rotation
   folders: [components/rollout/job/reassign, components/rollout/job/planner]
-  last: {passed: 5, seconds: 534, date: 2026-12-30, commit: "f761c51d"}
+  last: {passed: 5, seconds: 561, date: 2026-12-31, commit: 61ddfbb9}
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
@@ -513,11 +515,11 @@ endurance/twoPlatforms:
   last: {passed: 5, seconds: 615, date: 2026-12-29, commit: "e53702af"}
 endurance/upgrade:
   class: release
-  last: {passed: 10, seconds: 2521, date: 2026-12-29, commit: "75776eb1"}
+  last: {passed: 10, seconds: 1686, date: 2026-12-31, commit: 034931bd}
 endurance/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
-  last: {passed: 2, seconds: 230, date: 2026-12-30, commit: "72040c5c"}
+  last: {passed: 2, seconds: 263, date: 2026-12-31, commit: 034931bd}
 endurance/voterMissing:
   class: rotation
   folders: [components/brokers/start, components/rollout/job/settle]
