@@ -2,7 +2,7 @@
  * Builds the Job that restarts the outdated pods of one role and waits for its new pods. The StatefulSets have the
  * strategy `OnDelete`, so no pod restarts without this Job.
  */
-import { countBrokers } from "../kafka/brokers/ids.ts";
+import { countBrokers, removesBrokers } from "../kafka/brokers/ids.ts";
 import type { PlatformContext } from "./context.ts";
 import { describePodSets } from "./podSets.ts";
 import { restartOutdatedCommand } from "./rollout/job/index.ts";
@@ -44,7 +44,7 @@ export function withRestartJob(
   );
   const isFirstStart = !isRendered && sets.every(({ existing }) => existing === 0) && rollout.number === 1;
   const timeout = nodeGroupTimeout(stack, role, isFirstStart ? "create" : "update");
-  const isScalingDown = role === "brokers" && (rollout.formerBrokers ?? rollout.leavingBrokers) !== undefined;
+  const isScalingDown = role === "brokers" && removesBrokers(rollout);
   const remainingBrokers = isScalingDown ? (listRemainingBrokers(stack) ?? countBrokers(stack)) : undefined;
   const job = agentJobObject({
     id: RESTART_JOB_ID,

@@ -168,7 +168,7 @@ async function runChecks(
     overwrite: mayOverwriteFields(problems),
     rolledOut,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
-    podWork: planPodWork(previous, settings, rolledOut, mustRunJobs, deletedSets),
+    podWork: planPodWork(previous, settings, { rolledOut, mustRunJobs, deletedSets }),
     certManager:
       certManager.isEnabled(settings) && !isUnitTest() ? await readCertManagerRelease(state, location) : undefined,
   };

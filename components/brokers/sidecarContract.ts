@@ -33,6 +33,12 @@ export const SIDECAR_CONTRACT = {
   keystoreProblemSuffix: ".problem",
 } as const;
 
+/**
+ * A dynamic config that a scale-down sets on the brokers that it removes, if it cannot cordon them. Kafka ignores it.
+ * The sidecar of such a broker also delays a stop for partitions with a single replica.
+ */
+export const LEAVING_BROKER_CONFIG = "kafka.platform.leaving";
+
 /** Tells the sidecar where a listener's existing Secret is mounted, and where the server expects the key store. */
 export interface ListenerSecretFiles {
   /** The listener's name in Kafka's properties. */

@@ -1,6 +1,6 @@
 /** The components whose Jobs make a change to the Kafka nodes safe, from the check before it to the rebalance after it. */
 
-import { countBrokers, hasPools, listBrokerPods } from "../../kafka/brokers/ids.ts";
+import { countBrokers, hasPools, listBrokerPods, removesBrokers } from "../../kafka/brokers/ids.ts";
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { NODE_CONFIG_FILES } from "../../kafka/paths.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
@@ -57,10 +57,7 @@ export const drain = {
   id: "drain",
   type: "KafkaDrain",
   dependsOn: [...PRE_CHANGE_COMPONENT_IDS, "zookeeper", "controllers", "migration"],
-  objects: (context) => {
-    const { formerBrokers, leavingBrokers } = context.rollout;
-    return (formerBrokers ?? leavingBrokers) === undefined ? [] : [drainJob(preflightArgs(context))];
-  },
+  objects: (context) => (removesBrokers(context.rollout) ? [drainJob(preflightArgs(context))] : []),
 } satisfies ComponentDefinition;
 
 /** A Job expands the nodes' volumes, because a StatefulSet cannot change the size of its claims. */

@@ -83,6 +83,9 @@ export interface RemovedBrokers {
   readonly leavingBrokers?: readonly BrokerPod[] | undefined;
 }
 
+export const removesBrokers = ({ formerBrokers, leavingBrokers }: RemovedBrokers): boolean =>
+  (formerBrokers ?? leavingBrokers) !== undefined;
+
 /**
  * Returns the declared brokers and the brokers that are being removed, sorted by id. Both serve clients during a
  * deployment, so certificates and routes must cover them all.

@@ -16,18 +16,23 @@ function toPodSetWork({ replicas: [existing], restart, interruption }: PodSetCha
   return { existing, restart: interruption === "undone" ? "reverted" : "changed" };
 }
 
+/** What the deployment has found in the cluster. */
+interface LiveNodeSets {
+  readonly rolledOut?: RolledOutTemplates | undefined;
+  /** Whether nodes were added or deleted by hand, so that every Job must run. */
+  readonly mustRunJobs?: boolean;
+  /** The StatefulSets whose pods are all created again. */
+  readonly deletedSets?: readonly string[];
+}
+
 /**
- * The first three arguments must be those from which the restart plan is built.
- * @param mustRunJobs whether nodes were added or deleted by hand, so that every Job must run
- * @param deletedSets the StatefulSets whose pods are all created again
+ * `previous`, `settings` and `rolledOut` must be those from which the restart plan is built.
  * @returns undefined if no deployment has finished, or if its settings are unreadable
  */
 export function planPodWork(
   previous: PreviousUpdate,
   settings: Settings,
-  rolledOut: RolledOutTemplates = {},
-  mustRunJobs = false,
-  deletedSets: readonly string[] = [],
+  { rolledOut = {}, mustRunJobs = false, deletedSets = [] }: LiveNodeSets = {},
 ): PodWork | undefined {
   const changes = planPodChangesIfKnown(previous, settings, rolledOut);
   if (changes === undefined) return undefined;

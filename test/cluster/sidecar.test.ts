@@ -29,6 +29,8 @@ import {
 import { findUnreadyReasons } from "../../components/brokers/job/sidecar/readiness.ts";
 import type { SidecarPeerState } from "../../components/brokers/job/sidecar/rules.ts";
 import { sendSidecarRequest } from "../../components/brokers/job/sidecar/sendRequest.ts";
+import { markLeavingBrokers, uncordonBrokers } from "../../components/rollout/job/reassign/cordon.ts";
+import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 
@@ -136,6 +138,24 @@ describe("the sidecar with real brokers", function () {
     assert.equal(await enter(1), "this node may stop");
     arm();
     assert.deepEqual(await Promise.all([enter(0), enter(1)]), ["all nodes are stopping", "all nodes are stopping"]);
+  });
+
+  it("delays the stop of a broker with a single replica while a scale-down has marked that broker", async () => {
+    const cluster = createKafkaClusterClient({ brokers: brokers.addresses, security: { protocol: "PLAINTEXT" } });
+    const leaving = (await readClusterState(cluster)).brokers.filter(({ id }) => id === 0);
+    const stopWhenMarkIs = async (isMarked: boolean) => {
+      await pollUntil("the broker has the config", 10, async () => (await at(0).isLeaving?.()) === isMarked);
+      arm(1_000);
+      return enter(0);
+    };
+    try {
+      await markLeavingBrokers(cluster, leaving);
+      assert.match(await stopWhenMarkIs(true), /^timed out .* has the only replica of one-0/);
+      await uncordonBrokers(cluster, leaving);
+      assert.doesNotMatch(await stopWhenMarkIs(false), /only replica/);
+    } finally {
+      await cluster.close();
+    }
   });
 
   it("stays ready when the other broker dies, but delays its own broker's shutdown until the timeout", async () => {

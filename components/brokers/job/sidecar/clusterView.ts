@@ -1,5 +1,5 @@
 /** Gives the sidecar access to the state of its Kafka node and of that node's peers. */
-import { SIDECAR_CONTRACT } from "../../sidecarContract.ts";
+import { LEAVING_BROKER_CONFIG, SIDECAR_CONTRACT } from "../../sidecarContract.ts";
 import type { ClusterMembers } from "./fullShutdown.ts";
 import { sidecarHttpGet } from "./http.ts";
 import type { LocalKafkaNode, TlsListener } from "./node.ts";
@@ -8,6 +8,7 @@ import { describeQuorumRequest, type QuorumStatus } from "./protocol/quorumReque
 import {
   type BrokerMetadataView,
   brokerMetadataRequest,
+  hasBrokerConfigRequest,
   listAddingReplicasRequest,
   minIsrRequest,
   type NodeAddress,
@@ -28,6 +29,8 @@ export interface SidecarClusterReader {
   countedOn(others: BrokerMetadataView["brokers"]): Promise<ReadonlyMap<number, boolean>>;
   /** Returns the `min.insync.replicas` of each topic. */
   minIsr(topics: readonly string[]): Promise<ReadonlyMap<string, number>>;
+  /** Returns whether a scale-down has marked the local broker for removal. */
+  isLeaving?(): Promise<boolean>;
   /** Returns the metadata quorum as its leader sees it, or undefined if no voter reports being the leader. */
   quorum(): Promise<QuorumStatus | undefined>;
   /** Sends a request to the last known leader of the metadata quorum. */
@@ -145,6 +148,7 @@ export function createSidecarClusterReader(
       return new Map((await Promise.all(answers)).flat());
     },
     minIsr: (topics) => sendSidecarRequest(broker(), minIsrRequest(topics)),
+    isLeaving: () => sendSidecarRequest(broker(), hasBrokerConfigRequest(node.id, LEAVING_BROKER_CONFIG)),
     quorum: readQuorum,
     askLeader: async (request) => {
       const leader = voters.get(lastLeader);

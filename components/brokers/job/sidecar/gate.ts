@@ -16,6 +16,7 @@ import {
   availablePeerIds,
   brokerStopBlockers,
   controllerStopBlockers,
+  leavingBrokerStopBlockers,
   type PeerStatesById,
   type SidecarPeerState,
   topicsNeedingMinIsrCheck,
@@ -158,6 +159,8 @@ export function createSafeShutdownGate(
       const minIsr =
         topics.length === 0 ? new Map<string, number>() : await clusterView.minIsr(topics).catch(throwMinIsrUnknown);
       reasons.push(...brokerStopBlockers(id, up, held, minIsr));
+      const ifLeaving = leavingBrokerStopBlockers(held);
+      if (ifLeaving.length > 0 && (await clusterView.isLeaving?.())) reasons.push(...ifLeaving);
     }
     if (controller) reasons.push(...controllerStopBlockers(id, up, await clusterView.quorum(), mayVote));
     if (reasons.length > 0) return wait([...reasons, ...silentPeerReasons(all, peers)].join("; "));

@@ -156,6 +156,14 @@ export function brokerStopBlockers(
   ];
 }
 
+/** Returns a reason why a broker that will not come back must not stop, if it has the only replica of a partition. */
+export function leavingBrokerStopBlockers(held: readonly HostedReplica[]): string[] {
+  const names = held.filter(({ replicas }) => replicas.length === 1).map(partitionName);
+  return names.length === 0
+    ? []
+    : [`the broker is being removed, and has the only replica of ${summarizePartitions(names)}`];
+}
+
 /**
  * Returns a reason why the controller must not stop if the other caught-up voters are not a majority.
  * @param mayVote the node ids that can become voters in a dynamic quorum

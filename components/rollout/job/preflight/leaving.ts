@@ -7,6 +7,7 @@ import {
   CORDON_METADATA_VERSION,
   cordonBrokers,
   findCordonedBrokers,
+  markLeavingBrokers,
   supportsCordons,
   uncordonBrokers,
   waitForControllerCordons,
@@ -75,9 +76,10 @@ export async function cordonLeavingBrokers(
     if (leaving.length === 0) return;
     const leavingIds = leaving.map(({ id }) => id);
     if (!(await supportsCordons(cluster))) {
+      await markLeavingBrokers(cluster, leaving);
       out.line(
-        `Warning: cannot cordon ${formatBrokerIds(leavingIds)}, because the cluster's metadata version is below ${CORDON_METADATA_VERSION}. ` +
-          "Do not create topics with a single replica until the deployment has finished.",
+        `Kafka cannot cordon ${formatBrokerIds(leavingIds)}, because the cluster's metadata version is below ${CORDON_METADATA_VERSION}. ` +
+          "If new topics get replicas there, the deployment moves them before the pods stop.",
       );
       return;
     }

@@ -14,6 +14,7 @@ import {
 } from "../../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { METADATA_VERSION_FEATURE, metadataVersionLevel } from "../../../../kafka/features.ts";
+import { LEAVING_BROKER_CONFIG } from "../../../brokers/sidecarContract.ts";
 import type { BrokerCapacity } from "../planner/model.ts";
 import { alterBrokerConfigs, type ConfigAlteration, readBrokerConfigs } from "./configs.ts";
 import { listRegisteredBrokers } from "./registered.ts";
@@ -48,15 +49,18 @@ interface CordonState {
   /** The value that the platform sets on this broker; undefined if the broker cannot be cordoned. */
   readonly ownValue: string | undefined;
   readonly hasJoined: boolean;
+  readonly isLeaving: boolean;
 }
 
 async function readCordon(cluster: KafkaClusterClient, broker: LiveBroker): Promise<CordonState> {
-  const { set, known, values } = await readBrokerConfigs(cluster, broker, [CORDON_KEY, LOG_DIRS, JOINED_KEY]);
+  const keys = [CORDON_KEY, LOG_DIRS, JOINED_KEY, LEAVING_BROKER_CONFIG];
+  const { set, known, values } = await readBrokerConfigs(cluster, broker, keys);
   const value = set.get(CORDON_KEY) ?? "";
   return {
     value: value === "" ? undefined : value,
     ownValue: known.has(CORDON_KEY) ? (values.get(LOG_DIRS) ?? undefined) : undefined,
     hasJoined: set.has(JOINED_KEY),
+    isLeaving: set.has(LEAVING_BROKER_CONFIG),
   };
 }
 
@@ -72,6 +76,12 @@ export async function cordonBrokers(cluster: KafkaClusterClient, brokers: readon
     }),
   );
   return changed.filter(Boolean).length;
+}
+
+/** Tells the sidecars of brokers that cannot be cordoned to delay the stop until all new replicas have moved away. */
+export async function markLeavingBrokers(cluster: KafkaClusterClient, brokers: readonly LiveBroker[]): Promise<void> {
+  const change = { name: LEAVING_BROKER_CONFIG, configOperation: SET, value: "true" };
+  await Promise.all(brokers.map((broker) => alterBrokerConfigs(cluster, broker, [change])));
 }
 
 /**
@@ -106,6 +116,7 @@ export interface UncordonOptions {
 
 /**
  * Removes the platform's cordons, and waits until the brokers report that, because plans leave cordoned brokers out.
+ * It also removes the mark of {@link markLeavingBrokers}.
  * @returns how many brokers accept replicas again
  */
 export async function uncordonBrokers(
@@ -116,11 +127,12 @@ export async function uncordonBrokers(
   const hasCordons = joining.length > 0 && (await supportsCordons(cluster));
   const changed = await Promise.all(
     brokers.map(async (broker) => {
-      const { value, ownValue, hasJoined } = await readCordon(cluster, broker);
+      const { value, ownValue, hasJoined, isLeaving } = await readCordon(cluster, broker);
       const isJoining = hasCordons && joining.includes(broker.id) && !hasJoined;
       const isRemoved = value !== undefined && (value === ownValue || isJoining);
       const changes: ConfigAlteration["configs"] = [];
       if (isRemoved) changes.push({ name: CORDON_KEY, configOperation: DELETE });
+      if (isLeaving) changes.push({ name: LEAVING_BROKER_CONFIG, configOperation: DELETE });
       if (isJoining) changes.push({ name: JOINED_KEY, configOperation: SET, value: "true" });
       if (changes.length > 0) await alterBrokerConfigs(cluster, broker, changes);
       if (!isRemoved) return false;

@@ -64,7 +64,10 @@ describe("a StatefulSet that was deleted by hand", () => {
   });
 
   it("has only new pods for the restart Job, which must wait for all of them", () => {
-    assert.equal(planPodWork(deployed(combined), settings(combined), {}, true, ["kafka"])?.sets["kafka"]?.existing, 0);
+    assert.equal(
+      planPodWork(deployed(combined), settings(combined), { deletedSets: ["kafka"] })?.sets["kafka"]?.existing,
+      0,
+    );
   });
 
   it("is not reported if its pods still run, or if nothing could be listed", () => {
@@ -81,7 +84,7 @@ describe("the work of the restart Jobs", () => {
     const rolledOut = readRolledOutTemplates(live);
     const changes = planPodChangesIfKnown(previous, settings(next), rolledOut) ?? [];
     const text = formatRestartPlan(changes.filter((change) => change.name === name)).join("\n");
-    const { restart } = planPodWork(previous, settings(next), rolledOut)?.sets[name] ?? assert.fail();
+    const { restart } = planPodWork(previous, settings(next), { rolledOut })?.sets[name] ?? assert.fail();
     assert.equal(restart !== "none", /-\d restart/.test(text), text);
     return { restart, text };
   }
@@ -136,7 +139,7 @@ describe("the work of the restart Jobs", () => {
   });
 
   it("runs for nodes that were added by hand, without repeating the restart of an earlier interruption", () => {
-    const work = planPodWork(finished(interrupted(), OLD), settings(OLD), {}, true);
+    const work = planPodWork(finished(interrupted(), OLD), settings(OLD), { mustRunJobs: true });
     assert.deepEqual([work?.isResumed, work?.sets["kafka"]], [true, { existing: 3, restart: "none" }]);
   });
 

@@ -200,6 +200,12 @@ export const minIsrRequest = (topics: readonly string[]): SidecarRequest<Readonl
     (rows) => new Map(rows.filter(({ key }) => key === MIN_ISR).map(({ name, value }) => [name, Number(value)])),
   );
 
+/** Builds a request for whether broker `id` has this config. Kafka hides the value of a config that it does not know. */
+export const hasBrokerConfigRequest = (id: number, config: string): SidecarRequest<boolean> =>
+  describeConfigsRequest(RESOURCE_TYPES.broker, [String(id)], [config], (rows) =>
+    rows.some(({ key }) => key === config),
+  );
+
 const [SET, DELETE] = [0, 1];
 type ConfigChange = readonly [key: string, operation: number, value: string];
 

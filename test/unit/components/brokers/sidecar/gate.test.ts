@@ -104,6 +104,18 @@ describe("the sidecar's shutdown gate", function () {
       assert.equal(seconds, 15);
     });
 
+    it("waits for a partition with a single replica only if the broker is being removed", async () => {
+      const single = { ...replica, replicas: [0], isr: [0] };
+      const metadata = () => Promise.resolve({ brokers: new Map(), controller: 0, held: [single] });
+      const verdict = async (isLeaving: boolean) =>
+        (await enter({ metadata, isLeaving: () => Promise.resolve(isLeaving) })).why;
+      assert.equal(await verdict(false), MAY_STOP_MESSAGE);
+      assert.match(
+        await verdict(true),
+        /^timed out .*: the broker is being removed, and has the only replica of orders-0$/,
+      );
+    });
+
     it("R-BRK-28 stays closed, and logs why, while the sidecar of the remaining node does not respond", async () => {
       const { why, lines } = await enter({
         peers: () => Promise.resolve(peerStates(runningPeer(2, { stopping: true }))),

@@ -7,6 +7,9 @@ import { countLeftoverConfigs, replicaLayout } from "../../../../support/agent/r
 import { fakeBrokers } from "../../../../support/fakes/fakeBrokers.ts";
 import { GIB } from "../../../../support/generators/unevenClusters.ts";
 
+const configsOf = ({ configs }: ReturnType<typeof fakeBrokers>) =>
+  [...configs].flatMap(([resource, set]) => [...set.keys()].map((key) => `${resource} ${key}`)).sort();
+
 describe("preflight", function () {
   this.timeout(240_000);
   const flight = usePreflightRunner();
@@ -51,7 +54,7 @@ describe("preflight", function () {
     assert.deepEqual([code, report["outcome"], report["moved"]], [0, "ready", 2]);
     for (const replicas of Object.values(replicaLayout(fake))) assert.deepEqual([...replicas].sort(), [0, 1, 2]);
     assert.equal(throttled, 5 + 1, "five brokers and one topic");
-    assert.equal(countLeftoverConfigs(fake), 0);
+    assert.deepEqual(configsOf(fake), ["broker:3 kafka.platform.leaving", "broker:4 kafka.platform.leaving"]);
   });
 
   it("R-OPS-02 moves nothing and leaves no configs behind if the remaining brokers lack disk space", async () => {
@@ -79,7 +82,7 @@ describe("preflight", function () {
     const { code, report } = await flight(fake, { replicas: 3, throttle: 1_000_000 });
     assert.deepEqual([code, report["moved"]], [0, 1]);
     assert.deepEqual(replicaLayout(fake), { "a-0": [1], "a-1": [0] });
-    assert.equal(countLeftoverConfigs(fake), 0);
+    assert.deepEqual(configsOf(fake), ["broker:3 kafka.platform.leaving"]);
   });
 
   it("R-OPS-02 does not plan a move again that has just finished, even if a broker's metadata is stale", async () => {

@@ -40,8 +40,22 @@ describe("the cordons of a scale-down", () => {
     assert.match(log, /^cordoned 2 brokers/m);
   });
 
-  it("cause a warning if the metadata version is too low for them, but only if brokers leave", async () => {
+  it("are reported as missing if the metadata version is too low for them, but only if brokers leave", async () => {
     assert.match((await cordon("4.2-IV1", 4)).log, /cannot cordon broker 4, because .* is below 4\.3-IV0/);
     assert.deepEqual(await cordon("4.2-IV1", 5), { log: "", usableAtValidation: [] });
+  });
+
+  it("are replaced by a mark below that version, which a broker loses if it stays after all", async () => {
+    const fake = Object.assign(fakeBrokers(5, {}), { metadataLevel: metadataVersionLevel("4.2-IV1") });
+    const markedWith = async (remaining: number) => {
+      await runAgentCommand(async (out) => {
+        await cordonLeavingBrokers(fake.cluster, remaining, out);
+        out.document({});
+        return 0;
+      });
+      return [0, 1, 2, 3, 4].filter((id) => fake.configs.get(`broker:${id}`)?.has("kafka.platform.leaving"));
+    };
+    assert.deepEqual(await markedWith(3), [3, 4]);
+    assert.deepEqual(await markedWith(4), [4]);
   });
 });
