@@ -25,6 +25,7 @@ export function describeOfflinePartitions(state: ClusterState, remainingIds: rea
   return (
     `the removal of ${formatBrokerIds(ids.sort((a, b) => a - b))} has left ${pluralize(offline.length, "partition")} offline: ${names}. ` +
     "The records are still on the volumes. Deploy the previous number of brokers, and then remove the brokers again. " +
-    "If you do not need the records, delete the topics and deploy again."
+    // A ZooKeeper controller never finishes deleting a topic that has a replica on a stopped broker.
+    "If the cluster uses KRaft and you do not need the records, you can instead delete the topics and deploy again."
   );
 }

@@ -28,8 +28,11 @@ export interface BrokerDrainOptions extends ReassignmentOptions {
    * false.
    */
   readonly asTheyAre?: boolean;
-  /** If true, partitions that are only on removed brokers that have stopped are not waited for. Defaults to false. */
-  readonly skipsOffline?: boolean;
+  /**
+   * If true, partitions are left alone if they are only on removed brokers that have stopped, or if too few brokers are
+   * up for their replicas. Defaults to false.
+   */
+  readonly skipsUnmovable?: boolean;
   /** How far a broker's metadata may lag behind the controller, in milliseconds. Defaults to 5 s. */
   readonly lag?: number | undefined;
 }
@@ -66,12 +69,13 @@ export async function drainBrokers(
   const remainingIds = remainingBrokerIds(remaining);
   const isLeaving = (id: number) => !remainingIds.includes(id);
   const startedMoves = new Map<string, readonly number[]>();
+  const unplaced: PartitionPlacement[] = [];
   let idleSince = new Map<string, number>();
   const purpose = "Moving replicas off the removed brokers";
   await runReassignmentLoop(cluster, { ...options, purpose }, async (state, run) => {
     const onLeaving = state.partitions.filter(({ replicas, target }) => [...replicas, ...target].some(isLeaving));
-    const offline = options.skipsOffline ? listOfflinePartitions(state, remainingIds) : [];
-    const skipped = new Set(offline.map(({ topic, partition }) => formatTopicPartition(topic, partition)));
+    const unmovable = options.skipsUnmovable ? [...listOfflinePartitions(state, remainingIds), ...unplaced] : [];
+    const skipped = new Set(unmovable.map(({ topic, partition }) => formatTopicPartition(topic, partition)));
     const pending = onLeaving.filter(({ topic, partition }) => !skipped.has(formatTopicPartition(topic, partition)));
     idleSince = trackIdleSince(idleSince, pending);
     // A broker may still list both the old and the new replicas of a move that the controller has finished. This run
@@ -103,7 +107,8 @@ export async function drainBrokers(
         `${live.length}/${remainingIds.length} remaining brokers are up, which is too few to take over the replicas`,
       );
     }
-    if (impossible.length > 0) {
+    if (options.skipsUnmovable) unplaced.push(...impossible);
+    else if (impossible.length > 0) {
       const names = impossible.map(
         ({ topic, partition, replicas: all }) => `${formatTopicPartition(topic, partition)} × ${all.length}`,
       );

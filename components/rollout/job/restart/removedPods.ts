@@ -3,11 +3,12 @@
  * created after the last drain. Its sidecar then delays the stop, which leaves time to move those replicas away.
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { describeError, isTransientError } from "../../../../kafka/client/retry.ts";
+import { describeError } from "../../../../kafka/client/retry.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { ordinalOfPod, statefulSetOfPod } from "../../../../kafka/values/podNames.ts";
 import { type ApiServerClient, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
-import { drainBrokers, ImpossibleReassignmentError } from "../reassign/reassign.ts";
+import { LeaseLostError } from "../../../shared/runtime/lease.ts";
+import { drainBrokers } from "../reassign/reassign.ts";
 import type { RemainingBrokers } from "../reassign/remaining.ts";
 import type { PodJson } from "./nodePod.ts";
 import type { NodeSetRef, RestartContext } from "./target.ts";
@@ -40,14 +41,13 @@ export async function drainRemovedPods(
       if ((await listRemovedPods(api, sets)).length === 0) return;
       const retry = { deadline: Math.min(deadline, Date.now() + ATTEMPT_MS), say };
       // The topics are only seconds old, and throttled copies might not catch up before the brokers have to stop.
-      const options = { retry, throttle: undefined, asTheyAre: true, skipsOffline: true };
+      const options = { retry, throttle: undefined, asTheyAre: true, skipsUnmovable: true };
       const moved = await drainBrokers(cluster, remaining, options);
       if (moved > 0) say(`Moved ${pluralize(moved, "new partition")} off the brokers that are stopping.`);
     } catch (error) {
-      const isImpossible = error instanceof ImpossibleReassignmentError;
-      if (!isImpossible && !isTransientError(error)) throw error;
+      // A broker that stops during a handshake can cause any error, including an authentication error.
+      if (error instanceof LeaseLostError) throw error;
       say(`Could not empty the brokers that are stopping: ${describeError(error)}`);
-      if (isImpossible) return;
     }
     await sleep(POLL_INTERVAL_MS);
   }

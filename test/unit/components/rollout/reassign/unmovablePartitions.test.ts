@@ -27,10 +27,20 @@ describe("a partition whose only replica is on a removed broker that has stopped
   it("does not keep the other partitions from moving", async () => {
     const fake = scaleDown([3]);
     const retry = { deadline: Date.now() + 1_500, say: () => undefined };
-    const options = { retry, throttle: undefined, asTheyAre: true, skipsOffline: true, lag: 0 };
+    const options = { retry, throttle: undefined, asTheyAre: true, skipsUnmovable: true, lag: 0 };
     assert.equal(await drainBrokers(fake.cluster, 2, options), 1);
     assert.deepEqual(fake.partitions.get("held-0")?.replicas.toSorted(), [0, 1]);
     assert.deepEqual(fake.partitions.get("single-0")?.replicas, [3]);
+  });
+});
+
+describe("a new partition with more replicas than brokers remain", () => {
+  it("does not keep the other partitions from leaving a broker that is stopping", async () => {
+    const fake = fakeBrokers(3, { "wide-0": [0, 1, 2], "single-0": [2] });
+    const retry = { deadline: Date.now() + 1_500, say: () => undefined };
+    const options = { retry, throttle: undefined, asTheyAre: true, skipsUnmovable: true, lag: 0 };
+    assert.equal(await drainBrokers(fake.cluster, 2, options), 1);
+    assert.notDeepEqual(fake.partitions.get("single-0")?.replicas, [2]);
   });
 });
 
