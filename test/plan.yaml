@@ -277,10 +277,11 @@ endurance/emptyVoter:
   last: {passed: 2, seconds: 441, date: 2026-12-29, commit: "198c9a87"}
 endurance/ensembleGrowth:
   class: release
-  last: {passed: 1, seconds: 406, date: 2026-12-31, commit: 2b51a88f}
+  last: {passed: 1, seconds: 373, date: 2027-01-01, commit: 1a194681}
 endurance/failingBroker:
   class: rotation
   folders: [components/rollout/job/restart]
+  last: {passed: 2, seconds: 268, date: 2026-12-31, commit: 1a194681}
 endurance/firstStack:
   class: rotation
   folders: [deploy/start, deploy/init]
@@ -322,12 +323,14 @@ endurance/keycloak:
 endurance/killedDrain:
   class: rotation
   folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine, components/rollout/job/preflight]
+  last: {passed: 1, seconds: 300, date: 2026-12-31, commit: 1a194681}
 endurance/killedRestart:
   class: rotation
   folders: [components/shared/runtime/lease.ts, components/rollout/job/olderJobs.ts, deploy/engine]
+  last: {passed: 1, seconds: 346, date: 2026-12-31, commit: 1a194681}
 endurance/laggingReplica:
   class: release
-  last: {passed: 1, seconds: 828, date: 2026-12-31, commit: b8ad78ba}
+  last: {passed: 1, seconds: 852, date: 2026-12-31, commit: 1a194681}
 endurance/languages:
   class: rotation
   folders: [provider, examples]
@@ -351,7 +354,7 @@ endurance/logLevels:
 endurance/lateTopics:
   class: rotation
   folders: [components/rollout/job/restart/removedPods.ts, components/rollout/job/reassign]
-  last: {passed: 2, seconds: 317, date: 2026-12-31, commit: 08e6b60f}
+  last: {passed: 3, seconds: 426, date: 2026-12-31, commit: 1a194681}
 endurance/lostMajority:
   class: rotation
   folders: [components/brokers/start]
@@ -366,7 +369,7 @@ endurance/manyTeams:
   last: {passed: 2, seconds: 173, date: 2026-12-31, commit: "c64ad516"}
 endurance/migration:
   class: release
-  last: {passed: 10, seconds: 5137, date: 2026-12-29, commit: "37272715"}
+  last: {passed: 10, seconds: 3340, date: 2026-12-31, commit: 1a194681}
 endurance/mirrorMaker:
   class: rotation
   folders: [components/mirrorMaker]
@@ -398,6 +401,7 @@ endurance/passwords:
 endurance/pendingBroker:
   class: rotation
   folders: [components/rollout/job/restart, components/rollout/job/preflight, components/rollout/job/settle, components/verify, stacks/state/podWork.ts]
+  last: {passed: 1, seconds: 439, date: 2026-12-31, commit: 1a194681}
 endurance/planContract:
   class: rotation
   folders: [components/topics, stacks/approvals, deploy/plan]
@@ -440,6 +444,7 @@ endurance/recovery:
 endurance/releasedBrokers:
   class: rotation
   folders: [components/brokers, components/shared/statefulSets.ts, components/restartJobs.ts]
+  last: {passed: 1, seconds: 180, date: 2026-12-31, commit: 1a194681}
 endurance/releasedCommands:
   class: rotation
   folders: [deploy/cli, deploy/commands]
@@ -447,7 +452,7 @@ endurance/releasedCommands:
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
-  last: {passed: 6, failed: 2, seconds: 540, date: 2026-12-31, commit: fa9d9c9f}
+  last: {passed: 8, seconds: 559, date: 2026-12-31, commit: 1a194681}
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
@@ -467,6 +472,7 @@ endurance/renderedLogLevels:
 endurance/renderedRollout:
   class: rotation
   folders: [deploy/render]
+  last: {passed: 5, seconds: 335, date: 2026-12-31, commit: 1a194681}
 endurance/renderedVerboseLogs:
   class: rotation
   folders: [kafka/logLevels.ts]
@@ -478,9 +484,11 @@ endurance/renewals:
 endurance/restartCommand:
   class: rotation
   folders: [deploy/cluster/restart, deploy/commands/restart]
+  last: {passed: 2, seconds: 145, date: 2027-01-01, commit: 1a194681}
 endurance/restartOrder:
   class: rotation
   folders: [components/rollout/job/restart, deploy/status, stacks/state/podWork.ts]
+  last: {passed: 2, seconds: 231, date: 2026-12-31, commit: 1a194681}
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -492,7 +500,7 @@ endurance/safeStops:
 endurance/scale:
   class: rotation
   folders: [components/rollout/job/reassign, components/rollout/job/planner]
-  last: {passed: 5, seconds: 561, date: 2026-12-31, commit: 61ddfbb9}
+  last: {passed: 5, seconds: 585, date: 2026-12-31, commit: 1a194681}
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
