@@ -26,7 +26,7 @@ interface Pod {
   ];
   readonly volumes: readonly {
     readonly name: string;
-    readonly projected?: { readonly sources: readonly { readonly configMap: { readonly name: string } }[] };
+    readonly projected?: { readonly sources: readonly { readonly configMap?: { readonly name: string } }[] };
   }[];
 }
 
@@ -49,6 +49,8 @@ export async function runAgentJob(input: SettingsInput, name: string): Promise<s
   for (const { name: volume, projected } of volumes) {
     const folder = join(root, volumeMounts.find((mount) => mount.name === volume)?.mountPath ?? "");
     for (const { configMap } of projected?.sources ?? []) {
+      // The token of the ServiceAccount is left out, because this test has no API server.
+      if (configMap === undefined) continue;
       const map = resources.find(
         (one) => resourceKind(one) === "ConfigMap" && inputAt(one, "metadata.name") === configMap.name,
       );
