@@ -186,7 +186,7 @@ endurance/assignedUser:
 endurance/authority:
   class: rotation
   folders: [components/certificates]
-  last: {passed: 2, seconds: 483, date: 2026-12-30, commit: "e368b2d0"}
+  last: {passed: 2, seconds: 436, date: 2027-01-01, commit: acd08f9b}
 endurance/backup:
   class: rotation
   folders: [components/backup, deploy/backup]
@@ -301,7 +301,7 @@ endurance/fullShutdown:
 endurance/gateway:
   class: rotation
   folders: [components/externalAccess]
-  last: {passed: 8, seconds: 372, date: 2026-12-30, commit: "61bd6848"}
+  last: {passed: 8, seconds: 337, date: 2027-01-01, commit: acd08f9b}
 endurance/growth:
   class: rotation
   folders: [components/rollout, stacks/state/rules]
@@ -312,7 +312,7 @@ endurance/hostCommands:
   last: {passed: 8, seconds: 149, date: 2026-12-29, commit: "b3a61222"}
 endurance/hosts:
   class: release
-  last: {passed: 10, seconds: 1056, date: 2026-12-31, commit: abd2379c}
+  last: {passed: 10, seconds: 980, date: 2027-01-01, commit: acd08f9b}
 endurance/installedPackage:
   class: release
   last: {passed: 2, seconds: 981, date: 2026-12-29, commit: "4b29258f"}
@@ -338,7 +338,7 @@ endurance/languages:
 endurance/listenerSecret:
   class: rotation
   folders: [components/brokers/listenerSecrets.ts, components/brokers/job]
-  last: {passed: 5, seconds: 219, date: 2026-12-29, commit: "912e7e3e"}
+  last: {passed: 5, seconds: 156, date: 2027-01-01, commit: acd08f9b}
 endurance/llmAnalyticsHub:
   class: rotation
   folders: [stacks/presets, components/zookeeper, components/rollout/job/restart]
@@ -413,11 +413,11 @@ endurance/poolDiskGuard:
 endurance/poolMove:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/reassign]
-  last: {passed: 4, seconds: 595, date: 2026-12-31, commit: 034931bd}
+  last: {passed: 4, seconds: 510, date: 2027-01-01, commit: acd08f9b}
 endurance/poolRestarts:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/restart]
-  last: {passed: 3, seconds: 593, date: 2026-12-31, commit: abd2379c}
+  last: {passed: 3, seconds: 664, date: 2027-01-01, commit: acd08f9b}
 endurance/poolZones:
   class: rotation
   folders: [kafka/brokers]
@@ -436,7 +436,7 @@ endurance/publicCertificate:
   last: {passed: 5, seconds: 413, date: 2026-12-29, commit: "4fd25486"}
 endurance/quorum:
   class: release
-  last: {passed: 8, seconds: 1200, date: 2026-12-31, commit: 2b51a88f}
+  last: {passed: 8, seconds: 1109, date: 2027-01-01, commit: acd08f9b}
 endurance/recovery:
   class: rotation
   folders: [components/backup, deploy/backup]
@@ -464,11 +464,11 @@ endurance/renderedEnsembleTls:
 endurance/renderedGrowth:
   class: rotation
   folders: [components/brokers/config]
-  last: {passed: 1, seconds: 83, date: 2026-12-29, commit: "95034817"}
+  last: {passed: 1, seconds: 80, date: 2027-01-01, commit: acd08f9b}
 endurance/renderedLogLevels:
   class: rotation
   folders: [kafka/logLevels.ts]
-  last: {passed: 3, seconds: 34, date: 2026-12-29, commit: "b3a61222"}
+  last: {passed: 3, seconds: 16, date: 2027-01-01, commit: acd08f9b}
 endurance/renderedRollout:
   class: rotation
   folders: [deploy/render]
@@ -476,11 +476,11 @@ endurance/renderedRollout:
 endurance/renderedVerboseLogs:
   class: rotation
   folders: [kafka/logLevels.ts]
-  last: {passed: 4, seconds: 40, date: 2026-12-29, commit: "b3a61222"}
+  last: {passed: 4, seconds: 17, date: 2027-01-01, commit: acd08f9b}
 endurance/renewals:
   class: rotation
   folders: [components/rollout/job/renewals, components/certificates, components/rollout/job/restart]
-  last: {passed: 1, seconds: 344, date: 2026-12-29, commit: "4fd25486"}
+  last: {passed: 1, seconds: 366, date: 2027-01-01, commit: acd08f9b}
 endurance/restartCommand:
   class: rotation
   folders: [deploy/cluster/restart, deploy/commands/restart]
@@ -496,7 +496,7 @@ endurance/runbooks:
 endurance/safeStops:
   class: rotation
   folders: [components/brokers/job, components/rollout]
-  last: {passed: 7, seconds: 577, date: 2026-12-31, commit: 034931bd}
+  last: {passed: 7, seconds: 542, date: 2027-01-01, commit: acd08f9b}
 endurance/scale:
   class: rotation
   folders: [components/rollout/job/reassign, components/rollout/job/planner]
@@ -510,7 +510,7 @@ endurance/secrets:
   last: {passed: 3, seconds: 1173, date: 2026-12-29, commit: "31a2eec2"}
 endurance/securitySteps:
   class: release
-  last: {passed: 4, seconds: 1661, date: 2026-12-31, commit: 2b51a88f}
+  last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
 endurance/sharedHost:
   class: release
   last: {passed: 3, seconds: 1181, date: 2026-12-29, commit: "4e0a7b9d"}
@@ -523,7 +523,7 @@ endurance/twoPlatforms:
   last: {passed: 5, seconds: 615, date: 2026-12-29, commit: "e53702af"}
 endurance/upgrade:
   class: release
-  last: {passed: 10, seconds: 1686, date: 2026-12-31, commit: 034931bd}
+  last: {passed: 10, seconds: 1556, date: 2027-01-01, commit: acd08f9b}
 endurance/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
