@@ -25,6 +25,8 @@ const BROKERS = [
 /** Replaces the zones of the page with those of the hosts. */
 const onHosts = (text = ""): string => text.replaceAll("eu-central-1", "zone-");
 
+const createTime = (record: string): number => Number(/CreateTime: (\d+)/.exec(record)?.[1]);
+
 const SMALL_STACK: SettingsInput = {
   ...SELFMONITOR_STAGING,
   preset: "none",
@@ -70,7 +72,7 @@ describe("one pool per zone on three hosts", function () {
     const script = `${dump} | grep -E 'PARTITION_CHANGE_RECORD|BROKER'`;
     const { code, output } = await platform.pods.exec("kafka-a-0", ["bash", "-c", script]);
     assert.equal(code, 0, output);
-    return output.split("\n").filter((line) => Number(/CreateTime: (\d+)/.exec(line)?.[1]) >= since);
+    return output.split("\n").filter((line) => createTime(line) >= since);
   }
 
   before(async () => {
@@ -145,11 +147,24 @@ describe("one pool per zone on three hosts", function () {
     load = undefined;
 
     const records = await readMetadataRecords(since);
-    const isrs = records.flatMap((record) => /"isr":\[([\d,]*)\]/.exec(record)?.[1] ?? []);
-    assert.deepEqual(
-      new Set(isrs.map((isr) => sorted(isr.split(",").map(Number)))),
-      new Set([sorted(survivors), "10,20,30"]),
-      `in-sync replicas after the loss of broker ${lost.id}, with ${report.lost.length} lost records:\n${records.join("\n")}`,
+    const context = `after the loss of broker ${lost.id}, with ${report.lost.length} lost records:\n${records.join("\n")}`;
+    const fences = records
+      .filter((record) => record.includes('"fenced":1}'))
+      .map((record) => ({ id: Number(/"brokerId":(\d+)/.exec(record)?.[1]), time: createTime(record) }));
+    // The new controller starts all sessions together, and fences every broker that has not found it when they end.
+    // docs/reliability.md explains why that can include a healthy broker. No broker may be fenced at another time.
+    const sessionsEnd = fences.find(({ id }) => id === lost.id)?.time ?? assert.fail(`no fence ${context}`);
+    assert.ok(
+      fences.every(({ time }) => Math.abs(time - sessionsEnd) < 2_000),
+      `fences ${context}`,
+    );
+    const neverFenced = survivors.filter((id) => !fences.some((fence) => fence.id === id));
+    const isrs = records.flatMap((record) => /"isr":(\[[\d,]*\])/.exec(record)?.[1] ?? []);
+    const distinct = [...new Set(isrs)].map((isr) => JSON.parse(isr) as number[]);
+    assert.ok(
+      distinct.every((isr) => neverFenced.every((id) => isr.includes(id))) &&
+        [sorted(survivors), "10,20,30"].every((expected) => distinct.map(sorted).includes(expected)),
+      `in-sync replicas ${context}`,
     );
     assertIntactDelivery(report, 1800, "The host of one zone's pool dies and returns");
     assert.equal((await platform.pods.get(`kafka-${lost.host}-0`)).spec?.nodeName, lost.host);
