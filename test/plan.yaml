@@ -218,7 +218,7 @@ endurance/changeOverRoles:
 endurance/clientCaRotation:
   class: rotation
   folders: [components/clientCertificates]
-  last: {passed: 3, seconds: 342, date: 2026-12-30, commit: "f761c51d"}
+  last: {passed: 3, seconds: 309, date: 2027-01-01, commit: b192295a}
 endurance/clientCertificates:
   class: rotation
   folders: [components/clientCertificates]
@@ -242,7 +242,7 @@ endurance/connectorRestarts:
 endurance/cutOff:
   class: rotation
   folders: [components/brokers/job]
-  last: {passed: 2, seconds: 215, date: 2026-12-30, commit: "e368b2d0"}
+  last: {passed: 2, seconds: 204, date: 2027-01-01, commit: b192295a}
 endurance/dataLoss:
   class: rotation
   folders: [stacks/approvals, components/topics, deploy/plan]
@@ -250,7 +250,7 @@ endurance/dataLoss:
 endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/next, components/rollout/job/restart]
-  last: {passed: 8, seconds: 316, date: 2026-12-31, commit: 034931bd}
+  last: {passed: 8, seconds: 256, date: 2027-01-01, commit: b192295a}
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine]
@@ -270,11 +270,11 @@ endurance/diskGuardRelease:
 endurance/dnsCache:
   class: rotation
   folders: [components/brokers/job, components/rollout/job/settle, components/rollout/job/restart]
-  last: {passed: 4, seconds: 636, date: 2026-12-31, commit: 034931bd}
+  last: {passed: 4, seconds: 616, date: 2027-01-01, commit: b192295a}
 endurance/emptyVoter:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 441, date: 2026-12-29, commit: "198c9a87"}
+  last: {passed: 2, seconds: 253, date: 2027-01-01, commit: b192295a}
 endurance/ensembleGrowth:
   class: release
   last: {passed: 1, seconds: 373, date: 2027-01-01, commit: 1a194681}
@@ -305,11 +305,11 @@ endurance/gateway:
 endurance/growth:
   class: rotation
   folders: [components/rollout, stacks/state/rules]
-  last: {passed: 1, seconds: 334, date: 2026-12-29, commit: "198c9a87"}
+  last: {passed: 1, seconds: 174, date: 2027-01-01, commit: b192295a}
 endurance/hostCommands:
   class: rotation
   folders: [local/cluster]
-  last: {passed: 8, seconds: 149, date: 2026-12-29, commit: "b3a61222"}
+  last: {passed: 8, seconds: 59, date: 2027-01-01, commit: b192295a}
 endurance/hosts:
   class: release
   last: {passed: 10, seconds: 980, date: 2027-01-01, commit: acd08f9b}
@@ -342,7 +342,7 @@ endurance/listenerSecret:
 endurance/llmAnalyticsHub:
   class: rotation
   folders: [stacks/presets, components/zookeeper, components/rollout/job/restart]
-  last: {passed: 9, seconds: 485, date: 2026-12-30, commit: "c90c6572"}
+  last: {passed: 9, seconds: 393, date: 2027-01-01, commit: b192295a}
 endurance/lockedOut:
   class: rotation
   folders: [components/users]
@@ -358,7 +358,7 @@ endurance/lateTopics:
 endurance/lostMajority:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 328, date: 2026-12-30, commit: "e368b2d0"}
+  last: {passed: 2, seconds: 290, date: 2027-01-01, commit: b192295a}
 endurance/lostSchemas:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
@@ -389,7 +389,7 @@ endurance/nextRelease:
 endurance/nextSteps:
   class: rotation
   folders: [deploy/next]
-  last: {passed: 1, seconds: 609, date: 2026-12-29, commit: "4fd25486"}
+  last: {passed: 1, seconds: 488, date: 2027-01-01, commit: b192295a}
 endurance/oneBroker:
   class: rotation
   folders: [components/brokers]
@@ -397,7 +397,7 @@ endurance/oneBroker:
 endurance/passwords:
   class: rotation
   folders: [components/users]
-  last: {passed: 4, seconds: 668, date: 2026-12-29, commit: "4fd25486"}
+  last: {passed: 4, seconds: 380, date: 2027-01-01, commit: b192295a}
 endurance/pendingBroker:
   class: rotation
   folders: [components/rollout/job/restart, components/rollout/job/preflight, components/rollout/job/settle, components/verify, stacks/state/podWork.ts]
@@ -421,7 +421,7 @@ endurance/poolRestarts:
 endurance/poolZones:
   class: rotation
   folders: [kafka/brokers]
-  last: {passed: 4, seconds: 226, date: 2026-12-30, commit: "f761c51d"}
+  last: {passed: 4, seconds: 202, date: 2027-01-01, commit: 5647578f}
 endurance/presets:
   class: rotation
   folders: [stacks/presets]
@@ -433,7 +433,7 @@ endurance/prometheus:
 endurance/publicCertificate:
   class: rotation
   folders: [components/certificates, components/externalAccess]
-  last: {passed: 5, seconds: 413, date: 2026-12-29, commit: "4fd25486"}
+  last: {passed: 5, seconds: 282, date: 2027-01-01, commit: b192295a}
 endurance/quorum:
   class: release
   last: {passed: 8, seconds: 1109, date: 2027-01-01, commit: acd08f9b}
@@ -456,11 +456,11 @@ endurance/releasedStacks:
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
-  last: {passed: 2, seconds: 100, date: 2026-12-29, commit: "31a2eec2"}
+  last: {passed: 2, seconds: 51, date: 2027-01-01, commit: b192295a}
 endurance/renderedEnsembleTls:
   class: rotation
   folders: [components/zookeeper]
-  last: {passed: 8, seconds: 208, date: 2026-12-29, commit: "95034817"}
+  last: {passed: 8, seconds: 125, date: 2027-01-01, commit: b192295a}
 endurance/renderedGrowth:
   class: rotation
   folders: [components/brokers/config]
@@ -513,7 +513,7 @@ endurance/securitySteps:
   last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
 endurance/sharedHost:
   class: release
-  last: {passed: 3, seconds: 1181, date: 2026-12-29, commit: "4e0a7b9d"}
+  last: {passed: 3, seconds: 721, date: 2027-01-01, commit: b192295a}
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2733, date: 2026-12-29, commit: "37272715"}
@@ -527,15 +527,15 @@ endurance/upgrade:
 endurance/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
-  last: {passed: 2, seconds: 263, date: 2026-12-31, commit: 034931bd}
+  last: {passed: 2, seconds: 225, date: 2027-01-01, commit: b192295a}
 endurance/voterMissing:
   class: rotation
   folders: [components/brokers/start, components/rollout/job/settle]
-  last: {passed: 1, seconds: 139, date: 2026-12-29, commit: "4e0a7b9d"}
+  last: {passed: 1, seconds: 90, date: 2027-01-01, commit: b192295a}
 endurance/wayBack:
   class: rotation
   folders: [components/rollout/job/preflight, components/rollout/job/restart]
-  last: {passed: 3, seconds: 423, date: 2026-12-31, commit: d62082dc}
+  last: {passed: 3, seconds: 435, date: 2027-01-01, commit: b192295a}
 endurance/wholePlatform:
   class: rotation
   folders: [components/connect, components/schemaRegistry, components/clients]
