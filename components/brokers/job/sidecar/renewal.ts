@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { TlsListener } from "./node.ts";
 import { assertCoversHost } from "./pemKeystore.ts";
-import { openKafkaConnection } from "./protocol/kafkaConnection.ts";
+import { isResponseTimeout, openKafkaConnection } from "./protocol/kafkaConnection.ts";
 import type { NodeReadiness } from "./readiness.ts";
 
 const TIMES_MS = {
@@ -16,6 +16,8 @@ const TIMES_MS = {
   /** The timeout for a handshake, and for the server to apply a reload that it has accepted. */
   reload: 5_000,
 };
+/** The interval doubles after each consecutive timeout, up to this many times. */
+const MAX_DOUBLINGS = 5;
 type Times = typeof TIMES_MS;
 type Reload = (listener: TlsListener) => Promise<void>;
 
@@ -73,14 +75,22 @@ export function watchCertificateRenewals(
   // A reload keeps a new JVM from applying changes of leadership for a second or more. The first one should therefore be
   // over before a restarted broker gets its partitions back.
   const neverReloaded = new Set(listeners);
+  // A reload is expensive, so a server that is too slow for the handshake after it is not asked to reload again.
+  const accepted = new Map<TlsListener, string>();
+  let timeouts = 0;
   const reloadAndNote: Reload = async (listener) => {
+    const { cert, ca } = listener.tls();
+    if (accepted.get(listener) === cert + ca) return;
     await reload(listener);
+    accepted.set(listener, cert + ca);
     neverReloaded.delete(listener);
   };
   const check = async (listener: TlsListener) => {
     const before = loaded.get(listener);
     const current = await ensureCertificateLoaded(listener, before, reloadAndNote, times.reload).catch(
       (error: unknown) => {
+        if (isResponseTimeout(error)) timeouts += 1;
+        else accepted.delete(listener);
         const line = `certificate of ${listener.name}: ${error instanceof Error ? error.message : String(error)}`;
         if (line !== lastErrors.get(listener)) log(line);
         lastErrors.set(listener, line);
@@ -94,9 +104,11 @@ export function watchCertificateRenewals(
   };
   const keepChecking = async () => {
     for (;;) {
+      const earlierTimeouts = timeouts;
       for (const listener of listeners) await check(listener);
+      timeouts = timeouts > earlierTimeouts ? Math.min(earlierTimeouts + 1, MAX_DOUBLINGS) : 0;
       const isStarting = neverReloaded.size > 0 || awaited().length > 0;
-      await sleep(isStarting ? times.starting : times.period, undefined, { ref: false });
+      await sleep((isStarting ? times.starting : times.period) * 2 ** timeouts, undefined, { ref: false });
     }
   };
   if (listeners.length > 0) void keepChecking();

@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
+import { createServer as createNetServer } from "node:net";
 import { createServer, type Server } from "node:tls";
 import { parseLocalKafkaNode, type TlsListener } from "../../../../../components/brokers/job/sidecar/node.ts";
+import { ResponseTimeoutError } from "../../../../../components/brokers/job/sidecar/protocol/kafkaConnection.ts";
 import { reloadCertificatesRequest } from "../../../../../components/brokers/job/sidecar/protocol/requests.ts";
 import { KafkaResponseReader } from "../../../../../components/brokers/job/sidecar/protocol/wire.ts";
 import {
@@ -166,6 +168,34 @@ describe("renewed certificates", () => {
     watchCertificateRenewals([listener], reloadOnceUp, (line) => lines.push(line), times);
     await pollUntil("the first reload", 10, () => Promise.resolve(lines.length === 2));
     assert.deepEqual(lines, ["certificate of CLIENT: refused", "CLIENT serves the mounted certificate"]);
+  });
+
+  it("are requested less and less often from a server that does not answer in time", async () => {
+    const { listener, reload } = await port("CLIENT");
+    const requests: number[] = [];
+    const slowAtFirst = () => (requests.push(Date.now()) < 5 ? Promise.reject(new ResponseTimeoutError(1)) : reload());
+    const lines: string[] = [];
+    const times = { period: 600_000, starting: 20, reload: 5_000 };
+    watchCertificateRenewals([listener], slowAtFirst, (line) => lines.push(line), times);
+    await pollUntil("the reload", 10, () => Promise.resolve(lines.length === 2));
+    const lastPause = (requests[4] ?? 0) - (requests[3] ?? 0);
+    assert.ok(lastPause >= 300, `${lastPause} ms`);
+  });
+
+  it("are not reloaded again if only the handshake after the reload times out", async () => {
+    const { listener } = await port("CLIENT");
+    let [handshakes, reloads] = [0, 0];
+    const silent = createNetServer(() => (handshakes += 1)).unref();
+    await once(silent.listen(0, "127.0.0.1"), "listening");
+    const slow = { ...listener, port: (silent.address() as { port: number }).port };
+    const reload = () => Promise.resolve(void (reloads += 1));
+    watchCertificateRenewals([slow], reload, () => undefined, { period: 10, starting: 10, reload: 50 });
+    await pollUntil("three handshakes", 10, () => Promise.resolve(handshakes >= 3));
+    const reloadsWhileSlow = reloads;
+    // The watch cannot be stopped, so it gets a port that serves the certificate.
+    slow.port = listener.port;
+    silent.close();
+    assert.equal(reloadsWhileSlow, 1);
   });
 
   it("R-TLS-03 keep a broker unready until the external listener first serves one, without delaying other listeners", async () => {
