@@ -67,10 +67,8 @@ const DEFAULT_TIMES: ImageCheckTimeouts = {
 const API_WAIT_MS = 30_000;
 const APPS_API_PATH = "apis/apps/v1";
 
-/** Limits of the namespace that reject the pod of the check say nothing about the images. */
-const NAMESPACE_LIMITS = /exceeded quota|failed quota|usage per (?:Container|Pod)|limit to request ratio/;
 /**
- * Kubernetes nodes that are cordoned, full or under pressure say nothing about the images either. A node selector that
+ * Kubernetes nodes that are cordoned, full or under pressure say nothing about the images. A node selector that
  * matches no node still fails the check.
  */
 const NO_ROOM = /were unschedulable|Too many pods|Insufficient |taint \{node\.kubernetes\.io\//;
@@ -178,7 +176,7 @@ async function readVerdict(
     "pods",
   );
   const pod = items.find(({ metadata }) => metadata.deletionTimestamp === undefined);
-  if (pod === undefined) return verdictWithoutPod(api, deployment, digest);
+  if (pod === undefined) return verdictWithoutPod(api, deployment, digest, toPull);
   const scheduled = pod.status?.conditions?.find(({ type }) => type === "PodScheduled");
   if (scheduled?.status === "False") {
     const { message = "" } = scheduled;
@@ -224,7 +222,12 @@ async function readVerdict(
 }
 
 /** The preflight of an interrupted deployment may still be running, so two checks can share the Deployment for a moment. */
-async function verdictWithoutPod(api: ApiServerClient, deployment: string, digest: string): Promise<Verdict> {
+async function verdictWithoutPod(
+  api: ApiServerClient,
+  deployment: string,
+  digest: string,
+  toPull: readonly string[],
+): Promise<Verdict> {
   const answer = await api.send<KubernetesObjectJson<V1Deployment>>("GET", {
     api: APPS_API_PATH,
     plural: "deployments",
@@ -237,7 +240,9 @@ async function verdictWithoutPod(api: ApiServerClient, deployment: string, diges
   if (spec.replicas === 0) await scale(api, deployment, 1);
   const rejection = conditions.find(({ type, status }) => type === "ReplicaFailure" && status === "True")?.message;
   if (rejection === undefined) return { state: "pending", lines: [`Deployment ${deployment} has no pod yet.`] };
-  // An admission policy that rejects an image here would reject the checked pods too.
-  const lines = [`Kubernetes rejects a pod with the new images: ${rejection}`];
-  return { state: NAMESPACE_LIMITS.test(rejection) ? "skipped" : "failed", lines };
+  // A policy that rejects an image would reject the checked pods too. Any other rejection may concern only this pod, which
+  // has no probes and no resource requests.
+  return toPull.some((image) => rejection.includes(image))
+    ? { state: "failed", lines: [`Kubernetes rejects a pod with the new images: ${rejection}`] }
+    : { state: "skipped", lines: [`Kubernetes rejects its pod: ${rejection}`] };
 }

@@ -108,11 +108,16 @@ describe("the image check", () => {
     assert.equal(getAtPath(job?.template, ["metadata", "labels", "app"]), "kafka-agent");
   });
 
-  it("fails if an admission policy rejects the pod, and continues if a quota does", async () => {
-    assert.match((await check({ rejection: "the image is not signed" })).problems, /the image is not signed/);
-    const { problems, lines } = await check({ rejection: "exceeded quota: pods" });
-    assert.equal(problems, "");
-    assert.match(lines, /Continuing without the result of the image check/);
+  it("fails if an admission policy rejects a new image", async () => {
+    assert.match((await check({ rejection: "docker.io/kafka:2 is not signed" })).problems, /kafka:2 is not signed/);
+  });
+
+  it("continues if a quota or a policy rejects its pod for another reason", async () => {
+    for (const rejection of ["exceeded quota: pods", "every container needs a readiness probe"]) {
+      const { problems, lines } = await check({ rejection });
+      assert.equal(problems, "");
+      assert.match(lines, new RegExp(`Continuing without the result of the image check.*${rejection}`));
+    }
   });
 
   it("starts its pod again if the check of an interrupted deployment has removed it", async () => {
