@@ -56,6 +56,9 @@ export function convertStrimziTemplates(
           : ["scheduling", "tolerations"],
       ),
     ),
+    ...(hasOwnTolerations && nodeSets.some(({ pod, poolName }) => poolName === undefined && hasTolerations(pod))
+      ? pooled.filter(({ pod }) => !hasTolerations(pod)).map(withoutTolerations)
+      : []),
   ];
   const settings = mergePodSettings(all, notes);
   const manager = kafka.field("tieredStorage.remoteStorageManager");
@@ -99,6 +102,21 @@ export function findServiceTemplates(
         .find(({ isPresent }) => isPresent) ?? kafka.field("template.perPodService"),
   };
 }
+
+const hasTolerations = ({ fields }: TemplateSection): boolean => !fields.field("tolerations").isEmpty;
+
+/** A pool without the setting would inherit the controllers' tolerations from `scheduling`. */
+const withoutTolerations = ({
+  pod,
+  poolName = "",
+}: {
+  pod: TemplateSection;
+  poolName: string | undefined;
+}): OptionalSetting => ({
+  source: sectionReader(pod).label("tolerations"),
+  path: ["kafka", "pools", poolName, "tolerations"],
+  value: [],
+});
 
 function sectionReader({ fields, owner }: TemplateSection) {
   const label = (key: string): string => `${owner}${fields.field(key).path}`;

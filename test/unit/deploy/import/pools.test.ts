@@ -93,6 +93,16 @@ describe("import --strimzi: node pools", () => {
     );
   });
 
+  it("do not inherit the controllers' tolerations", () => {
+    const template = (key: string): Tree => ({ pod: { tolerations: [{ key, operator: "Exists" }] } });
+    const { at } = imported({
+      quorum: { roles: ["controller"], template: template("quorum") },
+      a: { roles: ["broker"], template: template("spot") },
+      b: { roles: ["broker"] },
+    });
+    assert.deepEqual([at("scheduling.tolerations[0].key"), at("kafka.pools.b.tolerations")], ["quorum", []]);
+  });
+
   it("are merged into the default pool if they are identical, ignoring a pool without nodes", () => {
     const { at, notes } = imported({ a: {}, b: {}, old: { replicas: 0, ...withDisk("9Ti") } });
     assert.deepEqual([at("kafka.pools"), at("kafka.replicas"), at("kafka.storage.data")], [undefined, 6, "100Gi"]);
