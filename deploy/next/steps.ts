@@ -28,7 +28,7 @@ import { defaultKafkaVersion, requireKafkaVersionInfo } from "../../kafka/versio
 export type SettingChange = readonly [path: readonly [string, ...string[]], value: unknown];
 
 export interface ProcedureStep {
-  /** A description of what deploying this step does. */
+  /** Completes both "This step" and "The next step", so it must not refer to another step as the next one. */
   readonly does: string;
   readonly changes: readonly SettingChange[];
   /** Set if the step cannot be undone. */
@@ -158,7 +158,7 @@ function clientCaProcedures({ listeners, certificates }: Settings): MultiStepPro
       next: nextCaRotationStates(authority),
       does: {
         trust: "creates a new CA for users' certificates, which brokers trust in addition to the old CA",
-        sign: "issues users' certificates from the new CA; restart the applications before the next step",
+        sign: "issues users' certificates from the new CA, and applications must restart afterwards to load them",
         done: "removes the unused CA, so applications must have restarted with their current certificates",
       },
     }),
