@@ -2,17 +2,14 @@
  * Implements `preview --set` by giving the engine a temporary copy of the stack file that contains
  * the overrides.
  */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { basename } from "node:path";
 import { PROJECT_ROOT } from "../stacks/projectFolder.ts";
-import { decodeYamlBytes } from "../stacks/settings/files/engineYaml.ts";
 import { readStackFileSettings } from "../stacks/settings/files/stackFile.ts";
 import { buildSettingsLayers, isUserWrittenLayer, type SettingOverrides } from "../stacks/settings/layers.ts";
 import { mergeLayersKeepingNulls } from "../stacks/settings/merge.ts";
-import { editStackFile } from "./next/edit.ts";
+import { withEditedCopy } from "./next/stackFileCopy.ts";
 import type { SettingChange } from "./next/steps.ts";
-import { loadStackSettings, readProjectName } from "./stackSettings.ts";
+import { loadStackSettings } from "./stackSettings.ts";
 
 /**
  * Runs `work` with the path of a stack file that contains the overrides.
@@ -32,12 +29,5 @@ export async function withOverriddenSettings<T>(
   const merged = mergeLayersKeepingNulls(layers);
   const keys = new Set(layers.slice(1).flatMap(({ tree }) => Object.keys(tree)));
   const changes = [...keys].map((key): SettingChange => [[key], merged[key]]);
-  const folder = mkdtempSync(join(tmpdir(), "kafka-platform-preview-"));
-  try {
-    const copy = join(folder, basename(file));
-    writeFileSync(copy, editStackFile(decodeYamlBytes(readFileSync(file)).text, readProjectName(), changes));
-    return await work(copy);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  return withEditedCopy(file, changes, work);
 }

@@ -1,20 +1,13 @@
-/**
- * Tracks changes that take several deployments, and writes their next step into the stack file.
- * The file is restored if no part of the step was applied.
- */
+/** Tracks changes that take several deployments, and selects their next step. */
 
-import { readFileSync, writeFileSync } from "node:fs";
 import type { Settings } from "../../components/settings.ts";
 import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import { alignTableRows } from "../../kafka/values/messageText.ts";
-import { decodeYamlBytes } from "../../stacks/settings/files/engineYaml.ts";
 import { restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import { requireStackFile } from "../engine/engine.ts";
-import { CancelledError } from "../engine/errors.ts";
-import { loadRunningStackSettings, loadStackSettings, readProjectName } from "../stackSettings.ts";
-import { differsOnlyByChanges, editStackFile } from "./edit.ts";
+import { loadRunningStackSettings } from "../stackSettings.ts";
 import { listMultiStepProcedures, type MultiStepProcedure, type ProcedureStep, type SettingChange } from "./steps.ts";
 
 export interface NextStepSelection {
@@ -152,68 +145,3 @@ export const formatSettingChanges = (changes: readonly SettingChange[]): string 
   changes
     .map(([path, value]) => `  ${path.join(".")}: ${value === undefined ? "(removed)" : JSON.stringify(value)}`)
     .join("\n");
-
-/**
- * Writes a step into the stack file and applies it.
- * @param apply deploys the stack, and calls its argument as soon as anything may have changed
- */
-export async function applyProcedureStep(
-  stack: string,
-  { changes }: ProcedureStep,
-  apply: (onStart: () => void) => Promise<void>,
-  file = requireStackFile(stack),
-): Promise<void> {
-  const bytes = readFileSync(file);
-  const { text } = decodeYamlBytes(bytes);
-  const original = bytes.includes("\r\n") ? text.replaceAll("\n", "\r\n") : text;
-  const project = readProjectName();
-  const edited = editStackFile(original, project, changes);
-  if (!differsOnlyByChanges(original, edited, project, changes)) {
-    throw new Error(
-      `${file} cannot be edited automatically. Add these settings yourself, and run \`up\`:\n${formatSettingChanges(changes)}`,
-    );
-  }
-  let state: "written" | "restored" | "begun" = "written";
-  const restore = (): void => {
-    if (state !== "written") return;
-    state = "restored";
-    // The file is not restored if someone has edited it in the meantime.
-    if (readFileSync(file, "utf8") === edited) writeFileSync(file, bytes);
-  };
-  const stopWatching = onProcessStop(restore);
-  try {
-    writeFileSync(file, edited);
-    // Validates the edited file first, so that a settings rule can refuse it before the engine starts.
-    loadStackSettings(stack, { file });
-    await apply(() => {
-      if (state === "restored") throw new CancelledError(stack);
-      state = "begun";
-      stopWatching();
-    });
-  } catch (error) {
-    restore();
-    throw error;
-  } finally {
-    stopWatching();
-  }
-}
-
-const STOP_SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
-
-/**
- * Calls `cleanUp` when this process exits or receives a stop signal. The signal then has its usual effect.
- * @returns a function that removes the listeners
- */
-function onProcessStop(cleanUp: () => void): () => void {
-  const onSignal = (signal: NodeJS.Signals): void => {
-    cleanUp();
-    // Node ends the process only if nobody listens to the signal.
-    if (process.listenerCount(signal) === 0) process.kill(process.pid, signal);
-  };
-  process.once("exit", cleanUp);
-  for (const signal of STOP_SIGNALS) process.prependOnceListener(signal, onSignal);
-  return () => {
-    process.off("exit", cleanUp);
-    for (const signal of STOP_SIGNALS) process.off(signal, onSignal);
-  };
-}

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
@@ -89,12 +89,12 @@ describe("the command line on a user's own backend and kubeconfig", function () 
     await run(`preview <stack> --expect-no-changes --kubeconfig ${kubeconfig}`);
   });
 
-  it("restores the stack file after a dry run of a step", async () => {
-    const before = readFileSync(FILE, "utf8");
+  it("never writes to the stack file in a dry run of a step", async () => {
+    const before = statSync(FILE).mtimeMs;
     const { stdout, stderr } = await run("rotate <stack> user/app --dry-run --yes");
     assert.match(stdout, /app/);
     assert.match(stderr, /This was a dry run/);
-    assert.equal(readFileSync(FILE, "utf8"), before);
+    assert.equal(statSync(FILE).mtimeMs, before);
     await run("preview <stack> --expect-no-changes");
   });
 

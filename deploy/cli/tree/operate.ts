@@ -61,7 +61,7 @@ export const SECURITY_MODE_OPTION = new Option(
 ).choices(["plaintext", "scram", "scram-tls"]);
 
 const STEP_DETAILS =
-  "Each run writes one step into the stack file, shows the plan and deploys it. Run the command again for the next step. " +
+  "Each run shows the plan of one step. After you confirm, it writes the step into the stack file and deploys it. Run the command again for the next step. " +
   "`status` shows the changes that are under way.";
 
 const upgrade: CommandDefinition = {

@@ -1,10 +1,12 @@
 /** Implements `upgrade`, `rotate` and `migrate`, which take the next step of a change that needs several deployments. */
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import { UsageError } from "../../cli/definition.ts";
+import { stackFilePath } from "../../engine/engine.ts";
 import { assertStackUnlocked } from "../../engine/killed/stackLock.ts";
 import * as operations from "../../engine/operations.ts";
+import { applyProcedureStep } from "../../next/applyStep.ts";
+import { withEditedCopy } from "../../next/stackFileCopy.ts";
 import {
-  applyProcedureStep,
   formatProcedureStatuses,
   formatSettingChanges,
   readProcedureStatuses,
@@ -73,10 +75,17 @@ export async function runNext(input: StepInput & { readonly name?: string }): Pr
   printStderr(
     `This step ${step.does}.${step.forGood ? " It cannot be undone." : ""}\n${formatSettingChanges(step.changes)}`,
   );
-  // The target is prepared again, because the engine may work on a copy of the stack file, which the step has changed.
-  await applyProcedureStep(stack, step, async (onStart) =>
-    deployStack(input, await prepareOperation(input, true), onStart),
-  );
+  await applyProcedureStep(stack, step, async (writeStep) => {
+    const { options, context } = await prepareOperation(input, true);
+    const onStart = async (): Promise<void> => {
+      writeStep();
+      // The local cluster may have to build the images that the step introduces.
+      if (input.local) await resolveEngineTarget(stack, input, true);
+    };
+    await withEditedCopy(stackFilePath(stack, options), step.changes, (configFile) =>
+      deployStack(input, { options: { ...options, configFile }, context }, onStart),
+    );
+  });
 }
 
 export const runUpgrade = (input: StepInput): Promise<void> => runNext({ ...input, name: "upgrade" });

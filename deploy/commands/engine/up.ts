@@ -125,7 +125,11 @@ async function printUnreadyPods(stack: string, options: UpOptions, error: Resour
   for (const pod of await describePodsOfFailure(resolveStackAccess(stack, options).access, error)) printStderr(pod);
 }
 
-async function confirmAndDeploy(input: UpInput, prepared: PreparedOperation, onStart?: () => void): Promise<void> {
+async function confirmAndDeploy(
+  input: UpInput,
+  prepared: PreparedOperation,
+  onStart?: () => Promise<void>,
+): Promise<void> {
   const { stack, approved } = input;
   // An approved plan needs no question, because the approver has already seen and confirmed it.
   const approval: UpOptions =
@@ -139,7 +143,7 @@ async function confirmAndDeploy(input: UpInput, prepared: PreparedOperation, onS
             assertDataLossAllowed(plan, input);
           },
         };
-  onStart?.();
+  await onStart?.();
   const deploy = (display: UpOptions) => operations.up(stack, { ...prepared.options, ...display, ...approval });
   const result = await withLiveProgress(input, deploy, approval.plan?.warnings).catch(async (error: unknown) => {
     // The stack file may have become invalid during the deployment, and that must not hide the deployment's error.
@@ -154,7 +158,11 @@ async function confirmAndDeploy(input: UpInput, prepared: PreparedOperation, onS
  * Previews and deploys a stack.
  * @param onStart is called before anything changes
  */
-export async function deployStack(input: UpInput, prepared: PreparedOperation, onStart?: () => void): Promise<void> {
+export async function deployStack(
+  input: UpInput,
+  prepared: PreparedOperation,
+  onStart?: () => Promise<void>,
+): Promise<void> {
   const deploy = (options: UpOptions) => confirmAndDeploy(input, { ...prepared, options }, onStart);
   // An approved deployment starts its own program process.
   await (input.approved === undefined ? withProgramProcess(prepared.options, deploy) : deploy(prepared.options));

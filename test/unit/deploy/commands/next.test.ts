@@ -1,17 +1,11 @@
 /** Tests the next step of a multi-step change. The step stays in the stack file only if it was applied. */
 import { strict as assert } from "node:assert";
-import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
-import {
-  applyProcedureStep,
-  formatProcedureStatuses,
-  readProcedureStatuses,
-  selectNextStep,
-} from "../../../../deploy/next/statuses.ts";
-import { loadSettings } from "../../../../stacks/settings/load.ts";
+import { applyProcedureStep } from "../../../../deploy/next/applyStep.ts";
+import { formatProcedureStatuses, readProcedureStatuses, selectNextStep } from "../../../../deploy/next/statuses.ts";
+import { loadSettings, SettingsError } from "../../../../stacks/settings/load.ts";
 import { formatAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { projectPath } from "../../../support/paths.ts";
 
@@ -61,7 +55,7 @@ describe("the next step of a multi-step change", () => {
       /Apply it first: .* migrate <stack> security$/,
     );
     const before = readFileSync(file, "utf8");
-    await applyProcedureStep("test", step(), () => Promise.resolve(), file);
+    await applyProcedureStep("test", step(), (writeStep) => Promise.resolve().then(writeStep), file);
     assert.equal(readFileSync(file, "utf8"), before, "the same command goes on");
   });
 
@@ -77,7 +71,7 @@ describe("the next step of a multi-step change", () => {
     await applyProcedureStep(
       "test",
       selectNextStep(all, { name: "upgrade", back: true }),
-      () => Promise.resolve(),
+      (writeStep) => Promise.resolve().then(writeStep),
       file,
     );
     assert.match(readFileSync(file, "utf8"), /kafka: \{ version: 4\.3\.2, metadataVersion: 4\.2-IV1 \}\n$/);
@@ -107,21 +101,35 @@ describe("the next step of a multi-step change", () => {
     assert.equal(readFileSync(file, "utf8"), FILE);
   });
 
-  for (const [cause, end, expected] of [
-    ["Ctrl-C", 'process.kill(process.pid, "SIGINT")', "SIGINT"],
-    ["a closed terminal", 'process.kill(process.pid, "SIGHUP")', "SIGHUP"],
-    ["a second Ctrl-C", "process.exit(130)", 130],
-  ] as const) {
-    it(`restores the file if ${cause} ends the process before the deployment`, () => {
-      const script = `
-        import { applyProcedureStep } from "${pathToFileURL(projectPath("deploy/next/statuses.ts")).href}";
-        const apply = () => new Promise((resolve) => { setTimeout(resolve, 5000); ${end}; });
-        await applyProcedureStep("test", ${JSON.stringify(step())}, apply, ${JSON.stringify(file)});`;
-      const { signal, status, stderr } = spawnSync(process.execPath, ["--input-type=module", "--eval", script]);
-      assert.equal(signal ?? status, expected, String(stderr));
-      assert.equal(readFileSync(file, "utf8"), FILE);
-    }).timeout(30_000);
-  }
+  it("is not in the stack file before the confirmation, so that a killed command leaves no edit", async () => {
+    let duringPreview = "";
+    const preview = () => {
+      duringPreview = readFileSync(file, "utf8");
+      return Promise.resolve();
+    };
+    await applyProcedureStep("test", step(), preview, file);
+    assert.deepEqual([duringPreview, readFileSync(file, "utf8")], [FILE, FILE]);
+  });
+
+  it("is not deployed if somebody edits the stack file during the question", async () => {
+    const editAndConfirm = (writeStep: () => void) => {
+      writeFileSync(file, `${FILE}# theirs\n`);
+      return Promise.resolve().then(writeStep);
+    };
+    await assert.rejects(
+      applyProcedureStep("test", step(), editAndConfirm, file),
+      /has changed since the plan was made/,
+    );
+    assert.equal(readFileSync(file, "utf8"), `${FILE}# theirs\n`);
+  });
+
+  it("is refused with the name of the user's stack file", async () => {
+    const invalid = { does: "", changes: [[["kafka", "replicas"], -1]] } as const;
+    await assert.rejects(
+      applyProcedureStep("test", invalid, () => assert.fail("deployed"), file),
+      (error) => error instanceof SettingsError && error.problems[0]?.file === file,
+    );
+  });
 
   it("is rejected for an unknown procedure, a finished procedure or a stack that was never deployed", () => {
     const all = readProcedureStatuses("test", applied, "plaintext", file);
