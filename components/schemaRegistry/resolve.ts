@@ -13,6 +13,7 @@ export const SCHEMA_REGISTRY_USER = "platform-schema-registry";
  * after it.
  */
 export const SCHEMAS_CONFIG_MAP = `${SHARED_SERVICES.schemaRegistry.app}-schemas`;
+export const SCHEMAS_DRIFT_CRON_JOB = `${SCHEMAS_CONFIG_MAP}-drift`;
 
 export const schemaRegistryImage = ({
   schemaRegistry: { image, distribution },

@@ -14,7 +14,7 @@ import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { REGISTRY_KEY_FILE, REGISTRY_KEY_SECRET, serviceUrl } from "../shared/services.ts";
 import { reconcileSchemasCommand } from "./job/index.ts";
-import { areSchemasBackedUp, SCHEMAS_CONFIG_MAP } from "./resolve.ts";
+import { areSchemasBackedUp, SCHEMAS_CONFIG_MAP, SCHEMAS_DRIFT_CRON_JOB } from "./resolve.ts";
 import type { SchemaRegistrySettingsView } from "./settings.ts";
 
 const SCHEMAS_FILE = "schemas.json";
@@ -68,7 +68,7 @@ export function schemasJobObjects(context: ComponentContext<SchemaRegistrySettin
           {
             kind: "CronJob" as const,
             id: "drift" as const,
-            name: `${SCHEMAS_CONFIG_MAP}-drift`,
+            name: SCHEMAS_DRIFT_CRON_JOB,
             labels,
             body: {
               spec: cronJobSpec(schedule, oneShotJobSpec(labels, agentPodSpec(agent, run(true)), DEADLINE_SECONDS)),

@@ -98,6 +98,10 @@ const CONDITIONS: Readonly<Record<AlertName, Condition>> = {
 
   KafkaDriftCheckFailed:
     "The last successful drift check is too old. The limit is the longest interval in `topics.drift.schedule` plus two hours.",
+  KafkaDeploymentDown:
+    "Schema Registry, ksqlDB, the web UI, the request server or the pod that restarts connectors has no available pod.",
+  KafkaCronJobFailed:
+    "The last run of a scheduled rebalance, a restart after a renewal, the schema drift check or MirrorMaker's status check has failed.",
 };
 
 function describeCondition(name: AlertName): string {

@@ -22,6 +22,7 @@ import { CLUSTER_HEALTH_ALERTS } from "./cluster.ts";
 import { INFRASTRUCTURE_ALERTS } from "./infrastructure.ts";
 import { KAFKA_LOAD_ALERTS } from "./load.ts";
 import { OLD_CLIENT_ALERTS } from "./oldClients.ts";
+import { WORKLOAD_ALERTS } from "./workloads.ts";
 
 /**
  * Restricts a component's alerts to the stacks that have the component, unless an alert has its own condition.
@@ -57,6 +58,7 @@ const ALERTS = {
     CLIENT_CERTIFICATE_ALERTS,
   ),
   ...whileEnabled("topics", hasDriftCheck, DRIFT_ALERTS),
+  ...WORKLOAD_ALERTS,
 };
 
 export type AlertName = keyof typeof ALERTS;

@@ -2794,6 +2794,28 @@ resources:
                   environment: prod
                   severity: warning
                   system: llm-analytics-hub
+              - alert: KafkaDeploymentDown
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#a-deployment-is-down
+                  summary: Deployment {{ $labels.deployment }} has no available pod
+                expr: max by (deployment) (kube_deployment_status_replicas_available{namespace="llm-analytics-hub",deployment=~"schema-registry|ksqldb|kafka-ui|kafka-connect-restarts|kafka-mirror-maker-restarts|kafka-requests"}) < 1 and max by (deployment) (kube_deployment_spec_replicas{namespace="llm-analytics-hub",deployment=~"schema-registry|ksqldb|kafka-ui|kafka-connect-restarts|kafka-mirror-maker-restarts|kafka-requests"}) > 0
+                for: 15m
+                labels:
+                  namespace: llm-analytics-hub
+                  environment: prod
+                  severity: warning
+                  system: llm-analytics-hub
+              - alert: KafkaCronJobFailed
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#a-cronjob-has-failed
+                  summary: The last run of CronJob {{ $labels.cronjob }} has failed
+                expr: max by (cronjob) (kube_cronjob_status_last_schedule_time{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}) - (max by (cronjob) (kube_cronjob_status_last_successful_time{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}) or max by (cronjob) (kube_cronjob_created{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"})) > 0 unless (max by (cronjob) (min_over_time(kube_cronjob_status_active{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) > 0 and max by (cronjob) (changes(kube_cronjob_status_last_schedule_time{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) == 0) unless max by (cronjob) (kube_cronjob_spec_suspend{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}) == 1
+                for: 30m
+                labels:
+                  namespace: llm-analytics-hub
+                  environment: prod
+                  severity: warning
+                  system: llm-analytics-hub
   kafka:index:KafkaMonitoring::monitoring:
     dependsOn:
       - topics

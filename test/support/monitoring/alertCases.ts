@@ -42,6 +42,17 @@ const FAILED =
   'kafka_connect_connect_worker_metrics_connector_failed_task_count{job="kafka-connect",pod="kafka-connect-0",connector="archive"}';
 const EXPORTER_POLL = 'kafka_exporter_up{job="kafka-exporter",pod="kafka-exporter-abc"}';
 const LAST_DRIFT_CHECK = 'kube_cronjob_status_last_successful_time{cronjob="kafka-topics-init-drift"}';
+const deployment = (name: string, wanted: number, available: number): PromtoolSeries => ({
+  [`kube_deployment_spec_replicas{deployment="${name}"}`]: constantSeries(wanted),
+  [`kube_deployment_status_replicas_available{deployment="${name}"}`]: constantSeries(available),
+});
+/** Returns the series of a CronJob that has started a run since its last success. */
+const unfinishedCronJob = (name: string, active: number, suspended = 0): PromtoolSeries => ({
+  [`kube_cronjob_status_last_successful_time{cronjob="${name}"}`]: constantSeries(-SECONDS_PER_DAY),
+  [`kube_cronjob_status_last_schedule_time{cronjob="${name}"}`]: constantSeries(0),
+  [`kube_cronjob_status_active{cronjob="${name}"}`]: constantSeries(active),
+  [`kube_cronjob_spec_suspend{cronjob="${name}"}`]: constantSeries(suspended),
+});
 const CERTIFICATE = 'certmanager_certificate_expiration_timestamp_seconds{name="kafka-tls"}';
 /** Returns the series of a listener's certificate that is valid from day `from` to day `to`. */
 export const servedCertificateSeries = (from: number, to: number, listener = "external"): PromtoolSeries => ({
@@ -78,6 +89,11 @@ export const HEALTHY_SERIES: PromtoolSeries = {
   [up("kafka-exporter", "kafka-exporter-abc")]: constantSeries(1),
   [EXPORTER_POLL]: constantSeries(1),
   [LAST_DRIFT_CHECK]: constantSeries(0),
+  ...deployment("schema-registry", 2, 2),
+  ...deployment("kafka-connect-restarts", 0, 0),
+  // A rebalance runs for hours, and somebody has suspended a CronJob after a failure.
+  ...unfinishedCronJob("kafka-balance", 1),
+  ...unfinishedCronJob("schema-registry-schemas-drift", 0, 1),
   "kafka_brokers{}": constantSeries(3),
   // This certificate is valid for six days and will be renewed in one day.
   ...servedCertificateSeries(-3, 3),
@@ -254,6 +270,8 @@ export const FAULT_SERIES_BY_ALERT: Readonly<Record<string, PromtoolSeries>> = {
   KafkaListenerSecretExpiring: servedCertificateSeries(-340, 25, "extra_office"),
   KafkaExporterDown: { [up("kafka-exporter", "kafka-exporter-abc")]: constantSeries(0) },
   KafkaExporterCannotReachBrokers: { [EXPORTER_POLL]: constantSeries(0), "kafka_brokers{}": null },
+  KafkaDeploymentDown: deployment("schema-registry", 2, 0),
+  KafkaCronJobFailed: unfinishedCronJob("kafka-renewals", 0),
   KafkaDriftCheckFailed: { [LAST_DRIFT_CHECK]: constantSeries(-3600 * 3) },
   KafkaMetricsMissing: { [up("kafka", "kafka-2")]: constantSeries(0) },
   ...Object.fromEntries(COMPONENT_CASES.flatMap(({ alerts = {} }) => Object.entries(alerts))),
