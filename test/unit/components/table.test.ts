@@ -61,7 +61,9 @@ describe("the table of components", () => {
 
   it("has every alert in the catalogue, once", async () => {
     const tables = (
-      await exportsOf("components/{*/alerts.ts,monitoring/alerts/{cluster,load,infrastructure,oldClients}.ts}")
+      await exportsOf(
+        "components/{*/alerts.ts,monitoring/alerts/{cluster,load,infrastructure,oldClients,workloads}.ts}",
+      )
     ).filter(isObject);
     const names = tables.flatMap((table) =>
       Object.keys(table).filter((name) => isObject(table[name]) && "expr" in table[name]),
