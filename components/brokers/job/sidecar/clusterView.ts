@@ -4,6 +4,7 @@ import type { ClusterMembers } from "./fullShutdown.ts";
 import { sidecarHttpGet } from "./http.ts";
 import type { LocalKafkaNode, TlsListener } from "./node.ts";
 import { createPeerResolver } from "./peerResolver.ts";
+import { isResponseTimeout } from "./protocol/kafkaConnection.ts";
 import { describeQuorumRequest, type QuorumStatus } from "./protocol/quorumRequests.ts";
 import {
   type BrokerMetadataView,
@@ -159,16 +160,17 @@ export function createSidecarClusterReader(
       const request = reloadCertificatesRequest(node.id, listener);
       if (node.broker) return sendSidecarRequest(node.broker, request);
       // Only the leading controller accepts this request.
-      const failures: string[] = [];
+      const failures: unknown[] = [];
       for (const [, address] of votersLeaderFirst()) {
         const failure = await sendSidecarRequest(address, request, NODE_TIMEOUT_MS).then(
           () => undefined,
-          (error: unknown) => String(error),
+          (error: unknown) => error,
         );
         if (failure === undefined) return;
         failures.push(failure);
       }
-      throw new Error(failures.join("; "));
+      // The caller backs off after a timeout.
+      throw new Error(failures.map(String).join("; "), { cause: failures.find(isResponseTimeout) });
     },
     serving: async () => localEndpoint !== undefined && isNodeListening(localEndpoint),
     members: async () => {
