@@ -56,7 +56,7 @@ export function convertStrimziTemplates(
           : ["scheduling", "tolerations"],
       ),
     ),
-    ...(hasOwnTolerations && nodeSets.some(({ pod, poolName }) => poolName === undefined && hasTolerations(pod))
+    ...(nodeSets.some(({ pod, poolName }) => poolName === undefined && hasTolerations(pod))
       ? pooled.filter(({ pod }) => !hasTolerations(pod)).map(withoutTolerations)
       : []),
   ];

@@ -101,6 +101,15 @@ describe("import --strimzi: node pools", () => {
       b: { roles: ["broker"] },
     });
     assert.deepEqual([at("scheduling.tolerations[0].key"), at("kafka.pools.b.tolerations")], ["quorum", []]);
+    const withoutAny = imported({
+      quorum: { roles: ["controller"], template: template("quorum") },
+      a: { roles: ["broker"], ...withDisk("1Ti") },
+      b: { roles: ["broker"] },
+    });
+    assert.deepEqual(
+      [withoutAny.at("kafka.pools.a.tolerations"), withoutAny.at("kafka.pools.b.tolerations")],
+      [[], []],
+    );
   });
 
   it("are merged into the default pool if they are identical, ignoring a pool without nodes", () => {
