@@ -17,7 +17,7 @@ import { requireConfirmation } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
 import { resolveEngineTarget } from "../target/engine.ts";
 import { prepareOperation, withLiveProgress } from "./operation.ts";
-import { createStopSignal, wasInterrupted } from "./stopSignal.ts";
+import { assertNotStopped, createStopSignal, wasInterrupted } from "./stopSignal.ts";
 import { deployStack, type UpInput } from "./up.ts";
 
 interface StepInput extends UpInput {
@@ -81,6 +81,7 @@ export async function runNext(input: StepInput & { readonly name?: string }): Pr
       writeStep();
       // The local cluster may have to build the images that the step introduces.
       if (input.local) await resolveEngineTarget(stack, input, true);
+      assertNotStopped(stack, options.signal);
     };
     await withEditedCopy(stackFilePath(stack, options), step.changes, (configFile) =>
       deployStack(input, { options: { ...options, configFile }, context }, onStart),
