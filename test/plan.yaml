@@ -218,7 +218,7 @@ endurance/changeOverRoles:
 endurance/clientCaRotation:
   class: rotation
   folders: [components/clientCertificates]
-  last: {passed: 3, seconds: 309, date: 2027-01-01, commit: b192295a}
+  last: {passed: 3, seconds: 310, date: 2027-01-01, commit: ff398459}
 endurance/clientCertificates:
   class: rotation
   folders: [components/clientCertificates]
@@ -226,7 +226,7 @@ endurance/clientCertificates:
 endurance/commandLine:
   class: rotation
   folders: [deploy/cli, deploy/commands, deploy/init]
-  last: {passed: 4, seconds: 383, date: 2026-12-29, commit: "912e7e3e"}
+  last: {passed: 4, seconds: 223, date: 2027-01-01, commit: ff398459}
 endurance/connect:
   class: rotation
   folders: [components/connect]
@@ -289,7 +289,7 @@ endurance/firstStack:
 endurance/firstUp:
   class: rotation
   folders: [components/rollout/job/preflight, stacks/ownership]
-  last: {passed: 4, seconds: 134, date: 2026-12-31, commit: d62082dc}
+  last: {passed: 4, seconds: 124, date: 2027-01-01, commit: ff398459}
 endurance/fullDisk:
   class: rotation
   folders: [components/brokers/start]
@@ -338,7 +338,7 @@ endurance/languages:
 endurance/listenerSecret:
   class: rotation
   folders: [components/brokers/listenerSecrets.ts, components/brokers/job]
-  last: {passed: 5, seconds: 156, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 5, seconds: 155, date: 2027-01-01, commit: ff398459}
 endurance/llmAnalyticsHub:
   class: rotation
   folders: [stacks/presets, components/zookeeper, components/rollout/job/restart]
@@ -448,7 +448,7 @@ endurance/releasedBrokers:
 endurance/releasedCommands:
   class: rotation
   folders: [deploy/cli, deploy/commands]
-  last: {passed: 10, seconds: 284, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 10, seconds: 250, date: 2027-01-01, commit: ff398459}
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
