@@ -39,6 +39,9 @@ import {
   readStackState,
 } from "./state/read.ts";
 import { assertSafeChange } from "./state/rules/check.ts";
+import { inspectCertificateSecrets } from "./state/usedIdentities/certificateSecrets.ts";
+import { NO_USED_IDENTITIES } from "./state/usedIdentities/record.ts";
+import { findUsedIdentities, nextUsedIdentities } from "./state/usedIdentities/stored.ts";
 import { stashReusedGeneratedValues } from "./state/write.ts";
 
 /** A deployment that has passed all checks. */
@@ -107,7 +110,13 @@ async function runChecks(
   assertOptionsMatchSettings(settings, options);
   const platform = { name: location.name, settings, cluster: options.kubernetes ?? settings.kubernetes };
   await assertPlatformNotMoved(state, location, platform);
-  const changeWarnings = assertSafeChange(previous, settings, identity);
+  const used = findUsedIdentities(previous, settings, identity.former);
+  // A new stack without a record cannot tell revoked certificates from those that were valid when its predecessor was destroyed.
+  const leftovers =
+    queriesCluster && previous.applied !== undefined
+      ? await inspectCertificateSecrets(used ?? NO_USED_IDENTITIES, settings, lookups.listCertificateSecrets)
+      : { used, warnings: [] };
+  const changeWarnings = [...assertSafeChange(previous, settings, identity, leftovers.used), ...leftovers.warnings];
   await assertNoPlatformCollision(platform);
 
   const claims = queriesCluster ? identity.claims : undefined;
@@ -162,6 +171,7 @@ async function runChecks(
     identity,
     rollout: {
       ...createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),
+      ...nextUsedIdentities(used, settings),
       ...(losses.approvals && { approvals: losses.approvals }),
     },
     stash,

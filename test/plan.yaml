@@ -489,6 +489,9 @@ endurance/restartOrder:
   class: rotation
   folders: [components/rollout/job/restart, deploy/status, stacks/state/podWork.ts]
   last: {passed: 2, seconds: 231, date: 2026-12-31, commit: 1a194681}
+endurance/revokedIdentities:
+  class: rotation
+  folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]

@@ -54,7 +54,7 @@ export const clientCaObjects = (settings: ClientCasView, labels: Labels): Platfo
     return { kind: "ConfigMap", id, name: configMap, labels, body: { data: { [TLS_FILES.ca]: pem } } };
   });
 
-const platformTrustStoreName = (settings: ClientCasView): string =>
+export const platformTrustStoreName = (settings: ClientCasView): string =>
   trustConfigMapName(clientCaPrefix(settings), clientCertificateSettings(settings.certificates).authority);
 
 /**

@@ -12,7 +12,7 @@ import { agentJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import { objectIds, type PlatformObject } from "../shared/objects.ts";
 import { CERTIFICATE_DELIVERY_NAME, type CertificateDelivery } from "./deliveries.ts";
-import { deliverCertificatesCommand } from "./job/index.ts";
+import { type DeliverCertificatesInput, deliverCertificatesCommand } from "./job/index.ts";
 import { DELIVERY_PLAN_KEY, type DeliveryPlan } from "./job/plan.ts";
 
 const HOURLY_SCHEDULE = "41 * * * *";
@@ -25,10 +25,10 @@ const deliveryTimeoutMs = (certificates: number): number => 120_000 + 1_000 * ce
 /** @param certificates the users' Certificates, which must be issued before the Job starts */
 export function certificateDeliveryObjects(
   context: PlatformContext,
-  plan: Omit<DeliveryPlan, "ca">,
+  plan: Required<Omit<DeliveryPlan, "ca">>,
   certificates: readonly PlatformObject[],
 ): PlatformObject[] {
-  const { deliveries } = plan;
+  const { deliveries, trustStore } = plan;
   // A rule without resource names would grant access to all Secrets.
   if (deliveries.length === 0) return [];
   const { stack, access, imagePullSecrets } = context;
@@ -37,7 +37,7 @@ export function certificateDeliveryObjects(
   const sources = deliveries.map(({ certificate }) => certificate);
   const accountAndTargets = [
     ...serviceAccountWithRoleObjects({ name, labels, imagePullSecrets }, [
-      { apiGroups: [""], resources: ["configmaps"], resourceNames: [name], verbs: ["get"] },
+      { apiGroups: [""], resources: ["configmaps"], resourceNames: [name, trustStore], verbs: ["get"] },
       { apiGroups: [""], resources: ["secrets"], resourceNames: sources, verbs: ["get"] },
     ]),
     ...[...new Set(deliveries.flatMap(({ namespaces }) => namespaces))].flatMap((namespace) =>
@@ -48,15 +48,20 @@ export function certificateDeliveryObjects(
   const agent = apiOnlyAgentRuntime(context.agent, name);
   const timeout = deliveryTimeoutMs(deliveries.length);
   const deadline = timeout + JOB_OVERHEAD_MS;
-  const run: AgentInvocation = {
-    ...deliverCertificatesCommand.withInput({ plan: name }, timeout),
+  const invocation = (input: DeliverCertificatesInput): AgentInvocation => ({
+    ...deliverCertificatesCommand.withInput(input, timeout),
     brokers: context.brokers,
     inputs: {},
     apiToken: true,
-  };
+  });
+  const run = invocation({ plan: name, isDeployment: true });
   // The brokers' CA is unknown during a preview, so the settings that choose it take its place.
   const subject = { plan, certificates, brokersCa: [stack.certificates.issuer, stack.certificates.authority] };
-  const scheduledJob = oneShotJobSpec(labels, agentPodSpec(agent, run), toSecondsRoundedUp(deadline));
+  const scheduledJob = oneShotJobSpec(
+    labels,
+    agentPodSpec(agent, invocation({ plan: name })),
+    toSecondsRoundedUp(deadline),
+  );
   return [
     ...accountAndTargets,
     {

@@ -1,7 +1,7 @@
 /** Builds the Certificates of users, which the clients' CA signs in the platform's namespace. */
 import { PLATFORM_CLIENT_CA } from "../../kafka/access/certificatePrincipals.ts";
 import { CERTIFICATE_KEY_SPEC, goDuration } from "../certificates/certificateSpec.ts";
-import { clientCaIssuerRef } from "../certificates/clientCas.ts";
+import { clientCaIssuerRef, platformTrustStoreName } from "../certificates/clientCas.ts";
 import { clientCertificateSettings } from "../certificates/clientSettings.ts";
 import { certManagerObject, WAIT_FOR_READY } from "../certificates/clusterCas.ts";
 import { additionalClientConfigs } from "../clients/additionalListeners.ts";
@@ -33,6 +33,7 @@ export function clientCertificateObjects(context: PlatformContext): PlatformObje
   );
   const plan = {
     issuer: issuer.name,
+    trustStore: platformTrustStoreName(stack),
     listeners: platformCaListeners(stack),
     deliveries: listCertificateDeliveries(stack),
   };

@@ -8,7 +8,7 @@ import type { Acl } from "../../kafka/access/acl.ts";
 import { type CertificateUser, certificatePrincipals } from "../../kafka/access/certificatePrincipals.ts";
 import { type CredentialSettings, usernameForGeneration, validPasswordGenerations } from "../../kafka/access/logins.ts";
 import type { PlatformPasswordRotation } from "../../kafka/access/platformLogins.ts";
-import { teamSecretName, userSecretName } from "../../kafka/access/secrets.ts";
+import { teamSecretName, userPasswordsSecretName, userSecretName } from "../../kafka/access/secrets.ts";
 import { renderUserFile, type UserQuotas, type UserState } from "../../kafka/access/userFile.ts";
 import { tokenPrincipals } from "../../kafka/security/tokens.ts";
 import { combineDeferredStrings, deferred } from "../shared/deferred.ts";
@@ -183,7 +183,7 @@ export function kafkaUsersObjects(args: Omit<KafkaUsersArgs, "namespace">, compo
   });
   const secret = (id: string, name: string, stringData: Record<string, pulumi.Input<string>>) =>
     ({ kind: "Secret", id, name, labels, body: { stringData } }) as const;
-  const sources = { files: shards.map(({ name }) => name), passwords: `${prefix}-user-passwords` };
+  const sources = { files: shards.map(({ name }) => name), passwords: userPasswordsSecretName(prefix) };
   return {
     objects: [
       ...[...generatedIds].map((id) => ({ kind: "Password", id }) as const),

@@ -35,6 +35,12 @@ export const isCertificatePrincipal = (login: string): boolean =>
  */
 export const certificateCommonName = (user: string, generation: number): string => `${user}:${generation}`;
 
+/** Returns the user in a principal such as `cert:orders:1`, or undefined for any other kind of principal. */
+export const platformCertificateUser = (login: string): string | undefined =>
+  login.startsWith(PLATFORM_CERTIFICATE_PREFIX)
+    ? login.slice(PLATFORM_CERTIFICATE_PREFIX.length, login.lastIndexOf(":"))
+    : undefined;
+
 /**
  * Returns the generations whose certificates act as the user, newest first. A locked user keeps them, because it may be
  * unlocked again.
@@ -52,6 +58,12 @@ export function listCertificateSubjects({
     [...new Set(subjects)].map((subject) => ({ ca, subject })),
   );
 }
+
+/** @param ca a value of `clientCa` */
+export const hasCertificateFrom = (user: CertificateUser, ca: string): boolean =>
+  ca === PLATFORM_CLIENT_CA
+    ? openCertificateGenerations(user).length > 0
+    : listCertificateSubjects(user).some((subject) => subject.ca === ca);
 
 /** Returns the principals, without `User:`, that a user's clients get when they authenticate with certificates. */
 export const certificatePrincipals = (name: string, user: CertificateUser): string[] => [

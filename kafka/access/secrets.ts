@@ -11,6 +11,9 @@ export const platformSecretNames = (prefix: string) => ({
   verify: `${prefix}-verify`,
 });
 
+/** Returns the name of the Secret with the passwords of all users, keyed by username. */
+export const userPasswordsSecretName = (prefix: string): string => `${prefix}-user-passwords`;
+
 /** Returns the name of the Secret with the credentials for a component's pods. */
 export const componentSecretName = (prefix: string, component: string): string => `${prefix}-${component}-login`;
 

@@ -137,6 +137,10 @@ export const SERVICE_ACCOUNT_PRINCIPAL_PREFIX = "system:serviceaccount:";
 /** The prefix for principals from an external issuer, whose names could otherwise collide with this stack's users. */
 export const OIDC_PRINCIPAL_PREFIX = "oidc:";
 
+/** @param login a principal without `User:` */
+export const isTokenPrincipal = (login: string): boolean =>
+  login.startsWith(SERVICE_ACCOUNT_PRINCIPAL_PREFIX) || login.startsWith(OIDC_PRINCIPAL_PREFIX);
+
 /** Returns the principals that a user's clients get when they authenticate with tokens. */
 export const tokenPrincipals = ({
   serviceAccounts = [],

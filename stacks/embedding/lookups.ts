@@ -16,6 +16,10 @@ import type { ProviderConfig } from "../state/engineCalls.ts";
 import { findVolumesInCluster, type VolumeLookup } from "../state/existingVolumes.ts";
 import { findOwnersInCluster, type OwnerLookup } from "../state/foreignObjects.ts";
 import { type LiveObjectLookup, listLiveObjectsInCluster } from "../state/manualChanges.ts";
+import {
+  type CertificateSecretLookup,
+  listCertificateSecretsInCluster,
+} from "../state/usedIdentities/certificateSecrets.ts";
 
 /** The queries that the checks send to the cluster. */
 export interface KubernetesClusterLookups {
@@ -28,6 +32,7 @@ export interface KubernetesClusterLookups {
   readonly findTraits: ClusterTraitsLookup;
   readonly readFacts: ClusterFactsLookup;
   readonly listLiveObjects: LiveObjectLookup;
+  readonly listCertificateSecrets: CertificateSecretLookup;
 }
 export type LookupOverrides = {
   readonly [K in keyof KubernetesClusterLookups]?: KubernetesClusterLookups[K] | undefined;
@@ -74,6 +79,9 @@ export function createClusterLookups(
       overrides.listLiveObjects ??
       (async (settings) =>
         provider?.["renderYamlToDirectory"] ? [] : listLiveObjectsInCluster(withProviderCluster(settings))),
+    listCertificateSecrets:
+      overrides.listCertificateSecrets ??
+      (async (settings) => listCertificateSecretsInCluster(withProviderCluster(settings))),
   };
 }
 

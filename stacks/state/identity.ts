@@ -16,8 +16,10 @@ import type { PlatformProviders } from "../provider.ts";
 import { automaticSettingMarkers } from "./automaticSettings.ts";
 import { isOutputKnown } from "./engineCalls.ts";
 import { type ExistingVolumes, findVolumesInCluster, type VolumeLookup } from "./existingVolumes.ts";
-import { findUnusedPoolVolumes } from "./pools/unusedVolumes.ts";
+import { findChangedPools, findUnusedPoolVolumes } from "./pools/unusedVolumes.ts";
 import { IDENTITY_RESOURCE_NAME, type PreviousUpdate, type RolloutRecord } from "./read.ts";
+import type { UsedIdentities } from "./usedIdentities/record.ts";
+import { parseUsedIdentities, USED_IDENTITIES_KEY } from "./usedIdentities/stored.ts";
 
 const CLUSTER_ID_KEY = clusterIdResourceName(CLUSTER_ID_COMPONENT);
 const CLUSTER_ID_PATH = "coordination.clusterId";
@@ -53,7 +55,7 @@ export interface PlatformIdentity {
 /**
  * Finds the cluster id and the other generated values to reuse, from the state and from the identity Secret.
  * @throws SettingsError if the settings specify a different cluster id than the running cluster has, or a different
- * kind of quorum than the volumes have
+ * kind of quorum or other pools than the volumes have
  */
 export async function findClusterIdentity(
   previous: PreviousUpdate,
@@ -83,6 +85,10 @@ export async function findClusterIdentity(
   if (drawn !== undefined && previous.clusterId !== undefined && drawn[CLUSTER_ID_KEY] !== previous.clusterId)
     return { ...fromState, isStale: true };
   const knownValues: GeneratedValues = { ...former, ...drawn, ...explicitId };
+  const changedPools = hasGeneratedId
+    ? []
+    : findChangedPools(settings, existing.claims, parseUsedIdentities(drawn ?? {})?.pools);
+  if (changedPools.length > 0) throw new SettingsError(changedPools);
   const claims = nodeClaims(settings, existing);
   const isGone = drawn === undefined && claims.length === 0;
   if (hasGeneratedId || claims.length === 0) return { ...fromState, former: knownValues, isGone };
@@ -131,7 +137,7 @@ export function chooseInitialVoters(
 
 /**
  * Writes the generated values to the identity Secret, so that the stack can reuse them after its state is destroyed.
- * @param platform the platform's outputs, and the Stash of the reused values
+ * @param platform the platform's outputs, the Stash of the reused values, and the record to copy into the Secret
  * @returns the cluster id for the stack's outputs. It resolves only after the Secret is written, because the next
  * deployment compares the id in the outputs with the id in the Secret. If `--target` skips the Secret, the result is
  * the id from the previous deployment.
@@ -144,6 +150,7 @@ export function writeIdentitySecret(
     readonly namespace: pulumi.Input<string>;
     readonly clusterId: pulumi.Output<string>;
     readonly stash: pulumi.Stash;
+    readonly usedIdentities?: UsedIdentities | undefined;
   },
   previous: PreviousUpdate,
 ): pulumi.Output<string> {
@@ -152,9 +159,10 @@ export function writeIdentitySecret(
   const markers = Object.entries(automaticSettingMarkers(settings)).map(
     ([key, value]) => [key, base64(value)] as const,
   );
-  const data = { ...Object.fromEntries(generated), ...Object.fromEntries(markers), ...kind };
-  // The Secret is written as a patch. If the Secret already has different values, the patch fails with a conflict
-  // instead of overwriting them. Only a stale Secret, which belongs to another cluster, is overwritten by force.
+  const used = platform.usedIdentities && { [USED_IDENTITIES_KEY]: base64(JSON.stringify(platform.usedIdentities)) };
+  const data = { ...Object.fromEntries(generated), ...Object.fromEntries(markers), ...kind, ...used };
+  // The Secret is written as a patch. If the checks could not read it, the provider uses no force, so different values
+  // cause a conflict instead of being overwritten. A stale Secret belongs to another cluster, and is always overwritten.
   const annotations = isStale ? { annotations: { "pulumi.com/patchForce": "true" } } : {};
   const secret = createSecretPatch(
     scope.prefix + IDENTITY_RESOURCE_NAME,

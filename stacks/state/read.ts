@@ -30,6 +30,7 @@ import {
   type ProviderConfig,
   type StateResources,
 } from "./engineCalls.ts";
+import type { UsedIdentities } from "./usedIdentities/record.ts";
 
 export const PLATFORM_RESOURCE_TYPE = "kafka-platform:index:KafkaPlatform";
 export const KUBERNETES_PROVIDER_NAME = "kubernetes";
@@ -78,6 +79,7 @@ export interface RolloutRecord extends RolloutState {
   readonly edits?: readonly AppliedSettingsByPath[];
   /** The topics that were removed from the settings but stayed in Kafka, each with its last declared settings. */
   readonly leftOut?: AppliedSettingsByPath;
+  readonly usedIdentities?: UsedIdentities;
 }
 
 /**

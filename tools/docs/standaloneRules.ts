@@ -44,6 +44,14 @@ export const EXISTING_OBJECT_RULES = [
     "quorum-of-volumes",
     "If a new stack reuses existing volumes, `coordination.quorum` must be the kind of quorum that they were created for. Otherwise no voters are found.",
   ),
+  error(
+    "pools-of-volumes",
+    "If a new stack reuses existing volumes, each pool that had brokers must keep its name and its `firstId`.",
+  ),
+  warning(
+    "client-ca-keys-left",
+    "After you remove the last listener with `clientCa: platform`, you should delete the Secrets with the unused private keys.",
+  ),
   warning(
     "volumes-of-before",
     "If the namespace contains volumes of an unknown cluster, you should set `coordination.clusterId` to their id, because Kafka nodes reject the volumes of another cluster.",

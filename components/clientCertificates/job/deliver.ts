@@ -16,7 +16,7 @@ import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../.
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
 import type { Reporter } from "../../shared/runtime/reporter.ts";
 import { type CertificateDelivery, DELIVERY_ANNOTATIONS } from "../deliveries.ts";
-import { type IssuedCertificate, readIssuedCertificate, type SecretJson } from "./issuedCertificate.ts";
+import { type IssuedCertificate, isSignedByAny, readIssuedCertificate, type SecretJson } from "./issuedCertificate.ts";
 import { DELIVERY_PLAN_KEY, type DeliveryPlan } from "./plan.ts";
 import { certificateSecretFiles } from "./secretFiles.ts";
 
@@ -36,12 +36,14 @@ interface TargetUpdate {
  * Delivers until every target is current or the deadline has passed. A problem with one user or namespace does not
  * hold up the others.
  * @param planName the name of the ConfigMap with the plan
+ * @param isDeployment see {@link DeliverCertificatesInput.isDeployment}
  */
 export async function deliverCertificates(
   api: ApiServerClient,
   planName: string,
   retry: RetryOptions,
   out: Reporter,
+  isDeployment = false,
 ): Promise<AgentExitCode> {
   const delivered: string[] = [];
   const onDelivered = ({ namespace, name, summary }: TargetUpdate) => {
@@ -49,32 +51,42 @@ export async function deliverCertificates(
     out.line(`Secret ${namespace}/${name}: ${summary}`);
   };
   let problems: string[] = [];
+  const warnings = new Set<string>();
+  const onUntrustedRenewal = isDeployment ? (warning: string) => void warnings.add(warning) : undefined;
   // Even a refusal is retried, because the API server needs a moment to learn of a new RoleBinding.
   await retryUntilDeadline("the certificates", retry, async () => {
-    problems = await runRound(api, planName, onDelivered).catch((error: unknown) => [describeProblem(error)]);
+    problems = await runRound(api, planName, onDelivered, onUntrustedRenewal).catch((error: unknown) => [
+      describeProblem(error),
+    ]);
     if (problems.length > 0) throw new TransientError(problems[0]);
   }).catch(() => undefined);
 
   out.document({ outcome: problems.length > 0 ? "failed" : "done", delivered, problems });
   for (const problem of problems) out.error(`failed: ${problem}`);
   if (problems.length > 0) return AGENT_EXIT_CODES.failed;
-  out.line("All Secrets have their current certificate.");
+  for (const warning of warnings) out.line(`warning: ${warning}`);
+  if (warnings.size === 0) out.line("All Secrets have their current certificate.");
   return AGENT_EXIT_CODES.ok;
 }
 
 /** The API server and admission webhooks may quote a rejected patch, which contains a key. */
 const describeProblem = (error: unknown): string => getErrorMessage(error).replaceAll(BASE64_RUN, "…");
 
-/** Tries each outdated target once, and returns the problems. */
+/**
+ * Tries each outdated target once, and returns the problems.
+ * @param onUntrustedRenewal without this function, an untrusted renewal is one of the problems
+ */
 async function runRound(
   api: ApiServerClient,
   planName: string,
   onDelivered: (update: TargetUpdate) => void,
+  onUntrustedRenewal: ((warning: string) => void) | undefined,
 ): Promise<string[]> {
   const problems: string[] = [];
   const recordProblem = (error: unknown): undefined => void problems.push(describeProblem(error));
 
   const plan = await readPlan(api, planName);
+  const isTrusted = await readBrokersTrust(api, plan);
   const updates: TargetUpdate[] = [];
   for (const delivery of plan.deliveries) {
     // The targets are read before the source, so that a concurrent run cannot have delivered a newer certificate.
@@ -84,7 +96,22 @@ async function runRound(
       if (target) targets.set(namespace, target);
     }
     const issued = await readSource(api, delivery, plan.issuer).catch(recordProblem);
-    if (issued) updates.push(...planUpdates(delivery, issued, plan, targets));
+    if (issued === undefined) continue;
+    if (isTrusted(issued)) {
+      updates.push(...planUpdates(delivery, issued, plan, targets));
+      continue;
+    }
+    // The other files must stay current, because the brokers' CA or a listener may change meanwhile.
+    const kept = [...targets].flatMap(([namespace, target]) => {
+      const delivered = readDelivered(target, delivery);
+      return delivered && isTrusted(delivered)
+        ? [planUpdates(delivery, delivered, plan, new Map([[namespace, target]]))]
+        : [];
+    });
+    updates.push(...kept.flat());
+    const problem = describeUntrusted(api.namespace, delivery);
+    if (onUntrustedRenewal && kept.length === targets.size) onUntrustedRenewal(problem);
+    else problems.push(problem);
   }
 
   if (updates.length > 0 && !isDeepStrictEqual(await readPlan(api, planName), plan))
@@ -112,6 +139,32 @@ async function readPlan(api: ApiServerClient, name: string): Promise<DeliveryPla
   if (text === undefined)
     throw new Error(`ConfigMap ${name} is missing or has no ${DELIVERY_PLAN_KEY}. Run \`up --refresh\` to restore it`);
   return { ...(JSON.parse(text) as Omit<DeliveryPlan, "ca">), ca };
+}
+
+/** Returns a test of whether brokers accept a certificate. */
+async function readBrokersTrust(
+  api: ApiServerClient,
+  { trustStore: name }: DeliveryPlan,
+): Promise<(issued: IssuedCertificate) => boolean> {
+  if (name === undefined) return () => true;
+  const response = await api.send<ApiJson<V1ConfigMap>>("GET", { api: "api/v1", plural: "configmaps", name });
+  const cas = bodyOrUndefined(response, `ConfigMap ${name}`)?.data?.[TLS_FILES.ca];
+  if (cas === undefined)
+    throw new Error(`ConfigMap ${name} is missing or has no ${TLS_FILES.ca}. Run \`up --refresh\` to restore it`);
+  return (issued) => isSignedByAny(issued, cas);
+}
+
+const describeUntrusted = (namespace: string, { certificate: name }: CertificateDelivery): string =>
+  `Certificate ${name} was not delivered, because the brokers do not trust the CA that signed it. ` +
+  `Run \`kubectl -n ${namespace} delete secret ${name}\` to have it issued again. ` +
+  "If that does not help, the CA has lost its key, so replace it with `rotate <stack> client-ca`";
+
+function readDelivered(target: SecretJson, { commonName }: CertificateDelivery): IssuedCertificate | undefined {
+  try {
+    return readIssuedCertificate(target, { commonName });
+  } catch {
+    return undefined;
+  }
 }
 
 async function readTarget(api: ApiServerClient, namespace: string, name: string): Promise<SecretJson> {

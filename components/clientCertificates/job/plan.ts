@@ -19,6 +19,8 @@ export interface DeliveryListener {
 export interface DeliveryPlan {
   /** The name of the Issuer that must have signed the certificates. */
   readonly issuer: string;
+  /** The name of the ConfigMap with the clients' CAs that brokers trust. The plan of an earlier release lacks it. */
+  readonly trustStore?: string;
   /** The certificates of the brokers' CAs, in PEM format. */
   readonly ca: string;
   /** The first listener is the default, which `client.properties` connects to. */

@@ -51,7 +51,7 @@ export async function readActualAccess(
   declared: readonly string[],
   passwordWorks: (login: string) => Promise<boolean>,
 ): Promise<ActualAccess> {
-  const credentials = await readCredentials(cluster);
+  const credentials = await readScramCredentials(cluster);
   const [{ acls, others }, quotas] = await Promise.all([readAcls(cluster), readQuotas(cluster)]);
   const fitting = new Set<string>();
   // Test several passwords at once, because each test starts with the first broker and has to wait if that broker's
@@ -66,7 +66,8 @@ export async function readActualAccess(
   return { credentials, fitting, acls, others, quotas };
 }
 
-async function readCredentials(cluster: KafkaClusterClient): Promise<ActualAccess["credentials"]> {
+/** Returns the logins that have a SCRAM-SHA-512 credential, and whether each of them is locked. */
+export async function readScramCredentials(cluster: KafkaClusterClient): Promise<ActualAccess["credentials"]> {
   const response = await cluster.call("any", "DescribeUserScramCredentials", null);
   if (response.errorCode !== 0) {
     throw new Error(`SCRAM credentials: ${describeErrorCode(response.errorCode, response.errorMessage)}`);

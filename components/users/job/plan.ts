@@ -19,6 +19,7 @@ import {
   type UserQuotas,
   type UserSpec,
 } from "../../../kafka/access/userFile.ts";
+import { createDenialInheritance } from "./inheritedDenials.ts";
 
 /** The credentials, ACLs and quotas on the cluster, keyed by login name. */
 export interface ActualAccess {
@@ -90,13 +91,15 @@ export function planAccessChanges(
   const actions: AccessAction[] = [];
   const denied: string[] = [];
   let unchanged = 0;
+  const inheritDenials = createDenialInheritance(actual);
   for (const user of desired) {
     const names = user.state === "absent" ? usernamesDeletedWithUser(user.name) : passwordRotationUsernames(user.name);
+    const inherited = inheritDenials(user);
     const loginActions = [...names, ...(user.accounts ?? [])].flatMap((login) => {
       const wanted = desiredAccess(user, login);
       if (aclsNotIn(findManualDenyAcls(actual.acls.get(login) ?? []), wanted.acls).length > 0) denied.push(login);
       return [
-        ...planAclsAndQuotas(login, wanted, actual),
+        ...planAclsAndQuotas(login, wanted, actual, inherited.get(login)),
         ...(names.includes(login) ? planCredential(user, login, actual) : []),
       ];
     });
@@ -140,15 +143,17 @@ function planCredential({ state, logins }: UserSpec, login: string, actual: Actu
   return change ? [{ kind: "credential", login, change }] : [];
 }
 
+/** @param inherited manual DENY ACLs to copy, which are created before the ACLs that allow anything */
 function planAclsAndQuotas(
   login: string,
   { acls, quotas, lent = [] }: LoginAccess,
   actual: ActualAccess,
+  inherited: readonly Acl[] = [],
 ): AccessAction[] {
   const found = actual.acls.get(login) ?? [];
   const wanted = addMarkerForEachDenyAcl(acls);
   const [add, remove] = [
-    sortDenyMarkersFirst(aclsNotIn(wanted, found)),
+    [...aclsNotIn(inherited, [...found, ...wanted]), ...sortDenyMarkersFirst(aclsNotIn(wanted, found))],
     aclsNotIn(found, [...wanted, ...lent, ...findManualDenyAcls(found)]),
   ];
   const limits = actual.quotas.get(login) ?? {};

@@ -2,7 +2,7 @@
  * Finds the users that switch to a new password or certificate in one step. Their applications get the new credential
  * only from a successful deployment, so the old credential must keep working until then.
  */
-import { PLATFORM_CERTIFICATE_PREFIX } from "../../../kafka/access/certificatePrincipals.ts";
+import { platformCertificateUser } from "../../../kafka/access/certificatePrincipals.ts";
 import { passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
 import type { AccessAction } from "./plan.ts";
@@ -14,8 +14,8 @@ export function findSwitchingLogins(actions: readonly AccessAction[], users: rea
   );
   const certificatesByUser = new Map<string, string[]>();
   for (const { kind, login } of actions) {
-    if (kind !== "rights" || !login.startsWith(PLATFORM_CERTIFICATE_PREFIX)) continue;
-    const user = login.slice(PLATFORM_CERTIFICATE_PREFIX.length, login.lastIndexOf(":"));
+    const user = platformCertificateUser(login);
+    if (kind !== "rights" || user === undefined) continue;
     certificatesByUser.set(user, [...(certificatesByUser.get(user) ?? []), login]);
   }
   const isMixed = (values: readonly boolean[]): boolean => values.includes(true) && values.includes(false);

@@ -52,7 +52,7 @@ const missingLoginFindings = ({ name, user }: NamedUser): RuleFinding[] =>
           path: userSettingPath(name, "password"),
           found: "false, without serviceAccounts, subjects, certificate or certificateSubjects",
           expected: "at least one way to authenticate",
-          remedy: `add ${userSettingPath(name, "serviceAccounts")} or ${userSettingPath(name, "certificate")}, or remove password`,
+          remedy: `add ${userSettingPath(name, "serviceAccounts")} or ${userSettingPath(name, "certificate")}; or remove password, which gives the user a password; or set ${userSettingPath(name, "state")}=absent to delete the user`,
         },
       ]
     : [];

@@ -7,7 +7,9 @@ import {
   ALWAYS_ERROR,
   findDuplicateGroups,
   listNonAbsentUsers,
+  type NamedUser,
   type SettingsRule,
+  type SettingsRuleContext,
   userSettingPath,
 } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
@@ -33,21 +35,36 @@ const listSubjects = (settings: Settings) =>
     })),
   );
 
-function missingListenerFindings(settings: Settings): RuleFinding[] {
+/** Only a deployment that still has the listener removes the ACLs of its certificates (see `client-ca-in-use`). */
+function removalRemedy({ name, user }: NamedUser, path: string): string {
+  const step = user.password === false ? `set ${userSettingPath(name, "state")}=absent` : `remove ${path}`;
+  return `to remove the CA's last listener, keep it for now, ${step}, and deploy; remove the listener in the next deployment`;
+}
+
+function missingListenerFindings(settings: Settings, { running }: SettingsRuleContext): RuleFinding[] {
   const trusted = listTrustedClientCas(settings.listeners);
   const companyCas = trusted.filter((ca) => ca !== PLATFORM_CLIENT_CA);
   const needs = listNonAbsentUsers(settings).flatMap(({ name, user }) => [
-    ...(user.certificate ? [{ ca: PLATFORM_CLIENT_CA, path: userSettingPath(name, "certificate") }] : []),
+    ...(user.certificate ? [{ name, user, ca: PLATFORM_CLIENT_CA, path: userSettingPath(name, "certificate") }] : []),
     ...Object.keys(user.certificateSubjects ?? {}).map((ca) => ({
+      name,
+      user,
       ca,
       path: userSettingPath(name, "certificateSubjects", ca),
     })),
   ]);
   return needs
     .filter(({ ca }) => !trusted.includes(ca))
-    .map(({ ca, path }) => {
+    .map(({ ca, path, ...owner }) => {
+      const before = running();
       const [similar] = ca === PLATFORM_CLIENT_CA ? [] : suggestSimilarWords(ca, companyCas);
-      const remedy = `add a listener to listeners.additional, such as certs: { type: internal, port: 9097, clientCa: ${ca} }, or remove ${path}`;
+      const addListener = `add a listener to listeners.additional, such as certs: { type: internal, port: 9097, clientCa: ${ca} }`;
+      const remedy =
+        before === undefined
+          ? `${addListener}; ${removalRemedy(owner, path)}`
+          : listTrustedClientCas(before.listeners).includes(ca)
+            ? removalRemedy(owner, path)
+            : `${addListener}, or remove ${path}`;
       return {
         path,
         found: `certificates from the CA ${ca}, which no listener trusts`,

@@ -1,7 +1,12 @@
 /** Checks the new settings against the settings that were applied last. */
 
 import type { Settings } from "../../../components/settings.ts";
-import { formatProblem, SettingsError, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import {
+  formatProblem,
+  type RuleFinding,
+  SettingsError,
+  type SettingsProblem,
+} from "../../../components/shared/settings/problem.ts";
 import { applyRuleOverrides, suggestRuleOverrides } from "../../settings/rules/allowUnsafe.ts";
 import { teamProblemRelocator } from "../../settings/teams/problemLocation.ts";
 import { type AppliedSettingsByPath, flattenAppliedSettings, restoreAppliedSettings } from "../appliedSettings.ts";
@@ -10,6 +15,8 @@ import type { PlatformIdentity } from "../identity.ts";
 import { unfinishedFirstPoolSettings, unfinishedNodeSettings } from "../interrupted.ts";
 import { assertUnchangedSincePreview } from "../previewGuard.ts";
 import type { PreviousUpdate } from "../read.ts";
+import type { UsedIdentities } from "../usedIdentities/record.ts";
+import { findUsedIdentities } from "../usedIdentities/stored.ts";
 import { firstDeploymentWarnings } from "./firstDeployment.ts";
 import { type ChangeRule, THEN_OVERRIDE } from "./rule.ts";
 import { CHANGE_RULES, UNREADABLE_SETTINGS_RULE } from "./table.ts";
@@ -23,7 +30,8 @@ import { CHANGE_RULES, UNREADABLE_SETTINGS_RULE } from "./table.ts";
 export function assertSafeChange(
   previous: PreviousUpdate,
   next: Settings,
-  { warnings }: PlatformIdentity,
+  { warnings, former }: PlatformIdentity,
+  used = findUsedIdentities(previous, next, former),
 ): readonly SettingsProblem[] {
   assertPoolsOfFirstDeploymentKept(previous, next);
   const changeWarnings = enforceChangeRules(
@@ -32,6 +40,7 @@ export function assertSafeChange(
     unfinishedNodeSettings(previous),
     undefined,
     previous.deployed,
+    used,
   );
   assertUnchangedSincePreview(previous, flattenAppliedSettings(next));
   return [...changeWarnings, ...warnings, ...firstDeploymentWarnings(previous.applied !== undefined, next)];
@@ -55,6 +64,7 @@ function assertPoolsOfFirstDeploymentKept(previous: PreviousUpdate, next: Settin
  * @param unfinished the settings of interrupted deployments, which some nodes may already be running with
  * @param today the date from which the expiry date of a suggested override is calculated
  * @param deployed the objects in the state, which an earlier release may have built differently
+ * @param used what all earlier deployments have used. The default is what the last applied values show.
  * @returns the warnings, including errors that an `allowUnsafe` entry turned into warnings
  * @throws SettingsError that lists all problems
  */
@@ -64,9 +74,12 @@ export function enforceChangeRules(
   unfinished: readonly AppliedSettingsByPath[] = [],
   today?: string,
   deployed?: DeployedObjects,
+  used = findUsedIdentities({ applied: previous }, next),
 ): readonly SettingsProblem[] {
-  if (previous === undefined) return [];
-  const appliedProblems = changeProblems(CHANGE_RULES, previous, next, deployed);
+  const appliedProblems = [
+    ...(previous ? changeProblems(CHANGE_RULES, previous, next, deployed) : []),
+    ...(used ? usedIdentityProblems(used, previous, next) : []),
+  ];
   const problems = applyRuleOverrides(
     [...appliedProblems, ...problemsFromUnfinished(unfinished, next, appliedProblems)],
     next.allowUnsafe,
@@ -132,13 +145,29 @@ function changeProblems(
       },
     ];
   }
+  return runRules(rules, next, (rule) => rule.check(previous, next, deployed, values));
+}
+
+function usedIdentityProblems(
+  used: UsedIdentities,
+  values: AppliedSettingsByPath | undefined,
+  next: Settings,
+): SettingsProblem[] {
+  const restored = values && restoreAppliedSettings(values, next);
+  const previous = restored instanceof Error ? undefined : restored;
+  return runRules(CHANGE_RULES, next, (rule) => rule.checkUsedIdentities?.(used, next, previous) ?? []);
+}
+
+function runRules(
+  rules: readonly ChangeRule[],
+  next: Settings,
+  check: (rule: ChangeRule) => readonly RuleFinding[],
+): SettingsProblem[] {
   return rules
     .flatMap((rule): SettingsProblem[] => {
       const severity = rule.severity[next.profile];
       if (severity === "off") return [];
-      return rule
-        .check(previous, next, deployed, values)
-        .map((finding) => ({ rule: rule.id, severity, summary: rule.summary, ...finding }));
+      return check(rule).map((finding) => ({ rule: rule.id, severity, summary: rule.summary, ...finding }));
     })
     .map(teamProblemRelocator(next));
 }

@@ -9,22 +9,21 @@ import type { Settings, UserSettings } from "../../../components/settings.ts";
 import { listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import {
+  hasCertificateFrom,
   listCertificateSubjects,
-  openCertificateGenerations,
   PLATFORM_CLIENT_CA,
 } from "../../../kafka/access/certificatePrincipals.ts";
-import { validPasswordGenerations } from "../../../kafka/access/logins.ts";
 import { listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
-import { listTrustedClientCas, trustsPlatformCa } from "../../../kafka/security/clientCertificateAuth.ts";
+import { listTrustedClientCas } from "../../../kafka/security/clientCertificateAuth.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
+import { returningCaFindings, returningUserFindings, reusedGenerationFindings } from "../usedIdentities/revoked.ts";
 import {
   ALWAYS_ERROR,
   ALWAYS_WARNING,
   appliedUsers,
   CHANGE_RULE_DEFAULTS,
   type ChangeRule,
-  formatNewAndAppliedValue,
   THEN_OVERRIDE,
 } from "./rule.ts";
 
@@ -42,95 +41,6 @@ const listUserChanges = (previous: AppliedSettings, { users: { items } }: Settin
     after: Object.hasOwn(items, name) ? items[name] : undefined,
   }));
 
-const credentialPaths = (name: string) => ({
-  path: userSettingPath(name, "credential", "generation"),
-  keepPrevious: userSettingPath(name, "credential", "keepPrevious"),
-});
-
-function returningUserFindings({ name, before, after }: UserChange, previous: AppliedSettings): RuleFinding[] {
-  // An absent entry may have been reduced to its state, so it does not show whether the user had a certificate.
-  const mayHaveHadCertificate = before.certificate ?? trustsPlatformCa(previous.listeners);
-  if (after === undefined || before.state !== "absent" || !mayHaveHadCertificate) return [];
-  const [was, oldestOpen] = [before.credential.generation, Math.min(...openCertificateGenerations(after))];
-  if (oldestOpen > was) return [];
-  const { path, keepPrevious } = credentialPaths(name);
-  return [
-    {
-      message: `User ${name} returns with generation ${oldestOpen}, which would make its revoked certificates valid again.`,
-      path,
-      found: `${oldestOpen} (previously absent, with generation ${was})`,
-      expected: `only generations above ${was}`,
-      remedy: `${after.credential.keepPrevious ? `remove ${keepPrevious}, and ` : ""}set ${path}=${was + 1}`,
-    },
-  ];
-}
-
-function reusedGenerationFindings({ name, before, after }: UserChange): RuleFinding[] {
-  // The rule `certificate-user-returned` checks a user that returns with a certificate.
-  const returns = before.state === "absent" && after !== undefined && openCertificateGenerations(after).length > 0;
-  if (after === undefined || !before.certificate || returns) return [];
-  const { path, keepPrevious } = credentialPaths(name);
-  const [was, is] = [before.credential.generation, after.credential.generation];
-  const oldestOpen = Math.min(...openCertificateGenerations(after));
-  // This also applies to a user that becomes absent, because its entry is the only record of the generations.
-  if (is < was)
-    return [
-      {
-        message: `The generation of user ${name} cannot be lowered, because certificates that were revoked could become valid again.`,
-        path,
-        found: formatNewAndAppliedValue(is, was),
-        expected: `${was} or higher`,
-        remedy: `set ${path}=${was}`,
-      },
-    ];
-  if (oldestOpen >= Math.min(...validPasswordGenerations(before.credential))) return [];
-  return [
-    {
-      message: `The revoked certificates of generation ${oldestOpen} of user ${name} would be valid again.`,
-      path: keepPrevious,
-      found: `true (previously false, with the same generation ${is})`,
-      expected: "false, or a higher generation",
-      remedy: `set ${keepPrevious}=false, or raise the generation to replace the certificate`,
-    },
-  ];
-}
-
-/** Warns when the settings lose the record of a user's generations, because no later deployment can check them. */
-function forgottenGenerationFindings({ name, before, after }: UserChange): RuleFinding[] {
-  if (!before.certificate || after?.certificate) return [];
-  const { generation } = before.credential;
-  if (after !== undefined && Math.min(...validPasswordGenerations(after.credential)) > generation) return [];
-  return [
-    {
-      message: `Until they expire, the certificates of user ${name} become valid again if a user with this name gets certificate: true.`,
-      path: after === undefined ? userSettingPath(name) : userSettingPath(name, "certificate"),
-      found: `none (previously a certificate of generation ${generation})`,
-      expected: `no later certificate for this name with generation ${generation} or lower`,
-      remedy: `if you give this name a certificate again, start with generation ${generation + 1}, without keepPrevious`,
-    },
-  ];
-}
-
-/**
- * A user that also has a password needs `keepPrevious` to reach the next generation. If it gets `certificate: true` back
- * at that point, its former certificates get their rights back too.
- */
-function reopenedGenerationFindings({ name, before, after }: UserChange, previous: AppliedSettings): RuleFinding[] {
-  if (after === undefined || before.certificate || !trustsPlatformCa(previous.listeners)) return [];
-  const [, kept] = openCertificateGenerations(after);
-  if (kept === undefined || before.state === "absent") return [];
-  const { keepPrevious } = credentialPaths(name);
-  return [
-    {
-      message: `If user ${name} has had a certificate of generation ${kept} before, that certificate becomes valid again.`,
-      path: userSettingPath(name, "certificate"),
-      found: `true (previously false), with keepPrevious for generation ${kept}`,
-      expected: "only generations that the user has never had a certificate for",
-      remedy: `if it has had one, remove certificate for now, and add it when you remove ${keepPrevious}`,
-    },
-  ];
-}
-
 function unrevokedSubjectFindings({ name, before, after }: UserChange): RuleFinding[] {
   if (after === undefined || after.credential.generation <= before.credential.generation) return [];
   const kept = listCertificateSubjects(after).find(({ ca, subject }) =>
@@ -147,11 +57,6 @@ function unrevokedSubjectFindings({ name, before, after }: UserChange): RuleFind
     },
   ];
 }
-
-const hasCertificateFrom = (user: UserSettings, ca: string): boolean =>
-  ca === PLATFORM_CLIENT_CA
-    ? openCertificateGenerations(user).length > 0
-    : listCertificateSubjects(user).some((subject) => subject.ca === ca);
 
 function lastListenerFindings(previous: AppliedSettings, next: Settings): RuleFinding[] {
   const remaining = listTrustedClientCas(next.listeners);
@@ -200,30 +105,34 @@ export const CLIENT_CERTIFICATE_CHANGE_RULES: readonly ChangeRule[] = [
     severity: ALWAYS_ERROR,
     summary:
       "A user must not return to a credential generation that was revoked, because the certificates of that generation would become valid again.",
-    check: (previous, next) => listUserChanges(previous, next).flatMap(reusedGenerationFindings),
+    check: () => [],
+    checkUsedIdentities: reusedGenerationFindings,
   },
   {
     ...CHANGE_RULE_DEFAULTS,
     id: "certificate-user-returned",
     severity: ALWAYS_ERROR,
     summary:
-      "If you restore a deleted user, you must give it a higher credential generation. Otherwise its old certificates would become valid again.",
-    ignoresInterrupted: true,
-    check: (previous, next) =>
-      listUserChanges(previous, next).flatMap((change) => returningUserFindings(change, previous)),
+      "If a user name has ever had a certificate, it must get a higher credential generation with its next certificate. Otherwise its old certificates would become valid again.",
+    check: () => [],
+    checkUsedIdentities: returningUserFindings,
+  },
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "client-ca-returned",
+    severity: ALWAYS_ERROR,
+    summary:
+      "If the platform has had a clients' CA before, a new one must have a higher generation. Otherwise brokers would accept the old certificates again.",
+    check: () => [],
+    checkUsedIdentities: returningCaFindings,
   },
   {
     ...CHANGE_RULE_DEFAULTS,
     id: "certificate-not-revoked",
     severity: ALWAYS_WARNING,
     summary:
-      "You should not reuse a user's name and generation until its old certificates have expired, because they would work again. To revoke a certificate from a company CA, remove its subject.",
-    check: (previous, next) =>
-      listUserChanges(previous, next).flatMap((change) => [
-        ...forgottenGenerationFindings(change),
-        ...reopenedGenerationFindings(change, previous),
-        ...unrevokedSubjectFindings(change),
-      ]),
+      "To revoke a certificate from a company CA, you should remove its subject, because a new generation does not affect it.",
+    check: (previous, next) => listUserChanges(previous, next).flatMap(unrevokedSubjectFindings),
   },
   {
     ...CHANGE_RULE_DEFAULTS,

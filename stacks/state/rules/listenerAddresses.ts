@@ -9,8 +9,9 @@ import type { Settings } from "../../../components/settings.ts";
 import { listenerPathSegments, listenerSettingPath } from "../../../components/shared/settings/listenerPath.ts";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
+import { hasCertificateFrom } from "../../../kafka/access/certificatePrincipals.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
-import { changedValueFindings, formatNewAndAppliedValue, THEN_OVERRIDE } from "./rule.ts";
+import { appliedUsers, changedValueFindings, formatNewAndAppliedValue, THEN_OVERRIDE } from "./rule.ts";
 
 const clientsOf = ({ name }: OptionalListener): string =>
   name === undefined ? "external clients" : "listener's clients";
@@ -127,11 +128,17 @@ function clientCaFindings(listener: OptionalListener, previous: AppliedSettings,
   );
 }
 
+/** A listener for certificates has no clients to cut off once no user has a certificate from its CA. */
+function isUnused(listener: OptionalListener, previous: AppliedSettings): boolean {
+  const ca = getAtPath(previous, [...listenerPathSegments(listener), "clientCa"]);
+  return typeof ca === "string" && !Object.values(appliedUsers(previous)).some((user) => hasCertificateFrom(user, ca));
+}
+
 const isExternal = (listener: OptionalListener): listener is ExternalListener => listener.type !== "internal";
 
 export const listenerAddressFindings = (previous: AppliedSettings, next: Settings): RuleFinding[] =>
   matchListeners(listOptionalListeners(previous), listOptionalListeners(next)).flatMap(({ before, after }) => {
-    if (after === undefined) return removalFindings(before);
+    if (after === undefined) return isUnused(before, previous) ? [] : removalFindings(before);
     const addressFindings =
       isExternal(before) && isExternal(after)
         ? externalListenerFindings([before, after], previous, next)

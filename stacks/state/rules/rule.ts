@@ -10,6 +10,7 @@ import { formatRedacted, type RuleFinding } from "../../../components/shared/set
 import { type MigrationPhase, migrationPhaseLayout } from "../../../kafka/coordination.ts";
 import type { AppliedSettings, AppliedSettingsByPath } from "../appliedSettings.ts";
 import type { DeployedObjects } from "../deployedObjects.ts";
+import type { UsedIdentities } from "../usedIdentities/record.ts";
 
 export { ALWAYS_ERROR, ALWAYS_WARNING, WARN_IN_DEV_ERROR_IN_PROD } from "../../../components/rule.ts";
 
@@ -42,6 +43,15 @@ export interface ChangeRule extends Omit<SettingsRule, "check"> {
    * deployment, which may be impossible.
    */
   readonly checkInterrupted?: (begun: AppliedSettings, next: Settings) => readonly RuleFinding[];
+  /**
+   * Compares the new settings with all earlier deployments, including those before a `destroy`.
+   * @param previous undefined if no deployment has finished since the stack was created
+   */
+  readonly checkUsedIdentities?: (
+    used: UsedIdentities,
+    next: Settings,
+    previous?: AppliedSettings,
+  ) => readonly RuleFinding[];
 }
 
 /**

@@ -28,7 +28,7 @@ export class CertificatePlatform {
   readonly platform: PlatformUnderTest;
   readonly folder = mkdtempSync(join(tmpdir(), "client-certificates-"));
 
-  private constructor(platform: PlatformUnderTest) {
+  constructor(platform: PlatformUnderTest) {
     this.platform = platform;
   }
 

@@ -7,6 +7,7 @@ import { flattenAppliedSettings, settingsDigest } from "../../../stacks/state/ap
 import { createRolloutRecord } from "../../../stacks/state/interrupted.ts";
 import type { PreviousUpdate } from "../../../stacks/state/read.ts";
 import { podTemplateDigests } from "../../../stacks/state/restartPlan.ts";
+import { findUsedIdentities, nextUsedIdentities } from "../../../stacks/state/usedIdentities/stored.ts";
 import { loadTestSettings } from "./load.ts";
 
 export const settings = memoizeByValue((input: SettingsInput): Settings => loadTestSettings(input).settings);
@@ -17,7 +18,12 @@ export function begun(last: PreviousUpdate, input: SettingsInput): PreviousUpdat
   const { approvals } = planLosses(last, next, false);
   return {
     ...last,
-    record: { ...createRolloutRecord(next, last), ...(approvals && { approvals }), settings: settingsDigest(next) },
+    record: {
+      ...createRolloutRecord(next, last),
+      ...nextUsedIdentities(findUsedIdentities(last, next), next),
+      ...(approvals && { approvals }),
+      settings: settingsDigest(next),
+    },
   };
 }
 

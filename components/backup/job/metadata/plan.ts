@@ -5,6 +5,7 @@
  */
 
 import { type Acl, formatAcl, parseAcl } from "../../../../kafka/access/acl.ts";
+import { isCertificatePrincipal } from "../../../../kafka/access/certificatePrincipals.ts";
 import type { CommittedOffset, ConsumerGroupOffsets } from "../../../../kafka/client/groupOffsets.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { redactPropertyValue } from "../../../../kafka/values/redaction.ts";
@@ -84,9 +85,10 @@ export function planMetadataRestore(
     return changed.length === 0 ? [] : [{ entity, quotas: Object.fromEntries(changed) }];
   });
   for (const login of only.has("rights") || only.has("limits") ? (target.revoked ?? []) : []) {
-    left.push(
-      `ACLs and quotas of ${USER_PRINCIPAL_PREFIX}${login}: no user in users.items has this certificate, so it stays revoked`,
-    );
+    const reason = isCertificatePrincipal(login)
+      ? "no user in users.items has this certificate, so it stays revoked"
+      : "no user in users.items has this account, so it gets access only if a team requests it";
+    left.push(`ACLs and quotas of ${USER_PRINCIPAL_PREFIX}${login}: ${reason}`);
   }
   const logins = new Set(state.snapshot.users.map(({ name }) => name));
   for (const { name } of pick("users")) {

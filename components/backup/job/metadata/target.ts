@@ -8,6 +8,7 @@ import { isCertificatePrincipal } from "../../../../kafka/access/certificatePrin
 import { addMarkerForEachDenyAcl, findManualDenyAcls } from "../../../../kafka/access/denials.ts";
 import { usernamesDeletedWithUser } from "../../../../kafka/access/logins.ts";
 import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID, type UserSpec } from "../../../../kafka/access/userFile.ts";
+import { isTokenPrincipal } from "../../../../kafka/security/tokens.ts";
 import type { TopicSpec } from "../../../../kafka/topicFile.ts";
 import { USER_PRINCIPAL_PREFIX } from "../../../users/job/observe.ts";
 import type { AclBackupEntry, MetadataSnapshot, QuotaBackupEntry, TopicBackupEntry } from "./format.ts";
@@ -19,8 +20,8 @@ export interface DeclaredTopicsAndUsers {
 
 export interface RestoreTarget extends MetadataSnapshot {
   /**
-   * The certificate principals that have rights in the backup, but that no user has now. They are left out, because
-   * their ACLs would make a revoked certificate valid again.
+   * The principals of certificates and tokens that have rights in the backup, but that no user has now. They are left
+   * out, because such a principal can still authenticate, and only the lack of ACLs keeps it revoked.
    */
   readonly revoked?: readonly string[];
 }
@@ -30,12 +31,12 @@ export function buildRestoreTarget(backup: MetadataSnapshot, { topics, users }: 
   const logins = new Set(users.flatMap(({ name, accounts = [] }) => [...usernamesDeletedWithUser(name), ...accounts]));
   const present = users.filter(({ state }) => state === "present");
   const followsDeclaration = (login: string | null | undefined) =>
-    login != null && (logins.has(login) || isCertificatePrincipal(login));
+    login != null && (logins.has(login) || isAccount(login));
   const withRights = [
     ...backup.rights.filter((entry) => keepManualDenials(entry).acls.length < entry.acls.length).map(loginOf),
     ...backup.limits.flatMap(({ entity }) => entity["user"] ?? []),
   ];
-  const revoked = [...new Set(withRights)].filter((login) => isCertificatePrincipal(login) && !logins.has(login));
+  const revoked = [...new Set(withRights)].filter((login) => isAccount(login) && !logins.has(login));
   return {
     ...(revoked.length > 0 ? { revoked } : {}),
     topics: [
@@ -55,6 +56,8 @@ export function buildRestoreTarget(backup: MetadataSnapshot, { topics, users }: 
     schemas: backup.schemas,
   };
 }
+
+const isAccount = (login: string): boolean => isCertificatePrincipal(login) || isTokenPrincipal(login);
 
 const loginOf = ({ principal }: AclBackupEntry): string => principal.slice(USER_PRINCIPAL_PREFIX.length);
 

@@ -65,7 +65,7 @@ class FakeApiServer implements ApiServerClient {
   }
 
   setPlan({ ca = "brokers' CA\n", ...change }: Partial<DeliveryPlan> = {}): void {
-    const plan = { issuer: ISSUER, listeners: [APPS], deliveries: [deliveryOf(1)], ...change };
+    const plan = { issuer: ISSUER, trustStore: "trust", listeners: [APPS], deliveries: [deliveryOf(1)], ...change };
     const data = { [DELIVERY_PLAN_KEY]: JSON.stringify(plan), "ca.crt": ca };
     this.objects.set("kafka/plan", { metadata: { resourceVersion: "1" }, data });
   }
@@ -89,10 +89,12 @@ describe("deliver-certificates", () => {
   let renewed: SignedCertificate;
   let second: SignedCertificate;
   let expired: SignedCertificate;
+  let untrusted: SignedCertificate;
+  let trustedCas: string;
   /** @param retryMs how long the command may retry. By default it tries once. */
-  const deliver = (retryMs = 0) =>
+  const deliver = (retryMs = 0, isDeployment = false) =>
     runAgentCommand((out) =>
-      deliverCertificates(api, "plan", { deadline: Date.now() + retryMs, say: out.progress }, out),
+      deliverCertificates(api, "plan", { deadline: Date.now() + retryMs, say: out.progress }, out, isDeployment),
     );
   const deliveredCertificates = () => [SHOP, BILLING].map((path) => api.files(path)["tls.crt"]);
   /** Runs `action` once, just before the first request that matches. */
@@ -111,10 +113,13 @@ describe("deliver-certificates", () => {
     renewed = clientCertificate(ca, "orders:1", -1, 2);
     second = clientCertificate(ca, "orders:2", -1, 1);
     expired = clientCertificate(ca, "orders:1", -2, -1);
+    untrusted = clientCertificate(createTestCa(ISSUER), "orders:1", -1, 2);
+    trustedCas = createTestCa("other").cert + ca.cert;
   });
   beforeEach(() => {
     api = new FakeApiServer();
     api.setPlan();
+    api.objects.set("kafka/trust", { metadata: { resourceVersion: "1" }, data: { "ca.crt": trustedCas } });
     api.issue("kafka-user-orders-1", first);
     for (const path of [SHOP, BILLING]) api.objects.set(path, { metadata: { resourceVersion: "1" } });
   });
@@ -205,6 +210,28 @@ describe("deliver-certificates", () => {
       assert.match(lines.join("\n"), /kubectl -n kafka describe certificate kafka-user-orders-1/);
       assert.deepEqual(deliveredCertificates(), [first.cert, first.cert]);
     }
+  });
+
+  it("never delivers a certificate from a CA that has the right name but another key", async () => {
+    api.issue("kafka-user-orders-1", untrusted);
+    for (const isDeployment of [false, true]) {
+      const { code, lines } = await deliver(0, isDeployment);
+      assert.equal(code, 1);
+      assert.match(lines.join("\n"), /do not trust the CA .* `kubectl -n kafka delete secret kafka-user-orders-1`/);
+    }
+    assert.deepEqual(api.patched, []);
+  });
+
+  it("keeps a working certificate instead of an untrusted renewal, which fails only the scheduled run", async () => {
+    await deliver();
+    api.issue("kafka-user-orders-1", untrusted);
+    api.setPlan({ ca: "new CA\n" });
+    const { code, lines } = await deliver(0, true);
+    assert.equal(code, 0);
+    assert.match(lines.join("\n"), /^warning: Certificate kafka-user-orders-1 was not delivered/m);
+    assert.equal(api.files(SHOP)["ca.crt"], "new CA\n");
+    assert.equal((await deliver()).code, 1);
+    assert.deepEqual(deliveredCertificates(), [first.cert, first.cert]);
   });
 
   it("delivers the other certificates if a source or a target is missing", async () => {

@@ -97,6 +97,19 @@ describe("users with certificates", () => {
     assert.deepEqual([...cluster.quotas.keys()].sort(), logins);
   };
 
+  it("pass a manual DENY on to a new generation, until it is deleted from the generation in use", async () => {
+    const deny: Acl = { ...WRITE, permission: "deny" };
+    const rotate = (generation: number) => cluster.reconcile(bothKinds({ credential: { generation } }));
+    cluster.acls.set("cert:orders:1", [WRITE, deny]);
+    await rotate(2);
+    assert.deepEqual(cluster.acls.get("cert:orders:2"), [deny, WRITE]);
+    assert.deepEqual(cluster.writers(), [BILLING]);
+    cluster.acls.set("cert:orders:2", [WRITE]);
+    assert.equal(await rotate(2), 0);
+    await rotate(3);
+    assert.deepEqual(cluster.writers(), ["cert:orders:3", BILLING]);
+  });
+
   it("get their ACLs and quotas, and a second run changes nothing", async () => {
     assertRightsOf(["cert:orders:1", BILLING]);
     assert.deepEqual(cluster.acls.get(BILLING), [WRITE]);
@@ -203,6 +216,13 @@ describe("a restore of certificate users", () => {
     ],
     limits: backedUp.map((user) => ({ entity: { user }, quotas: { producer_byte_rate: 1024 } })),
   };
+
+  it("gives no rights back to a ServiceAccount or an OIDC subject that was removed", () => {
+    const accounts = ["system:serviceaccount:shop:former", "oidc:former"];
+    const rights = [...accounts, "legacy"].map((login) => ({ principal: `User:${login}`, acls: [formatAcl(WRITE)] }));
+    const target = buildRestoreTarget({ ...EMPTY, rights }, { topics: [], users: [] });
+    assert.deepEqual([target.rights, target.revoked], [rights.slice(2), accounts]);
+  });
 
   it("gives rights only to the certificates that are declared now, and keeps manual denials", () => {
     const { specs } = jobInput(certificateStack("", bothKinds({ credential: { generation: 2 } })));

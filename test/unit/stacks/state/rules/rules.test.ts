@@ -71,9 +71,9 @@ describe("change rules", () => {
 
   it("each have a test case, and an id that no settings rule uses", () => {
     const ids = CHANGE_RULES.map(({ id }) => id);
-    // user-changes-hands is tested in test/unit/components/teams/files.test.ts, and requested-topics-keep-less in
-    // requestedTopics.test.ts.
-    const testedElsewhere = ["user-changes-hands", "requested-topics-keep-less"];
+    // user-changes-hands is tested in test/unit/components/teams/files.test.ts, requested-topics-keep-less in
+    // requestedTopics.test.ts, and client-ca-returned in usedIdentities.test.ts.
+    const testedElsewhere = ["user-changes-hands", "requested-topics-keep-less", "client-ca-returned"];
     const known = [...Object.keys(CHANGE_CASES), UNREADABLE_SETTINGS_RULE.id, ...testedElsewhere];
     assert.deepEqual(known.sort(), [...ids].sort());
     assert.equal(new Set([...ids, ...SETTINGS_RULES.map(({ id }) => id)]).size, ids.length + SETTINGS_RULES.length);

@@ -31,14 +31,6 @@ export const CLIENT_CERTIFICATES: ChangeCases = {
       says: `set ${GENERATION}=3`,
     },
     {
-      what: "an entry with state absent that drops the user's generation",
-      from: orders(3),
-      bad: stack({ orders: ABSENT }),
-      good: orders(3, false, ABSENT),
-      at: GENERATION,
-      says: `set ${GENERATION}=3`,
-    },
-    {
       what: "keepPrevious for a generation that is revoked",
       from: orders(2),
       bad: orders(2, true),
@@ -74,30 +66,6 @@ export const CLIENT_CERTIFICATES: ChangeCases = {
     },
   ],
   "certificate-not-revoked": [
-    {
-      what: "the removal of an entry with state absent",
-      from: orders(2, false, ABSENT),
-      bad: stack(),
-      good: orders(2, false, ABSENT),
-      at: "users.items.orders",
-      says: "start with generation 3",
-    },
-    {
-      what: "switching the certificate off without a new generation",
-      from: orders(1),
-      bad: orders(1, false, { certificate: false }),
-      good: orders(2, false, { certificate: false }),
-      at: "users.items.orders.certificate",
-      says: "start with generation 2",
-    },
-    {
-      what: "switching the certificate on while the previous generation is kept",
-      from: orders(1, false, { certificate: false }),
-      bad: orders(2, true),
-      good: orders(2, true, { certificate: false }),
-      at: "users.items.orders.certificate",
-      says: "generation 1",
-    },
     {
       what: "a new generation with the same subject",
       from: stack({ billing }),
