@@ -105,8 +105,15 @@ export function formatProcedureStatuses(stack: string, statuses: readonly Proced
   ].join("\n");
 }
 
-const describeStep = ({ does, forGood }: ProcedureStep): string =>
-  `${does}${forGood ? " (this cannot be undone)" : ""}`;
+const describeStep = ({ does, preparation, forGood }: ProcedureStep): string =>
+  `${does}${forGood ? " (this cannot be undone)" : ""}${preparation ? `; first ${preparation}` : ""}`;
+
+/** Describes the step that the user is about to confirm. */
+export const describeThisStep = ({ does, preparation, forGood }: ProcedureStep): string =>
+  `This step ${does}.${forGood ? " It cannot be undone." : ""}${preparation ? `\nBefore you confirm it, ${preparation}.` : ""}`;
+
+export const describeNextStep = ({ does, preparation }: ProcedureStep): string =>
+  `The next step ${does}.${preparation ? ` Before you take it, ${preparation}.` : ""}`;
 
 /**
  * Returns the step that the user selected.

@@ -30,6 +30,8 @@ export type SettingChange = readonly [path: readonly [string, ...string[]], valu
 export interface ProcedureStep {
   /** Completes both "This step" and "The next step", so it must not refer to another step as the next one. */
   readonly does: string;
+  /** What the user must have done when the step starts. It is an instruction, such as "restart all clients". */
+  readonly preparation?: string | undefined;
   readonly changes: readonly SettingChange[];
   /** Set if the step cannot be undone. */
   readonly forGood?: true;
@@ -99,8 +101,12 @@ function listenerStep(before: ListenerModeState, { used, alongside }: ListenerMo
       : alongside === null
         ? `closes the listeners for ${before.alongside?.mode ?? ""}: clients that still use them are disconnected`
         : `adds listeners for ${alongside.mode}, for clients on ${ports(alongside.listeners)}`;
+  const closesListeners = used.mode === before.used.mode && alongside === null;
   return {
     does,
+    ...(closesListeners && {
+      preparation: `restart all clients with the settings for ${used.mode}, on ${ports(used.listeners)}`,
+    }),
     changes: [
       [["security", "mode"], used.mode],
       ...(["client", "replication", "controller"] as const).map(
@@ -111,19 +117,25 @@ function listenerStep(before: ListenerModeState, { used, alongside }: ListenerMo
   };
 }
 
+interface RotationSteps<State> {
+  readonly now: State;
+  /** The next state, followed by the previous state if there is a way back. */
+  readonly next: readonly State[];
+  /** The texts of each step, by the value that it gives `rotation`. */
+  readonly does: Readonly<Record<string, string>>;
+  readonly preparation?: Readonly<Record<string, string>>;
+}
+
 /** Describes the three steps in which a new CA or password replaces the previous one. */
 function rotationProcedure<State extends RotationState<string>>(
   name: string,
   path: SettingChange[0],
-  {
-    now,
-    next,
-    does,
-  }: { readonly now: State; readonly next: readonly State[]; readonly does: Readonly<Record<string, string>> },
+  { now, next, does, preparation = {} }: RotationSteps<State>,
 ): MultiStepProcedure {
   const step = (state: State | undefined): ProcedureStep | undefined =>
     state && {
       does: does[state.rotation] ?? "",
+      preparation: preparation[state.rotation],
       changes: [[path, { generation: state.generation, rotation: state.rotation }]],
       ...(state.rotation === "done" && state.generation === now.generation ? { forGood: true as const } : {}),
     };
@@ -144,8 +156,9 @@ const caProcedure = ({ certificates: { authority } }: Settings): MultiStepProced
     does: {
       trust: "creates a new CA, which nodes and clients trust in addition to the old CA",
       sign: "issues the nodes' certificates from the new CA",
-      done: "removes the unused CA, so clients must have the current ca.crt",
+      done: "removes the unused CA",
     },
+    preparation: { sign: "restart all clients with the current ca.crt, which contains both CAs" },
   });
 
 /** Returns the rotation of the CA that signs users' certificates, or nothing if no listener trusts that CA. */
@@ -158,9 +171,10 @@ function clientCaProcedures({ listeners, certificates }: Settings): MultiStepPro
       next: nextCaRotationStates(authority),
       does: {
         trust: "creates a new CA for users' certificates, which brokers trust in addition to the old CA",
-        sign: "issues users' certificates from the new CA, and applications must restart afterwards to load them",
-        done: "removes the unused CA, so applications must have restarted with their current certificates",
+        sign: "issues users' certificates from the new CA",
+        done: "removes the unused CA, and brokers then reject its certificates",
       },
+      preparation: { done: "restart all applications that use client certificates" },
     }),
   ];
 }
@@ -204,7 +218,8 @@ const userProcedures = ({ users: { items } }: Settings): MultiStepProcedure[] =>
         isUnderWay: keepPrevious,
         forward: keepPrevious
           ? {
-              does: `revokes the old ${what}, so clients must have the new Secret`,
+              does: `revokes the old ${what}`,
+              preparation: `restart all applications of user ${user} with the new Secret`,
               changes: credentialChange({ generation, keepPrevious: false }),
               forGood: true,
             }

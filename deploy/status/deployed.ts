@@ -2,7 +2,7 @@
 import { type AppliedSettings, restoreAppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { parseAppliedOutput } from "../../stacks/state/read.ts";
 import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
-import { type ProcedureStatus, readProcedureStatuses, stepCommandOf } from "../next/statuses.ts";
+import { describeNextStep, type ProcedureStatus, readProcedureStatuses, stepCommandOf } from "../next/statuses.ts";
 import type { StatusContext } from "./context.ts";
 import { determineProgress } from "./deploymentProgress.ts";
 import { type ExportedResource, exportState, readHistory, stackOutputsOf } from "./pulumiState.ts";
@@ -76,6 +76,6 @@ export function describeProcedure(
   const title = { upgrade: "Upgrade", rotate: `Rotation of ${name}`, migrate: `Migration of ${name}` }[verb];
   const nextStep = command(verb, argument);
   return forward
-    ? { kind: "procedure", message: `${title}: ${now}. The next step ${forward.does}.`, command: nextStep }
+    ? { kind: "procedure", message: `${title}: ${now}. ${describeNextStep(forward)}`, command: nextStep }
     : { kind: "procedure", message: `${title}: ${now}.` };
 }

@@ -7,6 +7,7 @@ import * as operations from "../../engine/operations.ts";
 import { applyProcedureStep } from "../../next/applyStep.ts";
 import { withEditedCopy } from "../../next/stackFileCopy.ts";
 import {
+  describeThisStep,
   formatProcedureStatuses,
   formatSettingChanges,
   readProcedureStatuses,
@@ -72,9 +73,7 @@ export async function runNext(input: StepInput & { readonly name?: string }): Pr
     return;
   }
   const step = selectNextStep(statuses, { name, back, stack });
-  printStderr(
-    `This step ${step.does}.${step.forGood ? " It cannot be undone." : ""}\n${formatSettingChanges(step.changes)}`,
-  );
+  printStderr(`${describeThisStep(step)}\n${formatSettingChanges(step.changes)}`);
   await applyProcedureStep(stack, step, async (writeStep) => {
     const { options, context } = await prepareOperation(input, true);
     const onStart = async (): Promise<void> => {

@@ -6,7 +6,6 @@ import { summarizeTopicUsage } from "../../../../deploy/cluster/topics/usage.ts"
 import { stepCommandOf } from "../../../../deploy/next/statuses.ts";
 import { listMultiStepProcedures } from "../../../../deploy/next/steps.ts";
 import { formatConnectionGuide } from "../../../../deploy/start/connectionGuide.ts";
-import { describeProcedure } from "../../../../deploy/status/deployed.ts";
 import { flattenAppliedSettings, toAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { formatUserPlan } from "../../../../stacks/state/userPlan.ts";
 import { createTestCa } from "../../../support/security/certificates.ts";
@@ -109,12 +108,6 @@ describe("rotate", () => {
     assert.deepEqual(stepCommandOf("client-ca"), ["rotate", "client-ca"]);
     const companyOnly = stack({}, { listeners: { additional: { apps: { clientCa: "company" } } } });
     assert.equal(procedure("client-ca", companyOnly), undefined);
-  });
-
-  it("tells users to restart their applications only after the step that issues the new certificates", () => {
-    const trusting = stack({}, { certificates: { clients: { authority: { generation: 2, rotation: "trust" } } } });
-    const { message } = describeProcedure(procedure("client-ca", trusting) ?? assert.fail(), { command: () => "" });
-    assert.match(message, /The next step issues .* must restart afterwards/);
   });
 
   it("describes which credentials a new generation replaces, and offers no rotation for a company's certificates", () => {
