@@ -9,7 +9,7 @@ export const SIDECAR_CONTRACT = {
     ready: "/readyz",
     /** Responds as soon as the node may stop. */
     gate: "/gate",
-    /** Returns, as JSON, the state that peers check before they stop. */
+    /** Returns, as JSON, the state that peers check before they stop, and the problems with listeners' Secrets. */
     state: "/state",
     /** Always 200. */
     live: "/livez",
@@ -29,8 +29,6 @@ export const SIDECAR_CONTRACT = {
   listenerSecrets: "LISTENER_SECRETS",
   /** The keys that the sidecar reads from a listener's existing Secret. */
   tlsSecretKeys: { cert: "tls.crt", key: "tls.key" },
-  /** Follows a key store's path in the name of the file that explains why the sidecar cannot use the Secret. */
-  keystoreProblemSuffix: ".problem",
 } as const;
 
 /**
@@ -47,6 +45,28 @@ export interface ListenerSecretFiles {
   readonly secret: string;
   readonly folder: string;
   readonly keystore: string;
+}
+
+/** An entry of `listenerProblems` in the sidecar's state, for a listener that does not serve its Secret's certificate. */
+export interface ListenerSecretProblem extends Pick<ListenerSecretFiles, "listener" | "secret"> {
+  readonly reason: string;
+  /** What the listener presents instead: an earlier certificate of the Secret, valid or not, or that of the nodes. */
+  readonly serves: "previous" | "expired" | "fallback";
+  /** Whether the only fault is that the certificate lacks the host that this pod advertises. */
+  readonly isHostMismatch: boolean;
+}
+
+/**
+ * Reads the problems from the body of the sidecar's state.
+ * @returns undefined if the sidecar does not tell, because it is starting or belongs to an earlier release
+ */
+export function parseListenerProblems(body: string): readonly ListenerSecretProblem[] | undefined {
+  try {
+    const { listenerProblems } = JSON.parse(body) as { listenerProblems?: ListenerSecretProblem[] };
+    return Array.isArray(listenerProblems) ? listenerProblems : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /**

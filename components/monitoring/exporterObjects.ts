@@ -25,6 +25,8 @@ export interface ExporterArgs {
   readonly volumes?: readonly DeclaredVolume[] | undefined;
   /** Maps each listener to the port on which the brokers serve a certificate. Defaults to none. */
   readonly servedPorts?: Readonly<Record<string, number>> | undefined;
+  /** The port of the brokers' sidecars. It is set only if a listener uses an existing Secret. */
+  readonly sidecarPort?: number | undefined;
   /** The ConfigMap that records the last successful restore drills, or undefined if there are no drills. */
   readonly provenRestores: string | undefined;
   /** The ConfigMaps that contain the teams' catalogues. */
@@ -47,6 +49,7 @@ export function exporterDeploymentSpec({
   volumeBytes,
   volumes,
   servedPorts,
+  sidecarPort,
   provenRestores,
   catalogues,
 }: ExporterArgs): types.input.apps.v1.DeploymentSpec {
@@ -60,6 +63,7 @@ export function exporterDeploymentSpec({
       volumeBytes,
       ...(volumes && { volumes }),
       servedPorts,
+      ...(sidecarPort !== undefined && { sidecarPort }),
       ...(provenRestores !== undefined && { provenRestores: PROVEN_RESTORES_DIR }),
       ...(catalogues.length > 0 && { catalogues: CATALOGUES_DIR }),
     }),
@@ -82,7 +86,11 @@ export function exporterDeploymentSpec({
       metadata: {
         labels,
         // The port bypasses Istio, because Prometheus may run outside the mesh.
-        annotations: { "traffic.sidecar.istio.io/excludeInboundPorts": String(EXPORTER_ENDPOINT.port) },
+        annotations: {
+          "traffic.sidecar.istio.io/excludeInboundPorts": String(EXPORTER_ENDPOINT.port),
+          // The brokers keep this port out of the mesh, so it does not accept the proxy's TLS.
+          ...(sidecarPort !== undefined && { "traffic.sidecar.istio.io/excludeOutboundPorts": String(sidecarPort) }),
+        },
       },
       spec: pod,
     },

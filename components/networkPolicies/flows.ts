@@ -8,6 +8,7 @@ import { type AdditionalListenerSettings, listAdditionalListeners } from "../../
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { type KafkaListener, nodeListeners } from "../../kafka/listeners.ts";
 import { NODE_METRICS_CONFIG } from "../../kafka/metrics.ts";
+import { hasListenerSecrets } from "../../kafka/security/listenerCertificates.ts";
 import { buildListenerSets, clientTlsPorts } from "../../kafka/security/modes.ts";
 import { brokerRole } from "../brokers/config/serverProperties.ts";
 import { SIDECAR_CONTRACT } from "../brokers/sidecarContract.ts";
@@ -47,6 +48,10 @@ export interface NetworkFlow {
   readonly whileJoining?: true;
   /** Limits the flow to stacks with monitoring, and to listeners with a dedicated certificate. */
   readonly withOutsideCertificate?: true;
+  /** Limits the flow to stacks in which a listener takes its certificate from an existing Secret. */
+  readonly withListenerSecret?: true;
+  /** Excludes the pods of the verify Job, which relies on this port being closed to them. */
+  readonly exceptPolicyProbe?: true;
   /**
    * Repeats the flow for each additional listener of these types, with only that listener's port. `<name>` in the
    * policy stands for the listener's name.
@@ -114,6 +119,15 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     perListener: ["internal", "loadBalancer"],
     withOutsideCertificate: true,
     why: "The exporter checks when an additional listener's certificate expires, if the listener has `certificate`.",
+  },
+  {
+    from: ["kafka-exporter", "kafka-agent"],
+    to: "kafka",
+    ports: ["sidecar"],
+    policy: PLATFORM_ACCESS_POLICY,
+    withListenerSecret: true,
+    exceptPolicyProbe: true,
+    why: "If a listener has `certificate.secret`, the exporter and all Jobs except the verify Job can ask whether the Secret is usable.",
   },
   {
     from: ["kafka"],
@@ -279,6 +293,7 @@ export interface ActiveNetworkFlow {
   readonly policy: string;
   /** The additional listener whose settings say who `clients` and `outside` are. */
   readonly listener?: string;
+  readonly exceptPolicyProbe?: true;
 }
 
 const isApp = (source: NetworkFlowSource): source is AppLabel => APPS.some((app) => app === source);
@@ -288,7 +303,8 @@ export function activeNetworkFlows(input: PortsSettingsView): ActiveNetworkFlow[
   const { ensemble } = migrationPhaseLayout(input.coordination);
   const plain = ensemble && !ZOOKEEPER_TLS_FLAGS[zookeeperTlsStage(input)].enforced;
   const probedPorts = input.monitoring.enabled ? Object.values(clientTlsPorts(input) ?? {}) : [];
-  const applies = ({ withZooKeeper, whileJoining }: NetworkFlow) =>
+  const applies = ({ withZooKeeper, whileJoining, withListenerSecret }: NetworkFlow) =>
+    (withListenerSecret === undefined || hasListenerSecrets(input)) &&
     (withZooKeeper === undefined || (withZooKeeper === "plain" ? plain : ensemble)) &&
     (whileJoining === undefined || input.controllers.joining === true);
   return NETWORK_FLOWS.filter((flow) => appExists(flow.to, input) && applies(flow))
@@ -301,10 +317,12 @@ export function activeNetworkFlows(input: PortsSettingsView): ActiveNetworkFlow[
 }
 
 function expandFlow(
-  { from, to, ports, policy, perListener }: NetworkFlow,
+  { from, to, ports, policy, perListener, exceptPolicyProbe }: NetworkFlow,
   input: PortsSettingsView,
 ): ActiveNetworkFlow[] {
-  const ends = { from: from.filter((source) => !isApp(source) || appExists(source, input)), to };
+  const exists = (source: NetworkFlowSource) =>
+    source === "kafka-exporter" ? input.monitoring.enabled : !isApp(source) || appExists(source, input);
+  const ends = { from: from.filter(exists), to, ...(exceptPolicyProbe && { exceptPolicyProbe }) };
   if (perListener === undefined) {
     const open = listeningPorts(to, input);
     return [{ ...ends, ports: ports.flatMap((port) => open[port] ?? []), policy }];

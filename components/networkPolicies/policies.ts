@@ -8,7 +8,13 @@
 import type { AdditionalListenerSettings, AdditionalListenersSection } from "../../kafka/additionalListeners.ts";
 import type { ListenerPorts } from "../../kafka/listeners.ts";
 import type { ComponentPods } from "../shared/componentContext.ts";
-import { appSelector, IMAGE_CHECK_APP, type Labels, platformPodSelector } from "../shared/labels.ts";
+import {
+  appSelector,
+  IMAGE_CHECK_APP,
+  type Labels,
+  POLICY_PROBE_LABEL,
+  platformPodSelector,
+} from "../shared/labels.ts";
 import {
   accessPolicyName,
   activeNetworkFlows,
@@ -21,6 +27,7 @@ import {
 interface Selector {
   /** If unset, the selector matches everything. */
   readonly matchLabels?: Labels;
+  readonly matchExpressions?: { readonly key: string; readonly operator: "DoesNotExist" }[];
 }
 /** An allowed source. A `podSelector` without a `namespaceSelector` refers to the policy's namespace. */
 export interface NetworkPolicyPeer {
@@ -107,7 +114,7 @@ export function sharesNamespaceWithClients({
  */
 export function buildNetworkPolicies(input: NetworkPoliciesInput): NetworkPolicy[] {
   const policies = new Map<string, { to: string; ingress: IngressRule[] }>();
-  for (const { from, to, ports, policy, listener } of [
+  for (const { from, to, ports, policy, listener, exceptPolicyProbe } of [
     ...activeNetworkFlows(input),
     ...componentNetworkFlows(input.parts ?? [], input),
   ]) {
@@ -119,7 +126,10 @@ export function buildNetworkPolicies(input: NetworkPoliciesInput): NetworkPolicy
     const named = peers.flatMap((peerList) => (peerList === "anyone" ? [] : peerList));
     // Kubernetes treats an empty list as allowing all sources.
     if (!anyone && named.length === 0) continue;
-    ingress.push({ ...(anyone ? {} : { from: named }), ports: listed });
+    ingress.push({
+      ...(anyone ? {} : { from: exceptPolicyProbe ? named.map(withoutPolicyProbe) : named }),
+      ports: listed,
+    });
     policies.set(policy, { to, ingress });
   }
   const policy = (name: string, podSelector: Selector, ingress?: IngressRule[]): NetworkPolicy => ({
@@ -133,6 +143,11 @@ export function buildNetworkPolicies(input: NetworkPoliciesInput): NetworkPolicy
   const closed = [...platformAppLabels(input.parts ?? [], input), IMAGE_CHECK_APP].filter((app) => !open.has(app));
   return [...allowing, ...closed.map((app) => policy(accessPolicyName(app), to(app)))];
 }
+
+const withoutPolicyProbe = (peer: NetworkPolicyPeer): NetworkPolicyPeer => ({
+  ...peer,
+  podSelector: { ...peer.podSelector, matchExpressions: [{ key: POLICY_PROBE_LABEL, operator: "DoesNotExist" }] },
+});
 
 /** In a dedicated namespace the `app` label is sufficient, because no other pods run there. */
 function podLabels(app: string, input: NetworkPoliciesInput): Labels {

@@ -21,6 +21,7 @@ export function restartLoopRules(sets: readonly NodeSetRef[]): PolicyRule[] {
     { apiGroups: [""], resources: ["pods/eviction"], resourceNames: pods, verbs: ["create"] },
     // Only events show why a pod is not created, or that an autoscaler is adding a Kubernetes node for it.
     { apiGroups: [""], resources: ["events"], verbs: ["list"] },
+    { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: sets.map(({ name }) => name), verbs: ["get"] },
   ];
 }
 
@@ -46,12 +47,7 @@ export function rolloutAccountObjects({
   sets,
   otherRules,
 }: RolloutAccountArgs): PlatformObject[] {
-  const rules = [
-    ...DEPLOYMENT_STEP_RULES,
-    ...restartLoopRules(sets),
-    { apiGroups: ["apps"], resources: ["statefulsets"], resourceNames: sets.map(({ name }) => name), verbs: ["get"] },
-    ...otherRules,
-  ];
+  const rules = [...DEPLOYMENT_STEP_RULES, ...restartLoopRules(sets), ...otherRules];
   return [
     { ...serviceAccountObject(ROLLOUT_ACCOUNT, labels, { imagePullSecrets }), id: "rollout-account" },
     ...rbacRoleObjects({ name: ROLLOUT_ACCOUNT, labels, prefix: "rollout-" }, rules),

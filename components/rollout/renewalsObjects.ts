@@ -1,7 +1,7 @@
 /**
  * Builds the CronJob that restarts nodes after their certificates are renewed. Its ServiceAccount can only read the
- * nodes' pods and Certificates and stop those pods. The CronJob skips nodes that a rolling restart has already
- * restarted.
+ * nodes' pods, StatefulSets and Certificates and stop those pods. The CronJob skips nodes that a rolling restart has
+ * already restarted.
  */
 
 import type { NodeCertificateRefs } from "../certificates/objects.ts";

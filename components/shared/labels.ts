@@ -21,6 +21,9 @@ export const IMAGE_CHECK_APP = "kafka-image-check";
  */
 export const IMAGE_CHECK_LABEL = "kafka-platform/image-check";
 
+/** The label of the pods that test whether network policies are enforced, which no policy may admit to the sidecars. */
+export const POLICY_PROBE_LABEL = "kafka-platform/policy-probe";
+
 export type Labels = Readonly<Record<string, string>>;
 
 const PART_OF_LABEL = { "app.kubernetes.io/part-of": "kafka-platform" } as const;

@@ -1,7 +1,9 @@
 /** The verify component, whose Job checks the cluster at the end of a deployment and writes and reads back some records. */
 
+import { hasListenerSecrets } from "../../kafka/security/listenerCertificates.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { hasSchemasJob } from "../schemaRegistry/resolve.ts";
+import { POLICY_PROBE_LABEL } from "../shared/labels.ts";
 import { verifyJobExpectations } from "./expectations.ts";
 import { verifyObjects } from "./objects.ts";
 import { policyProbeTarget } from "./policyProbe.ts";
@@ -17,7 +19,8 @@ export const verify = {
   },
   objects: ({ stack, rollout, labels, declared, brokers, agent, access }) =>
     verifyObjects({
-      labels: labels("kafka-agent"),
+      // Only in such a stack do the policies admit the other Jobs to the port that this Job probes.
+      labels: { ...labels("kafka-agent"), ...(hasListenerSecrets(stack) && { [POLICY_PROBE_LABEL]: "true" }) },
       name: stack.names.verifyJob,
       ...verifyJobExpectations(stack),
       closed: policyProbeTarget(stack),

@@ -15,7 +15,7 @@ export const UNENFORCED_POLICIES_PREFIX = "Network policies are not enforced: ";
 
 export const isUnenforcedPoliciesWarning = (line: string): boolean => line.startsWith(UNENFORCED_POLICIES_PREFIX);
 
-/** Returns the sidecar of the first broker, which only other Kafka nodes may reach, or undefined without policies. */
+/** Returns the sidecar of the first broker, which the verify Job may not reach, or undefined without policies. */
 export function policyProbeTarget(settings: Settings): PolicyProbeTarget | undefined {
   const [first] = listBrokers(settings);
   if (!settings.security.networkPolicies || first === undefined) return undefined;

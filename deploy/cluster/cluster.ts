@@ -210,7 +210,12 @@ const isJobFinished = ({ status }: V1Job): boolean =>
  */
 export async function runOneOffJob(
   access: KubeconfigSource,
-  run: Omit<JobWatchOptions, "job"> & { readonly name: string; readonly pod: V1PodSpec; readonly remove?: boolean },
+  run: Omit<JobWatchOptions, "job"> & {
+    readonly name: string;
+    readonly pod: V1PodSpec;
+    readonly podLabels?: Readonly<Record<string, string>>;
+    readonly remove?: boolean;
+  },
 ): Promise<PodRunResult> {
   const { namespace, name, pod, seconds, schedulingSeconds = SCHEDULING_GRACE_SECONDS, remove = false } = run;
   // The deadline is set on the pod, because such a pod keeps its log. A pod that exceeds its Job's deadline is deleted.
@@ -218,7 +223,7 @@ export async function runOneOffJob(
   const { batch } = createKubernetesClient(access);
   // Each run has a unique name, so it never has to wait for an earlier Job to be deleted.
   const job = `${name}-${Date.now().toString(36)}`;
-  const labels = oneOffPodLabels(job);
+  const labels = { ...run.podLabels, ...oneOffPodLabels(job) };
   const body: unknown = {
     metadata: { name: job, labels: { [RUN_LABEL]: name } },
     spec: {

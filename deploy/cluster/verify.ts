@@ -2,7 +2,9 @@
  * Checks the health of a running platform by rerunning the verification from its last deployment. It does not need the
  * Pulumi engine.
  */
+
 import type { V1PodSpec } from "@kubernetes/client-node";
+import { POLICY_PROBE_LABEL } from "../../components/shared/labels.ts";
 import { formatProblem } from "../../components/shared/settings/problem.ts";
 import { type HealthCheckExpectations, VERIFY_HEALTH_FLAG } from "../../components/verify/health.ts";
 import { type VerifyInput, verifyCommand } from "../../components/verify/job/index.ts";
@@ -192,6 +194,7 @@ function runChecks(
     namespace,
     name: "verify",
     pod,
+    podLabels: { [POLICY_PROBE_LABEL]: "true" },
     seconds,
     schedulingSeconds,
     tailLines: FULL_LOG_LINES,

@@ -15,6 +15,7 @@ import { describeUnfinishedDeployment, explainAbsence } from "./deploymentFindin
 import { findFailedJobs } from "./failedJobs.ts";
 import { findProblems, findWarnings, type StatusFacts } from "./findings.ts";
 import { type KafkaView, readKafka } from "./kafka.ts";
+import { findUnusableListenerSecrets } from "./listenerSecrets.ts";
 import { describeMissingObjects, findMissingObjects } from "./missingObjects.ts";
 import { listNeededObjects, type NeededObject } from "./neededObjects.ts";
 import { listMissingNodes, readNodes, ZONES } from "./nodes.ts";
@@ -57,16 +58,16 @@ export async function collectStatus(
     const existing = await readNodes(context, pods);
     return { existing, ensemble: await readZooKeeperQuorum(context, sortNodes(existing)) };
   };
-  const [workloads, { existing, ensemble }, kafka, secretCertificates, { copies, errors }, [state]] = await Promise.all(
-    [
+  const [workloads, { existing, ensemble }, kafka, secretCertificates, listeners, { copies, errors }, [state]] =
+    await Promise.all([
       readWorkloads(context, pods),
       readServers(),
       readKafka(context),
       readSecretCertificates(context, pods),
+      findUnusableListenerSecrets(context, pods),
       readCertificateCopies(context.kubernetes, context.settings),
       readingState,
-    ],
-  );
+    ]);
   for (const error of errors) skip("the delivery of client certificates")(error);
   const deployment = state.status === "fulfilled" ? state.value : undefined;
   // A table of missing pods would hide that this may be the wrong cluster.
@@ -119,6 +120,7 @@ export async function collectStatus(
       ? [await explainAbsence(facts.deployment, context), ...failedJobs]
       : [
           ...findProblems(facts, context),
+          ...listeners.problems,
           ...delivery.problems,
           ...explainKafkaFailures(kafka, nodes, context),
           ...missing.problems,
@@ -132,6 +134,7 @@ export async function collectStatus(
     ...findOtherEnvironment(pods, context),
     ...findWarnings(facts, context),
     ...describeOutdatedPods(workloads, facts.deployment, context),
+    ...listeners.warnings,
     ...delivery.warnings,
     ...findExpiringCompanyCas(context.settings).map((message) => ({ message })),
   ];

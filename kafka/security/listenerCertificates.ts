@@ -54,3 +54,7 @@ export const listOwnCertificates = (
     ...listener,
     secret: certificate.secret ?? listenerCertificateName(settings.names.brokers, listener.name),
   }));
+
+/** Returns whether any listener takes its certificate from an existing Secret. */
+export const hasListenerSecrets = (settings: ListenerCertificatesView): boolean =>
+  listListenersWithCertificate(settings).some(({ source }) => source === "secret");

@@ -1,12 +1,20 @@
 /** Listeners serve certificates from existing Secrets, which are created late, renewed, broken and deleted. */
 import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
 import { createPrivateKey, X509Certificate } from "node:crypto";
+import { copyFileSync, rmSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { promisify } from "node:util";
 import { PatchStrategy, setHeaderOptions, type V1Secret } from "@kubernetes/client-node";
 import { EXPORTER_ENDPOINT } from "../../components/monitoring/job/endpoint.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { ensurePulumiEngine } from "../../local/index.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
+import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { loadRoles, startLoad } from "../support/clients/load.ts";
 import { kafkaTool } from "../support/cluster/kafkaTool.ts";
-import { pollUntil } from "../support/cluster/kube.ts";
+import { isPodReady, pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { renewCertificate } from "../support/cluster/renewCertificate.ts";
 import {
@@ -74,9 +82,51 @@ describe("listeners with certificates from existing Secrets", function () {
       served(PORTS.external, PUBLIC_HOST),
     ]);
   const expectedSerials = () => [corp, corp, external].map(serialOf);
+  const untilServedFromSecrets = () =>
+    untilUpdated("the Secrets are served", async () => String(await servedFromSecrets()) === String(expectedSerials()));
   const starts = async () => {
     const { metadata, status } = await platform.pods.get(POD);
     return [metadata?.uid, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount)];
+  };
+  const readMetrics = async () => {
+    const [exporter] = await platform.pods.untilReady("kafka-exporter", 1);
+    const url = `http://${exporter?.status?.podIP ?? ""}:${EXPORTER_ENDPOINT.port}${EXPORTER_ENDPOINT.paths.metrics}`;
+    return (await fetch(url, { signal: AbortSignal.timeout(10_000) })).text();
+  };
+  /** Waits until the exporter reports `count` listeners with an unusable Secret, each with this value of `serves`. */
+  const untilExported = (count: number, serves = "") =>
+    pollUntil(`${count} unusable Secrets ${serves}`, 90, async () => {
+      const samples = (await readMetrics()).match(/^kafka_listener_secret_unusable\{.*/gm) ?? [];
+      return samples.length === count && samples.every((sample) => sample.includes(`serves="${serves}"`));
+    });
+  /** Runs `restart` for the broker. The command reads stack files only from the project's folder. */
+  const runRestartCommand = async () => {
+    const { name, configFile } = platform.stack;
+    const env = {
+      ...process.env,
+      ...(await ensurePulumiEngine({ progress: () => undefined })).env,
+      KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig,
+      PULUMI_BACKEND_URL: `file://${join(dirname(configFile), "backend")}`,
+      PULUMI_CONFIG_PASSPHRASE: "test",
+    };
+    const copy = join(PROJECT_ROOT, `Pulumi.${name}.yaml`);
+    copyFileSync(configFile, copy);
+    try {
+      const args = ["deploy/command.mjs", "restart", name, POD, "--yes"];
+      return await promisify(execFile)(process.execPath, args, { cwd: PROJECT_ROOT, env });
+    } finally {
+      rmSync(copy);
+    }
+  };
+  const writeAndRead = async (port: number, ca: string) => {
+    const client = { ...(await platform.login("kafka-client-app")), brokers: [`${podHost()}:${port}`], tls: { ca } };
+    const load = await startLoad({ ...client, topic: TOPIC, ratePerSecond: 40, maxRecords: 400 });
+    const written = await load.more(20).then(
+      () => undefined,
+      (error: unknown) => error,
+    );
+    const { lost, missed } = await load.stop();
+    assert.deepEqual({ written, lost, missed }, { written: undefined, lost: [], missed: 0 });
   };
 
   before(async () => {
@@ -113,24 +163,15 @@ describe("listeners with certificates from existing Secrets", function () {
   });
   after(() => platform.close());
 
-  it("report that they are waiting for the Secrets, and then serve a PKCS #1 RSA key to TLS 1.2 clients", async () => {
+  it("start without the Secrets, with a warning, and then serve a PKCS #1 RSA key to TLS 1.2 clients", async () => {
     const rsa = issueCorp("kafka", undefined, RSA_KEY_OPTIONS);
     corp = { ...rsa, key: String(createPrivateKey(rsa.key).export({ type: "pkcs1", format: "pem" })) };
     external = serverCertificate(root, "kafka", [PUBLIC_HOST], undefined, RSA_KEY_OPTIONS);
-    const createSecretsLate = async () => {
-      const reported = /waits for a certificate: listener \w+ cannot use Secret [\w-]+: it does not exist/;
-      await pollUntil("the deployment reports the missing Secret", 240, () =>
-        Promise.resolve(reported.test(JSON.stringify(platform.events))),
-      );
-      await storeSecret(CORP_SECRET, corp);
-      await storeSecret(PUBLIC_SECRET, external);
-      await untilUpdated(
-        "the key stores exist",
-        async () => (await logOf("sidecar")).match(/wrote the key store/g)?.length === 3,
-      );
-    };
-    await Promise.all([platform.up(), createSecretsLate()]);
-    assert.deepEqual(await servedFromSecrets(), expectedSerials());
+    const { warnings } = await platform.up();
+    assert.match(JSON.stringify(warnings), /listener \w+ of kafka-0 cannot use Secret [\w-]+: it does not exist/);
+    await storeSecret(CORP_SECRET, corp);
+    await storeSecret(PUBLIC_SECRET, external);
+    await untilServedFromSecrets();
   });
 
   it("serve a renewed certificate with another subject and key type without a restart, while a client writes", async () => {
@@ -145,10 +186,7 @@ describe("listeners with certificates from existing Secrets", function () {
     try {
       corp = issueCorp("another subject");
       await storeSecret(CORP_SECRET, corp);
-      await untilUpdated(
-        "the renewal is served",
-        async () => String(await servedFromSecrets()) === String(expectedSerials()),
-      );
+      await untilServedFromSecrets();
       await load.more(50);
     } finally {
       assertIntactDelivery(await load.stop(), 50, "A listener's certificate is replaced in an existing Secret");
@@ -188,10 +226,49 @@ describe("listeners with certificates from existing Secrets", function () {
   it("are monitored by the exporter, which reports the expiry of the served certificate", async () => {
     const expiry = Date.parse(new X509Certificate(corp.cert).validTo) / 1000;
     const line = `not_after_timestamp_seconds{broker="0",listener="extra_office"} ${expiry}\n`;
-    const [exporter] = await platform.pods.untilReady("kafka-exporter", 1);
-    const url = `http://${exporter?.status?.podIP ?? ""}:${EXPORTER_ENDPOINT.port}${EXPORTER_ENDPOINT.paths.metrics}`;
-    await pollUntil(line, 60, async () =>
-      (await (await fetch(url, { signal: AbortSignal.timeout(10_000) })).text()).includes(line),
+    await pollUntil(line, 60, async () => (await readMetrics()).includes(line));
+    await untilExported(3, "previous");
+  });
+
+  it("keep `restart` from stopping a broker that would lose their certificates", async () => {
+    const running = await starts();
+    await assert.rejects(runRestartCommand(), ({ stdout, stderr }: { stdout: string; stderr: string }) => {
+      const output = `${stdout}${stderr}`.replaceAll(/\s+/g, " ");
+      assert.match(output, /kafka-0 must keep running, because listener \w+ of kafka-0 cannot use Secret/);
+      return true;
+    });
+    assert.deepEqual(await starts(), running);
+  });
+
+  it("let a deleted pod come back and serve its other listeners while the Secrets are unusable", async () => {
+    const [uid] = await starts();
+    await platform.pods.remove(POD);
+    await pollUntil("a new pod is Ready", 240, async () => {
+      const pod = await platform.pods.get(POD);
+      return pod.metadata?.uid !== uid && isPodReady(pod);
+    });
+    const platformCa = String(platform.outputs["ca"]);
+    const ofNodes = await served(PORTS.plain, podHost(), platformCa);
+    assert.doesNotMatch(ofNodes, /^refused/);
+    assert.equal(await served(PORTS.office, podHost(), platformCa), ofNodes);
+    for (const result of await servedFromSecrets()) assert.match(result, /^refused/);
+    await untilExported(3, "fallback");
+    await writeAndRead(PORTS.plain, platformCa);
+    const { problems } = await platform.stack.status();
+    assert.match(
+      JSON.stringify(problems),
+      /Listener EXTRA_OFFICE of kafka-0 cannot use Secret corp-tls: the certificate expired/,
     );
+  });
+
+  it("replace the fallback without a restart once the Secrets are repaired", async () => {
+    const running = await starts();
+    corp = issueCorp("repaired", undefined, RSA_KEY_OPTIONS);
+    await storeSecret(CORP_SECRET, corp);
+    await storeSecret(PUBLIC_SECRET, external);
+    await untilServedFromSecrets();
+    await writeAndRead(PORTS.apps, root.cert);
+    await untilExported(0);
+    assert.deepEqual(await starts(), running);
   });
 });

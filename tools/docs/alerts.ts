@@ -86,6 +86,10 @@ const CONDITIONS: Readonly<Record<AlertName, Condition>> = {
     "A certificate is overdue for renewal and expires within 14 days. If half of `certificates.renewBefore` is shorter, that is the limit instead.",
   KafkaServedCertificateExpiring:
     "A broker serves a certificate that has less than 16% of its lifetime left. [A short `renewBefore` lowers this limit](#a-broker-serves-an-old-certificate).",
+  KafkaListenerSecretUnusable: () =>
+    "A listener's Secret is missing or unusable, and a broker still serves the previous certificate.",
+  KafkaListenerWithoutCertificate: () =>
+    "A listener's Secret is missing or unusable, and a broker has no valid certificate from that Secret.",
   KafkaListenerSecretExpiring: (days) =>
     `A certificate from an existing Secret expires within ${days} days, and has less than a quarter of its lifetime left.`,
   KafkaCertificateDeliveryFailed: (hours) =>

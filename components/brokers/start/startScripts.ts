@@ -98,7 +98,6 @@ export const kafkaInitScript = memoizeByValue((input: InitScriptInput): string =
     ...(zookeeper && zookeeperScriptValues(input.distribution, zookeeper)),
     GATE_PORT: SIDECAR_CONTRACT.gatePort,
     CONVERTED_KEYSTORES: input.convertedKeystores,
-    PROBLEM_SUFFIX: SIDECAR_CONTRACT.keystoreProblemSuffix,
     NODE_ID_BASE: input.nodeIdBase,
     RELEASE: input.metadataVersion,
     STORAGE_TOOL: input.storageTool ?? imageDefaults.storage,

@@ -1,7 +1,7 @@
 /** Alerts on the brokers' infrastructure: disks, ZooKeeper, certificates and the metrics themselves. */
 
 import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
-import { listListenersWithCertificate } from "../../../kafka/security/listenerCertificates.ts";
+import { hasListenerSecrets, listListenersWithCertificate } from "../../../kafka/security/listenerCertificates.ts";
 import { usesTls } from "../../../kafka/security/modes.ts";
 import { runningPodsQuery } from "../../shared/alert.ts";
 import { SHARED_SERVICES } from "../../shared/services.ts";
@@ -12,6 +12,7 @@ import { onlyAfterFirstScrapePromql, tooFewNodesExpr } from "./cluster.ts";
 
 const SERVED_FROM = "kafka_certificate_not_before_timestamp_seconds";
 const SERVED_UNTIL = "kafka_certificate_not_after_timestamp_seconds";
+const SECRET_UNUSABLE = "kafka_listener_secret_unusable";
 /** The default lifetime of cert-manager's certificates. */
 const TYPICAL_LIFETIME_DAYS = 90;
 
@@ -204,12 +205,36 @@ export const INFRASTRUCTURE_ALERTS = {
     below: true,
     for: "1h",
     severity: "warning",
-    when: (stack) => secretListenersMatcher(stack) !== undefined,
+    when: hasListenerSecrets,
     expr: ({ of, stack }, threshold) => {
       const days = `min by (listener) (${of(SERVED_UNTIL, secretListenersMatcher(stack) ?? "")} - time()) / ${DAY_SECONDS}`;
       // Tools that renew short-lived certificates usually do so when a third of the lifetime is left.
       return `${days} < ${threshold} and on (listener) ${servedPercentLeft(of)} < 25`;
     },
+  },
+  KafkaListenerSecretUnusable: {
+    summary:
+      "Listener {{ $labels.listener }} cannot use Secret {{ $labels.secret }}, and keeps its previous certificate on {{ $value }} brokers",
+    runbook: "alerts.md#a-listeners-secret-is-unusable",
+    threshold: 0,
+    unit: "brokers",
+    for: "10m",
+    severity: "warning",
+    when: hasListenerSecrets,
+    expr: ({ of }, threshold) =>
+      `count by (listener, secret) (${of(SECRET_UNUSABLE, 'serves="previous"')}) > ${threshold}`,
+  },
+  KafkaListenerWithoutCertificate: {
+    summary:
+      "Listener {{ $labels.listener }} has no valid certificate from Secret {{ $labels.secret }} on {{ $value }} brokers",
+    runbook: "alerts.md#a-listeners-secret-is-unusable",
+    threshold: 0,
+    unit: "brokers",
+    for: "5m",
+    severity: "critical",
+    when: hasListenerSecrets,
+    expr: ({ of }, threshold) =>
+      `count by (listener, secret) (${of(SECRET_UNUSABLE, 'serves!="previous"')}) > ${threshold}`,
   },
   KafkaExporterDown: {
     summary: "The exporter is down, so consumer lag is not monitored",

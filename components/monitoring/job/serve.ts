@@ -13,6 +13,7 @@ import { readTopicCatalogues } from "./catalogues.ts";
 import { EXPORTER_ENDPOINT } from "./endpoint.ts";
 import { KafkaMetricsExporter } from "./exporter.ts";
 import { groupExclusionFilter } from "./groupFilter.ts";
+import { ListenerSecretMetrics } from "./listenerSecrets.ts";
 import { restoreDrillMetricFamily } from "./provenRestores.ts";
 import { ServedCertificateMetrics } from "./servedCertificates.ts";
 import { PROMETHEUS_CONTENT_TYPE } from "./textFormat.ts";
@@ -35,6 +36,8 @@ export interface MetricsExporterOptions {
   readonly volumes?: readonly DeclaredVolume[] | undefined;
   /** Maps each listener to the port on which the brokers serve a certificate. Defaults to none. */
   readonly servedPorts?: Readonly<Record<string, number>> | undefined;
+  /** The port of the brokers' sidecars. It is set only if a listener uses an existing Secret. */
+  readonly sidecarPort?: number | undefined;
   /** The folder with the times of the last successful restore drills. */
   readonly provenRestores?: string;
   /** The folder with the teams' catalogues. Defaults to none. */
@@ -59,10 +62,12 @@ export async function runMetricsExporter(
   };
   const disks = new DiskMetrics(log, readDeclaredVolumeBytes(options));
   const certificates = new ServedCertificateMetrics(log, options.servedPorts);
+  const listenerSecrets = new ListenerSecretMetrics(log, options.sidecarPort);
   const extraFamilies = () => [
     restoreDrillMetricFamily(options.provenRestores),
     ...disks.families(),
     ...certificates.families(),
+    ...listenerSecrets.families(),
   ];
   const catalogues = () => readTopicCatalogues(options.catalogues, log);
   const exporter = new KafkaMetricsExporter(
@@ -81,7 +86,7 @@ export async function runMetricsExporter(
       await connected(async (cluster) => {
         while (!stopped.aborted && login() === activeLogin) {
           const answered = await exporter.look(cluster);
-          if (answered) await Promise.all([disks.look(cluster), certificates.look(cluster)]);
+          if (answered) await Promise.all([disks, certificates, listenerSecrets].map((each) => each.look(cluster)));
           const pause = answered ? interval : Math.min(interval, RETRY_DELAY_MS);
           await sleep(pause, undefined, { signal: stopped }).catch(() => undefined);
         }

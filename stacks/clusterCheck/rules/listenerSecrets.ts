@@ -1,4 +1,4 @@
-/** Checks that the Secrets with the listeners' certificates exist, because a broker does not start without them. */
+/** Checks that the Secrets with the listeners' certificates exist, because a new broker pod cannot serve them otherwise. */
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
 
 export function listenerSecretProblems({ settings, needs, facts }: ClusterRuleInput): ClusterProblem[] {
@@ -16,7 +16,7 @@ export function listenerSecretProblems({ settings, needs, facts }: ClusterRuleIn
         found: `"${name}", and namespace ${namespace} has no such Secret`,
         expected: "an existing Secret with tls.crt and tls.key",
         remedy: isNewNamespace
-          ? `run ${command} as soon as the namespace exists, because the brokers wait for the Secret`
+          ? `run ${command} as soon as the namespace exists, because the listener's clients cannot connect until then`
           : `run ${command}, or correct the name`,
       };
     });

@@ -58,6 +58,16 @@ describe("the network policies of additional listeners", function () {
     );
   });
 
+  it("admit the exporter and all Jobs but the verify Job to the sidecars, if a listener uses an existing Secret", async () => {
+    const { world, sourcesOf } = await sourcesByPort(STACK);
+    const jobs = Object.keys(world.sources).filter((name) => name.startsWith("jobs: "));
+    const others = jobs.filter((name) => !name.includes("verify"));
+    assert.equal(others.length, jobs.length - 1);
+    assert.deepEqual(sourcesOf(9080), [...others, "kafka", "kafka-exporter"].sort());
+    const without = await sourcesByPort({ ...STACK, listeners: {} });
+    assert.deepEqual(without.sourcesOf(9080), ["kafka"]);
+  });
+
   it("admit nobody if a listener has no sources", async () => {
     const additional = { apps: STACK.listeners.additional.apps };
     const { world, sourcesOf } = await sourcesByPort({

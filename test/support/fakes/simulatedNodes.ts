@@ -113,6 +113,10 @@ export class SimulatedNodes {
   removedPods: readonly { readonly name: string; readonly deletionTimestamp?: string }[] = [];
   /** The claim templates of the StatefulSets. Only pods of the new template have these volumes. */
   newClaims: readonly string[] = [];
+  /** The containers in the old and the new pod template. */
+  containers: Readonly<Record<string, readonly object[]>> = {};
+  /** Returns the body of a sidecar's state. */
+  sidecarState: (pod: string, isOutdated: boolean) => string = () => "{}";
   /** The status of every Certificate. */
   certificate: object | undefined;
   /** Returns the response that replaces the simulated one, for a request such as `POST kafka-2`. */
@@ -183,7 +187,10 @@ export class SimulatedNodes {
     const call = (target: { readonly host?: string }, name: string) =>
       Promise.resolve().then(() => this.#kafka(target.host, name));
     const cluster = { call } as unknown as KafkaClusterClient;
-    return { api: this.api, cluster, lease, checks, say: (line) => this.lines.push(line) };
+    // A pod's address is its name.
+    const readSidecar = (pod: string) =>
+      Promise.resolve().then(() => this.sidecarState(pod, this.outdated.includes(pod)));
+    return { api: this.api, cluster, lease, checks, readSidecar, say: (line) => this.lines.push(line) };
   }
 
   /** Runs `body` while `Date.now` returns the simulated time. */
@@ -241,7 +248,8 @@ export class SimulatedNodes {
       const replicas = this.sets.find((set) => set.name === name)?.replicas;
       const status = { observedGeneration: 2, updateRevision: "new", replicas, ...this.setStatus };
       const volumeClaimTemplates = this.newClaims.map((claim) => ({ metadata: { name: claim } }));
-      return found({ metadata: { generation: 2 }, spec: { replicas, volumeClaimTemplates }, status });
+      const template = { spec: { containers: this.containers["new"] } };
+      return found({ metadata: { generation: 2 }, spec: { replicas, volumeClaimTemplates, template }, status });
     }
     if (name === undefined) return found({ items: this.removedPods.map((metadata) => ({ metadata })) });
     const pod = this.#pods.find((each) => each.name === name);
@@ -267,9 +275,11 @@ export class SimulatedNodes {
         ...(deletedAt !== undefined && { deletionTimestamp: formatTime(deletedAt) }),
       },
       spec: {
+        containers: this.containers[revision],
         volumes: (revision === "new" ? this.newClaims : []).map((name) => ({ name, persistentVolumeClaim: {} })),
       },
       status: {
+        podIP: pod.name,
         conditions: [
           { type: "Ready", status: READY.includes(state) ? "True" : "False", lastTransitionTime },
           { type: "PodScheduled", status: state === "unschedulable" ? "False" : "True", message: "Insufficient cpu" },

@@ -64,6 +64,11 @@ export const servedCertificateSeries = (from: number, to: number, listener = "ex
   ),
 });
 
+const unusableSecretSeries = (serves: string): PromtoolSeries => ({
+  [`kafka_listener_secret_unusable{broker="0",listener="extra_office",secret="corp-tls",serves="${serves}"}`]:
+    constantSeries(1),
+});
+
 export const HEALTHY_SERIES: PromtoolSeries = {
   [requests("Produce", 3)]: growingSeries(60),
   [requests("Metadata", 0)]: growingSeries(1),
@@ -268,6 +273,8 @@ export const FAULT_SERIES_BY_ALERT: Readonly<Record<string, PromtoolSeries>> = {
   KafkaCertificateExpiring: { [CERTIFICATE]: constantSeries(5 * SECONDS_PER_DAY) },
   KafkaServedCertificateExpiring: servedCertificateSeries(-42, 5),
   KafkaListenerSecretExpiring: servedCertificateSeries(-340, 25, "extra_office"),
+  KafkaListenerSecretUnusable: unusableSecretSeries("previous"),
+  KafkaListenerWithoutCertificate: unusableSecretSeries("fallback"),
   KafkaExporterDown: { [up("kafka-exporter", "kafka-exporter-abc")]: constantSeries(0) },
   KafkaExporterCannotReachBrokers: { [EXPORTER_POLL]: constantSeries(0), "kafka_brokers{}": null },
   KafkaDeploymentDown: deployment("schema-registry", 2, 0),

@@ -8,6 +8,7 @@ import type { PrometheusRecordingRule } from "../../../components/monitoring/ale
 import { KafkaMetricsExporter } from "../../../components/monitoring/job/exporter.ts";
 import { clusterMetricFamilies } from "../../../components/monitoring/job/families.ts";
 import { EndOffsetHistory } from "../../../components/monitoring/job/history.ts";
+import { ListenerSecretMetrics } from "../../../components/monitoring/job/listenerSecrets.ts";
 import { restoreDrillMetricFamily } from "../../../components/monitoring/job/provenRestores.ts";
 import { ServedCertificateMetrics } from "../../../components/monitoring/job/servedCertificates.ts";
 import { teamMetricFamilies } from "../../../components/monitoring/job/topicList.ts";
@@ -62,6 +63,7 @@ export function exposedMetricMatcher(
     ...teamMetricFamilies(nothing, []).map(({ name }) => name),
     ...new DiskMetrics(() => undefined).families().map(({ name }) => name),
     ...new ServedCertificateMetrics(() => undefined).families().map(({ name }) => name),
+    ...new ListenerSecretMetrics(() => undefined).families().map(({ name }) => name),
     ...recorded.map(({ record }) => record),
   ]);
   const [, list = ""] = metricsReporterProperties(stack).entries.find(([key]) => key === METRICS_ALLOWLIST_KEY) ?? [];

@@ -7,6 +7,7 @@ import { enabledComponentPods } from "../../../components/enabled.ts";
 import { activeNetworkFlows, componentNetworkFlows } from "../../../components/networkPolicies/flows.ts";
 import { sharesNamespaceWithClients } from "../../../components/networkPolicies/policies.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { POLICY_PROBE_LABEL } from "../../../components/shared/labels.ts";
 import { listKubernetesObjects, type PlatformObject } from "../../../components/shared/objects.ts";
 import { componentSpecsForSettings } from "../../../stacks/contents.ts";
 import { ALL_COMPONENTS_STACK, ALL_STACKS } from "../../support/mocks/stacks.ts";
@@ -87,7 +88,11 @@ describe("with network policies every pod of a stack", () => {
           (peer === "clients" && sharesNamespaceWithClients(stack) && sources[source]?.namespace === own);
         const isStated = (source: string, to: string, port: number) =>
           flows.some(
-            (flow) => flow.to === to && flow.ports.includes(port) && flow.from.some((peer) => isPeer(peer, source)),
+            (flow) =>
+              flow.to === to &&
+              flow.ports.includes(port) &&
+              flow.from.some((peer) => isPeer(peer, source)) &&
+              !(flow.exceptPolicyProbe && POLICY_PROBE_LABEL in (sources[source]?.labels ?? {})),
           );
         for (const { name, template } of pods) {
           const { labels } = template.metadata;

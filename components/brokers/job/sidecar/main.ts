@@ -9,7 +9,7 @@ import type { TokenKeySources } from "../../../../kafka/security/tokens.ts";
 import { type ListenerSecretFiles, SIDECAR_CONTRACT } from "../../sidecarContract.ts";
 import { createSidecarClusterReader } from "./clusterView.ts";
 import { createSafeShutdownGate } from "./gate.ts";
-import { watchListenerSecrets } from "./listenerSecrets.ts";
+import { ListenerKeystores } from "./listenerSecrets.ts";
 import { localServerLoggers, watchLogLevels } from "./logLevels.ts";
 import { watchLostVoter } from "./lostVoter.ts";
 import { schedulePeriodicGc } from "./memory.ts";
@@ -59,9 +59,9 @@ const clusterView = createSidecarClusterReader(parseLocalKafkaNode(file, readFil
 const gate = createSafeShutdownGate(clusterView, { budget: seconds * 1000, log });
 const { encrypted = [], controller } = clusterView.node;
 // The Kafka container waits for these key stores before it starts the server.
-const { [SIDECAR_CONTRACT.listenerSecrets]: listenerSecrets } = process.env;
-if (listenerSecrets !== undefined)
-  await watchListenerSecrets(JSON.parse(listenerSecrets) as ListenerSecretFiles[], encrypted, log);
+const { [SIDECAR_CONTRACT.listenerSecrets]: listenerSecrets = "[]" } = process.env;
+const keystores = new ListenerKeystores(JSON.parse(listenerSecrets) as ListenerSecretFiles[], clusterView.node, log);
+await keystores.watch();
 if (controller) {
   // This does nothing in a static quorum, where a node cannot come back as a different replica.
   void watchLostVoter(clusterView, log);
@@ -74,10 +74,8 @@ const logLevelFiles = {
   applied: "/dev/shm/kafka-platform-log-levels",
 };
 void watchLogLevels(logLevelFiles, localServerLoggers(clusterView.node), log);
-const checks = [
-  watchReadiness(clusterView, gate, log),
-  watchCertificateRenewals(encrypted, (listener) => clusterView.reload(listener), log),
-];
+const renewals = watchCertificateRenewals(encrypted, (listener) => clusterView.reload(listener), log);
+const checks = [watchReadiness(clusterView, gate, log), renewals];
 node.sidecar = {
   readiness: {
     get reasons() {
@@ -88,4 +86,5 @@ node.sidecar = {
   serving: () => clusterView.serving(),
   leaving: () => isLeaving,
   isQuorumGone: () => isQuorumGone(clusterView),
+  listenerProblems: () => keystores.problems(renewals),
 };

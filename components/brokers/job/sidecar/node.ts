@@ -37,6 +37,8 @@ export interface LocalKafkaNode {
   readonly dynamic?: { readonly listener: string; readonly bootstrap: readonly number[] } | undefined;
   /** The node's TLS listeners, if any. */
   readonly encrypted?: readonly TlsListener[];
+  /** Reads the current contents of the key store with the nodes' certificate. It is unset if no listener uses TLS. */
+  readonly readKeystore?: () => string;
   /** The credentials and TLS options for connecting to other brokers, if they require any. */
   readonly peers?: Pick<NodeEndpoint, "login" | "tls">;
 }
@@ -140,6 +142,7 @@ export function parseLocalKafkaNode(
     },
     peers: brokerSecurity,
     encrypted,
+    ...(encrypted.length > 0 && { readKeystore: () => readStoreFile(KEYSTORE) }),
   };
 }
 

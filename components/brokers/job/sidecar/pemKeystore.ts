@@ -22,6 +22,17 @@ const SERVER_AUTH_USAGE = "1.3.6.1.5.5.7.3.1";
 const PEM_CERTIFICATE = /-----BEGIN CERTIFICATE-----[^-]*(?:-----END CERTIFICATE-----)?/g;
 
 /**
+ * The first line of a key store that holds the nodes' certificate in place of a Secret's. PEM parsers skip it. It is
+ * part of the file, so that a sidecar that restarts at any moment still knows what the file holds.
+ */
+const FALLBACK_HEADER = "# fallback\n";
+
+export const buildFallbackKeystore = (nodeKeystore: string): string => FALLBACK_HEADER + nodeKeystore;
+export const isFallbackKeystore = (keystore: string): boolean => keystore.startsWith(FALLBACK_HEADER);
+
+export class HostMismatchError extends Error {}
+
+/**
  * Returns the text of the key store.
  * @param host the host that the listener advertises
  * @throws Error that reports why Kafka or its clients could not use the Secret. It never quotes the key.
@@ -43,22 +54,23 @@ export async function buildPemKeystore(data: TlsSecretData, host: string, now = 
   assertOrderedChain(chain);
   assertSignedByChain(leaf, chain.slice(1));
   assertValidForServers(leaf, now);
-  assertCoversHost(leaf, host);
   // The detour through a JSON Web Key names the curve, even if the original key lists its parameters.
   const normalized = createPrivateKey({ key: key.export({ format: "jwk" }), format: "jwk" });
   const keystore = [normalized.export({ type: "pkcs8", format: "pem" }), ...chain].map(String).join("");
   // The sidecar itself loads the key store when it checks which certificate the listener serves.
   orThrow(() => createSecureContext({ key: keystore, cert: keystore }), "the certificate cannot be used for TLS");
+  // This check comes last, so that a mismatch implies that the Secret suits a pod that advertises another host.
+  assertCoversHost(leaf, host);
   return keystore;
 }
 
-/** @throws Error unless the certificate's alternative names include the host, which may be an IP address */
+/** @throws HostMismatchError unless the certificate's alternative names include the host, which may be an IP address */
 export function assertCoversHost(certificate: X509Certificate, host: string): void {
   const address = host.replace(/^\[(.*)\]$/, "$1");
   const match = isIP(address) === 0 ? certificate.checkHost(host, { subject: "never" }) : certificate.checkIP(address);
   if (match !== undefined) return;
   const names = certificate.subjectAltName ?? "no host";
-  throw new Error(`the certificate is for ${names}, expected the advertised host ${host}`);
+  throw new HostMismatchError(`the certificate is for ${names}, expected the advertised host ${host}`);
 }
 
 function assertSupportedKey(key: KeyObject): void {

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { TlsListener } from "./node.ts";
-import { assertCoversHost } from "./pemKeystore.ts";
+import { assertCoversHost, isFallbackKeystore } from "./pemKeystore.ts";
 import { isResponseTimeout, openKafkaConnection } from "./protocol/kafkaConnection.ts";
 import type { NodeReadiness } from "./readiness.ts";
 
@@ -20,6 +20,17 @@ const TIMES_MS = {
 const MAX_DOUBLINGS = 5;
 type Times = typeof TIMES_MS;
 type Reload = (listener: TlsListener) => Promise<void>;
+
+export interface ListenerLoadState {
+  /** The contents of the key store that the listener was last seen to serve, followed by those of the trust store. */
+  readonly loaded?: string | undefined;
+  /** Why the listener does not serve the current files. A server that is merely slow has no failure. */
+  readonly failure?: string | undefined;
+}
+
+export interface CertificateRenewals extends NodeReadiness {
+  loadState(listenerName: string): ListenerLoadState;
+}
 
 /**
  * Makes the listener reload its files, unless their contents equal `loaded`.
@@ -37,7 +48,9 @@ export async function ensureCertificateLoaded(
   // Import this lazily, so that a plaintext node saves the memory.
   const { X509Certificate } = await import("node:crypto");
   const mounted = new X509Certificate(cert);
-  if (listener.certifiedHost !== undefined) assertCoversHost(mounted, listener.certifiedHost);
+  // The fallback need not cover the host, and the node must become ready with it.
+  if (listener.certifiedHost !== undefined && !isFallbackKeystore(cert))
+    assertCoversHost(mounted, listener.certifiedHost);
   // Reload on the first check too, because the files may have changed since startup, and a dynamic config may override
   // the path.
   await reload(listener);
@@ -68,7 +81,7 @@ export function watchCertificateRenewals(
   reload: Reload,
   log: (line: string) => void,
   times: Times = TIMES_MS,
-): NodeReadiness {
+): CertificateRenewals {
   const loaded = new Map<TlsListener, string>();
   const lastErrors = new Map<TlsListener, string>();
   const awaited = () => listeners.filter((listener) => listener.certifiedHost !== undefined && !loaded.has(listener));
@@ -77,7 +90,8 @@ export function watchCertificateRenewals(
   const neverReloaded = new Set(listeners);
   // A reload is expensive, so a server that is too slow for the handshake after it is not asked to reload again.
   const accepted = new Map<TlsListener, string>();
-  let timeouts = 0;
+  const failures = new Map<TlsListener, string>();
+  const timedOutInRound = new Set<TlsListener>();
   const reloadAndNote: Reload = async (listener) => {
     const { cert, ca } = listener.tls();
     if (accepted.get(listener) === cert + ca) return;
@@ -87,32 +101,41 @@ export function watchCertificateRenewals(
   };
   const check = async (listener: TlsListener) => {
     const before = loaded.get(listener);
-    const current = await ensureCertificateLoaded(listener, before, reloadAndNote, times.reload).catch(
-      (error: unknown) => {
-        if (isResponseTimeout(error)) timeouts += 1;
-        else accepted.delete(listener);
-        const line = `certificate of ${listener.name}: ${error instanceof Error ? error.message : String(error)}`;
-        if (line !== lastErrors.get(listener)) log(line);
-        lastErrors.set(listener, line);
-        return before;
-      },
-    );
-    if (current === undefined || current === before) return;
-    loaded.set(listener, current);
-    lastErrors.delete(listener);
-    log(`${listener.name} serves the ${before === undefined ? "mounted" : "renewed"} certificate`);
+    try {
+      const current = await ensureCertificateLoaded(listener, before, reloadAndNote, times.reload);
+      lastErrors.delete(listener);
+      failures.delete(listener);
+      if (current === before) return;
+      loaded.set(listener, current);
+      log(`${listener.name} serves the ${before === undefined ? "mounted" : "renewed"} certificate`);
+    } catch (error) {
+      const message = error instanceof Error ? error.message : String(error);
+      if (isResponseTimeout(error)) timedOutInRound.add(listener);
+      else {
+        accepted.delete(listener);
+        failures.set(listener, message);
+      }
+      const line = `certificate of ${listener.name}: ${message}`;
+      if (line !== lastErrors.get(listener)) log(line);
+      lastErrors.set(listener, line);
+    }
   };
   const keepChecking = async () => {
+    let doublings = 0;
     for (;;) {
-      const earlierTimeouts = timeouts;
+      timedOutInRound.clear();
       for (const listener of listeners) await check(listener);
-      timeouts = timeouts > earlierTimeouts ? Math.min(earlierTimeouts + 1, MAX_DOUBLINGS) : 0;
+      doublings = timedOutInRound.size > 0 ? Math.min(doublings + 1, MAX_DOUBLINGS) : 0;
       const isStarting = neverReloaded.size > 0 || awaited().length > 0;
-      await sleep((isStarting ? times.starting : times.period) * 2 ** timeouts, undefined, { ref: false });
+      await sleep((isStarting ? times.starting : times.period) * 2 ** doublings, undefined, { ref: false });
     }
   };
   if (listeners.length > 0) void keepChecking();
   return {
+    loadState(listenerName) {
+      const listener = listeners.find(({ name }) => name === listenerName);
+      return listener ? { loaded: loaded.get(listener), failure: failures.get(listener) } : {};
+    },
     get reasons() {
       return awaited().map(
         (listener) => lastErrors.get(listener) ?? `certificate of ${listener.name}: not checked yet`,

@@ -1,6 +1,6 @@
 /** The sidecar's two HTTP servers. The status server is open to other pods, and the gate server is local to the pod. */
 import type { Server } from "node:net";
-import { SIDECAR_CONTRACT } from "../../sidecarContract.ts";
+import { type ListenerSecretProblem, SIDECAR_CONTRACT } from "../../sidecarContract.ts";
 import type { SafeShutdownGate } from "./gate.ts";
 import { createMinimalHttpServer, type SidecarHttpResponse } from "./http.ts";
 import type { NodeReadiness } from "./readiness.ts";
@@ -13,6 +13,7 @@ export interface SidecarState {
   readonly leaving: () => boolean;
   /** Resolves to whether the stopping server is waiting for a quorum that no longer exists. */
   readonly isQuorumGone: () => Promise<boolean>;
+  readonly listenerProblems?: () => Promise<readonly ListenerSecretProblem[]>;
 }
 
 /** The request handlers, by path. */
@@ -38,7 +39,7 @@ const GATE_STARTUP_ROUTES: Routes = {
 type GetSidecarState = () => SidecarState | undefined;
 
 /**
- * Creates the read-only server for the kubelet and peers. The caller must call `listen`.
+ * Creates the read-only server for the kubelet, peers, restart Jobs and the exporter. The caller must call `listen`.
  * @param sidecar returns undefined until the node is prepared
  */
 export const createStatusServer = (sidecar: GetSidecarState): Server =>
@@ -60,17 +61,19 @@ const createRoutedServer = (
     return handler?.() ?? { status: 404, text: `expected one of ${Object.keys(routes).join(", ")}\n` };
   });
 
-const statusRoutes = ({ readiness, gate, serving, leaving }: SidecarState): Routes => ({
+const statusRoutes = ({ readiness, gate, serving, leaving, listenerProblems }: SidecarState): Routes => ({
   ...LIVENESS_ROUTES,
   [SIDECAR_CONTRACT.paths.ready]: () =>
     readiness.reasons.length === 0 ? ok("ready\n") : unavailable(`${readiness.reasons.join("\n")}\n`),
   [SIDECAR_CONTRACT.paths.state]: async () => {
     // Peers cannot rely on a server that does not accept connections, whatever the cause.
     const up = await serving().catch(() => false);
+    // Peers need the rest of the state to stop safely, even if a key store cannot be read.
+    const problems = await listenerProblems?.().catch(() => undefined);
     const state = gate.state();
     // A crashed container runs no preStop hook, so report it as stopping, or other stopping peers would wait for it.
     const stopping = state.stopping || (leaving() && !up);
-    return ok(JSON.stringify({ ...state, stopping, serving: up }));
+    return ok(JSON.stringify({ ...state, stopping, serving: up, listenerProblems: problems }));
   },
 });
 

@@ -6,12 +6,13 @@ import { reportJobProblem } from "../../../shared/runtime/jobProblem.ts";
 import { guardedByLease, openLease, runWithLease } from "../../../shared/runtime/lease.ts";
 import { runDeploymentStep } from "../deploymentStep.ts";
 import type { RestartOutdatedInput, RestartRequestedInput } from "../index.ts";
+import { ListenerSecretGuard } from "./listenerSecrets.ts";
 import { selectOutdatedPods } from "./outdated.ts";
 import { drainRemovedPods } from "./removedPods.ts";
 import { selectRequestedPods } from "./requested.ts";
 import { RESTART_REQUEST_TIMEOUT_MS, reportRestart, restartGroups } from "./restart.ts";
 import { RESTART_RUNBOOK } from "./runbook.ts";
-import { listPodRefs } from "./target.ts";
+import { findPods, listPodRefs } from "./target.ts";
 
 export async function restartOutdatedPods(
   { checks, remainingBrokers, ...group }: RestartOutdatedInput,
@@ -30,8 +31,18 @@ export async function restartOutdatedPods(
     },
     RESTART_REQUEST_TIMEOUT_MS,
   );
-  if (result.ignored.length > 0)
-    await reportJobProblem(() => api, `${result.ignored.join("; ")}; see ${RESTART_RUNBOOK}`, out);
+  const warnings = result.ignored.length > 0 ? [`${result.ignored.join("; ")}; see ${RESTART_RUNBOOK}`] : [];
+  // A broker becomes Ready without a usable Secret, so the deployment would otherwise succeed without a word.
+  if (group.role === "brokers" && result.problems.length === 0) {
+    const guard = new ListenerSecretGuard({ api, say: out.progress });
+    const unusable = await findPods(api, group.sets)
+      .then((pods) => guard.describeProblems(pods))
+      // The restart has succeeded, so a failure to read a warning must not fail the Job.
+      .catch(() => []);
+    for (const line of unusable) out.line(`Warning: ${line}`);
+    warnings.push(...unusable);
+  }
+  if (warnings.length > 0) await reportJobProblem(() => api, warnings.join("; "), out);
   return reportRestart(result, out);
 }
 

@@ -14,6 +14,8 @@ import { hasWaitedForUnrelatedPod, isStuck, type PodHistory } from "./patience.t
 export interface RestartTarget {
   /** Returns all pods of the role, in the order in which they should restart. */
   readPods(): Promise<readonly NodePod[]>;
+  /** Returns why pods must keep running until a person acts, by pod name. It does not protect a pod that is not Ready. */
+  findRefusals?(): Promise<ReadonlyMap<string, string>>;
   /**
    * Chooses the pod to stop next.
    * @returns the pod, or the reasons why no candidate may stop now
@@ -136,7 +138,11 @@ class RestartRun {
 
     // A pod that is not Ready comes first, because every other pod would have to wait for it.
     const unready = candidates.filter(({ isReady }) => !isReady);
-    const choice = await this.#target.choose(unready.length > 0 ? unready : candidates, pods);
+    const refusals = checks && unready.length === 0 ? await this.#target.findRefusals?.() : undefined;
+    const allowed = candidates.filter(({ name }) => refusals?.has(name) !== true);
+    const [refusal] = candidates.flatMap(({ name }) => refusals?.get(name) ?? []);
+    if (allowed.length === 0 && refusal !== undefined) return { problems: [refusal] };
+    const choice = await this.#target.choose(unready.length > 0 ? unready : allowed, pods);
     return "name" in choice ? this.#stop([choice]) : { waiting: choice };
   }
 

@@ -6,6 +6,7 @@ import type { OperationsLease } from "../../../shared/runtime/lease.ts";
 import type { NodeRole } from "../../names.ts";
 import { readEnsembleState } from "../preflight/ensemble.ts";
 import { returnLeadership } from "./leadership.ts";
+import { ListenerSecretGuard, type ListenerSecretsContext } from "./listenerSecrets.ts";
 import type { RestartTarget } from "./loop.ts";
 import type { NodePod, PodJson, PodStatus } from "./nodePod.ts";
 import { deletePod, evictPod, explainPodStatus, isEvictionUnsupported, readPod } from "./pods.ts";
@@ -42,7 +43,7 @@ export type PodSelector<Set extends NodeSetRef = NodeSetRef> = (
   pods: readonly FoundPod<Set>[],
 ) => Promise<readonly Pick<NodePod, "restartReason" | "required" | "mayStopUnready">[]>;
 
-export interface RestartContext {
+export interface RestartContext extends Pick<ListenerSecretsContext, "readSidecar"> {
   readonly api: ApiServerClient;
   readonly cluster: KafkaClusterClient;
   readonly lease: OperationsLease;
@@ -68,6 +69,12 @@ export const listPodRefs = <Set extends NodeSetRef>(sets: readonly Set[]): Omit<
     Array.from({ length: set.replicas }, (_, ordinal) => ({ name: `${set.name}-${ordinal}`, set, ordinal })).reverse(),
   );
 
+export const findPods = <Set extends NodeSetRef>(
+  api: ApiServerClient,
+  sets: readonly Set[],
+): Promise<FoundPod<Set>[]> =>
+  Promise.all(listPodRefs(sets).map(async (ref) => ({ ...ref, pod: await readPod(api, ref.name) })));
+
 export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
   readonly #context: RestartContext;
   readonly #group: NodeGroup<Set>;
@@ -75,6 +82,9 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
   /** The node id of each pod that Kafka can be asked about. */
   readonly #ids = new Map<string, number>();
   readonly #missingSince = new Map<string, number>();
+  readonly #listenerSecrets: ListenerSecretGuard;
+  /** The pods as the current round has read them. */
+  #found: readonly FoundPod<Set>[] = [];
   #rejectedSince: number | undefined;
   #electedAt = 0;
   /** Since when all pods have been Ready without an answer about the quorum. */
@@ -84,15 +94,15 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     this.#context = context;
     this.#group = group;
     this.#select = select;
+    this.#listenerSecrets = new ListenerSecretGuard(context);
     for (const { name, set, ordinal } of listPodRefs(group.sets))
       if (set.firstId !== undefined) this.#ids.set(name, set.firstId + ordinal);
   }
 
   async readPods(): Promise<NodePod[]> {
     const { api, lease } = this.#context;
-    const found = await Promise.all(
-      listPodRefs(this.#group.sets).map(async (ref) => ({ ...ref, pod: await readPod(api, ref.name) })),
-    );
+    const found = await findPods(api, this.#group.sets);
+    this.#found = found;
     const selected = await this.#select(found);
     // Hold the Lease while waiting too, because a rebalance would otherwise keep the replicas out of sync.
     if (selected.some(({ restartReason }) => restartReason !== undefined)) await lease.confirm();
@@ -125,6 +135,10 @@ export class NodeGroupTarget<Set extends NodeSetRef> implements RestartTarget {
     const id = this.#ids.get(name);
     const live = id === undefined ? undefined : await readLiveBrokerIds(this.#context.cluster).catch(() => undefined);
     return live?.every((other) => other !== id) ?? false;
+  }
+
+  findRefusals(): Promise<ReadonlyMap<string, string>> {
+    return this.#listenerSecrets.findRefusals(this.#found);
   }
 
   async choose(candidates: readonly NodePod[], pods: readonly NodePod[]): Promise<NodePod | string[]> {

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { type AddressInfo, createServer as createTcpServer, type Server } from "node:net";
 import { createServer } from "node:tls";
 import type { V1Pod } from "@kubernetes/client-node";
+import { SIDECAR_CONTRACT } from "../../../../components/brokers/sidecarContract.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { checkListenerCertificates } from "../../../../deploy/cluster/network/listenerChecks.ts";
 import { createStatusContext } from "../../../../deploy/status/context.ts";
@@ -163,6 +164,29 @@ describe("the certificates that listeners present", function () {
     assert.match(
       (await expiryProblems())[0]?.message ?? "",
       /^Brokers present an expired certificate from Secret corp-tls\./,
+    );
+  });
+
+  it("make the status warn about an unusable Secret, and report a problem for a broker with the fallback", async () => {
+    const names = ["kafka-0", "kafka-1", "kafka-2"];
+    const containers = [{ name: "sidecar", env: [{ name: SIDECAR_CONTRACT.listenerSecrets }] }];
+    api.objects["pods"] = names.map((name) => Object.assign(kafkaPod(name), { spec: { containers } }));
+    // The sidecar of the third broker belongs to an earlier release.
+    for (const [index, serves] of ["previous", "fallback", undefined].entries()) {
+      const problem = { listener: "EXTRA_OFFICE", secret: "corp-tls", reason: "it is damaged", serves };
+      const response = `HTTP/1.1 200 OK\r\n\r\n${JSON.stringify({ listenerProblems: serves && [problem] })}`;
+      const server = createTcpServer((socket) => socket.once("data", () => socket.end(response)));
+      await listen(server, []);
+      api.ports.set(`kafka-${index}:${SIDECAR_CONTRACT.port}`, (server.address() as AddressInfo).port);
+    }
+    const { warnings, problems } = await status();
+    assert.deepEqual(
+      [warnings, problems].map((findings) =>
+        findings.map(({ message }) => message).filter((text) => text.startsWith("Listener")),
+      ),
+      ["kafka-0", "kafka-1"].map((pod) => [
+        `Listener EXTRA_OFFICE of ${pod} cannot use Secret corp-tls: it is damaged.`,
+      ]),
     );
   });
 

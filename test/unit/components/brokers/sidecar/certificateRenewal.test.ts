@@ -4,6 +4,7 @@ import type { AddressInfo } from "node:net";
 import { createServer as createNetServer } from "node:net";
 import { createServer, type Server } from "node:tls";
 import { parseLocalKafkaNode, type TlsListener } from "../../../../../components/brokers/job/sidecar/node.ts";
+import { buildFallbackKeystore } from "../../../../../components/brokers/job/sidecar/pemKeystore.ts";
 import { ResponseTimeoutError } from "../../../../../components/brokers/job/sidecar/protocol/kafkaConnection.ts";
 import { reloadCertificatesRequest } from "../../../../../components/brokers/job/sidecar/protocol/requests.ts";
 import { KafkaResponseReader } from "../../../../../components/brokers/job/sidecar/protocol/wire.ts";
@@ -158,6 +159,28 @@ describe("renewed certificates", () => {
       /for DNS:b2\.corp\.test, expected the advertised host b3\./,
     );
   });
+
+  it("need not match the advertised host if they are the fallback, so that the broker becomes ready", async () => {
+    const { state, listener, reload } = await port("EXTERNAL", HOST);
+    Object.assign(state, { mounted: { ...ofAnotherHost, key: buildFallbackKeystore(ofAnotherHost?.key ?? "") } });
+    assert.equal(await ensureCertificateLoaded(listener, undefined, reload), listener.tls().cert);
+  });
+
+  it("have a failure while the server rejects them, which ends if the previous files come back", async () => {
+    const { state, listener, reload } = await port("EXTERNAL", HOST);
+    const renewals = watchCertificateRenewals([listener], reload, () => undefined, {
+      period: 20,
+      starting: 20,
+      reload: 500,
+    });
+    const loadState = () => renewals.loadState("EXTERNAL");
+    const loaded = await pollUntil("the first load", 10, () => Promise.resolve(loadState().loaded));
+    Object.assign(state, { mounted: second, fails: true });
+    assert.match(await pollUntil("the failure", 10, () => Promise.resolve(loadState().failure)), /serves serial/);
+    assert.equal(loadState().loaded, loaded);
+    state.mounted = first;
+    await pollUntil("the end of the failure", 10, () => Promise.resolve(loadState().failure === undefined));
+  }).timeout(40_000);
 
   it("are reloaded as soon as a starting server answers, and not only after a whole period", async () => {
     const { listener, reload } = await port("CLIENT");

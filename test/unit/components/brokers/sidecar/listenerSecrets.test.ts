@@ -4,11 +4,9 @@ import { createPrivateKey } from "node:crypto";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import {
-  syncListenerKeystore,
-  watchListenerSecrets,
-} from "../../../../../components/brokers/job/sidecar/listenerSecrets.ts";
+import { ListenerKeystores } from "../../../../../components/brokers/job/sidecar/listenerSecrets.ts";
 import { buildPemKeystore } from "../../../../../components/brokers/job/sidecar/pemKeystore.ts";
+import type { ListenerLoadState } from "../../../../../components/brokers/job/sidecar/renewal.ts";
 import type { ListenerSecretFiles } from "../../../../../components/brokers/sidecarContract.ts";
 import { pollUntil } from "../../../../support/cluster/kube.ts";
 import {
@@ -136,7 +134,16 @@ describe("a listener's certificate from an existing Secret", () => {
     let files: ListenerSecretFiles;
     let lines: string[];
     const log = (line: string) => lines.push(line);
-    const sync = () => syncListenerKeystore(files, HOST, log);
+    let ofNodes: SignedCertificate;
+    let keystores: ListenerKeystores;
+    const node = {
+      encrypted: ["EXTERNAL", "EXTRA_OFFICE"].map((name) => ({ name, certifiedHost: HOST })),
+      readKeystore: () => ofNodes.key + ofNodes.cert,
+    };
+    const restartSidecar = () => (keystores = new ListenerKeystores([files], node, log));
+    const sync = () => keystores.sync();
+    const problems = (state: ListenerLoadState = {}) => keystores.problems({ loadState: () => state });
+    const served = async (state?: ListenerLoadState) => (await problems(state)).map(({ serves }) => serves);
     const mount = ({ key, cert }: SignedCertificate) => {
       writeFileSync(join(files.folder, "tls.key"), key);
       writeFileSync(join(files.folder, "tls.crt"), cert);
@@ -147,22 +154,62 @@ describe("a listener's certificate from an existing Secret", () => {
       const folder = mkdtempSync(join(tmpdir(), "listener-secret-"));
       files = { listener: "EXTRA_OFFICE", secret: "corp-tls", folder, keystore: join(folder, "outside-office.pem") };
       lines = [];
+      ofNodes = issue(["localhost"]);
+      restartSidecar();
     });
     afterEach(() => {
       rmSync(files.folder, { recursive: true });
     });
 
-    it("with a reason for the start script until the Secret exists", async () => {
+    it("with the nodes' certificate as a fallback until the Secret exists", async () => {
       await sync();
-      assert.deepEqual(written(), ["outside-office.pem.problem"]);
-      assert.match(
-        readFileSync(`${files.keystore}.problem`, "utf8"),
-        /^listener EXTRA_OFFICE cannot use Secret corp-tls: it does not exist .* or it has no key tls\.crt$/,
-      );
+      assert.ok(contains(ofNodes));
+      assert.equal(statSync(files.keystore).mode & 0o007, 0);
+      const reason = "it does not exist in the pod's namespace, or it has no key tls.crt";
+      assert.deepEqual(await problems(), [
+        { listener: "EXTRA_OFFICE", secret: "corp-tls", reason, serves: "fallback", isHostMismatch: false },
+      ]);
       mount(valid);
       await sync();
-      assert.deepEqual(written(), ["outside-office.pem"]);
-      assert.equal(statSync(files.keystore).mode & 0o007, 0);
+      assert.ok(contains(valid));
+      assert.deepEqual([written(), await problems()], [["outside-office.pem"], []]);
+    });
+
+    it("by a restarted sidecar, which renews a fallback but never replaces a Secret's certificate with it", async () => {
+      await sync();
+      ofNodes = issue(["localhost"]);
+      await restartSidecar().sync();
+      assert.deepEqual([contains(ofNodes), await served()], [true, ["fallback"]]);
+      mount(valid);
+      await sync();
+      mount(issue(["another.test"]));
+      await restartSidecar().sync();
+      assert.ok(contains(valid));
+      assert.partialDeepStrictEqual(await problems(), [{ serves: "previous", isHostMismatch: true }]);
+    });
+
+    it("and reports that the previous certificate has expired", async () => {
+      const expired = issue([HOST], [-2, -1]);
+      writeFileSync(files.keystore, expired.key + expired.cert);
+      mount(expired);
+      await sync();
+      assert.deepEqual(await served(), ["expired"]);
+    });
+
+    it("and reports a certificate that passes the checks, but that Kafka does not load", async () => {
+      await sync();
+      const fallback = readFileSync(files.keystore, "utf8");
+      mount(valid);
+      await sync();
+      const loaded = readFileSync(files.keystore, "utf8");
+      assert.deepEqual(await served({ loaded: fallback, failure: "old serial" }), ["fallback"]);
+      assert.deepEqual(await served({ loaded, failure: "bad trust store" }), []);
+      mount(issue());
+      await sync();
+      assert.deepEqual(await served({ loaded }), [], "the reload is still to come");
+      assert.partialDeepStrictEqual(await problems({ loaded, failure: "old serial" }), [
+        { serves: "previous", reason: "Kafka has not loaded the certificate: old serial" },
+      ]);
     });
 
     it("by replacing the file, and only if the Secret has changed", async () => {
@@ -187,6 +234,7 @@ describe("a listener's certificate from an existing Secret", () => {
       rmSync(join(files.folder, "tls.key"));
       await sync();
       assert.ok(contains(valid));
+      assert.deepEqual(await served(), ["previous"]);
       assert.equal(lines.length, 3);
       assert.match(lines[1] ?? "", /expired at .* The listener keeps its previous certificate/);
       assert.match(lines[2] ?? "", /has no key tls\.key/);
@@ -194,10 +242,9 @@ describe("a listener's certificate from an existing Secret", () => {
 
     it("in the background, even if another listener's key store cannot be written", async () => {
       const unwritable = { ...files, listener: "EXTERNAL", keystore: join(files.folder, "missing", "outside.pem") };
-      const listeners = ["EXTERNAL", "EXTRA_OFFICE"].map((name) => ({ name, certifiedHost: HOST }));
       mount(valid);
       const stopped = new AbortController();
-      await watchListenerSecrets([unwritable, files], listeners, log, { period: 20, signal: stopped.signal });
+      await new ListenerKeystores([unwritable, files], node, log).watch(20, stopped.signal);
       try {
         assert.ok(contains(valid));
         const renewed = issue();

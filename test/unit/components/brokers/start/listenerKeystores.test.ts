@@ -34,18 +34,18 @@ describe("a node whose listeners use existing Secrets", () => {
   const untilPrinted = (output: () => string, text: string) =>
     pollUntil(text, 10, () => Promise.resolve(output().includes(text)));
 
-  it("prints each of the sidecar's reasons once, and starts when all key stores exist", async () => {
+  it("starts when all key stores exist, and refers to the sidecar's log if that takes long", async () => {
     declare("apps", "office");
     writeFileSync(keystore("apps"), "pem");
-    writeFileSync(`${keystore("office")}.problem`, "it does not exist");
-    await whileStarting({}, async (output) => {
-      await untilPrinted(output, "waits for a certificate: it does not exist. Create or fix the Secret");
-      writeFileSync(`${keystore("office")}.problem`, "it has expired");
-      await untilPrinted(output, "it has expired");
+    // This makes the script poll without pausing.
+    mkdirSync(at("bin"), { recursive: true });
+    writeFileSync(at("bin", "sleep"), "#!/bin/sh\n", { mode: 0o755 });
+    await whileStarting({ PATH: `${at("bin")}:${process.env["PATH"] ?? ""}` }, async (output) => {
+      await untilPrinted(output, `waits for a certificate: the sidecar has not written ${keystore("office")}`);
       assert.match(output().trimEnd().split("\n").at(-1) ?? "", /^waits /, "up and status read the last line");
       writeFileSync(keystore("office"), "pem");
       await untilPrinted(output, "server starts");
-      assert.equal(output().match(/it does not exist/g)?.length, 1);
+      assert.equal(output().match(/waits for a certificate/g)?.length, 1);
     });
   }).timeout(40_000);
 
