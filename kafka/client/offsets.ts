@@ -10,6 +10,8 @@ import { assertNoKafkaError, TransientError } from "./retry.ts";
 /** The special timestamps that request the offset after the last record, and the offset of the first record. */
 export const [LATEST_TIMESTAMP, EARLIEST_TIMESTAMP] = [-1, -2];
 const [ANY_REPLICA, ANY_EPOCH] = [-1, -1];
+/** With this replica id, a follower answers too, and the answer includes the records above the high watermark. */
+const DEBUGGING_REPLICA = -2;
 const ISOLATION = { uncommitted: 0, committed: 1 } as const;
 /** A lookup by time reads each partition's index, so this limit keeps a request within its timeout. */
 const PARTITIONS_PER_REQUEST = 2_000;
@@ -92,11 +94,38 @@ export async function fetchAvailableOffsetsAtTime<P extends PartitionWithLeader>
   return new Map(known.map(({ asked: requested, offset }) => [requested, offset]));
 }
 
+/**
+ * Fetches the end of the log of individual replicas, whether they lead or follow. A replica is omitted if its broker does
+ * not answer, or has not created it yet.
+ */
+export async function fetchLogEndOffsets<R extends Omit<PartitionWithLeader, "leader">>(
+  cluster: KafkaClusterClient,
+  replicas: readonly R[],
+  brokerOf: (replica: R) => Leader | undefined,
+): Promise<Map<R, number>> {
+  const requests = replicas.map((replica) => ({
+    topic: replica.topic,
+    partition: replica.partition,
+    leader: brokerOf(replica),
+    replica,
+  }));
+  const results = await Promise.allSettled(
+    [...groupBy(requests, ({ leader }) => leader).values()].map((ofBroker) =>
+      listOffsets(cluster, ofBroker, LATEST_TIMESTAMP, "uncommitted", DEBUGGING_REPLICA),
+    ),
+  );
+  const answers = results.flatMap((result) => (result.status === "fulfilled" ? result.value : []));
+  return new Map(
+    answers.filter(({ errorCode }) => errorCode === 0).map(({ asked, offset }) => [asked.replica, offset]),
+  );
+}
+
 async function listOffsets<P extends PartitionWithLeader>(
   cluster: KafkaClusterClient,
   partitions: readonly P[],
   time: number,
   isolation: keyof typeof ISOLATION,
+  replicaId = ANY_REPLICA,
 ) {
   const results: { asked: P; errorCode: number; offset: number }[] = [];
   const wanted = { currentLeaderEpoch: ANY_EPOCH, timestamp: BigInt(time) };
@@ -108,7 +137,7 @@ async function listOffsets<P extends PartitionWithLeader>(
         name,
         partitions: topicPartitions.map(({ partition }) => ({ partitionIndex: partition, ...wanted })),
       }));
-      const { topics } = await cluster.call(leader, "ListOffsets", ANY_REPLICA, ISOLATION[isolation], request);
+      const { topics } = await cluster.call(leader, "ListOffsets", replicaId, ISOLATION[isolation], request);
       const byName = new Map(batch.map((entry) => [formatPartition(entry), entry]));
       for (const { name, partitions: responses } of topics)
         for (const { partitionIndex, errorCode, offset } of responses) {

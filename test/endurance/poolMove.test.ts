@@ -14,6 +14,7 @@ import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/c
 import { EMBEDDED_NETWORK } from "../../local/layout.ts";
 import { EMBEDDED_VERSIONS } from "../../local/versions.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
+import { type RunningExternalClients, startExternalClients } from "../support/clients/externalClients.ts";
 import { sampleIsr } from "../support/clients/isrSamples.ts";
 import { untilInSync } from "../support/clients/kafkaAdmin.ts";
 import { loadRoles, type RunningLoad, startLoad } from "../support/clients/load.ts";
@@ -25,7 +26,7 @@ import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { checkOutRelease } from "../support/engine/released.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
-const TOPIC = "orders";
+const [TOPIC, LIBRDKAFKA_TOPIC] = ["orders", "payments"];
 /** This topic holds enough data for the throttle to make each move last half a minute. */
 const BALLAST = { topic: "ballast", partitions: 12, recordsPerPartition: 32 };
 const NODE_PORTS = { bootstrap: 31_199, first: 31_200 };
@@ -49,8 +50,20 @@ const SETTINGS: SettingsInput = {
     rebalance: { throttle: "256Ki" },
   },
   controllers: { ...SELFMONITOR_STAGING.controllers, mode: "dedicated", replicas: 1 },
-  topics: { items: { [TOPIC]: { partitions: 6 }, [BALLAST.topic]: { partitions: BALLAST.partitions } } },
-  users: { items: { app: { roles: [...loadRoles(TOPIC), { role: "producer", topics: [BALLAST.topic] }] } } },
+  topics: {
+    items: {
+      [TOPIC]: { partitions: 6 },
+      [LIBRDKAFKA_TOPIC]: { partitions: 3 },
+      [BALLAST.topic]: { partitions: BALLAST.partitions },
+    },
+  },
+  users: {
+    items: {
+      app: {
+        roles: [...loadRoles(TOPIC), ...loadRoles(LIBRDKAFKA_TOPIC), { role: "producer", topics: [BALLAST.topic] }],
+      },
+    },
+  },
 };
 const fast = { firstId: 10, replicas: 3, storage: { class: "gp3", data: "2Gi" } };
 const spare = { firstId: SPARE_ID, replicas: 1 };
@@ -75,6 +88,7 @@ describe("a move from the default pool to other pools", function () {
   let platform: PlatformUnderTest;
   let restoreDns: (() => void) | undefined;
   let load: RunningLoad | undefined;
+  let librdkafka: RunningExternalClients | undefined;
   let isr: ReturnType<typeof sampleIsr> | undefined;
 
   async function asAdmin<T>(ask: (cluster: KafkaClusterClient) => Promise<T>): Promise<T> {
@@ -120,7 +134,8 @@ describe("a move from the default pool to other pools", function () {
 
   before(async () => {
     platform = await PlatformUnderTest.open("pool-move", SETTINGS);
-    restoreDns = useHosts(new Map([[EXTERNAL_NODE_HOST, EMBEDDED_NETWORK.node]]));
+    const hosts = new Map([[EXTERNAL_NODE_HOST, EMBEDDED_NETWORK.node]]);
+    restoreDns = useHosts(hosts);
     // This is the last release without broker pools.
     const release = await checkOutRelease("7152b08");
     try {
@@ -137,9 +152,15 @@ describe("a move from the default pool to other pools", function () {
     await fillBallast(client);
     load = await startLoad({ ...client, topic: TOPIC, ratePerSecond: 30, maxSeconds: 2_400 });
     isr = sampleIsr(client, TOPIC, 2);
+    const { data: secret = {} } = await platform.pods.core.readNamespacedSecret({
+      name: "kafka-client-app",
+      namespace: platform.clientNamespace,
+    });
+    const roots = String(platform.outputs["ca"]);
+    librdkafka = await startExternalClients({ secret, topic: LIBRDKAFKA_TOPIC, roots, hosts, onlyLibrdkafka: true });
   });
   after(async () => {
-    await Promise.allSettled([load?.stop(), isr?.stop()]);
+    await Promise.allSettled([load?.stop(), isr?.stop(), librdkafka?.close()]);
     restoreDns?.();
     await platform.close();
   });
@@ -202,5 +223,15 @@ describe("a move from the default pool to other pools", function () {
     );
     assert.ok(samples > 100, `${samples} samples`);
     assert.equal(mostBelowMinimum, 0);
+    // A throttled replica that holds back the high watermark would stall a partition for up to 30 seconds.
+    assert.ok(report.longestGapMs < 15_000, `a partition acknowledged nothing for ${report.longestGapMs} ms`);
+  });
+
+  it("has lost no record of a librdkafka producer", async () => {
+    const [report] = (await librdkafka?.stop()) ?? [];
+    assert.ok(report && report.acknowledged > 1_000);
+    // librdkafka may duplicate a record when a leader changes (see docs/client-settings.md).
+    console.log(`      librdkafka: ${report.duplicates.length} of ${report.acknowledged} records were duplicated`);
+    assert.deepEqual({ lost: report.lost, failed: report.failed }, { lost: [], failed: [] });
   });
 });

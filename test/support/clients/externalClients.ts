@@ -47,6 +47,8 @@ export interface ExternalClientsArgs {
   /** The PEM certificates that the applications use in place of the system's root certificates. */
   readonly roots: string;
   readonly hosts: ReadonlyMap<string, string>;
+  /** Set it to leave out the Java application. */
+  readonly onlyLibrdkafka?: boolean;
 }
 
 export async function startExternalClients({
@@ -54,6 +56,7 @@ export async function startExternalClients({
   topic,
   roots,
   hosts,
+  onlyLibrdkafka = false,
 }: ExternalClientsArgs): Promise<RunningExternalClients> {
   const folder = mkdtempSync(join(tmpdir(), "outside-"));
   const file = (name: string) => join(folder, name);
@@ -85,7 +88,10 @@ export async function startExternalClients({
     ...["-cp", join(kafka, "libs/*"), projectPath("test/support/java/OutsideLoad.java")],
   ];
   const python = ["env", `PYTHONPATH=${librdkafka}`, PYTHON, projectPath("test/support/python/outside_load.py")];
-  const all = [application("load-java", java, folder, topic), application("load-librdkafka", python, folder, topic)];
+  const all = [
+    ...(onlyLibrdkafka ? [] : [application("load-java", java, folder, topic)]),
+    application("load-librdkafka", python, folder, topic),
+  ];
   return {
     resolve,
     more: (records) => Promise.all(all.map((one) => one.after(one.more(records)))),

@@ -32,6 +32,8 @@ export interface FakeBrokers {
   readonly volumes: Map<number, number>;
   /** The bytes per second that producers wrote during the last hour, by `topic-partition`. Defaults to 0. */
   readonly writes: Map<string, number>;
+  /** The replicas, as `topic-partition:broker`, that are outside the ISR but have copied the whole log. */
+  readonly copied: Set<string>;
   /** Finalised level of metadata.version. */
   metadataLevel: number | undefined;
   /** The id of the quorum leader, or -1 if there is none. */
@@ -70,6 +72,7 @@ export function fakeBrokers(
     hosts: new Map(),
     configs: new Map(),
     calls: [],
+    copied: new Set(),
     onZooKeeper: new Map(),
     metadataLevel: undefined,
     volume: 0,
@@ -182,13 +185,16 @@ const HANDLERS: Record<string, (fake: FakeBrokers, args: readonly unknown[], tar
     return { errorCode: 0, results: [{ errorCode: 0, topics: held, ...sizes }] };
   },
   // Each offset stands for one byte of a partition's gibibyte, and the log starts at an offset that leaves room for an hour of writes.
-  ListOffsets: (fake, args) => ({
+  ListOffsets: (fake, args, target) => ({
     topics: (args[2] as { name: string; partitions: { partitionIndex: number; timestamp: bigint }[] }[]).map(
       ({ name, partitions }) => ({
         name,
         partitions: partitions.map(({ partitionIndex, timestamp }) => {
           const written = 3_600 * (fake.writes.get(`${name}-${partitionIndex}`) ?? 0);
-          const beforeEnd = timestamp === -1n ? 0 : timestamp < 0n ? 2 ** 30 : written;
+          const [key, id] = [`${name}-${partitionIndex}`, (target as { port: number }).port - 9092];
+          const isBehind =
+            args[0] === -2 && !fake.partitions.get(key)?.isr.includes(id) && !fake.copied.has(`${key}:${id}`);
+          const beforeEnd = timestamp === -1n && !isBehind ? 0 : timestamp < 0n ? 2 ** 30 : written;
           return { partitionIndex, errorCode: 0, offset: BigInt(2 ** 50 - beforeEnd) };
         }),
       }),

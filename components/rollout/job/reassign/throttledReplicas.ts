@@ -9,6 +9,7 @@ import { describeTopicConfigs } from "../../../../kafka/client/topicConfigs.ts";
 import { groupBy } from "../../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { addedReplicaIds, type PartitionMove, type PartitionPlacement } from "../planner/model.ts";
+import { CatchUpTracker } from "./catchingUp.ts";
 import { alterResourceConfigs, type ConfigAlteration } from "./configs.ts";
 import { type ClusterState, formatTopicPartition, type PartitionState } from "./state.ts";
 
@@ -80,6 +81,9 @@ export class ThrottledReplicaLists {
   readonly #listed = new Map<string, PartitionPlacement>();
   /** The topics that list `*`, because too many of their partitions are moving. */
   readonly #wildcardTopics = new Set<string>();
+  readonly #catchUp = new CatchUpTracker();
+  /** The new replicas that are no longer throttled although their partitions still move, by partition. */
+  readonly #released = new Map<string, readonly number[]>();
   #hasSwept = false;
 
   constructor(log: (line: string) => void = () => undefined) {
@@ -90,6 +94,13 @@ export class ThrottledReplicaLists {
   async add(cluster: KafkaClusterClient, state: ClusterState, moves: readonly PartitionMove[]): Promise<void> {
     await this.#sweep(cluster, state);
     const topics = byTopic(moves);
+    const keys = new Set(moves.map(partitionKey));
+    await this.#catchUp.observe(
+      cluster,
+      state,
+      state.partitions.filter((item) => keys.has(partitionKey(item))),
+    );
+    for (const key of keys) this.#released.delete(key);
     const [current, moving] = [await readThrottleLists(cluster, topics.keys()), byTopic(movingPartitions(state))];
     for (const move of moves)
       this.#listed.set(partitionKey(move), { ...move, replicas: [...move.from, ...addedReplicaIds(move)] });
@@ -110,7 +121,10 @@ export class ThrottledReplicaLists {
     await alterResourceConfigs(cluster, "controller", changes);
   }
 
-  /** Takes the partitions whose moves have ended off the lists. Call it with every new state, before more moves begin. */
+  /**
+   * Takes the partitions whose moves have ended off the lists, and the replicas that have nearly caught up. Call it with
+   * every new state, before more moves begin.
+   */
   async releaseFinished(cluster: KafkaClusterClient, state: ClusterState): Promise<void> {
     const moving = movingPartitions(state);
     if (moving.length > 0) await this.#sweep(cluster, state);
@@ -131,8 +145,50 @@ export class ThrottledReplicaLists {
     );
     await alterResourceConfigs(cluster, "controller", [...subtractions, ...replacements]);
     for (const topic of narrowed) this.#wildcardTopics.delete(topic);
-    for (const item of finished) this.#listed.delete(partitionKey(item));
+    for (const item of finished) {
+      this.#listed.delete(partitionKey(item));
+      this.#released.delete(partitionKey(item));
+      this.#catchUp.forget(item);
+    }
     for (const item of moving) if (!this.#listed.has(partitionKey(item))) this.#listed.set(partitionKey(item), item);
+    await this.#releaseNearlyInSync(
+      cluster,
+      state,
+      moving.filter(({ topic }) => !this.#wildcardTopics.has(topic)),
+    );
+  }
+
+  /**
+   * The leader's entry applies to all followers of a partition, so it is removed with the first such replica. The other new
+   * replicas remain limited by their own entries.
+   */
+  async #releaseNearlyInSync(
+    cluster: KafkaClusterClient,
+    state: ClusterState,
+    moving: readonly PartitionState[],
+  ): Promise<void> {
+    const nearlyInSync = groupBy(await this.#catchUp.findNearlyInSync(cluster, state, moving), ({ topic, partition }) =>
+      formatTopicPartition(topic, partition),
+    );
+    const due = moving.flatMap((item) => {
+      const released = this.#released.get(partitionKey(item)) ?? [];
+      const brokers = (nearlyInSync.get(partitionKey(item)) ?? [])
+        .map(({ broker }) => broker)
+        .filter((id) => !released.includes(id));
+      return brokers.length === 0 ? [] : [{ ...item, brokers: [...released, ...brokers] }];
+    });
+    const subtractions = [...byTopic(due)].flatMap(([topic, items]) =>
+      topicAlteration(
+        topic,
+        LIST_KEYS.map((name) => ({
+          name,
+          configOperation: SUBTRACT,
+          value: items.flatMap((item) => listEntries(item, name === LEADER ? item.replicas : item.brokers)).join(),
+        })),
+      ),
+    );
+    await alterResourceConfigs(cluster, "controller", subtractions);
+    for (const item of due) this.#released.set(partitionKey(item), item.brokers);
   }
 
   /** Unthrottles the partitions whose moves finished while no Job was watching. This happens once per run. */

@@ -79,6 +79,21 @@ describe("the lists of throttled replicas", function () {
     assert.deepEqual(seen, [["7:0", "7:1"]]);
   });
 
+  it("lose a new replica as soon as it has nearly caught up, but keep the replica that is still copying", async () => {
+    const fake = Object.assign(fakeBrokers(3, { "t-0": [0], "t-1": [0] }), { volume: 100 * GIB, pace: 3 });
+    fake.copied.add("t-0:1");
+    const seen = listsWhileMoving(fake, 2);
+    const moves = [0, 1].map((partition) => ({ topic: "t", partition, from: [0], replicas: [1, 2], bytes: GIB }));
+    await reassignAndWait(fake.cluster, moves, { retry: testRetryOptions(), throttle: MIB });
+    assert.deepEqual(
+      [seen[0], seen.at(-1)],
+      [
+        ["0:0,1:0", "0:1,0:2,1:1,1:2"],
+        ["1:0", "0:2,1:1,1:2"],
+      ],
+    );
+  });
+
   for (const partitions of [3, 600]) {
     it(`shrink to the last of ${partitions} partitions that a deployment moves at once`, async () => {
       const fake = uneven(partitions);
