@@ -7,7 +7,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
+import { readClientQuotas } from "../../components/balance/job/guard/quotaRequests.ts";
 import { type BalanceJobLocation, runBalanceJob } from "../../deploy/cluster/balance.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { cacheFolder } from "../../local/cache.ts";
 import { embeddedClusterPaths } from "../../local/layout.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
@@ -119,6 +121,8 @@ describe("rebalancing two unevenly loaded brokers while a client writes", functi
       namespace: platform.stack.namespace,
     });
     assert.match(log, /watching the volumes of brokers 0, 1\n$/);
+    const cluster = createKafkaClusterClient({ brokers: platform.client.brokers, security: { protocol: "PLAINTEXT" } });
+    assert.deepEqual(await readClientQuotas(cluster).finally(() => cluster.close()), []);
   });
 
   it("can be paused, and leaves no replication throttle behind", async () => {

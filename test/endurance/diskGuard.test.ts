@@ -9,7 +9,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { readClientQuotas } from "../../components/balance/job/guard/guard.ts";
 import { DEFAULT_THROTTLE_PACING } from "../../components/balance/job/guard/pacing.ts";
-import { currentDiskGuardProducerRate, withoutGuardQuotas } from "../../components/balance/job/guard/quotas.ts";
+import {
+  currentDiskGuardProducerRate,
+  hasMarkerQuotas,
+  withoutGuardQuotas,
+} from "../../components/balance/job/guard/quotas.ts";
 import { DiskMetrics } from "../../components/balance/job/metrics.ts";
 import {
   createKafkaClusterClient,
@@ -77,6 +81,7 @@ describe("the disk guard on a small volume", function () {
 
   it("throttles a producer that writes at full speed, even if its user has a quota, and the broker keeps running", async () => {
     assert.equal(await rate(), undefined);
+    assert.ok(hasMarkerQuotas(await readClientQuotas(cluster)), "a volume this small is always near its threshold");
     const { bytes } = await write(1_000 * MIB);
     await pollUntil("producers are throttled", 120, rate);
     await sleep(3_000);

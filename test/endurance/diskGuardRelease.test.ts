@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -18,9 +18,11 @@ import {
   removeGuardQuotas,
 } from "../../components/balance/job/guard/quotaRequests.ts";
 import { currentDiskGuardProducerRate } from "../../components/balance/job/guard/quotas.ts";
+import { MARKER_LINGER_MS } from "../../components/balance/job/guard/throttle.ts";
 import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { type SteadyProducer, SteadyProducers } from "../support/clients/steadyProducers.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
+import { measureSensorsPerClientId } from "../support/processes/quotaMeters.ts";
 
 const [MB, MIB, GIB] = [1e6, 2 ** 20, 2 ** 30];
 const PASSWORD = "only-for-this-test";
@@ -34,6 +36,7 @@ const [OF_USER, OF_CLIENT] = [{ user: "other" }, { user: "other", "client-id": "
 describe("producers that the disk guard has throttled", function () {
   this.timeout(300_000);
   let folder: string;
+  let libs: string;
   let brokers: LocalBrokers;
   let cluster: KafkaClusterClient;
   let java: SteadyProducers;
@@ -52,13 +55,13 @@ describe("producers that the disk guard has throttled", function () {
     guard?.stop.abort();
     await guard?.running;
   };
+  const call: KafkaClusterClient["call"] = (target, name, ...args) =>
+    name === "DescribeLogDirs" ? Promise.resolve(simulatedVolume() as never) : cluster.call(target, name, ...args);
+  const newGuard = () => new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
   const restartGuard = async () => {
     await stopGuard();
-    const call: KafkaClusterClient["call"] = (target, name, ...args) =>
-      name === "DescribeLogDirs" ? Promise.resolve(simulatedVolume() as never) : cluster.call(target, name, ...args);
     const stop = new AbortController();
-    const own = new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
-    guard = { stop, running: own.run((body) => body({ ...cluster, call }), stop.signal) };
+    guard = { stop, running: newGuard().run((body) => body({ ...cluster, call }), stop.signal) };
   };
   const declare = (quotas: readonly Names[]) =>
     alterProducerQuotas(
@@ -120,7 +123,7 @@ describe("producers that the disk guard has throttled", function () {
 
   before(async () => {
     folder = mkdtempSync(join(tmpdir(), "guard-release-"));
-    const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
+    libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
     const logins = ["shop", "team"].map((user) => `user_${user}="${PASSWORD}"`).join(" ");
     brokers = await startLocalBrokers({
       folder: join(folder, "brokers"),
@@ -168,6 +171,23 @@ describe("producers that the disk guard has throttled", function () {
     await cluster.close();
     await brokers.stop();
     rmSync(folder, { recursive: true, force: true });
+  });
+
+  // This test comes first, because before Kafka 4.2 a broker that has ever had a quota meters producers until it restarts.
+  it("cost the broker no meter for each client id, except while a volume is near the threshold", async () => {
+    const watching = newGuard();
+    const sensorsAfterCheck = async (percentFree: number, now: number, quotas: number) => {
+      volume = { total: 500 * GIB, percentFree };
+      await watching.look({ ...cluster, call }, now);
+      // The broker applies a changed quota shortly after it has accepted the change.
+      await sleep(2_000);
+      assert.equal((await readClientQuotas(cluster)).length, quotas);
+      return measureSensorsPerClientId(brokers, "one");
+    };
+    assert.equal(await sensorsAfterCheck(50, 0, 0), 0);
+    assert.equal(await sensorsAfterCheck(5.1, 10_000, 2), 2);
+    const keepsMetering = readdirSync(libs).some((name) => /^kafka-clients-(3\.|4\.[01]\.)/.test(name));
+    assert.equal(await sensorsAfterCheck(50, 10_000 + MARKER_LINGER_MS, 0), keepsMetering ? 2 : 0);
   });
 
   const slowAndFast = (): SteadyProducer[] => [

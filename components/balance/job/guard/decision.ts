@@ -25,8 +25,9 @@ const MIB = 2 ** 20;
 const FIRST_RATE_SECONDS = 20_000;
 /** The rate is halved this many times between the threshold and a full volume, unless it reaches the lowest rate before. */
 const HALVINGS = 10;
-/** The fastest rate at which producers are assumed to fill a volume. It determines the interval between checks. */
+/** The fastest rate at which producers are assumed to fill a volume. It determines how early the guard must act. */
 const MAX_FILL_BYTES_PER_SEC = 250 * MIB;
+const MIN_CHECK_DELAY_MS = 500;
 
 /**
  * Returns the bytes that must stay free. The percentage applies to the space that Kafka uses or could use, so a large
@@ -69,15 +70,31 @@ export function nextProducerRate(
   return target <= next ? next : current;
 }
 
+/** Returns the shortest time in which producers could fill any volume up to its threshold. */
+const msUntilThreshold = (volumes: readonly VolumeUsage[], percent: number): number =>
+  (1000 * Math.min(...volumes.map((volume) => volume.free - freeSpaceThreshold(volume, percent)))) /
+  MAX_FILL_BYTES_PER_SEC;
+
+/**
+ * Returns whether a volume could reach its threshold before marker quotas that were created at the next check would let
+ * the guard throttle. The current write rate is no guide, because a producer can start at any moment.
+ * @param meterMs how long the markers must exist before the guard can throttle
+ */
+export const isNearThreshold = (volumes: readonly VolumeUsage[], percent: number, meterMs: number): boolean =>
+  msUntilThreshold(volumes, percent) < meterMs + MIN_CHECK_DELAY_MS;
+
 /**
  * Returns the delay until the next check. It is too short for producers to use up the free space above the threshold.
+ * @param leadMs how long before a volume reaches the threshold the guard must notice that
  */
-export function nextDiskCheckDelayMs(volumes: readonly VolumeUsage[], percent: number, isThrottled: boolean): number {
+export function nextDiskCheckDelayMs(
+  volumes: readonly VolumeUsage[],
+  percent: number,
+  isThrottled: boolean,
+  leadMs = 0,
+): number {
   if (isThrottled || volumes.length === 0) return 5_000;
-  const seconds = Math.min(
-    ...volumes.map((volume) => (volume.free - freeSpaceThreshold(volume, percent)) / MAX_FILL_BYTES_PER_SEC),
-  );
-  return 1000 * Math.min(10, Math.max(0.5, seconds));
+  return Math.min(10_000, Math.max(MIN_CHECK_DELAY_MS, msUntilThreshold(volumes, percent) - leadMs));
 }
 
 /**

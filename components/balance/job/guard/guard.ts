@@ -134,7 +134,7 @@ export class DiskGuard {
     // Open connections outlive a revoked password, so only a restarted broker rejects it. Throwing makes `run` read the
     // credentials again.
     for (const error of errors) if (!isTransientError(error)) throw error;
-    return nextDiskCheckDelayMs(volumes, this.#input.free ?? 0, throttling.rate !== undefined);
+    return nextDiskCheckDelayMs(volumes, this.#input.free ?? 0, throttling.rate !== undefined, throttling.leadMs);
   }
 
   async #read(cluster: KafkaClusterClient, address: Address, now: number): Promise<void> {

@@ -60,6 +60,8 @@ const MARKERS: readonly Entity[] = [
 const isMarker = ({ entity }: ClientQuotaEntry): boolean =>
   entityNameFor(entity, "user") === DISK_GUARD_MARKER_QUOTA_NAME;
 
+export const hasMarkerQuotas = (entries: readonly ClientQuotaEntry[]): boolean => entries.some(isMarker);
+
 /** Filters out the guard's quotas and markers, because they are not drift and do not belong in a backup. */
 export const withoutGuardQuotas = <Entry extends ClientQuotaEntry>(entries: readonly Entry[]): Entry[] =>
   entries.flatMap((entry) => {
@@ -88,7 +90,7 @@ export function currentDiskGuardProducerRate(entries: readonly ClientQuotaEntry[
  * quota, without a limit. If only one kind of quota exists, the broker meters everybody by user, or by user and client id, and the
  * guard's quota would land on a meter that holds seconds of unthrottled writes. With a quota of each kind, the broker meters producers
  * without a quota by client id alone (`ClientQuotaManager.quotaMetricTags`), so the guard's quotas start on empty meters. The markers
- * are needed without other quotas too, because Kafka 3.9 remembers the kinds of deleted quotas until it restarts.
+ * are needed without other quotas too, because before Kafka 4.2 a broker remembers the kinds of deleted quotas until it restarts.
  */
 export function diskGuardMarkerQuotaChanges(
   entries: readonly ClientQuotaEntry[],

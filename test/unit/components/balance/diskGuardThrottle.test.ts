@@ -22,6 +22,8 @@ import { DiskGuardCluster, quotaEntry } from "../../../support/fakes/diskGuardCl
 const [MIB, GIB] = [2 ** 20, 2 ** 30];
 const LOWEST = minProducerRate(DEFAULT_THROTTLE_PACING);
 const OWN_RATE = quotaEntry({ user: "shop", "client-id": "batch" }, { producer_byte_rate: 1e8 });
+/** The percentage of 500 GiB that is free shortly before the threshold. */
+const NEAR = 5.5;
 const newGuard = (free: number | null = 5) =>
   new DiskGuard({ free, expand: null, throttle: null }, undefined, () => undefined);
 
@@ -41,11 +43,54 @@ function setUp() {
 }
 
 describe("the disk guard's throttle", () => {
-  it("keeps a hidden marker quota of each kind while nobody is throttled", async () => {
+  it("stores nothing while there is room, and a hidden marker quota of each kind near the threshold", async () => {
     const { fake, rateAt } = setUp();
-    assert.equal(await rateAt(0, 50), undefined);
+    await rateAt(0, 6);
+    assert.equal(fake.quotas.length, 0);
+    assert.equal(await rateAt(10, NEAR), undefined);
     const kinds = fake.quotas.map(({ entity }) => entity.map(({ entityType }) => entityType).join("+"));
     assert.deepEqual([kinds, withoutGuardQuotas(fake.quotas)], [["user", "user+client-id"], []]);
+  });
+
+  it("removes the markers ten minutes after they were last needed", async () => {
+    const { fake, rateAt } = setUp();
+    const counts: number[] = [];
+    for (const [second, percentFree] of [
+      [0, NEAR],
+      [300, 50],
+      [500, NEAR],
+      [1_099, 50],
+      [1_100, 50],
+      [1_110, 50],
+    ] as const) {
+      await rateAt(second, percentFree);
+      counts.push(fake.quotas.length);
+    }
+    assert.deepEqual(counts, [2, 2, 2, 2, 0, 0]);
+  });
+
+  it("removes the markers that an earlier guard has left, but not before it could have heard from every broker", async () => {
+    const { fake, rateAt, restart } = setUp();
+    await rateAt(0, NEAR);
+    restart();
+    await rateAt(5_000, 50);
+    assert.equal(fake.quotas.length, 2);
+    await rateAt(5_600, 50);
+    assert.equal(fake.quotas.length, 0);
+  });
+
+  it("starts within half a second of the threshold, whenever producers begin to write 250 MiB/s", async () => {
+    for (let startMs = 0; startMs < 10_000; startMs += 700)
+      for (const gib of [5, 7, 12]) {
+        const [fake, guard] = [new DiskGuardCluster(), newGuard()];
+        let free = gib * GIB;
+        for (let now = 0; free > 0 && currentDiskGuardProducerRate(fake.quotas) === undefined; ) {
+          free = gib * GIB - (Math.max(0, now - startMs) / 1000) * 250 * MIB;
+          fake.volumes.set(0, { total: 20 * GIB, free });
+          now += await guard.look(fake.cluster, now);
+        }
+        assert.ok(free >= GIB - 126 * MIB, `${free / MIB} MiB were left of ${gib} GiB after a start at ${startMs} ms`);
+      }
   });
 
   it("starts for a full broker that is too slow to list its replicas", async () => {
@@ -64,7 +109,7 @@ describe("the disk guard's throttle", () => {
   it("starts at once after a restart, but not just after a producer has lost its own quota", async () => {
     const { fake, rateAt, restart } = setUp();
     fake.quotas = [OWN_RATE];
-    await rateAt(0, 50);
+    await rateAt(0, NEAR);
     restart();
     assert.ok(await rateAt(1, 4));
     await rateAt(2, 50);
@@ -75,7 +120,7 @@ describe("the disk guard's throttle", () => {
 
   it("lowers the rate by at most a quarter in 13 s, also across restarts, down to the lowest rate", async () => {
     const { rateAt, restart } = setUp();
-    await rateAt(-60, 50);
+    await rateAt(-60, NEAR);
     const rates: number[] = [];
     for (let second = 0; second < 200; second++) {
       if (second === 30) restart();
@@ -88,7 +133,7 @@ describe("the disk guard's throttle", () => {
 
   it("resumes at the rate at which the previous throttling ended, even after a restart", async () => {
     const { rateAt, restart } = setUp();
-    await rateAt(-60, 50);
+    await rateAt(-60, NEAR);
     const first = await rateAt(0, 4.9);
     assert.equal(await rateAt(5, 8), undefined);
     restart();
@@ -120,7 +165,7 @@ describe("the disk guard's throttle", () => {
 
   it("lasts for five minutes after a full broker has gone, and no longer", async () => {
     const { fake, rateAt } = setUp();
-    await rateAt(-60, 50);
+    await rateAt(-60, NEAR);
     fake.volumes.set(1, { total: GIB, free: 100 * MIB });
     assert.equal(await rateAt(0, 50), LOWEST);
     fake.volumes.delete(1);
@@ -130,7 +175,7 @@ describe("the disk guard's throttle", () => {
   it("is set even if a broker rejects the guard's login and the check then fails", async () => {
     const { fake, rateAt } = setUp();
     fake.volumes.set(1, new NetworkError("connection refused"));
-    await rateAt(0, 50);
+    await rateAt(0, NEAR);
     fake.volumes.set(1, new AuthenticationError("revoked"));
     await assert.rejects(rateAt(20, 1), /revoked/);
     assert.ok(currentDiskGuardProducerRate(fake.quotas));
