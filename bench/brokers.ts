@@ -22,6 +22,8 @@ export interface LocalBrokerOptions {
   readonly heap?: string;
   /** Additional broker properties. */
   readonly properties?: Readonly<Record<string, string>>;
+  /** The rack of each broker, indexed by ordinal. By default the brokers have no racks. */
+  readonly racks?: readonly string[];
   /** Additional listeners, as a map from name to security protocol. */
   readonly listeners?: Readonly<Record<string, string>>;
   /** The `metadata.version` that the storage is formatted with. Defaults to the version of the jars. */
@@ -86,8 +88,10 @@ export async function startLocalBrokers(options: LocalBrokerOptions): Promise<Lo
     for (const ordinal of ports.keys()) {
       const home = join(folder, String(ordinal));
       mkdirSync(home, { recursive: true });
+      const rack = options.racks?.[ordinal];
       const properties = nodeProperties(ordinal, home, addresses, controller, {
         ...listenerProperties(ordinal, addresses, controller, further, options.listeners ?? {}),
+        ...(rack === undefined ? {} : { "broker.rack": rack }),
         ...options.properties,
       });
       writeFileSync(join(home, "server.properties"), properties);

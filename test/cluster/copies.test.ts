@@ -1,6 +1,6 @@
 /**
  * Changes the replication factor from 1 to 3 and then to 2 with the agent's `reconcile` command, on three real brokers
- * under load.
+ * under load. A rebalance then spreads the replicas of another topic over the brokers' two racks.
  */
 
 import assert from "node:assert/strict";
@@ -8,7 +8,10 @@ import { randomBytes } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { ProduceAcks, Producer } from "@platformatic/kafka";
+import type { BalanceReport } from "../../components/balance/job/balance.ts";
+import { balanceCommand } from "../../components/balance/job/index.ts";
 import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
+import { AGENT_EXIT_CODES } from "../../components/shared/runtime/exit.ts";
 import { renderBrokerConfigFile } from "../../components/topics/brokerConfigFile.ts";
 import { type ReconcileInput, reconcileCommand } from "../../components/topics/job/index.ts";
 import type { ReconcileReport } from "../../components/topics/job/reconcile.ts";
@@ -19,6 +22,7 @@ import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { brokerSettings, topicFacts } from "../support/clients/kafkaAdmin.ts";
 import { type RunningLoad, startLoad } from "../support/clients/load.ts";
 import { runTransactions } from "../support/clients/transactions.ts";
+import { pollUntil } from "../support/cluster/kube.ts";
 import { type AgentCluster, startAgentCluster } from "../support/processes/agentCluster.ts";
 
 const MIN_ISR = "min.insync.replicas";
@@ -83,7 +87,7 @@ describe("changing the replication factor on three real brokers", function () {
   };
 
   before(async () => {
-    kafka = await startAgentCluster(3);
+    kafka = await startAgentCluster(3, {}, ["a", "a", "b"]);
     await kafka.create(
       "orders",
       Array.from({ length: PARTITIONS }, () => [0]),
@@ -137,5 +141,31 @@ describe("changing the replication factor on three real brokers", function () {
     // A partition that rejected writes until its new replicas were in sync would only cause retries and no errors, so
     // check the longest pause too.
     assert.ok(report.longestGapMs < 4_000, `a partition took no records for ${report.longestGapMs} ms`);
+  });
+
+  it("spreads partitions that are in one rack with a scheduled rebalance, although the load is even", async () => {
+    const rebalance = (action: "plan" | "scheduled") => {
+      const input = { action, replicas: 3, volumeBytes: 2 ** 40, within: 10, throttle: null, keepFree: 0 };
+      return kafka.agent<BalanceReport>(...agentArgv(balanceCommand.withInput(input)));
+    };
+    await kafka.create("one.rack", [
+      [0, 1],
+      [1, 0],
+    ]);
+    const planned = await pollUntil("the dry run lists the new topic", 60, async () => {
+      const result = await rebalance("plan");
+      return result.report.plan?.rackRepair ? result : undefined;
+    });
+    assert.deepEqual(
+      [planned.code, planned.report.plan?.rackRepair?.partitions],
+      [AGENT_EXIT_CODES.drift, 2],
+      planned.lines.join("\n"),
+    );
+    const { code, report, lines } = await rebalance("scheduled");
+    assert.deepEqual([code, report.moved?.partitions], [0, 2], lines.join("\n"));
+    await pollUntil("each partition has one of its two replicas in rack b", 10, async () => {
+      const partitions = await kafka.replicasOf("one.rack");
+      return partitions.filter(({ replicas }) => replicas.length === 2 && replicas.includes(2)).length === 2;
+    });
   });
 });

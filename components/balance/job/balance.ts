@@ -1,13 +1,19 @@
 /**
- * The `balance` agent command. It reads the brokers' load, plans a rebalance and moves replicas so that no broker has
- * more than its share.
+ * The `balance` agent command. It reads the brokers' load, plans a rebalance and moves replicas so that each partition
+ * is spread over the racks and no broker has more than its share.
  */
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
-import { addedReplicaIds, type BalancePlan, type PartitionMove } from "../../rollout/job/planner/model.ts";
-import { planBalance } from "../../rollout/job/planner/plan.ts";
+import {
+  addedReplicaIds,
+  type BalancePlan,
+  type BrokerCapacity,
+  type PartitionLoad,
+  type PartitionMove,
+} from "../../rollout/job/planner/model.ts";
+import { planBalance, planRackRepair } from "../../rollout/job/planner/plan.ts";
 import { describeCordonedBroker, findCordonedBrokers, markCordonedBrokers } from "../../rollout/job/reassign/cordon.ts";
 import { readClusterLoad } from "../../rollout/job/reassign/load.ts";
 import { readClusterState } from "../../rollout/job/reassign/state.ts";
@@ -66,6 +72,22 @@ function takeLease(lease: OperationsLease, waitMs: number, retry: RetryOptions):
   });
 }
 
+/** @returns the plan, and whether it is worth printing */
+function planForAction(
+  brokers: readonly BrokerCapacity[],
+  partitions: readonly PartitionLoad[],
+  { action, within, keepFree }: BalanceInput,
+): { plan: BalancePlan; isShown: boolean } {
+  const goals = { ...createBalanceGoals(within, action === "scheduled"), keepFree };
+  const plan = planBalance(brokers, partitions, goals);
+  const skipsBalancing = action === "finish" || (action === "scheduled" && !isWorthBalancing(plan, within));
+  if (!skipsBalancing) return { plan, isShown: true };
+  const { rackRepair, ...figures } = plan;
+  // A partition that would not survive the loss of a zone is worth repairing, however even the load is.
+  if (action === "scheduled" && rackRepair) return { plan: planRackRepair(brokers, partitions, goals), isShown: true };
+  return { plan: { ...figures, moves: [], bytes: 0, after: plan.before }, isShown: false };
+}
+
 export async function rebalanceCluster(
   cluster: KafkaClusterClient,
   input: BalanceInput,
@@ -85,12 +107,16 @@ export async function rebalanceCluster(
     out.document(report);
     return code;
   };
-  const refuse = (reason: string) =>
-    finish(
-      AGENT_EXIT_CODES.refused,
-      { outcome: "refused", reason },
-      `refused: ${reason}; try again when that is resolved`,
-    );
+  // A scheduled run that gives way has not failed, so its Job must not raise an alert.
+  const skipScheduledRun = (holder: string) =>
+    finish(AGENT_EXIT_CODES.ok, { outcome: "refused", reason: holder }, `skipped: ${holder}; the next run tries again`);
+  const refuse = async (reason: string, plan?: BalanceReport["plan"]) => {
+    // A deployment stops brokers and sets throttles, so the obstacle is expected while another Job holds the Lease.
+    const holder = action === "scheduled" ? await takeLease(lease, 0, retry) : undefined;
+    if (holder !== undefined) return skipScheduledRun(holder);
+    const line = `refused: ${reason}${plan ? "" : "; try again when that is resolved"}`;
+    return finish(AGENT_EXIT_CODES.refused, { outcome: "refused", reason, ...(plan ? { plan } : {}) }, line);
+  };
   const state = await retryUntilDeadline("the replica assignments", shortRetry, () => readClusterState(cluster));
   // If a broker were missing, the plan would overload the other brokers.
   const reason =
@@ -111,13 +137,8 @@ export async function rebalanceCluster(
   const cordoned = await retryUntilDeadline("the list of cordoned brokers", shortRetry, () =>
     findCordonedBrokers(cluster, state.brokers),
   );
-  const fullPlan = planBalance(
-    markCordonedBrokers(brokers, cordoned),
-    partitions,
-    createBalanceGoals(within, action === "scheduled"),
-  );
-  const skipsMoves = action === "finish" || (action === "scheduled" && !isWorthBalancing(fullPlan, within));
-  const { moves, ...figures } = skipsMoves ? { ...fullPlan, moves: [], bytes: 0, after: fullPlan.before } : fullPlan;
+  const chosenPlan = planForAction(markCordonedBrokers(brokers, cordoned), partitions, input);
+  const { moves, ...figures } = chosenPlan.plan;
   const nearlyFull = findNearlyFullDisks(brokers, volumes, moves, input.keepFree);
   const plan = {
     ...figures,
@@ -125,7 +146,7 @@ export async function rebalanceCluster(
     ...(cordoned.length > 0 ? { cordoned } : {}),
     ...(nearlyFull.length > 0 ? { nearlyFull } : {}),
   };
-  if (!skipsMoves) for (const line of formatBalancePlan(fullPlan, within, throttle)) out.line(line);
+  if (chosenPlan.isShown) for (const line of formatBalancePlan(chosenPlan.plan, within, throttle)) out.line(line);
   if (action !== "finish") {
     for (const id of cordoned) out.line(describeCordonedBroker(id));
     for (const disk of nearlyFull)
@@ -144,8 +165,7 @@ export async function rebalanceCluster(
   const obstacle =
     (copies.length > 0 ? findForeignThrottle(rates, throttle) : undefined) ??
     (tooBusy && writes.problem([tooBusy], throttle));
-  if (obstacle !== undefined)
-    return finish(AGENT_EXIT_CODES.refused, { outcome: "refused", reason: obstacle, plan }, `refused: ${obstacle}`);
+  if (obstacle !== undefined) return refuse(obstacle, plan);
   if (action === "plan")
     return moves.length > 0
       ? finish(AGENT_EXIT_CODES.drift, { outcome: "planned", plan })
@@ -153,11 +173,12 @@ export async function rebalanceCluster(
 
   // Even a run without moves needs the Lease, because it elects leaders and removes throttles.
   const holder = await takeLease(lease, action === "finish" ? FINISH_LEASE_WAIT_MS : 0, retry);
-  if (holder !== undefined) return refuse(holder);
+  if (holder !== undefined) return action === "scheduled" ? skipScheduledRun(holder) : refuse(holder);
   const keepFree = (id: number) => input.keepFree * (brokers.find((broker) => broker.id === id)?.capacity ?? 0);
   const {
     outcome,
     reason: stopReason,
+    pausedBy,
     ...moved
   } = await executeBalancePlan(cluster, moves, {
     retry,
@@ -172,8 +193,10 @@ export async function rebalanceCluster(
   const summary = `${pluralize(moved.partitions, "partition")} reassigned, ${formatBytes(moved.bytes)} copied`;
   if (stopReason === undefined)
     return finish(AGENT_EXIT_CODES.ok, { outcome, plan, moved }, `done: ${summary}; no reassignment is running`);
+  const hasProgressed = moved.partitions > 0 || moved.bytes > 0;
+  const isRoutinePause = pausedBy === "lease" || (pausedBy === "timeout" && hasProgressed);
   return finish(
-    AGENT_EXIT_CODES.refused,
+    action === "scheduled" && isRoutinePause ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES.refused,
     { outcome, reason: stopReason, plan, moved },
     `${outcome}: ${stopReason}. ${summary}; the next run continues from here`,
   );

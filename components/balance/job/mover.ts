@@ -48,6 +48,8 @@ export interface BalanceExecutionOptions {
 export interface BalanceExecutionResult {
   readonly outcome: "done" | "paused" | "cancelled";
   readonly reason?: string;
+  /** Set if nothing has gone wrong, and the moves stopped only because another Job took the Lease or the time ran out. */
+  readonly pausedBy?: "lease" | "timeout";
   readonly partitions: number;
   readonly bytes: number;
 }
@@ -133,14 +135,16 @@ export async function executeBalancePlan(
     await runReassignmentLoop(guarded, { retry, throttle: options.throttle, keepsForeignRates: true }, step);
     if (cancelled === undefined) await electPreferredLeaders(guarded, retry);
   } catch (error) {
+    const pause = (reason: string, pausedBy: "lease" | "timeout"): BalanceExecutionResult =>
+      cancelled === undefined ? { ...finish("paused", reason), pausedBy } : finish("cancelled", cancelled);
     if (error instanceof LeaseLostError) {
       // The new holder would otherwise wait for these copies. The throttles stay, because it may already rely on them.
       const failure = await catchTransientError(cancelOwnCopies());
       if (failure !== undefined) retry.say(`could not cancel the running copies, so Kafka finishes them: ${failure}`);
-      return finish("paused", error.message);
+      return pause(error.message, "lease");
     }
     if (error instanceof PausedError) return finish("paused", error.message);
-    if (error instanceof ReassignmentTimeoutError) return finish("paused", "kafka.rebalance.timeout has expired");
+    if (error instanceof ReassignmentTimeoutError) return pause("kafka.rebalance.timeout has expired", "timeout");
     throw error;
   }
   return cancelled === undefined ? finish("done") : finish("cancelled", cancelled);

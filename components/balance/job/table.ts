@@ -7,6 +7,7 @@ import {
   type BalancePlan,
   type BrokerLoad,
   incomingBytesByBroker,
+  type RackRepair,
 } from "../../rollout/job/planner/model.ts";
 
 const COLUMNS: readonly (readonly [title: string, text: (load: BrokerLoad) => string])[] = [
@@ -29,7 +30,7 @@ export function formatBalancePlan(plan: BalancePlan, within: number, throttle: n
 }
 
 function summaryLines(
-  { moves, bytes, leastBytes, unbalanced }: BalancePlan,
+  { moves, bytes, leastBytes, unbalanced, rackRepair }: BalancePlan,
   within: number,
   throttle: number | null,
 ): string[] {
@@ -44,12 +45,22 @@ function summaryLines(
     unbalanced.length === 0 && leastBytes <= bytes ? ` No plan copies less than ${formatBytes(leastBytes)}.` : "";
   const lines = [
     copies.length > 0 && `${pluralize(copies.length, "partition")} to move: ${formatBytes(bytes)}${time}.${least}`,
+    ...(rackRepair ? rackRepairLines(rackRepair) : []),
     leaders > 0 && `${pluralize(leaders, "partition")} to get a new leader, which copies no data.`,
     unbalanced.length > 0 &&
       `No reassignment can balance broker ${unbalanced.join(", ")}, because of racks, the replication factor or large partitions. Add partitions or brokers.`,
   ].filter((line) => line !== false);
   return lines.length > 0 ? lines : [`Nothing to move: no busy broker is more than ${within} % over the average.`];
 }
+
+const rackRepairLines = ({ partitions, bytes, blocked }: RackRepair): string[] =>
+  [
+    partitions > 0 &&
+      `The moves spread ${pluralize(partitions, "partition")} with too many replicas in one zone, which takes ${formatBytes(bytes)}.`,
+    blocked > 0 &&
+      `${pluralize(blocked, "partition")} will still have too many replicas in one zone, because the other zones have no room or a replica is on a cordoned broker. ` +
+        "Add disk space or brokers to those zones, or remove the cordon.",
+  ].filter((line) => line !== false);
 
 const formatDuration = (seconds: number): string =>
   seconds < 120 ? `${Math.ceil(seconds)} s` : `${Math.round(seconds / 60)} min`;

@@ -8,7 +8,8 @@ export const rebalance: CommandDefinition = {
   name: "rebalance",
   summary: "Even out the brokers' disk usage and traffic",
   details:
-    "`rebalance` copies as little data as possible. If a broker is down or a deployment is running, it stops with exit code 3. " +
+    "`rebalance` also spreads partitions that have too many replicas in one zone. " +
+    "It copies as little data as possible. If a broker is down or a deployment is running, it stops with exit code 3. " +
     "Run it again later to continue. With --dry-run, it exits with 4 if anything would move.",
   stack: {},
   options: [

@@ -48,11 +48,12 @@ export function checkZones(
   // While dedicated controllers take over from combined nodes, the brokers have already left the quorum.
   const dedicated = sets.filter(({ pool }) => pool === undefined);
   const quorums = dedicated.length > 0 ? dedicated : sets.filter(({ votes }) => votes);
+  const advice = adviseOnSpreading(brokerZoneCount, nodeZones, racks);
   return [
     ...overview,
     ...quorums.flatMap((set) => checkQuorum(allZones.length === 0 && set.app === "kafka" ? byRack(set, racks) : set)),
     ...(brokerZoneCount === 1 ? [warnOfSingleBrokerZone()] : []),
-    ...(brokerZoneCount !== 1 && needsReplicaZoneReport(placement, settings) ? checkTopics(outcome) : []),
+    ...(brokerZoneCount !== 1 && needsReplicaZoneReport(placement, settings) ? checkTopics(outcome, advice) : []),
     ...checkRacks(settings, nodeZones, racks),
   ];
 }
@@ -116,7 +117,19 @@ function warnOfSingleBrokerZone(): UntimedCheckResult {
   return result("zone loss topics", TOPICS_TITLE, "warn", detail);
 }
 
-function checkTopics(outcome: ReplicaZoneOutcome | undefined): UntimedCheckResult[] {
+/** `rebalance` spreads replicas over the brokers' racks, so it helps only if these stand for enough real zones. */
+function adviseOnSpreading(zoneCount: number, nodeZones: BrokerZones, racks: BrokerZones): string {
+  const prerequisites = [
+    ...(Object.keys(racks).length === 0 ? ["enable rackAwareness"] : []),
+    ...(Object.entries(racks).some(([id, rack]) => (nodeZones[id] ?? rack) !== rack) ? ["correct the racks"] : []),
+    ...(zoneCount < 3 ? ["add brokers in a third zone"] : []),
+  ];
+  return prerequisites.length === 0
+    ? "Run `rebalance` to spread the replicas"
+    : `To spread the replicas, ${prerequisites.join(" and ")}, and then run \`rebalance\``;
+}
+
+function checkTopics(outcome: ReplicaZoneOutcome | undefined, advice: string): UntimedCheckResult[] {
   const topicResult = (state: UntimedCheckResult["state"], detail: string): UntimedCheckResult =>
     result("zone loss topics", TOPICS_TITLE, state, detail);
   if (!outcome || "error" in outcome) return [topicResult("skip", outcome?.error ?? NO_REPORT)];
@@ -125,7 +138,7 @@ function checkTopics(outcome: ReplicaZoneOutcome | undefined): UntimedCheckResul
     .sort(([left], [right]) => left.localeCompare(right))
     .map(([zone, found]) => `the loss of ${zone} would take ${formatTopics(found)} below min.insync.replicas`);
   const warnings = [
-    ...(losses.length > 0 ? [`${losses.join("; ")}. ${seeSection("Spread the replicas of a topic")}`] : []),
+    ...(losses.length > 0 ? [`${losses.join("; ")}. ${advice}`] : []),
     ...(withoutSpare.count > 0
       ? [
           `the loss of a single replica would take ${formatTopics(withoutSpare)} below min.insync.replicas. Raise the replication factor`,

@@ -42,10 +42,12 @@ export interface AgentCluster {
 /**
  * Starts brokers whose internal topics have a replication factor of 1.
  * @param properties additional broker properties
+ * @param racks the rack of each broker
  */
 export async function startAgentCluster(
   count: number,
   properties: Readonly<Record<string, string>> = {},
+  racks: readonly string[] = [],
 ): Promise<AgentCluster> {
   const folder = mkdtempSync(join(tmpdir(), "agent-cluster-"));
   const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
@@ -53,6 +55,7 @@ export async function startAgentCluster(
     folder: join(folder, "brokers"),
     libs,
     count,
+    racks,
     heap: "256m",
     properties: {
       ...SMALL_LOG_BROKER_CONFIG,

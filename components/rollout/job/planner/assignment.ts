@@ -145,16 +145,19 @@ export const hasReplicaInRack = (
   except: PlannedBroker | undefined,
 ): boolean => replicas.some((node) => node !== except && node.rack === rack);
 
+export const countReplicasInRack = ({ replicas }: PlannedPartition, rack: string): number =>
+  replicas.reduce((count, node) => count + (node.rack === rack ? 1 : 0), 0);
+
 /** Since 4.3.2, Kafka rejects a reassignment that keeps a replica on a cordoned broker, even if only the order changes. */
 export const hasCordonedReplica = ({ original }: PlannedPartition): boolean =>
   original.some(({ broker }) => broker.isCordoned === true);
 
 /**
- * Returns whether a replica can move. A move must not put two replicas on one broker, reduce the partition's number of
- * racks, or add a new replica to a broker that is at its maximum.
+ * Returns whether a replica can move. A move must not put two replicas on one broker, spread the partition less evenly
+ * over the racks, or add a new replica to a broker that is at its maximum.
  */
 export function canMoveReplica(item: PlannedPartition, from: PlannedBroker, to: PlannedBroker): boolean {
   if (hasCordonedReplica(item)) return false;
   if (item.replicas.includes(to) || (to.held.size >= to.maxReplicas && !item.original.includes(to))) return false;
-  return from.rack === to.rack || hasReplicaInRack(item, from.rack, from) || !hasReplicaInRack(item, to.rack, from);
+  return from.rack === to.rack || countReplicasInRack(item, to.rack) < countReplicasInRack(item, from.rack);
 }

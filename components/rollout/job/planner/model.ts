@@ -44,6 +44,8 @@ export interface BalanceGoals {
   readonly minDisk: number;
   /** Traffic below this rate, in bytes per second, never triggers a move. */
   readonly minRate: number;
+  /** The fraction of each volume that a repair of the rack spread must leave free. Defaults to 0.1. */
+  readonly keepFree?: number;
 }
 
 /** A change to a partition's replicas. `replicas` is the new list, and `from` is the current list. */
@@ -82,16 +84,27 @@ export interface BrokerLoad {
   readonly ofLimit: number;
 }
 
+export interface RackRepair {
+  /** The number of partitions that the plan spreads more evenly over the racks. */
+  readonly partitions: number;
+  /** The bytes that the repair copies. They are included in the plan's bytes. */
+  readonly bytes: number;
+  /** The number of partitions that stay unevenly spread, because of full disks or cordoned brokers. */
+  readonly blocked: number;
+}
+
 export interface BalancePlan {
   /** The moves, in the order in which they should start. */
   readonly moves: readonly PartitionMove[];
   readonly bytes: number;
-  /** The minimum number of bytes that any plan must copy to bring all brokers within their limits. */
+  /** The minimum number of bytes that any plan must copy to repair the rack spread and bring all brokers within their limits. */
   readonly leastBytes: number;
   readonly before: readonly BrokerLoad[];
   readonly after: readonly BrokerLoad[];
   /** The brokers that stay outside their limits because of racks, the replication factor or large partitions. */
   readonly unbalanced: readonly number[];
+  /** Absent if every partition is already spread as evenly as the racks allow. */
+  readonly rackRepair?: RackRepair;
 }
 
 export interface PlacementPlan {

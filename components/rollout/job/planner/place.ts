@@ -20,7 +20,7 @@ export function placeReplicas(assignment: ReplicaAssignment, slots: readonly Rep
       (item.ofTopic[node.index] ?? 0) - (node === from ? 1 : 0),
     ];
     const others = assignment.nodes.filter((node) => !item.replicas.includes(node));
-    const to = cheapest(from && from.index >= 0 ? [from, ...others] : others, cost);
+    const to = cheapestBroker(from && from.index >= 0 ? [from, ...others] : others, cost);
     if (!to || to === from) return false;
     assignment.move(item, from, to);
     return true;
@@ -50,7 +50,7 @@ export function removeExcessReplicas(assignment: ReplicaAssignment, item: Planne
       node === item.replicas[0] && !isDown(node)
         ? targetCount > 1 || inSync.length === 0 || inSync.includes(node)
         : inSync.length === 1 && inSync[0] === node;
-    const from = cheapest(item.replicas.filter((node) => !stays(node)).reverse(), (node) => [
+    const from = cheapestBroker(item.replicas.filter((node) => !stays(node)).reverse(), (node) => [
       isDown(node) ? 0 : 1,
       addsRack(item, node, node) ? 1 : 0,
       inSync.includes(node) ? 1 : 0,
@@ -66,7 +66,7 @@ const addsRack = (item: PlannedPartition, node: PlannedBroker, except: PlannedBr
   node.broker.rack !== null && !hasReplicaInRack(item, node.rack, except);
 
 /** Returns the broker with the lowest cost. Costs are compared lexicographically, and the first broker wins a tie. */
-function cheapest(
+export function cheapestBroker(
   nodes: readonly PlannedBroker[],
   costOf: (node: PlannedBroker) => readonly number[],
 ): PlannedBroker | undefined {

@@ -17,6 +17,7 @@ import type {
   PlacementPlan,
 } from "./model.ts";
 import { placeReplicas, removeExcessReplicas } from "./place.ts";
+import { countRepairedReplicas, findUnevenlySpreadPartitions, repairRackSpread } from "./racks.ts";
 import { MOVE_OVERHEAD_BYTES, moveUntilWithinLimits } from "./relieve.ts";
 import { isUsefulMove, spreadReplicasByTopic } from "./spread.ts";
 import { dropUnneededMoves } from "./trim.ts";
@@ -30,9 +31,10 @@ const SCALE_UP_GOALS: BalanceGoals = { within: 0.1, fill: 0.9, minDisk: 0, minRa
  * unbalanced.
  */
 const UNBALANCED_TOLERANCE = 0.01;
+const DEFAULT_KEEP_FREE = 0.1;
 
 /**
- * Plans the moves that even out disk usage and traffic.
+ * Plans the moves that repair the spread over racks, and then even out disk usage and traffic.
  * @param brokers all brokers that hold replicas or can receive them
  */
 export function planBalance(
@@ -40,22 +42,56 @@ export function planBalance(
   partitions: readonly PartitionLoad[],
   goals: BalanceGoals,
 ): BalancePlan {
-  const assignment = new ReplicaAssignment(brokers, partitions);
+  return planAfterRackRepair(new ReplicaAssignment(brokers, partitions), goals, (assignment) => {
+    moveUntilWithinLimits(assignment);
+    dropUnneededMoves(assignment);
+    // These moves may have made room for a repair that did not fit before.
+    repairRackSpread(assignment, goals.keepFree ?? DEFAULT_KEEP_FREE);
+    balanceLeaders(assignment, goals);
+  });
+}
+
+/** Plans only the moves that repair the spread over racks. All other partitions stay as they are. */
+export function planRackRepair(
+  brokers: readonly BrokerCapacity[],
+  partitions: readonly PartitionLoad[],
+  goals: BalanceGoals,
+): BalancePlan {
+  return planAfterRackRepair(new ReplicaAssignment(brokers, partitions), goals, balanceLeadersOfMovedPartitions);
+}
+
+function planAfterRackRepair(
+  assignment: ReplicaAssignment,
+  goals: BalanceGoals,
+  planFurtherMoves: (assignment: ReplicaAssignment) => void,
+): BalancePlan {
   setBrokerLoadLimits(assignment, goals);
-  const [before, least] = [summarizeLoads(assignment), minBytesToCopy(assignment)];
-  moveUntilWithinLimits(assignment);
-  dropUnneededMoves(assignment);
-  balanceLeaders(assignment, goals);
+  const before = summarizeLoads(assignment);
+  const uneven = findUnevenlySpreadPartitions(assignment);
+  repairRackSpread(assignment, goals.keepFree ?? DEFAULT_KEEP_FREE);
+  // The loads that the brokers can reach depend on how many partitions have a replica in every rack.
+  setBrokerLoadLimits(assignment, goals);
+  const leastAfterRepair = minBytesToCopy(assignment);
+  planFurtherMoves(assignment);
+
   const moves = assignment.moves();
+  const repairBytes = sum(uneven.map((item) => item.size * countRepairedReplicas(item)));
+  const rackRepair = {
+    partitions: uneven.filter((item) => countRepairedReplicas(item) > 0).length,
+    bytes: repairBytes,
+    blocked: findUnevenlySpreadPartitions(assignment).length,
+  };
   return {
     moves,
     bytes: sum(moves.map(({ bytes }) => bytes)),
-    leastBytes: least,
+    // Another choice of brokers for the repair could have saved at most the repair's own bytes.
+    leastBytes: Math.max(repairBytes, leastAfterRepair - repairBytes),
     before,
     after: summarizeLoads(assignment),
     unbalanced: assignment.nodes
       .filter((node) => brokerLimitViolation(node) > UNBALANCED_TOLERANCE)
       .map(({ broker }) => broker.id),
+    ...(uneven.length > 0 ? { rackRepair } : {}),
   };
 }
 

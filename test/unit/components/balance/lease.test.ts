@@ -6,7 +6,7 @@ import { filterByKind } from "../../../../components/shared/objects.ts";
 import { LeaseHeldError, LeaseLostError, NO_LEASE } from "../../../../components/shared/runtime/lease.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { componentSpecsForSettings } from "../../../../stacks/contents.ts";
-import { GIB, MIB, topicLayout } from "../../../support/agent/replicaCommands.ts";
+import { GIB, MIB, stopBroker, topicLayout } from "../../../support/agent/replicaCommands.ts";
 import { countLeftoverConfigs, runAgentCommand } from "../../../support/agent/runCommand.ts";
 import { type FakeBrokers, fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";
@@ -50,15 +50,15 @@ async function rebalance(fake: FakeBrokers, action: BalanceInput["action"], obst
     lease: { ...NO_LEASE, confirm },
   };
   const cluster = { call } as unknown as KafkaClusterClient;
-  const { report } = await runAgentCommand((out) => rebalanceCluster(cluster, input, context, out));
-  return { outcome: report["outcome"], reason: report["reason"], cancelled };
+  const { code, report } = await runAgentCommand((out) => rebalanceCluster(cluster, input, context, out));
+  return { code, outcome: report["outcome"], reason: report["reason"], cancelled };
 }
 
 describe("a rebalance and the Lease", () => {
   it("changes nothing while another Job holds the Lease, but still shows its plan", async () => {
     const fake = unevenBrokers();
     const held = () => new LeaseHeldError(HELD);
-    assert.deepEqual(await rebalance(fake, "move", held), { outcome: "refused", reason: HELD, cancelled: [] });
+    assert.deepEqual(await rebalance(fake, "move", held), { code: 3, outcome: "refused", reason: HELD, cancelled: [] });
     assert.equal((await rebalance(fake, "plan", held)).outcome, "planned");
     assert.deepEqual([movingPartitions(fake), countLeftoverConfigs(fake)], [[], 0]);
   });
@@ -76,7 +76,7 @@ describe("a rebalance and the Lease", () => {
       Object.assign(redirected, { replicas: [1, 2, 0], target: { replicas: [1, 2], looks: 1_000 } });
       return new LeaseLostError(LOST);
     });
-    assert.deepEqual(result, { outcome: "paused", reason: LOST });
+    assert.deepEqual(result, { code: 3, outcome: "paused", reason: LOST });
     assert.ok(cancelled.length > 0);
     assert.deepEqual(cancelled.toSorted(), movingPartitions(fake).slice(1));
     assert.equal(fake.configs.get("broker:0")?.get("leader.replication.throttled.rate"), String(50 * MIB));
@@ -97,4 +97,49 @@ describe("a rebalance and the Lease", () => {
     assert.match(role, /"leases"/);
     assert.doesNotMatch(role, /"jobs"|"statefulsets"/);
   });
+});
+
+describe("the exit code of a scheduled rebalance", () => {
+  /** Broker 0 is 60 % full, which makes a scheduled run act. */
+  const fullBrokers = (): FakeBrokers => Object.assign(unevenBrokers(), { volume: 10 * GIB });
+  const free = () => undefined;
+  const held = () => new LeaseHeldError(HELD);
+
+  it("is 0 if another Job holds the Lease or takes it over", async () => {
+    const fake = fullBrokers();
+    const skipped = await rebalance(fake, "scheduled", held);
+    assert.deepEqual([skipped.code, skipped.reason, movingPartitions(fake)], [0, HELD, []]);
+    const lostOnceMoving = () => (movingPartitions(fake).length > 0 ? new LeaseLostError(LOST) : undefined);
+    const { code, reason } = await rebalance(fake, "scheduled", lostOnceMoving);
+    assert.deepEqual([code, reason], [0, LOST]);
+  });
+
+  it("is 3 while a broker is down, unless another Job holds the Lease", async () => {
+    const fake = fullBrokers();
+    stopBroker(fake, 2);
+    const results = [await rebalance(fake, "scheduled", free), await rebalance(fake, "scheduled", held)];
+    assert.deepEqual(
+      results.map(({ code, reason }) => [code, reason]),
+      [
+        [3, "2 brokers up, expected 3"],
+        [0, HELD],
+      ],
+    );
+  });
+
+  for (const [action, finishesOne, expected] of [
+    ["scheduled", true, 0],
+    ["scheduled", false, 3],
+    ["move", true, 3],
+  ] as const)
+    it(`is ${expected} if "${action}" times out after ${finishesOne ? "one move" : "no move"}`, async () => {
+      const fake = fullBrokers();
+      let isDue: boolean = finishesOne;
+      fake.before = () => {
+        const target = fake.partitions.get(movingPartitions(fake)[0] ?? "")?.target;
+        if (target && isDue) [target.looks, isDue] = [0, false];
+      };
+      const { code, reason } = await rebalance(fake, action, free);
+      assert.deepEqual([code, reason], [expected, "kafka.rebalance.timeout has expired"]);
+    });
 });

@@ -102,7 +102,19 @@ describe("deploy: the zones in verify", () => {
     assert.match(text, /^warn {2}topics .* loss of b would take 9 topics \(such as audit, orders, payments\) below/m);
     assert.match(text, /^warn {2}topics .* single replica would take 1 topic \(scratch\) below/m);
     assert.match(text, /^warn {2}racks .*: kafka-0 has rack a in zone b, /m);
+    assert.match(text, /, correct the racks and add brokers in a third zone, and then run `rebalance`$/m);
     assert.match(text, /, 4 warnings$/);
+  });
+
+  it("recommends a rebalance for topics with too many replicas in one zone, once the brokers have racks", async () => {
+    place("kafka", "abc");
+    place("kafka-controller", "abc");
+    const outcome = { ...SPREAD, concentrated: { b: { count: 1, examples: ["orders"] } } };
+    assert.match(
+      await run(DEDICATED, outcome),
+      /below min\.insync\.replicas\. Run `rebalance` to spread the replicas$/m,
+    );
+    assert.match(await run(DEDICATED, { ...outcome, racks: {} }), /, enable rackAwareness, and then run `rebalance`$/m);
   });
 
   it("checks ZooKeeper, also without rack awareness", async () => {
