@@ -28,6 +28,7 @@ import type { ConnectPlugin } from "./config/plugins.ts";
 import {
   type ClusterConnection,
   CONNECT_REST_PORT,
+  CONNECT_WORKER_CONTAINER,
   CONNECT_WORKER_PATHS,
   commonWorkerProperties,
 } from "./config/workers.ts";
@@ -171,7 +172,9 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
               containers: [
                 {
                   ...HARDENED_CONTAINER_SPEC,
-                  name: "connect",
+                  name: CONNECT_WORKER_CONTAINER,
+                  // Pulumi prints a termination message, and the end of the log may quote a connector's password.
+                  terminationMessagePolicy: "File",
                   image: stack.kafka.image,
                   resources: args.resources,
                   command: stack.podDefaults === 2 ? withBracketedAddress("POD_IP", program) : [program],

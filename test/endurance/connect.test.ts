@@ -3,10 +3,17 @@
  * workers is lost during the copy.
  */
 import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { dirname } from "node:path";
+import { text as readText } from "node:stream/consumers";
 import type { V1Secret } from "@kubernetes/client-node";
 import { CONNECT_PLUGIN_FOLDER } from "../../components/connect/config/plugins.ts";
 import type { SettingsInput } from "../../components/schema.ts";
+import { cacheFolder } from "../../local/cache.ts";
+import { findKubectl } from "../../local/embedded.ts";
+import { embeddedClusterPaths } from "../../local/layout.ts";
 import { EMBEDDED_IMAGE_NAMES } from "../../local/versions.ts";
+import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { readTopic } from "../support/clients/topicReader.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
@@ -174,5 +181,30 @@ describe("Kafka Connect with a database at both ends", function () {
     const text = await answer.text();
     assert.match(text, /"database\.password":"\$\{secret:/);
     assert.ok(!text.includes(database.login.password));
+  });
+
+  it("prints no password that a plugin quotes in an error about another setting, but the commands that show it", async () => {
+    // Debezium passes this setting to the JDBC driver, and reports the driver's error for `database.hostname`.
+    const config = { "database.targetServerType": "${database:password}" };
+    const failure = await platform
+      .up(deepMergeSettings(connect(), { connect: { connectors: { shop: { config } } } }))
+      .then(() => "", String);
+    const { log } = await platform.pods.jobLog("kafka-connect");
+    for (const output of [failure, log, JSON.stringify(platform.events)])
+      assert.ok(!output.includes(database.login.password), output);
+    assert.match(failure, /refused: shop: the plugin rejects database\.hostname, but/);
+
+    const commands = failure.split("\n").filter((line) => /^ +(?:kubectl|curl) /.test(line));
+    const env = {
+      ...process.env,
+      PATH: `${dirname(findKubectl(cacheFolder()))}:${process.env["PATH"] ?? ""}`,
+      KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig,
+    };
+    const shell = spawn("sh", ["-c", [...commands, "kill $!"].join("\n")], {
+      env,
+      stdio: ["ignore", "pipe", "inherit"],
+    });
+    const shown = await readText(shell.stdout);
+    assert.ok(shown.includes(`Invalid targetServerType value: ${database.login.password}`), `${failure}\n${shown}`);
   });
 });

@@ -12,6 +12,8 @@ import type { TopicSpec } from "../../../kafka/topicFile.ts";
 /** The port of the workers' REST API. */
 export const CONNECT_REST_PORT = 8083;
 
+export const CONNECT_WORKER_CONTAINER = "connect";
+
 /** Where a worker finds its files. */
 export const CONNECT_WORKER_PATHS = {
   config: "/etc/kafka-platform",

@@ -2,7 +2,8 @@
 
 import { type RetryOptions, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
-import { createSecretRedactor, hasSecretReferences, redactedValidationErrors } from "./redact.ts";
+import { validationCommands } from "./reasonCommands.ts";
+import { hasSecretReferences, isMissingKeyMessage, WITHHELD_MESSAGE } from "./redact.ts";
 import { type ConnectRestClient, ConnectWorkerException } from "./rest.ts";
 
 /** Connect also accepts the short names of a class, such as `MirrorSourceConnector` and `MirrorSource`. */
@@ -26,21 +27,21 @@ export async function validateConnectorConfig(
   let exceptions = 0;
   return retryUntilDeadline(`the check of ${name}`, retry, async () => {
     try {
-      return await findConfigProblems(api, config);
+      return await findConfigProblems(api, name, config);
     } catch (error) {
       exceptions += 1;
       if (!(error instanceof ConnectWorkerException)) throw error;
-      // Without the resolved settings, a secret cannot be recognized in the message. Retries log it too.
-      const reason = hasSecretReferences(config)
-        ? "the message may contain a secret; see the workers' log"
-        : error.message;
-      if (exceptions < MAX_ATTEMPTS) throw new ConnectWorkerException(reason);
-      return [`the plugin failed while it validated the config: ${reason}`];
+      if (exceptions < MAX_ATTEMPTS) throw error;
+      return [`the plugin failed while it validated the config: ${error.message}`];
     }
   });
 }
 
-async function findConfigProblems(api: ConnectRestClient, config: Readonly<Record<string, string>>): Promise<string[]> {
+async function findConfigProblems(
+  api: ConnectRestClient,
+  name: string,
+  config: Readonly<Record<string, string>>,
+): Promise<string[]> {
   const wanted = config["connector.class"] ?? "";
   const classes = await api.classes();
   if (!classes.flatMap(classAliases).includes(wanted)) {
@@ -48,12 +49,19 @@ async function findConfigProblems(api: ConnectRestClient, config: Readonly<Recor
     const advice = similar === undefined ? "add its plugin to connect.plugins" : `did you mean ${similar}?`;
     return [`connector.class: found ${wanted}, which none of the workers' plugins provides: ${advice}`];
   }
-  const checked = await api.validate(config);
-  const hide = createSecretRedactor(config, checked);
-  return checked
-    .filter(({ errors }) => errors.length > 0)
-    .map((setting) => {
-      const found = config[setting.key] ?? (setting.value === null ? "nothing" : hide(setting.value));
-      return `${setting.key}: found ${found}: ${redactedValidationErrors(config, setting, hide).join("; ")}`;
-    });
+  const rejected = (await api.validate(config)).filter(({ errors }) => errors.length > 0);
+  if (!hasSecretReferences(config))
+    return rejected.map(
+      ({ key, value, errors }) => `${key}: found ${config[key] ?? value ?? "nothing"}: ${errors.join("; ")}`,
+    );
+  // A plugin may also copy a secret into the value of another setting, so no value is printed either.
+  const missing = rejected.filter(({ key, errors }) => errors.some((reason) => isMissingKeyMessage(reason, key)));
+  const withheld = rejected.filter((setting) => !missing.includes(setting)).map(({ key }) => key);
+  const keys = [...new Set(withheld)].join(", ");
+  return [
+    ...missing.map(({ key }) => `${key}: found nothing, expected a value, because the setting has no default`),
+    ...(withheld.length === 0
+      ? []
+      : [`the plugin rejects ${keys}, but ${WITHHELD_MESSAGE}; ${validationCommands(api.url, name, wanted)}`]),
+  ];
 }

@@ -12,7 +12,8 @@ import type { ConnectorSpec } from "../config/connector.ts";
 import { validateConnectorConfig } from "./check.ts";
 import { describeFailureWithoutSecrets, findFailureReason } from "./failure.ts";
 import { type ConnectorChange, isConnectorSwitchedOver, planConnectors } from "./plan.ts";
-import { areAllSecretsRevealed, createSecretRedactor } from "./redact.ts";
+import { statusCommands } from "./reasonCommands.ts";
+import { hasSecretReferences } from "./redact.ts";
 import type { ConnectorInfo, ConnectRestClient } from "./rest.ts";
 
 const POLL_INTERVAL_MS = 1_000;
@@ -65,7 +66,7 @@ export async function reconcileConnectors(
   const running = declared
     .filter(({ name, state }) => state === "running" && !switched.includes(name))
     .map(({ name }) => name);
-  const code = await waitUntilAllRunning(api, running, retry, out);
+  const code = await waitUntilAllRunning(api, running, found, retry, out);
   out.document({ outcome: code === AGENT_EXIT_CODES.ok ? "done" : "failed", changes, left, others });
   if (code === AGENT_EXIT_CODES.ok) out.line(`${running.length} connectors run`);
   return code;
@@ -102,10 +103,12 @@ async function waitForTasks(api: ConnectRestClient, name: string, retry: RetryOp
 /**
  * Waits until every connector and its tasks are running. It restarts whatever fails, and reports it if restarting does
  * not help.
+ * @param before the connectors before this run changed them
  */
 async function waitUntilAllRunning(
   api: ConnectRestClient,
   names: readonly string[],
+  before: ReadonlyMap<string, ConnectorInfo>,
   retry: RetryOptions,
   out: Reporter,
 ): Promise<AgentExitCode> {
@@ -117,12 +120,13 @@ async function waitUntilAllRunning(
     if (waiting.length === 0) return AGENT_EXIT_CODES.ok;
     for (const name of waiting) {
       const connector = found.get(name);
-      const failure = findFailureReason(connector);
-      if (connector === undefined || failure === undefined) continue;
-      const reason = await redactReason(api, connector, failure);
+      if (connector === undefined || findFailureReason(connector) === undefined) continue;
+      // The status keeps the trace of a failure with the previous config until the task has restarted.
+      const hasSecrets = [connector.config, before.get(name)?.config ?? {}].some(hasSecretReferences);
+      const reason = describeFailureWithoutSecrets(connector, hasSecrets);
       const tried = restarts.get(name) ?? 0;
       if (tried === MAX_RESTARTS || Date.now() > retry.deadline) {
-        out.error(`failed: ${name}: ${reason}`);
+        out.error(`failed: ${name}: ${reason}${hasSecrets ? `; ${statusCommands(api.url, name)}` : ""}`);
         return AGENT_EXIT_CODES.failed;
       }
       restarts.set(name, tried + 1);
@@ -135,19 +139,6 @@ async function waitUntilAllRunning(
     }
     await sleep(POLL_INTERVAL_MS);
   }
-}
-
-/**
- * Removes secrets from a task's failure reason. The reason may contain values that the config refers to, and only the
- * workers know those values. Unless they reveal all of them, only the exception's class is returned.
- */
-async function redactReason(api: ConnectRestClient, connector: ConnectorInfo, reason: string): Promise<string> {
-  const { config } = connector;
-  // The error of a failed validation is dropped, because it may repeat the secrets too.
-  const checked = await api.validate(config).catch(() => []);
-  return areAllSecretsRevealed(config, checked)
-    ? createSecretRedactor(config, checked)(reason)
-    : describeFailureWithoutSecrets(connector);
 }
 
 /** @param settled whether enough time has passed for the tasks to exist */

@@ -1,7 +1,7 @@
 /** Extracts the reason for a connector's failure from the stack traces in its status. */
 
 import { printable } from "../../../kafka/values/messageText.ts";
-import { hasSecretReferences } from "./redact.ts";
+import { hasSecretReferences, WITHHELD_MESSAGE } from "./redact.ts";
 import type { ConnectorInfo } from "./rest.ts";
 
 /**
@@ -26,10 +26,14 @@ const MAX_REASON_LENGTH = 500;
  * Describes a failure for a log that is kept for a long time. If the config refers to secrets, only the exception's
  * class is returned. The secrets cannot be removed from the message, because the workers do not reveal the values of
  * passwords, and a plugin may quote only a part of a value.
+ * @param hasSecrets whether the config that the failure may stem from refers to secrets
  */
-export function describeFailureWithoutSecrets(connector: ConnectorInfo): string {
+export function describeFailureWithoutSecrets(
+  connector: ConnectorInfo,
+  hasSecrets: boolean = hasSecretReferences(connector.config),
+): string {
   const reason = (findFailureReason(connector) ?? "").replace(/^Caused by: /, "");
-  if (!hasSecretReferences(connector.config)) return printable(reason.slice(0, MAX_REASON_LENGTH));
+  if (!hasSecrets) return printable(reason.slice(0, MAX_REASON_LENGTH));
   const [exception = "an error"] = EXCEPTION_CLASS.exec(reason) ?? [];
-  return `${exception} (the message may contain a secret; see the connector's status)`;
+  return `${exception} (${WITHHELD_MESSAGE}; see the connector's status)`;
 }

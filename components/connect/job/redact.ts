@@ -1,92 +1,31 @@
 /**
- * Removes secrets from the error messages of workers and plugins. Connect resolves references before a plugin sees a
- * setting, and plugins repeat the resolved values in their messages.
+ * Decides which messages of workers and plugins may be printed. Connect resolves references before a plugin sees its
+ * config, and a plugin may quote any part of any value in any message. Secrets cannot be removed from such a text, so
+ * it is withheld unless it equals a message that Kafka builds without a value.
  */
-import type { ValidatedConnectorSetting } from "./rest.ts";
 
-type Config = Readonly<Record<string, string>>;
-
-/** Matches a reference as Connect resolves it: a provider, an optional path and a key. */
-const REFERENCE = /\$\{[^{}:]*:[^{}]*\}/g;
-
-const hasReference = (text: string | undefined): boolean => text !== undefined && text.search(REFERENCE) >= 0;
+/** Matches whatever Kafka's ConfigTransformer takes for a reference. */
+const REFERENCE = /\$\{[^}]*:[^}]*\}/;
 
 /** Whether any setting refers to a secret. */
-export const hasSecretReferences = (config: Config): boolean => Object.values(config).some(hasReference);
+export const hasSecretReferences = (config: Readonly<Record<string, string>>): boolean =>
+  Object.values(config).some((value) => REFERENCE.test(value));
 
-/** The workers report this text for every setting of the type PASSWORD. */
-const HIDDEN_PASSWORD = "[hidden]";
+export const WITHHELD_MESSAGE = "the message may contain a secret";
 
-const isRevealed = ({ value }: ValidatedConnectorSetting): boolean => value !== null && value !== HIDDEN_PASSWORD;
+/** Whether the reason for rejecting a setting is the one that Kafka's ConfigDef gives for a missing key. */
+export const isMissingKeyMessage = (reason: string, key: string): boolean =>
+  reason === `Missing required configuration "${key}" which has no default value.`;
 
-/**
- * Whether the workers have revealed all secrets of a config, so that they can be recognized in a message. The workers
- * hide passwords, and leave out the settings that the plugin does not define.
- */
-export const areAllSecretsRevealed = (config: Config, checked: readonly ValidatedConnectorSetting[]): boolean =>
-  Object.entries(config).every(
-    ([key, declared]) =>
-      !hasReference(declared) || checked.some((setting) => setting.key === key && isRevealed(setting)),
-  );
-
-const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
-
-/** Returns the secret that replaced each reference of the declared text in the resolved text. */
-function extractSecrets(declared: string, resolved: string): [secret: string, reference: string][] {
-  const literals = declared.split(REFERENCE).map(escapeRegExp);
-  const [, ...secrets] = new RegExp(`^${literals.join("([^]*)")}$`).exec(resolved) ?? ["", resolved];
-  const references = declared.match(REFERENCE) ?? [];
-  return secrets.map((secret, index) => [secret, references[index] ?? declared]);
-}
-
-/**
- * Returns a function that replaces each secret in a text with its reference.
- * @param config the connector's declared config
- * @param checked the same settings as the plugin resolved them
- */
-export function createSecretRedactor(
-  config: Config,
-  checked: readonly ValidatedConnectorSetting[],
-): (text: string) => string {
-  const secrets = checked
-    .flatMap(({ key, value }) => {
-      const declared = config[key];
-      return declared === undefined || value === null || !hasReference(declared) ? [] : extractSecrets(declared, value);
-    })
-    .filter(([secret]) => secret !== "")
-    // Replace longer secrets first, because one secret may contain another.
-    .sort(([a], [b]) => b.length - a.length);
-  const references = new Map(secrets);
-  const secretPattern = new RegExp(secrets.map(([secret]) => escapeRegExp(secret)).join("|"), "g");
-  return (text) =>
-    redactInvalidValues(
-      config,
-      references.size === 0 ? text : text.replace(secretPattern, (secret) => references.get(secret) ?? ""),
-    );
-}
-
-/**
- * Redacts Kafka's "Invalid value" message. It quotes the value even if the value could not be parsed and is therefore
- * reported nowhere else.
- */
-const redactInvalidValues = (config: Config, text: string): string =>
-  text.replace(/Invalid value [^]*? for configuration ([\w.-]+)/g, (whole, key: string) =>
-    hasReference(config[key]) ? `Invalid value ${config[key] ?? ""} for configuration ${key}` : whole,
-  );
-
-/**
- * Returns a plugin's reasons for rejecting a setting. If the value is unknown, a reason in the plugin's own words is
- * withheld, because it may contain a secret that cannot be recognized.
- */
-export function redactedValidationErrors(
-  config: Config,
-  setting: ValidatedConnectorSetting,
-  redact: (text: string) => string,
-) {
-  const isKnown = isRevealed(setting) || !hasReference(config[setting.key]);
-  return setting.errors.map((reason) =>
-    isKnown || /^Invalid value /.test(reason)
-      ? redact(reason)
-      : "the plugin rejects the value; its reason is hidden, because it may contain a secret",
-  );
-}
+/** Whether a response's message is one of the fixed texts of Connect's HerderRequestHandler and DistributedHerder. */
+export const isFixedWorkerMessage = (message: string, connector: string): boolean =>
+  [
+    "",
+    "Request timed out",
+    "Request interrupted",
+    "Cannot complete request because of a conflicting operation (e.g. worker rebalance)",
+    "Cannot complete request momentarily due to no known leader URL, likely because a rebalance was underway.",
+    "Cannot complete request momentarily due to stale configuration (typically caused by a concurrent config change)",
+    `Connector ${connector} already exists`,
+    `Connectors must be in the STOPPED state before their offsets can be modified. This can be done for the specified connector by issuing a 'PUT' request to the '/connectors/${connector}/stop' endpoint`,
+  ].includes(message);

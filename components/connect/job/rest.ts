@@ -1,5 +1,7 @@
 /** A client for the parts of the Kafka Connect REST API that are needed to manage connectors. */
 import { TransientError } from "../../../kafka/client/retry.ts";
+import { validationCommands, workerLogCommand } from "./reasonCommands.ts";
+import { hasSecretReferences, isFixedWorkerMessage, WITHHELD_MESSAGE } from "./redact.ts";
 
 export interface ConnectorInfo {
   readonly config: Readonly<Record<string, string>>;
@@ -39,14 +41,22 @@ export interface ConnectorSourceOffset {
   readonly offset: Readonly<Record<string, number>> | null;
 }
 
+/** The connector whose plugin takes part in a request, and may therefore quote a secret in the response's error. */
+interface PluginCall {
+  readonly name: string;
+  /** If the request has no config, the connector is assumed to refer to secrets. */
+  readonly config?: Readonly<Record<string, string>>;
+}
+
 const TIMEOUT_MS = 90_000;
 
+/** The errors of this client contain no secrets. The values that it returns may. */
 export class ConnectRestClient {
-  readonly #url: string;
+  readonly url: string;
 
   /** @param url the workers' URL, such as `http://kafka-mirror-maker:8083` */
   constructor(url: string) {
-    this.#url = url.replace(/\/$/, "");
+    this.url = url.replace(/\/$/, "");
   }
 
   async connectors(): Promise<Map<string, ConnectorInfo>> {
@@ -81,6 +91,7 @@ export class ConnectRestClient {
       "PUT",
       `/connector-plugins/${plugin}/config/validate`,
       config,
+      { name: config["name"] ?? "", config },
     );
     return configs.flatMap(({ value: found }) =>
       found === null ? [] : [{ key: found.name, value: found.value, errors: found.errors }],
@@ -94,7 +105,12 @@ export class ConnectRestClient {
     state: "running" | "paused" | "stopped",
   ): Promise<void> {
     try {
-      await this.#request("POST", "/connectors", { name, config, initial_state: state.toUpperCase() });
+      await this.#request(
+        "POST",
+        "/connectors",
+        { name, config, initial_state: state.toUpperCase() },
+        { name, config },
+      );
     } catch (error) {
       // "Already exists" means that an earlier attempt succeeded but its response was lost.
       if (!(error instanceof TransientError && /already exists/.test(error.message))) throw error;
@@ -102,7 +118,7 @@ export class ConnectRestClient {
   }
 
   async put(name: string, config: Readonly<Record<string, string>>): Promise<void> {
-    await this.#request("PUT", `${connectorPath(name)}/config`, config);
+    await this.#request("PUT", `${connectorPath(name)}/config`, config, { name, config });
   }
 
   async change(name: string, action: "pause" | "resume" | "stop"): Promise<void> {
@@ -124,40 +140,56 @@ export class ConnectRestClient {
 
   /** Sets the offsets at which a stopped connector will resume. */
   async setOffsets(name: string, offsets: readonly ConnectorSourceOffset[]): Promise<void> {
-    if (offsets.length > 0) await this.#request("PATCH", `${connectorPath(name)}/offsets`, { offsets });
+    if (offsets.length > 0) await this.#request("PATCH", `${connectorPath(name)}/offsets`, { offsets }, { name });
   }
 
   /** Deletes the offsets of a stopped connector, so that it starts from the beginning. */
   async forgetOffsets(name: string): Promise<void> {
-    await this.#request("DELETE", `${connectorPath(name)}/offsets`);
+    await this.#request("DELETE", `${connectorPath(name)}/offsets`, undefined, { name });
   }
 
   async delete(name: string): Promise<void> {
     await this.#request("DELETE", connectorPath(name));
   }
 
-  async #request<T>(method: string, requestPath: string, body?: unknown): Promise<T> {
+  async #request<T>(method: string, requestPath: string, body?: unknown, plugin?: PluginCall): Promise<T> {
     let response: Response;
     try {
-      response = await fetch(`${this.#url}${requestPath}`, {
+      response = await fetch(`${this.url}${requestPath}`, {
         method,
         signal: AbortSignal.timeout(TIMEOUT_MS),
         ...(body === undefined ? {} : { body: JSON.stringify(body), headers: { "content-type": "application/json" } }),
       });
     } catch (error) {
       const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
-      throw new TransientError(`${this.#url}: ${cause instanceof Error ? cause.message : String(cause)}`);
+      throw new TransientError(`${this.url}: ${cause instanceof Error ? cause.message : String(cause)}`);
     }
     const text = await response.text();
     if (response.ok) return (text === "" ? undefined : JSON.parse(text)) as T;
-    const message = `${method} ${requestPath}: ${response.status} ${parseErrorMessage(text)}`.trimEnd();
+    const reason = parseErrorMessage(text);
     // A worker also answers 500 if it gave up waiting, or if it could not reach the leader.
-    if (response.status === 500 && !/Request (?:timed out|interrupted)|trying to forward REST request/.test(message))
-      throw new ConnectWorkerException(message);
+    const isException =
+      response.status === 500 && !/Request (?:timed out|interrupted)|trying to forward REST request/.test(reason);
     // A 409 means that the workers are rebalancing or their leader is unknown. A response that is not JSON means that
     // the worker is still starting and serves no paths yet.
     const isTransient = response.status === 409 || response.status >= 500 || !text.startsWith("{");
+    const shown = plugin === undefined ? reason : this.#withholdSecrets(reason, plugin, isTransient);
+    const message = `${method} ${requestPath}: ${response.status} ${shown}`.trimEnd();
+    if (isException) throw new ConnectWorkerException(message);
     throw isTransient ? new TransientError(message) : new Error(message);
+  }
+
+  /** @param isTransient false if the workers rejected the request, which they do without logging the reason */
+  #withholdSecrets(reason: string, { name, config }: PluginCall, isTransient: boolean): string {
+    if ((config !== undefined && !hasSecretReferences(config)) || isFixedWorkerMessage(reason, name)) return reason;
+    // The rest of these messages is not fixed, but their start is enough to explain a delay.
+    const [delay] = /^Request timed out|^IO Error trying to forward REST request/.exec(reason) ?? [];
+    if (delay !== undefined) return delay;
+    const remedy =
+      config === undefined || isTransient
+        ? workerLogCommand(this.url)
+        : validationCommands(this.url, name, config["connector.class"] ?? "");
+    return `${WITHHELD_MESSAGE}; ${remedy}`;
   }
 }
 

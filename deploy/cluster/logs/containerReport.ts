@@ -4,6 +4,7 @@ import { printable } from "../../../kafka/values/messageText.ts";
 import { redactSecretsInText } from "../../../kafka/values/redaction.ts";
 import { CRASH_LOG_LINES, describeExit, findCauseInLog, toSafeLogLines } from "./containerExit.ts";
 import { readContainerLog } from "./containerLog.ts";
+import { withoutPluginText } from "./workerLog.ts";
 
 const SHOWN_LINES = 20;
 
@@ -27,7 +28,7 @@ export async function readContainerLogLines(
   const request = { namespace: metadata?.namespace ?? "", pod: metadata?.name ?? "", container };
   const readRun = async (title: string, previous: boolean, exit?: V1ContainerStateTerminated): Promise<string[]> => {
     const { text, problem } = await readContainerLog(core, { ...request, previous, tailLines: CRASH_LOG_LINES });
-    const log = text === "" ? (exit?.message ?? "") : text;
+    const log = withoutPluginText(text === "" ? (exit?.message ?? "") : text, { ...request, previous });
     const shown = toSafeLogLines(log).slice(-SHOWN_LINES);
     const cause = exit && findCauseInLog(log);
     const isCauseHidden = cause !== undefined && !shown.some((line) => line.includes(cause.replace(/…$/, "")));

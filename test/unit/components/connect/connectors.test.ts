@@ -37,8 +37,8 @@ class SmallConnect {
   /** Whether the plugin throws an exception in every validation. */
   broken = false;
   exception = "Cannot invoke String.trim()";
-  /** Whether the plugin's validation starts to throw after a task has failed. */
-  breaksOnFailure = false;
+  /** The status with which the worker rejects the creation and the update of a connector, with `exception` as the message. */
+  rejectsWith: number | undefined;
   checks = 0;
   #server: Server | undefined;
 
@@ -67,6 +67,8 @@ class SmallConnect {
           this.checks += 1;
           return void answer.writeHead(500).end(JSON.stringify({ error_code: 500, message: this.exception }));
         }
+        if (this.rejectsWith !== undefined && /^\/connectors(?:\/\w+\/config)?$/.test(pathname))
+          return void answer.writeHead(this.rejectsWith).end(JSON.stringify({ message: this.exception }));
         const found = this.#answer(request.method ?? "", pathname, body);
         answer.writeHead(found === undefined ? 204 : 200).end(found === undefined ? "" : JSON.stringify(found));
       });
@@ -105,7 +107,6 @@ class SmallConnect {
     if (!expand.includes("status")) return { info: { config } };
     const failed = state === "RUNNING" && this.failures > 0;
     if (failed) this.failures -= 1;
-    if (failed && this.breaksOnFailure) this.broken = true;
     const url = resolved(config["url"] ?? "dr");
     const trace = this.trace ?? `java.lang.Exception: no\nCaused by: java.net.UnknownHostException: ${url}`;
     const task = failed ? { id: 0, state: "FAILED", trace } : { id: 0, state };
@@ -127,6 +128,11 @@ function checked(config: Readonly<Record<string, string>>) {
     if (name.endsWith("password")) {
       const errors = name === "short.password" ? [`${value} is too short`] : [];
       return { value: { name, value: "[hidden]", errors } };
+    }
+    if (name === "host") return { value: { name, value: SECRET, errors: [`cannot log in with ${SECRET}`] } };
+    if (name === "needs") {
+      const errors = [`Missing required configuration "table" which has no default value.${value}`];
+      return { value: { name: "table", value: null, errors } };
     }
     if (name === "unknown.to.plugin") return silent;
     if (name === "port") return { value: { name, value: null, errors: wrong("Not a number of type INT") } };
@@ -216,44 +222,58 @@ describe("the agent's connectors command", () => {
     assert.deepEqual(connect.writes, ["PUT a pause", "PUT a config", "PUT a config", "PUT a resume"]);
   });
 
-  it("redacts resolved secrets from validation errors and from the errors of failed tasks", async () => {
-    const password = "${secret:/logins/a.login:password}";
-    const url = (database: string) => `jdbc:shop:${password}@db/${database}`;
-    const config = { "connector.class": "Mirror", url: url("sho"), port: password };
-    assert.equal(await run(connector("a", { config })), AGENT_EXIT_CODES.refused);
-    assert.ok(
-      said.includes(`url: found ${url("sho")}: Invalid value ${url("sho")} for configuration url: no database`),
-    );
-    assert.ok(said.includes(`port: found ${password}: Invalid value ${password} for configuration port: Not a number`));
+  const REFERENCE = "${secret:/logins/a.login:password}";
+  const withSecretIn = (key: string, more: Readonly<Record<string, string>> = {}) =>
+    connector("a", { config: { "connector.class": "Mirror", [key]: REFERENCE, ...more } });
+
+  it("prints only the rejected keys if a plugin quotes a secret in an error about another setting", async () => {
+    assert.equal(await run(withSecretIn("password", { host: "db", port: REFERENCE })), AGENT_EXIT_CODES.refused);
     assert.ok(!said.includes(SECRET), said);
-    connect.failures = 100;
-    assert.equal(
-      await run(connector("a", { config: { "connector.class": "Mirror", url: url("shop") } })),
-      AGENT_EXIT_CODES.failed,
+    assert.match(
+      said,
+      /^refused: a: the plugin rejects host, port, but the message may contain a secret; to read the message, run:$/m,
     );
-    assert.ok(said.includes(`UnknownHostException: ${url("shop")}`), said);
-    assert.ok(!said.includes(SECRET), said);
+    assert.match(said, /data\["a\.json"\].*\/connector-plugins\/Mirror\/config\/validate/);
   });
 
-  it("withholds a failed task's reason if the workers cannot say which secrets it may contain", async () => {
-    const url = "jdbc:shop:${secret:/logins/a.login:password}@db/shop";
-    connect.failures = 100;
-    connect.breaksOnFailure = true;
-    assert.equal(await run(connector("a", { config: { "connector.class": "Mirror", url } })), AGENT_EXIT_CODES.failed);
-    assert.ok(!said.includes(SECRET), said);
-    assert.match(said, /failed: a: java\.net\.UnknownHostException \(the message may contain a secret/);
+  it("reports a missing key only if the message is exactly Kafka's", async () => {
+    await run(withSecretIn("password", { needs: "" }));
+    assert.match(said, /^refused: a: table: found nothing, expected a value[^\n]*\n$/);
+    await run(withSecretIn("needs"));
+    assert.match(said, /^refused: a: the plugin rejects table, but/);
   });
 
-  const withSecretIn = (key: string) =>
-    connector("a", { config: { "connector.class": "Mirror", [key]: "${secret:/logins/a.login:password}" } });
+  for (const change of ["creation", "update"])
+    it(`withholds the error of a connector's ${change} only if the config refers to a secret`, async () => {
+      if (change === "update") await run(connector("a", { state: "paused", config: { "connector.class": "Mirror" } }));
+      [connect.rejectsWith, connect.exception] = [400, `cannot log in with ${SECRET}`];
+      await assert.rejects(run(withSecretIn("password")), ({ message }: Error) => {
+        assert.match(message, /: 400 the message may contain a secret; .*config\/validate/s);
+        return !message.includes(SECRET);
+      });
+      await assert.rejects(run(connector("a")), /400 cannot log in with/);
+    });
 
-  for (const key of ["password", "unknown.to.plugin"])
-    it(`shows only the class of a task's exception if the workers do not reveal the secret in ${key}`, async () => {
+  it("recognizes a connector with secrets that an earlier attempt has created", async () => {
+    [connect.rejectsWith, connect.exception] = [409, "Connector a already exists"];
+    await api.create("a", withSecretIn("password").config, "running");
+  });
+
+  it("withholds a trace that may stem from the previous config, which referred to a secret", async () => {
+    await run(withSecretIn("password"));
+    [connect.failures, connect.trace] = [2, `java.io.IOException: ${SECRET}`];
+    assert.equal(await run(connector("a")), AGENT_EXIT_CODES.ok);
+    assert.match(said, /restarting a: java\.io\.IOException \(the message may/);
+  });
+
+  for (const key of ["password", "unknown.to.plugin", "user"])
+    it(`shows only the class of a task's exception if ${key} refers to a secret`, async () => {
       connect.failures = 100;
       connect.trace = `java.lang.IllegalArgumentException: no value for '${SECRET.slice(4)}'`;
       assert.equal(await run(withSecretIn(key)), AGENT_EXIT_CODES.failed);
       assert.ok(!said.includes(SECRET.slice(4)), said);
       assert.match(said, /failed: a: java\.lang\.IllegalArgumentException \(the message may contain a secret/);
+      assert.match(said, /^ {2}curl -s localhost:\d+\/connectors\/a\/status$/m);
     });
 
   it("shows a task's whole reason if no password refers to a secret", async () => {
@@ -265,7 +285,7 @@ describe("the agent's connectors command", () => {
   it("withholds a plugin's reason for rejecting a password", async () => {
     assert.equal(await run(withSecretIn("short.password")), AGENT_EXIT_CODES.refused);
     assert.ok(!said.includes(SECRET), said);
-    assert.match(said, /refused: a: short\.password: found \$\{secret:.*: the plugin rejects the value/);
+    assert.match(said, /refused: a: the plugin rejects short\.password, but/);
   });
 
   it("withholds the exception of a validation if the config refers to a secret", async () => {
@@ -332,7 +352,7 @@ describe("the agent's connectors command", () => {
     assert.ok(connect.writes.includes("POST a restart"));
     connect.failures = 100;
     assert.equal(await run(connector("a")), AGENT_EXIT_CODES.failed);
-    assert.match(said, /failed: a: Caused by: java.net.UnknownHostException: dr/);
+    assert.match(said, /failed: a: java.net.UnknownHostException: dr/);
   });
 
   it("reports that no reason is given if a task fails without a stack trace", async () => {

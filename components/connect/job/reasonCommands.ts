@@ -1,0 +1,47 @@
+/** Builds the shell commands with which a person who has access to the workers reads a message that was withheld. */
+import { CONNECT_WORKER_CONTAINER } from "../config/workers.ts";
+
+/** @param url the URL of the workers' Service, whose host starts with the Service's name and namespace */
+function parseWorkersUrl(url: string): { readonly workers: string; readonly kubectl: string; readonly port: string } {
+  const { hostname, port } = new URL(url);
+  const [workers = "", namespace] = hostname.split(".");
+  return { workers, kubectl: namespace === undefined ? "kubectl" : `kubectl -n ${namespace}`, port };
+}
+
+/** curl retries until the port-forward, which starts in the background, accepts connections. */
+function withPortForward(url: string, request: (origin: string) => readonly string[]): string {
+  const { workers, kubectl, port } = parseWorkersUrl(url);
+  const origin = `localhost:${port}`;
+  const commands = [
+    `${kubectl} port-forward service/${workers} ${port} &`,
+    `curl -s -o /dev/null --retry 5 --retry-connrefused ${origin}`,
+    ...request(origin),
+  ];
+  return ["to read the message, run:", ...commands.map((command) => `  ${command}`)].join("\n");
+}
+
+/**
+ * Returns the commands that validate a connector again. The workers neither log nor store a rejected config, so it is
+ * taken from the workers' ConfigMaps. The one that ends in `-back` has MirrorMaker's connectors for a failback.
+ */
+export function validationCommands(url: string, connector: string, connectorClass: string): string {
+  const { workers, kubectl } = parseWorkersUrl(url);
+  return withPortForward(url, (origin) => [
+    [
+      `${kubectl} get configmap ${workers}-connectors ${workers}-back --ignore-not-found -o json`,
+      `jq '.items[].data["${connector}.json"] // empty | fromjson | .config + {name}'`,
+      `curl -s -X PUT -H 'content-type: application/json' -d @- '${origin}/connector-plugins/${connectorClass}/config/validate'`,
+      `jq '.message // (.configs[].value | select(.errors | length > 0) | {name, errors})'`,
+    ].join(" | "),
+  ]);
+}
+
+/** Returns the commands that show the stack traces of a connector and its tasks. */
+export const statusCommands = (url: string, connector: string): string =>
+  withPortForward(url, (origin) => [`curl -s ${origin}/connectors/${encodeURIComponent(connector)}/status`]);
+
+/** Returns the command that shows the workers' logs, which contain the exceptions of failed requests. */
+export function workerLogCommand(url: string): string {
+  const { workers, kubectl } = parseWorkersUrl(url);
+  return `to read the message, run: ${kubectl} logs -l app=${workers} -c ${CONNECT_WORKER_CONTAINER} --tail=500`;
+}
