@@ -2,7 +2,7 @@
  * Builds the CronJobs that move clients between this stack and a mirrored cluster. The `dr` commands use them as templates
  * for its Jobs.
  */
-import { platformSecretNames } from "../../kafka/access/secrets.ts";
+import { platformSecretNames, userPasswordsSecretName } from "../../kafka/access/secrets.ts";
 import { CONNECT_WORKER_PATHS } from "../connect/config/workers.ts";
 import { connectorFiles } from "../connect/connectorsJob.ts";
 import { connectWorkersUrl } from "../connect/workersObjects.ts";
@@ -12,6 +12,7 @@ import { oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { MIRROR_MAKER_NAME } from "./connectors.ts";
+import { FAILOVER_USERS_FILE, listFailoverUsers } from "./failoverUsers.ts";
 import {
   failbackConnectors,
   isFailoverSource,
@@ -32,6 +33,9 @@ interface FailoverObjectsArgs {
 
 const CONNECTORS_DIR = "/etc/kafka-platform/connectors";
 const FAILBACK_CONNECTORS_DIR = "/etc/kafka-platform/connectors-back";
+const USERS_DIR = "/etc/kafka-platform/users";
+const PASSWORDS_DIR = "/etc/kafka-platform/passwords";
+const USERS_CONFIG_MAP = `${MIRROR_MAKER_NAME}-users`;
 const DEADLINE_SECONDS = 300;
 /** The status Job regularly records the source's end offsets, so that a failover can report which records were lost. */
 const RECORD_OFFSETS_SCHEDULE = "*/5 * * * *";
@@ -60,11 +64,19 @@ export function failoverObjects({ context, own, logins }: FailoverObjectsArgs): 
   };
   const login = context.login(MIRROR_MAKER_USER);
   const hasStandbyFlow = remoteClusterEntries(stack).some(([, cluster]) => isFailoverSource(cluster));
+  const users = listFailoverUsers(stack.users?.items ?? {});
+  const comparesPasswords =
+    hasStandbyFlow && sharedFailoverHost(stack) !== undefined && login !== undefined && users.length > 0;
   const statusRun = {
     ...run,
     role: "dr-status",
-    args: [...common, "--note"],
+    args: [...common, ...(comparesPasswords ? ["--users", USERS_DIR, "--passwords", PASSWORDS_DIR] : []), "--note"],
     inputs: { [CONNECTORS_DIR]: [connectors] },
+    // The mounts are optional, because the scheduled run prepares for a failover and needs neither of them.
+    ...(comparesPasswords && {
+      laterInputs: { [USERS_DIR]: USERS_CONFIG_MAP },
+      ownSecrets: { [PASSWORDS_DIR]: userPasswordsSecretName(stack.names.brokers) },
+    }),
   };
   // The switch Job needs admin credentials, because it blocks clients and sets offsets. This exposes nothing new,
   // because anyone who can create Jobs here can already mount the admin Secret.
@@ -77,8 +89,12 @@ export function failoverObjects({ context, own, logins }: FailoverObjectsArgs): 
     inputs,
   };
   const data = connectorFiles(failbackConnectors(stack, own));
+  const usersFile = { [FAILOVER_USERS_FILE]: JSON.stringify(users) };
   return [
     { kind: "ConfigMap", id: "back", name: failbackName, labels, body: { data } },
+    ...(comparesPasswords
+      ? [{ kind: "ConfigMap", id: "users", name: USERS_CONFIG_MAP, labels, body: { data: usersFile } } as const]
+      : []),
     cronJob("status", login, statusRun, hasStandbyFlow ? RECORD_OFFSETS_SCHEDULE : NEVER_SCHEDULE),
     cronJob("switch", admin, switchRun, NEVER_SCHEDULE),
   ];

@@ -1,6 +1,7 @@
 /** The settings schema for replication to and from other clusters. */
 
 import * as z from "zod";
+import type { UserSettings } from "../../kafka/access/userSettings.ts";
 import type { BrokerIdsView } from "../../kafka/brokers/ids.ts";
 import { CONNECTOR_STATES } from "../connect/config/connector.ts";
 import { CONNECT_SASL_MECHANISMS } from "../connect/config/workers.ts";
@@ -130,4 +131,6 @@ export interface MirrorMakerSettingsView extends BaseSettings {
     readonly sharedHost?: string | null;
   };
   readonly mirrorMaker: MirrorMakerSettings;
+  /** Optional, because programs that use the component class may pass settings without users. */
+  readonly users?: { readonly items: Readonly<Record<string, UserSettings>> };
 }

@@ -5,13 +5,14 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import { ensureKafkaHome } from "../../bench/tools.ts";
 import { WORKER_LOGIN_FOLDER } from "../../components/connect/config/workers.ts";
 import { mirrorTargetAcls } from "../../components/mirrorMaker/connectors.ts";
+import { FAILOVER_USERS_FILE } from "../../components/mirrorMaker/failoverUsers.ts";
 import { readAllAclBindings } from "../../components/mirrorMaker/job/denyAcls.ts";
 import type { MoveDetails } from "../../components/mirrorMaker/job/moveReport.ts";
 import { confirmedEffectsArgs } from "../../components/shared/runtime/confirmedEffects.ts";
@@ -67,7 +68,7 @@ describe("clients that change over between two clusters", function () {
 
   before(async () => {
     const libs = join(await ensureKafkaHome(join(folder, "kafka"), console.log), "libs");
-    [old, here] = await Promise.all([startPlainKafka(libs), startPlainKafka(libs)]);
+    [old, here] = await Promise.all([startPlainKafka(libs, undefined, true), startPlainKafka(libs, undefined, true)]);
     await withAdmin(old.login("root"), (admin) =>
       admin.createTopics({ topics: [TOPIC], partitions: PARTITIONS, replicas: 1 }),
     );
@@ -76,7 +77,10 @@ describe("clients that change over between two clusters", function () {
         ...allowAcls(["Read", "Write"], "topic", TOPIC),
         ...allowAcls(["Read"], "group", "*"),
       ]);
-      await kafka.allow("mirror", mirrorTargetAcls());
+      await kafka.allow("mirror", [
+        ...mirrorTargetAcls(),
+        ...allowAcls(["DescribeConfigs"], "cluster", "kafka-cluster"),
+      ]);
     }
     await old.allow("mirror", allowAcls(["Alter"], "cluster", "kafka-cluster"));
   });
@@ -168,6 +172,23 @@ describe("clients that change over between two clusters", function () {
       }
   });
 
+  it("compares the client ports and the passwords if clients follow a shared name", async () => {
+    const files = mkdtempSync(join(folder, "users-"));
+    const users = ["shop", "only-here"].map((name) => ({ name, logins: [name] }));
+    writeFileSync(join(files, FAILOVER_USERS_FILE), JSON.stringify(users));
+    const compare = (password: string): Promise<string> => {
+      writeFileSync(join(files, "shop"), password);
+      return dr(2, "dr-rehearse", ["--shared-host", "kafka.example.com", "--users", files, "--passwords", files]);
+    };
+    const [expected, found] = [old, here].map(({ brokers }) => brokers.further["EXTERNAL"]?.[0]?.split(":")[1]);
+    const same = await compare("shop-secret");
+    assert.ok(same.includes(`x here has the client port ${found}, expected ${expected} as at old`), same);
+    assert.match(same, /same password for 1 login\n! clients cannot follow the name as root,/);
+    const different = await compare("another-secret");
+    assert.match(different, /^x old rejects the password that here has for shop\./m);
+    assert.doesNotMatch(same + different, /-secret/);
+  });
+
   it("R-DR-05 says after a kill -9 of the other cluster which records are missing, and they are", async () => {
     const write = async (from: number, count: number) => {
       const { brokers, ...access } = old.login("shop");
@@ -192,7 +213,10 @@ describe("clients that change over between two clusters", function () {
     const ended = server && once(server, "exit");
     server?.kill("SIGKILL");
     await ended;
-    await dr(1, "dr-status");
+    assert.match(
+      await dr(1, "dr-status", ["--shared-host", "kafka.example.com"]),
+      /passwords not checked: old does not/,
+    );
     assert.match(
       await dr(0, "dr-switch", ["--source-lost"]),
       /orders {2}copied up to a record of .*nothing was changed/s,

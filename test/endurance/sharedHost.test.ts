@@ -302,7 +302,10 @@ describe("external clients that fail over by name", function () {
 
   it("R-DR-05 if the main cluster stops responding, only records from the printed offsets on are lost", async () => {
     apps[1]?.restartProducer();
-    await pollUntil("the standby is ready", 120, async () => (await dr("status")).code === 0);
+    await pollUntil("the standby is ready", 120, async () => {
+      const { code, text } = await dr("status");
+      return code === 0 && text.includes(`client port ${PORT}`) && text.includes("same password for 1 login");
+    });
     await pollUntil("the standby has the offsets of both groups", 150, async () => {
       const groups = await withAdmin(await admin("standby"), (client) => client.listGroups());
       return apps.every(({ name }) => groups.has(name));

@@ -20,6 +20,7 @@ import {
   unmirroredReasonLookup,
 } from "./flow.ts";
 import { type FetchedRecord, openPartitionLogs } from "./partition.ts";
+import { openStandbyPasswords, type StandbyPasswords } from "./passwords.ts";
 import { readLastRecord } from "./recordSearch.ts";
 import type { FailoverDnsNames } from "./sharedHost.ts";
 import { endOffsetsGroupName } from "./sourceEndOffsets.ts";
@@ -33,6 +34,8 @@ export interface FailoverContext {
   readonly workers: MirrorWorkersClient;
   /** The shared DNS name. It is set only if external clients move through DNS. */
   readonly sharedHost?: FailoverDnsNames | undefined;
+  /** It is set only for the commands that compare passwords, and only if the standby has users. */
+  readonly passwords?: StandbyPasswords | undefined;
   readonly retry: () => RetryOptions;
   readonly out: Reporter;
 }
@@ -44,6 +47,9 @@ export interface FailoverContextOptions {
   readonly url: string;
   readonly sharedHost?: string | false;
   readonly ownHost?: string;
+  /** The folders with the list of users and with their passwords. */
+  readonly users?: string;
+  readonly passwords?: string;
   readonly timeout: number;
 }
 
@@ -51,7 +57,7 @@ export interface FailoverContextOptions {
 export async function withFailoverContext<T>(
   flow: ReplicationFlow,
   localCluster: KafkaClusterClient,
-  { here, url, timeout, sharedHost: name, ownHost }: FailoverContextOptions,
+  { here, url, timeout, sharedHost: name, ownHost, users, passwords: passwordFolder }: FailoverContextOptions,
   out: Reporter,
   body: (failover: FailoverContext) => Promise<T>,
 ): Promise<T> {
@@ -63,8 +69,10 @@ export async function withFailoverContext<T>(
   const [from, to] = flow.from === here ? [localCluster, remoteCluster] : [remoteCluster, localCluster];
   const workers = { api: new ConnectRestClient(url), retry };
   const sharedHost = name ? { name, own: ownHost } : undefined;
+  const passwords =
+    users && passwordFolder ? openStandbyPasswords({ users, passwords: passwordFolder }, source) : undefined;
   try {
-    return await body({ flow, from, to, copiers, workers, sharedHost, retry, out });
+    return await body({ flow, from, to, copiers, workers, sharedHost, passwords, retry, out });
   } finally {
     await remoteCluster.close();
   }

@@ -16,6 +16,8 @@ interface FlowFlags {
   readonly topics?: string;
   readonly sharedHost?: string | false;
   readonly ownHost?: string;
+  readonly users?: string;
+  readonly passwords?: string;
   readonly timeout: number;
 }
 
@@ -29,6 +31,11 @@ const addFlowFlags = (command: Command) =>
     .option("--shared-host <host>", "DNS name that external clients follow from one cluster to the other; default none")
     .option("--no-shared-host", "skip the steps for the shared host")
     .option("--own-host <host>", "target of the shared host while clients use the stack's own cluster");
+
+const addReportFlags = (command: Command): Command =>
+  addFlowFlags(command)
+    .option("--users <folder>", "list of the users whose passwords must be the same in both clusters; default none")
+    .option("--passwords <folder>", "passwords of those users, one file for each login");
 
 /** Runs `body` for each selected replication flow in turn. */
 async function runForEachFlow(
@@ -54,7 +61,7 @@ export const drStatusCommand = defineCliCommand<FlowFlags & { readonly note: boo
   name: "dr-status",
   description: "Show the replication lag of each topic; exit code 2 unless all are in sync",
   flags: (command) =>
-    addFlowFlags(command).option(
+    addReportFlags(command).option(
       "--note",
       "for scheduled runs: save the source's end offsets, and succeed regardless of the lag",
       false,
@@ -69,7 +76,7 @@ export const drRehearseCommand = defineCliCommand<FlowFlags & { readonly records
   name: "dr-rehearse",
   description: "Compare the last records of each partition with their copies; exit code 2 if they differ",
   flags: (command) =>
-    addFlowFlags(command).option(
+    addReportFlags(command).option(
       "--records <n>",
       "number of records to compare in each partition",
       parsePositiveIntegerFlag,

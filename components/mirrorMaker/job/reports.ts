@@ -4,6 +4,7 @@ import { describeError } from "../../../kafka/client/retry.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { AGENT_EXIT_CODES, type AgentExitCode } from "../../shared/runtime/exit.ts";
+import { isClientAccessProblem, reportClientAccess } from "./clientAccess.ts";
 import { fetchMirrorConnectors, findFlowProblem, hasFlowSwitchedOver } from "./connectorControl.ts";
 import { renewCutoverPoints } from "./cutoverPoints.ts";
 import { isClusterReachable } from "./dataLoss.ts";
@@ -48,10 +49,11 @@ export async function reportMirrorStatus(
     return steps.length > 0 ? AGENT_EXIT_CODES.drift : AGENT_EXIT_CODES.ok;
   }
   if (!(await isClusterReachable(from))) {
+    const clientAccess = note ? [] : await reportClientAccess(failover, here, () => Promise.resolve(false));
     out.error(
       `${flow.from} does not answer. If it is lost, \`${commandLine("dr failover <stack>")}\` continues with the replicated records`,
     );
-    out.document({ from: flow.from, to: flow.to, state: "unreachable" });
+    out.document({ from: flow.from, to: flow.to, state: "unreachable", clientAccess });
     return AGENT_EXIT_CODES.failed;
   }
   const topics = await listMirroredTopics(from, flow, retry(), chosen);
@@ -87,6 +89,7 @@ export async function reportMirrorStatus(
   const { problems = [], opening = [] } = readiness ?? {};
   const unready = [...problems, ...opening];
   for (const line of unready) out.error(`x ${line}`);
+  const clientAccess = await reportClientAccess(failover, here, () => Promise.resolve(true));
   const lagging = rows.filter((row) => !isMirrorInSync(row));
   const hasUnintended = unmirrored.some(({ isUnmeant }) => isUnmeant);
   out.line(
@@ -102,17 +105,20 @@ export async function reportMirrorStatus(
     staying: unmirrored,
     problem,
     outside: unready,
+    clientAccess,
   });
-  return lagging.length === 0 && problem === undefined && !hasUnintended && unready.length === 0
+  const canClientsMove = unready.length === 0 && !clientAccess.some(isClientAccessProblem);
+  return lagging.length === 0 && problem === undefined && !hasUnintended && canClientsMove
     ? AGENT_EXIT_CODES.ok
     : AGENT_EXIT_CODES.drift;
 }
 
 export async function reportFailoverRehearsal(
   failover: FailoverContext,
-  { topics: chosen, records }: { readonly topics?: string; readonly records: number },
+  { here, topics: chosen, records }: { readonly here?: string; readonly topics?: string; readonly records: number },
 ): Promise<AgentExitCode> {
   const { flow, from, retry, out } = failover;
+  const clientAccess = await reportClientAccess(failover, here, () => isClusterReachable(from));
   const topics = await listMirroredTopics(from, flow, retry(), chosen);
   const found = await compareMirroredTopics(toMirrorClusterPair(failover, topics), records);
   for (const comparison of found)
@@ -124,6 +130,8 @@ export async function reportFailoverRehearsal(
       ? `equal: ${pluralize(sum, "record")} of ${pluralize(found.length, "partition")}; nothing was written`
       : `${mismatches.length} of ${pluralize(found.length, "partition")} differ; nothing was written`,
   );
-  out.document({ from: flow.from, to: flow.to, partitions: found });
-  return mismatches.length === 0 ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES.drift;
+  out.document({ from: flow.from, to: flow.to, partitions: found, clientAccess });
+  return mismatches.length === 0 && !clientAccess.some(isClientAccessProblem)
+    ? AGENT_EXIT_CODES.ok
+    : AGENT_EXIT_CODES.drift;
 }

@@ -65,6 +65,16 @@ function readExternalListeners(
   });
 }
 
+/** Returns the distinct ports that the brokers advertise to external clients. Only node ports differ between brokers. */
+export async function readAdvertisedPorts(
+  cluster: KafkaClusterClient,
+  name: string,
+  retry: RetryOptions,
+): Promise<string[]> {
+  const listeners = await readExternalListeners(cluster, name, retry);
+  return [...new Set(listeners.map(({ advertised }) => advertised.slice(advertised.lastIndexOf(":") + 1)))];
+}
+
 const formatBrokerIds = (listeners: readonly ExternalListener[]): string =>
   summarizeList(listeners.map(({ broker }) => String(broker)));
 

@@ -33,6 +33,48 @@ describe("KafkaMirrorMaker", () => {
     assert.equal(outputs["mirrorMaker"], "http://kafka-mirror-maker.kafka.svc.cluster.local:8083");
   });
 
+  it("gives only the status Job of a standby with a shared host the users and their passwords", async () => {
+    const standby = (sharedHost: string | null) =>
+      make({
+        preset: "none",
+        security: { mode: "scram-tls" },
+        users: {
+          items: {
+            shop: { credential: { generation: 2, keepPrevious: true } },
+            held: { state: "locked" },
+            gone: { state: "absent" },
+          },
+        },
+        externalAccess: {
+          enabled: true,
+          hostTemplate: "b{id}.example.com",
+          bootstrapHost: "own.example.com",
+          sharedHost,
+        },
+        mirrorMaker: { enabled: true, clusters: { dr: { ...clusters.dr, direction: "from", names: "same" } } },
+      });
+    const jobOf = ({ one }: World, id: string): string =>
+      JSON.stringify(inputAt(one("CronJob", `mirror-maker-${id}`), "spec"));
+    const world = await standby("kafka.example.com");
+    const files = inputAt(world.one("ConfigMap", "mirror-maker-users"), "data") as Record<string, string>;
+    assert.deepEqual(
+      new Set(JSON.parse(files["users.json"] ?? "") as unknown[]),
+      new Set([
+        { name: "shop", logins: ["shop.2", "shop"] },
+        { name: "held", logins: [] },
+      ]),
+    );
+    for (const text of ['"--passwords"', '"kafka-user-passwords"', '"kafka-mirror-maker-users"'])
+      assert.ok(jobOf(world, "status").includes(text), text);
+    assert.doesNotMatch(jobOf(world, "switch") + jobOf(await standby(null), "status"), /passwords/);
+  });
+
+  it("keeps the end of a worker's log out of the pod's status, which Pulumi prints", async () => {
+    const { one } = await make({ mirrorMaker: { enabled: true, clusters } });
+    const containers = inputAt(one("Deployment", "mirror-maker-connect-workers"), "spec.template.spec.containers");
+    assert.equal((containers as { terminationMessagePolicy: string }[])[0]?.terminationMessagePolicy, "File");
+  });
+
   it("keeps passwords out of the connector configs", async () => {
     const { one } = await make({ security: { mode: "scram-tls" }, mirrorMaker: { enabled: true, clusters } });
     const files = inputAt(one("ConfigMap", "mirror-maker-connectors"), "data") as Record<string, string>;

@@ -30,7 +30,8 @@ export interface PlainKafka {
 const MODULE = "org.apache.kafka.common.security.scram.ScramLoginModule";
 const jaas = (user: User): string => `${MODULE} required username="${user}" password="${USERS[user]}";`;
 
-export async function startPlainKafka(libs: string, host?: string): Promise<PlainKafka> {
+/** @param hasExternalListener whether the broker also has a listener with the name that `externalAccess` uses */
+export async function startPlainKafka(libs: string, host?: string, hasExternalListener = false): Promise<PlainKafka> {
   const folder = mkdtempSync(join(tmpdir(), "plain-kafka-"));
   const brokers = await startLocalBrokers({
     folder: join(folder, "data"),
@@ -38,8 +39,9 @@ export async function startPlainKafka(libs: string, host?: string): Promise<Plai
     heap: "256m",
     users: USERS,
     ...(host === undefined ? {} : { host }),
+    ...(hasExternalListener ? { listeners: { EXTERNAL: "PLAINTEXT" } } : {}),
     properties: {
-      "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,CLIENT:SASL_PLAINTEXT",
+      "listener.security.protocol.map": `CONTROLLER:PLAINTEXT,CLIENT:SASL_PLAINTEXT${hasExternalListener ? ",EXTERNAL:PLAINTEXT" : ""}`,
       "sasl.enabled.mechanisms": "SCRAM-SHA-512",
       "sasl.mechanism.inter.broker.protocol": "SCRAM-SHA-512",
       "listener.name.client.scram-sha-512.sasl.jaas.config": jaas("root"),

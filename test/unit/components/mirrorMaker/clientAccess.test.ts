@@ -1,0 +1,134 @@
+/** Tests that `dr status` and `dr compare` compare the client port and the passwords of the two clusters. */
+import assert from "node:assert/strict";
+import { setTimeout as sleep } from "node:timers/promises";
+import { ScramMechanisms } from "@platformatic/kafka";
+import type { FailoverUser } from "../../../../components/mirrorMaker/failoverUsers.ts";
+import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
+import { comparePasswords, openStandbyPasswords } from "../../../../components/mirrorMaker/job/passwords.ts";
+import { reportFailoverRehearsal, reportMirrorStatus } from "../../../../components/mirrorMaker/job/reports.ts";
+import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
+import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { mirroredClusters } from "../../../support/fakes/mirroredClusters.ts";
+
+const STATUS = { here: "eu", note: false };
+const COMPARE = { here: "eu", records: 10 };
+const user = (name: string): FailoverUser => ({ name, logins: [name] });
+
+/** @param logins the logins that the cluster lists, or undefined if it denies the request */
+function withLogins(cluster: KafkaClusterClient, logins: readonly string[] | undefined): KafkaClusterClient {
+  const credentialInfos = [{ mechanism: ScramMechanisms.SCRAM_SHA_512, iterations: 4096 }];
+  const listing = { errorCode: logins ? 0 : 31, results: logins?.map((login) => ({ user: login, credentialInfos })) };
+  const call = (...args: readonly unknown[]): unknown =>
+    args[1] === "DescribeUserScramCredentials"
+      ? Promise.resolve(listing)
+      : Reflect.apply(cluster.call.bind(cluster), undefined, args);
+  return { ...cluster, call } as KafkaClusterClient;
+}
+
+/** The source rejects the password of `wrong`, and fails for `broken`. */
+async function byName(users: readonly FailoverUser[], atSource: readonly string[] | undefined) {
+  const { scene, said, old, here } = await mirroredClusters();
+  [old.outside.hosts, here.outside.hosts] = ["b{id}.old.corp.test", "b{id}.eu.corp.test"];
+  old.write("orders", "a");
+  const tried: string[] = [];
+  const isAccepted = (login: string): Promise<boolean> => {
+    tried.push(login);
+    return login === "broken" ? Promise.reject(new Error("no such file")) : Promise.resolve(login !== "wrong");
+  };
+  const sharedHost = { name: "kafka.corp.test", own: "kafka.eu.corp.test" };
+  const passwords = { readUsers: () => users, isAccepted };
+  const from = withLogins(scene.from, atSource);
+  return { old, here, tried, scene: { ...scene, from, sharedHost, passwords }, text: () => said.join("\n") };
+}
+
+describe("the client port and the passwords of a standby", () => {
+  it("are ready if they are equal, apart from logins that no client can have in both clusters", async () => {
+    const users = [user("shop"), user("local"), { ...user("pay.api"), ofTeam: true } as const];
+    const { scene, text, tried } = await byName(users, [
+      "shop",
+      "pay.api",
+      "legacy",
+      "mover",
+      "kafka-admin.2",
+      "platform-ui",
+    ]);
+    assert.equal(await reportMirrorStatus(scene, STATUS), AGENT_EXIT_CODES.ok, text());
+    assert.deepEqual(tried, ["shop"]);
+    assert.match(
+      text(),
+      /client port 443\n.*same password for 1 login\n! clients cannot follow the name as legacy, pay\.api, because/,
+    );
+    assert.equal(await reportFailoverRehearsal(scene, COMPARE), AGENT_EXIT_CODES.ok, text());
+  });
+
+  const cases: readonly (readonly [what: string, login: string, atSource: string[] | undefined, line: RegExp])[] = [
+    ["a password differs", "wrong", ["wrong"], /^x old rejects the password that eu has for wrong\./m],
+    ["a password differs and the source lists no logins", "wrong", undefined, /^x old rejects the password/m],
+    ["only the source has rotated a password", "shop", ["shop.2"], /^x eu has no password for shop\.2,/m],
+    ["a login cannot be tested", "broken", ["broken"], /^x passwords of 1 login not checked: no such file/m],
+  ];
+  for (const [what, login, atSource, line] of cases)
+    it(`are not ready if ${what}`, async () => {
+      const { scene, text } = await byName([user(login)], atSource);
+      assert.equal(await reportMirrorStatus(scene, STATUS), AGENT_EXIT_CODES.drift);
+      assert.match(text(), line);
+      assert.equal(await reportFailoverRehearsal(scene, COMPARE), AGENT_EXIT_CODES.drift);
+    });
+
+  it("are not ready if the ports differ", async () => {
+    const { scene, here, text } = await byName([], []);
+    here.outside.port = "9094";
+    assert.equal(await reportMirrorStatus(scene, STATUS), AGENT_EXIT_CODES.drift);
+    assert.match(text(), /^x eu has the client port 9094, expected 443 .* externalAccess\.advertisedPort=443$/m);
+  });
+
+  it("are not compared by the scheduled run, or without a shared host", async () => {
+    const { scene, tried } = await byName([user("wrong")], ["wrong"]);
+    assert.equal(await reportMirrorStatus(scene, { ...STATUS, note: true }), AGENT_EXIT_CODES.ok);
+    assert.equal(await reportMirrorStatus({ ...scene, sharedHost: undefined }, STATUS), AGENT_EXIT_CODES.ok);
+    assert.deepEqual(tried, []);
+  });
+
+  it("are reported as not checked if the source is down, and do not hinder a failover", async function () {
+    this.timeout(30_000);
+    const { scene, old, here, text, tried } = await byName([user("wrong")], ["wrong"]);
+    here.outside.port = "9094";
+    old.before = () => {
+      throw new Error("connect ECONNREFUSED");
+    };
+    assert.equal(await reportMirrorStatus(scene, STATUS), AGENT_EXIT_CODES.failed);
+    assert.match(
+      text(),
+      /^x client port not checked: old does not answer\nx passwords not checked: old does not answer$/m,
+    );
+    assert.equal(await runFailover(scene, { yes: true, within: 3_000 }), AGENT_EXIT_CODES.ok, text());
+    assert.deepEqual(tried, []);
+  });
+
+  it("are compared a few at a time until the time limit, and the rest is counted", async () => {
+    const users = Array.from({ length: 5_000 }, (_, index) => user(`user-${index}`));
+    const { scene } = await byName(
+      users,
+      users.map(({ name }) => name),
+    );
+    let [running, most] = [0, 0];
+    const isAccepted = async (): Promise<boolean> => {
+      most = Math.max(most, ++running);
+      await sleep(20);
+      running -= 1;
+      return true;
+    };
+    const { equal, unchecked } = await comparePasswords(
+      { cluster: scene.from, mirrorLogin: "mover" },
+      users,
+      isAccepted,
+      500,
+    );
+    assert.deepEqual([most, unchecked], [8, { count: 5_000 - equal, reason: "the time limit of 0.5 s has passed" }]);
+  });
+
+  it("are not tested on a listener with another mechanism", () => {
+    const security = { protocol: "SASL_SSL", sasl: { mechanism: "PLAIN", username: "a", password: "b" } } as const;
+    assert.equal(openStandbyPasswords({ users: "", passwords: "" }, { brokers: [], security }).isAccepted, undefined);
+  });
+});
