@@ -7,6 +7,7 @@ import type { ComponentDefinition } from "../definition.ts";
 import { ACCESS_COMPONENT_IDS, metadataComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
 import { buildAllNodeSetArgs, isNodeSetProtected, sidecarRuntime } from "../nodeSets.ts";
 import { withRestartJob } from "../restartJobs.ts";
+import { withLoadBalancerJob } from "../rollout/loadBalancerObjects.ts";
 import { votersConfigMapName } from "../shared/statefulSets.ts";
 import { CLUSTER_ID_COMPONENT, clusterIdObjects } from "./clusterIdObjects.ts";
 import { nodeMetricsObjects } from "./metricsObjects.ts";
@@ -110,7 +111,7 @@ export const brokers = {
     return withRestartJob(
       context,
       "brokers",
-      brokerObjects({ ...args, imagePullSecrets, deletionProtection }, rollout),
+      withLoadBalancerJob(context, brokerObjects({ ...args, imagePullSecrets, deletionProtection }, rollout)),
     );
   },
 } satisfies ComponentDefinition;

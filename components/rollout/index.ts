@@ -1,6 +1,6 @@
 /** The components whose Jobs make a change to the Kafka nodes safe, from the check before it to the rebalance after it. */
 
-import { countBrokers, hasPools, listBrokerPods, removesBrokers } from "../../kafka/brokers/ids.ts";
+import { countBrokers, removesBrokers } from "../../kafka/brokers/ids.ts";
 import { migrationPhaseLayout } from "../../kafka/coordination.ts";
 import { NODE_CONFIG_FILES } from "../../kafka/paths.ts";
 import { isDynamicQuorum } from "../../kafka/quorum.ts";
@@ -9,24 +9,20 @@ import { nodeConfigFiles } from "../brokers/nodeSet.ts";
 import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId, PRE_CHANGE_COMPONENT_IDS } from "../dependencies.ts";
-import { listExternalListeners } from "../externalAccess/externalListeners.ts";
-import { listenerServiceName } from "../externalAccess/listener.ts";
-import { loadBalancerTimeoutMs } from "../externalAccess/loadBalancerStatus.ts";
 import { kafkaNodeSets } from "../nodeSets.ts";
 import { describePodTemplates } from "../podSets.ts";
 import type { Settings } from "../settings.ts";
-import { listenerSettingPath } from "../shared/settings/listenerPath.ts";
 import { rolloutAccountObjects } from "./accountObjects.ts";
 import type { CheckedWorkload } from "./imageProbes.ts";
 import { certificateRestartCronJobName } from "./job/renewals/restarts.ts";
-import type { BrokerLoadBalancers } from "./job/settle/loadBalancers.ts";
+import { brokerLoadBalancers } from "./loadBalancerObjects.ts";
 import { listNodeGroups } from "./nodeGroups.ts";
 import { drainJob, type NodeSetTemplate, preflightObjects } from "./preflightObjects.ts";
 import { rebalanceOptions } from "./rebalanceOptions.ts";
 import { listRemainingBrokers } from "./remainingBrokers.ts";
 import { renewalRestartSets } from "./renewalSets.ts";
 import { certificateRestartObjects } from "./renewalsObjects.ts";
-import { type KafkaSettleArgs, loadBalancerRules, postRolloutJobObjects } from "./settleObjects.ts";
+import { loadBalancerRules, postRolloutJobObjects } from "./settleObjects.ts";
 import { volumeExpansionObjects } from "./volumesObjects.ts";
 
 /** A Job checks that the cluster can accept the change, and drains the brokers that the change removes. */
@@ -125,31 +121,6 @@ export const settle = {
     return postRolloutJobObjects(args, true);
   },
 } satisfies ComponentDefinition;
-
-/** `externalAccess` has a separate key without `setting`, because any change to the input would run the Job again. */
-function brokerLoadBalancers(settings: Settings): Pick<KafkaSettleArgs, "loadBalancers" | "additionalLoadBalancers"> {
-  const brokers = listBrokerPods(settings);
-  const brokerIds = hasPools(settings) ? brokers.map(({ id }) => id) : undefined;
-  const all = listExternalListeners(settings).flatMap((listener): BrokerLoadBalancers[] => {
-    const timeout = loadBalancerTimeoutMs(listener);
-    if (timeout === undefined) return [];
-    const services = brokers.map(({ pod }) => listenerServiceName(listener, pod));
-    const isAdditional = listener.name !== undefined;
-    return [
-      {
-        services,
-        brokerIds,
-        timeout,
-        ...(isAdditional && { setting: listenerSettingPath(listener, "addressTimeout") }),
-      },
-    ];
-  });
-  const additional = all.filter(({ setting }) => setting !== undefined);
-  return {
-    loadBalancers: all.find(({ setting }) => setting === undefined),
-    additionalLoadBalancers: additional.length > 0 ? additional : undefined,
-  };
-}
 
 const jobArgs = ({ labels, adminAgent, imagePullSecrets }: PlatformContext) => ({
   labels: labels("kafka-agent"),

@@ -21,3 +21,6 @@ export const RENDERED_ROLLOUT_LABEL = "kafka-platform/rendered-rollout";
 
 /** The digest of a rendered StatefulSet's pod template, which tells the restart Job that the manifest has been applied. */
 export const TEMPLATE_DIGEST_ANNOTATION = "kafka-platform/template";
+
+/** The id of the Job that waits for the load balancers of new brokers. */
+export const LOAD_BALANCERS_JOB_ID = "load-balancers";

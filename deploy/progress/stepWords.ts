@@ -40,6 +40,7 @@ const JOBS: readonly (readonly [component: string, id: string, Wording])[] = [
   // This Job also succeeds if it could not make a backup, so its completion must not be reported as one.
   ["KafkaBackupAhead", "job", ["Making a backup before the change"]],
   ["KafkaDrain", "check", ["Checking that the brokers to remove are empty", "Emptied the brokers to remove"]],
+  ["KafkaBrokers", "load-balancers", ["Waiting for the load balancers of the new brokers"]],
   ["KafkaVolumes", "grow", ["Checking the size of the volumes"]],
   ["KafkaMigrationStep", "step", ["Running a step of the KRaft migration", "Finished a step of the KRaft migration"]],
   ["KafkaSettle", "run", ["Bringing all replicas in sync", "Brought all replicas in sync"]],

@@ -68,7 +68,7 @@ describe("network policies and load balancers of a running stack", function () {
     }
   });
 
-  it("gives a new broker partitions only once its load balancer has an address", async () => {
+  it("starts a new broker only once its load balancer has an address", async () => {
     const brokers = [`kafka-0.kafka-headless.${platform.stack.namespace}.svc.cluster.local:9092`];
     const countOnNewBroker = () =>
       withAdmin({ brokers }, async (admin) => {
@@ -77,7 +77,7 @@ describe("network policies and load balancers of a running stack", function () {
       });
     const twoBrokers = { kafka: { replicas: 2, replicationFactor: 1, minInSyncReplicas: 1 } };
     await assert.rejects(platform.up(twoBrokers), /found no load balancer address for Service kafka-1-external/);
-    assert.equal(await countOnNewBroker(), 0);
+    assert.equal((await platform.pods.list("kafka")).length, 1);
 
     await assignLoadBalancerAddresses(platform.pods.core, platform.stack.namespace);
     await platform.up(twoBrokers);

@@ -8,7 +8,7 @@ import type { CertificateRestartTiming, StatefulSetCertificateRef } from "./rene
 import type { DeployedNodeSet } from "./restart/outdated.ts";
 import type { RequestedPod } from "./restart/requested.ts";
 import type { NodeGroup } from "./restart/target.ts";
-import type { BrokerLoadBalancers } from "./settle/loadBalancers.ts";
+import type { BrokerLoadBalancers, LoadBalancersBeforeStart } from "./settle/loadBalancers.ts";
 import type { PostRolloutOptions } from "./settle/settle.ts";
 import type { DesiredClaimSize } from "./volumes/claims.ts";
 
@@ -83,6 +83,16 @@ export const postRolloutCommand = defineJsonCommand<PostRolloutInput>({
   description:
     "After brokers changed: spread partitions onto new ones, elect preferred leaders, unregister removed ones",
   run: async (input, context) => (await import("./settle/command.ts")).runSettleCommand(input, context),
+});
+
+export const waitForLoadBalancersCommand = defineJsonCommand<LoadBalancersBeforeStart>({
+  name: "wait-for-load-balancers",
+  description: "Wait until the load balancers of new brokers have addresses",
+  async run(input, { env, retry }) {
+    const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
+    const { waitBeforeBrokersStart } = await import("./settle/loadBalancers.ts");
+    return waitBeforeBrokersStart(createInClusterApiClient(env), input, retry());
+  },
 });
 
 export const expandVolumesCommand = defineJsonCommand<{

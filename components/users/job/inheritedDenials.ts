@@ -11,13 +11,18 @@ import { findManualDenyAcls } from "../../../kafka/access/denials.ts";
 import { passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import type { UserSpec } from "../../../kafka/access/userFile.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
-import type { ActualAccess } from "./plan.ts";
+
+/** The part of the cluster's state that shows who has access, by login. */
+interface Access {
+  readonly acls: ReadonlyMap<string, readonly Acl[]>;
+  readonly credentials: ReadonlyMap<string, "open" | "locked">;
+}
 
 /** Returns a function that lists, by principal, the DENY ACLs that a user's new principals must get. */
 export function createDenialInheritance({
   acls,
   credentials,
-}: ActualAccess): (user: UserSpec) => ReadonlyMap<string, readonly Acl[]> {
+}: Access): (user: UserSpec) => ReadonlyMap<string, readonly Acl[]> {
   // A deployment can replace a generation in one step, so the declaration may no longer list the old certificate.
   const certificates = groupBy(acls.keys(), platformCertificateUser);
   const hasAccess = (login: string): boolean =>

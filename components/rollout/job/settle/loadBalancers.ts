@@ -1,11 +1,13 @@
 /**
- * Keeps partitions off new brokers until external clients can reach them. The wait comes after the brokers have started,
- * because some controllers publish an address only for a Service that has a running pod.
+ * Keeps partitions off new brokers until external clients can reach them. A Job waits before the brokers start, because
+ * Kafka puts new topics on every running broker. The settle Job waits again before it moves partitions, because with
+ * `trafficPolicy: Local` some controllers publish an address only for a Service that has a running pod.
  */
 
 import { type RetryOptions, retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
 import { hasLoadBalancerAddress, type LoadBalancerService } from "../../../externalAccess/loadBalancerStatus.ts";
 import { type ApiServerClient, bodyOrUndefined } from "../../../shared/runtime/apiServer.ts";
+import { AGENT_EXIT_CODES, type AgentExitCode } from "../../../shared/runtime/exit.ts";
 
 export interface BrokerLoadBalancers {
   /** The names of the brokers' external Services. */
@@ -16,6 +18,32 @@ export interface BrokerLoadBalancers {
   readonly timeout: number;
   /** The path of the setting that turns the wait off. Defaults to `externalAccess.addressTimeout`. */
   readonly setting?: string;
+}
+
+export interface LoadBalancersBeforeStart {
+  readonly listeners: readonly (BrokerLoadBalancers & { readonly mayNeedPod: boolean })[];
+  readonly newBrokers: readonly number[];
+}
+
+/** Most providers report an address within this time. A longer wait would be wasted on a controller that needs the pod. */
+const LONGEST_WAIT_WITHOUT_POD_MS = 120_000;
+
+/** @throws Error if an address that needs no pod is still missing after its listener's timeout */
+export async function waitBeforeBrokersStart(
+  api: ApiServerClient,
+  { listeners, newBrokers }: LoadBalancersBeforeStart,
+  { say }: Pick<RetryOptions, "say">,
+): Promise<AgentExitCode> {
+  const start = Date.now();
+  for (const listener of listeners) {
+    const { timeout, mayNeedPod } = listener;
+    const deadline = start + (mayNeedPod ? Math.min(timeout, LONGEST_WAIT_WITHOUT_POD_MS) : timeout);
+    const pending = await waitForListener(api, listener, newBrokers, { deadline, say });
+    if (pending.length === 0) continue;
+    if (!mayNeedPod) throw missingAddressError(api, listener, pending, "the new brokers were not started");
+    say(`starting the brokers, because ${pending.join(", ")} may get an address only once a pod runs`);
+  }
+  return AGENT_EXIT_CODES.ok;
 }
 
 /**
@@ -31,20 +59,37 @@ export async function waitForNewLoadBalancers(
   { deadline, say }: RetryOptions,
 ): Promise<void> {
   const start = Date.now();
-  for (const listener of listeners)
-    await waitForListener(api, listener, newBrokers, { deadline: Math.min(deadline, start + listener.timeout), say });
+  for (const listener of listeners) {
+    const retry = { deadline: Math.min(deadline, start + listener.timeout), say };
+    const pending = await waitForListener(api, listener, newBrokers, retry);
+    if (pending.length > 0)
+      throw missingAddressError(api, listener, pending, "no partitions were moved to the new brokers");
+  }
 }
+
+const missingAddressError = (
+  { namespace }: ApiServerClient,
+  { setting = "externalAccess.addressTimeout" }: BrokerLoadBalancers,
+  pending: readonly string[],
+  consequence: string,
+): Error =>
+  new Error(
+    `found no load balancer address for Service ${pending.join(", ")}, so ${consequence}. ` +
+      `See the events with \`kubectl -n ${namespace} describe service ${pending.join(" ")}\`, fix the cause and ` +
+      `deploy again. To continue without an address, set ${setting}=null`,
+  );
 
 /**
  * Returns at once if no other broker's Service of this listener has an address either, because then its controller does
  * not report addresses and the wait could never end.
+ * @returns the Services that still have no address at the deadline
  */
 async function waitForListener(
   api: ApiServerClient,
-  { services, brokerIds, setting = "externalAccess.addressTimeout" }: BrokerLoadBalancers,
+  { services, brokerIds }: BrokerLoadBalancers,
   newBrokers: readonly number[],
   retry: RetryOptions,
-): Promise<void> {
+): Promise<string[]> {
   const findPending = async (names: readonly string[]): Promise<string[]> => {
     const pending: string[] = [];
     for (const name of names) {
@@ -62,13 +107,9 @@ async function waitForListener(
     if ((await findPending(others)).length < others.length)
       throw new TransientError(`${pending.join(", ")} without an address`);
     retry.say("not waiting for load balancers, because this cluster reports no address for any other broker either");
+    pending = [];
   }).catch((error: unknown) => {
     if (!(error instanceof TransientError) || pending.length === 0) throw error;
-    // This error has no cause, because the agent would print the cause instead of the remedy.
-    throw new Error(
-      `found no load balancer address for Service ${pending.join(", ")}, so no partitions were moved to the new brokers. ` +
-        `See the events with \`kubectl -n ${api.namespace} describe service ${pending.join(" ")}\`, fix the cause and ` +
-        `deploy again. To move partitions without an address, set ${setting}=null`,
-    );
   });
+  return pending;
 }

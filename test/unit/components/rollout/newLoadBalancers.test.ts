@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import {
   type BrokerLoadBalancers,
+  waitBeforeBrokersStart,
   waitForNewLoadBalancers,
 } from "../../../../components/rollout/job/settle/loadBalancers.ts";
 import { runPostRolloutTasks } from "../../../../components/rollout/job/settle/settle.ts";
@@ -51,6 +52,25 @@ function settle(
 
 const countOnNewBroker = (fake: FakeBrokers): number =>
   Object.values(replicaLayout(fake)).filter((replicas) => replicas.includes(3)).length;
+
+describe("the wait before a new broker starts", () => {
+  const wait = (mayNeedPod: boolean, hasAddress: (service: string) => boolean) =>
+    waitBeforeBrokersStart(
+      apiWithAddresses(hasAddress),
+      { listeners: [{ services: SERVICES, timeout: 50, mayNeedPod }], newBrokers: [3] },
+      testRetryOptions(),
+    );
+
+  it("fails without an address, unless the controller may be waiting for the pod", async () => {
+    const allButNew = (name: string) => name !== NEW_SERVICE;
+    await assert.rejects(wait(false, allButNew), /kafka-3-external, so the new brokers were not started/);
+    assert.equal(await wait(true, allButNew), 0);
+  });
+
+  it("ends if the address is there, or if no broker has one", async () => {
+    for (const answer of [true, false]) assert.equal(await wait(false, () => answer), 0);
+  });
+});
 
 describe("settle: the load balancer of a new broker", () => {
   it("moves partitions only after the address has appeared", async () => {

@@ -4,8 +4,10 @@ import {
   expandVolumesCommand,
   postRolloutCommand,
   preflightCommand,
+  waitForLoadBalancersCommand,
 } from "../../../../components/rollout/job/index.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
+import { filterByKind } from "../../../../components/shared/objects.ts";
 import { platformComponentSpecs } from "../../../../stacks/contents.ts";
 import { createPlatformContext } from "../../../../stacks/context.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
@@ -56,6 +58,21 @@ describe("a deployment that changes the number of brokers", () => {
       others.flatMap(({ settle }) => settle.loadBalancers ?? []),
       [],
     );
+  });
+
+  it("starts new brokers only after a Job has waited for their load balancers", () => {
+    const settings = settingsWith(4, { enabled: true, hostTemplate: "kafka-{id}.corp.test" });
+    const objectsAfter = (last: PreviousUpdate) =>
+      platformComponentSpecs(createPlatformContext(settings, PROGRAMS, createRolloutRecord(settings, last))).filter(
+        ({ id }) => id === "brokers",
+      );
+    const inputs = objectsAfter(deployed(3));
+    assert.deepEqual(readCommandInput(waitForLoadBalancersCommand, { inputs }).newBrokers, [3]);
+    const job = filterByKind(inputs, "Job").find(({ id }) => id === "load-balancers");
+    const service = filterByKind(inputs, "Service").find(({ name }) => name === "kafka-3-external");
+    assert.ok(job?.after?.includes(service?.id ?? ""));
+    assert.ok(filterByKind(inputs, "StatefulSet")[0]?.after?.includes("load-balancers"));
+    for (const last of [deployed(4), {}]) assert.equal(filterByKind(objectsAfter(last), "Job").length, 1);
   });
 
   it("tells the preflight of a scale-down how much room the disk guard needs", () => {
