@@ -2,7 +2,7 @@
 import type { V1Container, V1Taint } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import type { ApiJson } from "../../components/shared/runtime/apiObjects.ts";
-import type { ClusterNeeds } from "./needs.ts";
+import type { ClaimTemplate, ClusterNeeds } from "./needs.ts";
 import type { ComputeAmount } from "./quantities.ts";
 import type { Right } from "./rights.ts";
 import type { Workload } from "./workloads.ts";
@@ -25,6 +25,32 @@ export interface StorageFacts {
   readonly freeVolumes?: readonly (string | null)[] | undefined;
   /** The claims for which a PersistentVolume is reserved. Kubernetes binds such a volume whatever its class. */
   readonly reservedClaims?: readonly string[] | undefined;
+}
+
+/** What the API server answered to the dry run of one claim. `names` has only the claims that do not exist yet. */
+export interface ClaimDryRunFacts extends ClaimTemplate {
+  readonly refusal?: string | undefined;
+  /** The claim's class after admission, which has filled in the default class or the class that a policy assigns. */
+  readonly admittedClass?: string | undefined;
+}
+
+export interface QuotaFacts {
+  readonly name: string;
+  readonly hard: Readonly<Record<string, string>>;
+  readonly used: Readonly<Record<string, string>>;
+}
+
+export interface ClaimAdmissionFacts {
+  /** True if the dry runs went to another namespace, because the platform's namespace does not exist yet. */
+  readonly isElsewhere: boolean;
+  readonly dryRuns: readonly ClaimDryRunFacts[];
+  /** The ResourceQuotas that apply to every claim in the platform's namespace. */
+  readonly quotas: readonly QuotaFacts[];
+}
+
+export interface NodePortFacts {
+  readonly port: number;
+  readonly namespace: string;
 }
 
 export interface NodeFacts {
@@ -73,6 +99,9 @@ export interface ClusterFacts {
   /** Whether each Secret in `listenerSecrets` exists. */
   readonly secretExists?: Readonly<Record<string, boolean | undefined>> | undefined;
   readonly storage?: StorageFacts | undefined;
+  readonly claimAdmission?: ClaimAdmissionFacts | undefined;
+  /** The node ports of the Services in other namespaces. */
+  readonly otherNodePorts?: readonly NodePortFacts[] | undefined;
   /** The Kubernetes nodes that have the labels which `scheduling.nodeSelector` and the selectors of all pools share. */
   readonly nodes?: readonly NodeFacts[] | undefined;
   readonly permissions?: PermissionFacts | undefined;

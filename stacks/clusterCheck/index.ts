@@ -12,9 +12,11 @@ import type { PreviousUpdate } from "../state/read.ts";
 import type { ClusterFactsLookup } from "./facts.ts";
 import { listClusterNeeds } from "./needs.ts";
 import { admissionProblems } from "./rules/admission.ts";
+import { claimProblems } from "./rules/claims.ts";
 import { customResourceProblems } from "./rules/customResources.ts";
 import { hostSpreadProblems } from "./rules/hostSpread.ts";
 import { listenerSecretProblems } from "./rules/listenerSecrets.ts";
+import { localPortProblems } from "./rules/localPorts.ts";
 import { namespaceProblems } from "./rules/namespaces.ts";
 import { nodeProblems } from "./rules/nodes.ts";
 import { permissionProblems, skippedPermissionChecks } from "./rules/permissions.ts";
@@ -28,6 +30,8 @@ const RULES = [
   customResourceProblems,
   listenerSecretProblems,
   storageProblems,
+  claimProblems,
+  localPortProblems,
   nodeProblems,
   hostSpreadProblems,
   admissionProblems,

@@ -2,13 +2,15 @@
  * Lists what a deployment needs from its Kubernetes cluster. For a deployed stack the list has only what the change
  * adds, so that a stack that runs today is never refused, and an unchanged stack causes no request.
  */
-import type { V1PolicyRule } from "@kubernetes/client-node";
+import type { V1PersistentVolumeClaim, V1PolicyRule } from "@kubernetes/client-node";
 import type { Settings } from "../../components/settings.ts";
 import { filterByKind, listKubernetesObjects, type NamespaceSpec } from "../../components/shared/objects.ts";
+import type { ApiJson } from "../../components/shared/runtime/apiObjects.ts";
 import { listenerSettingPath } from "../../components/shared/settings/listenerPath.ts";
 import { listOwnCertificates } from "../../kafka/security/listenerCertificates.ts";
 import { componentSpecsForSettings } from "../contents.ts";
 import { losesRemoteRecords } from "../state/rules/tieredStorage.ts";
+import { type LocalBrokerPort, listLocalBrokerPorts } from "./localPorts.ts";
 import { listChangedPlacements, type Placement } from "./placements.ts";
 import { grantedRights, listRequiredRights, type Right, rightKey } from "./rights.ts";
 import { hasSameTemplate, listStackWorkloads, type Workload, workloadTitle } from "./workloads.ts";
@@ -31,6 +33,14 @@ export interface ClaimSet {
   readonly names: readonly string[];
   /** False if the StatefulSet only grows, in which case its class can no longer be chosen. */
   readonly isNewSet: boolean;
+}
+
+/** A claim template, and the claims that its StatefulSet is about to create from it. */
+export interface ClaimTemplate {
+  readonly template: ApiJson<V1PersistentVolumeClaim>;
+  readonly names: readonly string[];
+  /** The settings of the volumes, such as `kafka.storage`. */
+  readonly path: string;
 }
 
 export interface WorkloadChange {
@@ -57,6 +67,8 @@ export interface ClusterNeeds {
   /** Empty unless the deployment starts a broker. A running broker keeps its certificate if the Secret is deleted. */
   readonly listenerSecrets: readonly ListenerSecret[];
   readonly claimSets: readonly ClaimSet[];
+  readonly claimTemplates: readonly ClaimTemplate[];
+  readonly localPorts: readonly LocalBrokerPort[];
   readonly placements: readonly Placement[];
   /** The pools that stay as they are while another pool changes. They keep the nodes that they have. */
   readonly otherPools: readonly Placement[];
@@ -110,6 +122,8 @@ export function listClusterNeeds(
     namespaces: added(listNamespaces, ({ name }) => name).filter(({ name }) => checkedNamespaces.has(name)),
     listenerSecrets: changes.some(startsBrokers) ? listListenerSecrets(settings) : [],
     claimSets: changes.flatMap(addedClaims),
+    claimTemplates: changes.flatMap(addedClaimTemplates),
+    localPorts: added(listLocalBrokerPorts, ({ port }) => String(port)),
     ...listChangedPlacements(settings, before),
     rights: rights.filter(({ namespace }) => checkedNamespaces.has(namespace)),
     workloads: changes.filter((change) => !change.before || !hasSameTemplate(change.before, change.workload)),
@@ -171,7 +185,16 @@ function addedClaims({ workload, before }: WorkloadChange): ClaimSet[] {
   ];
 }
 
-const claimNames = ({ name, replicas, claimTemplates }: Workload): string[] =>
-  claimTemplates.flatMap(({ metadata }) =>
+function addedClaimTemplates({ workload, before }: WorkloadChange): ClaimTemplate[] {
+  const known = new Set(before ? claimNames(before) : []);
+  const path = `${workload.pool?.path ?? workload.section}.storage`;
+  return workload.claimTemplates.flatMap((template) => {
+    const names = claimNames(workload, [template]).filter((name) => !known.has(name));
+    return names.length === 0 ? [] : [{ template, names, path }];
+  });
+}
+
+const claimNames = ({ name, replicas, claimTemplates }: Workload, templates = claimTemplates): string[] =>
+  templates.flatMap(({ metadata }) =>
     Array.from({ length: replicas }, (_, ordinal) => `${metadata?.name ?? ""}-${name}-${ordinal}`),
   );

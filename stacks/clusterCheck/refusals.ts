@@ -8,7 +8,10 @@ const CAUSES = [
   ["podSecurity", /violates PodSecurity/],
   ["quotaExceeded", /exceeded quota: /],
   // The second alternative is the wording of a LimitRange.
-  ["limits", /failed quota: |(?:minimum|maximum) \S+ usage per (?:Container|Pod)|limit to request ratio per/],
+  [
+    "limits",
+    /failed quota: |(?:minimum|maximum) \S+ usage per (?:Container|Pod|PersistentVolumeClaim)|limit to request ratio per/,
+  ],
   ["antiAffinityCpu", /^(?=[^]*\bcpu\b)(?=[^]*anti[- ]?affinity)/i],
   // These messages say nothing about the object. A bare status comes from a proxy in front of the API server.
   [
@@ -24,3 +27,15 @@ export const refusalCause = (message: string): RefusalCause =>
 
 /** Matches each security context constraint that OpenShift did not try, because the pod has no right to use it. */
 export const UNUSABLE_SCC = /provider "([^"]+)": Forbidden: not usable by user or serviceaccount(?:, )?/g;
+
+const MAX_MESSAGE_LENGTH = 700;
+
+/** Removes the name of the object and the long list of constraints that OpenShift did not try. */
+export function shortenMessage(message: string): string {
+  const text = message
+    .replace(/^\S+ "[^"]*" is (?:forbidden|invalid): /, "")
+    .replaceAll(UNUSABLE_SCC, "")
+    .replaceAll(/\s+/g, " ")
+    .trim();
+  return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)}…` : text;
+}

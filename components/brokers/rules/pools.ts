@@ -43,7 +43,7 @@ const overlaps = (a: IdRange, b: IdRange): boolean =>
   a.replicas > 0 && b.replicas > 0 && a.firstId <= lastId(b) && b.firstId <= lastId(a);
 
 /** Prefers a multiple of ten, which leaves the pool below it room to grow. */
-function findFreeFirstId(replicas: number, others: readonly IdRange[]): number | undefined {
+export function findFreeFirstId(replicas: number, others: readonly IdRange[]): number | undefined {
   const free = Array.from({ length: MAX_BROKERS }, (_, firstId) => ({ firstId, replicas })).filter(
     (range) => lastId(range) < MAX_BROKERS && !others.some((other) => overlaps(range, other)),
   );

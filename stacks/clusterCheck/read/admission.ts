@@ -8,24 +8,13 @@ import type { ClusterNeeds, WorkloadChange } from "../needs.ts";
 import { refusalCause, UNUSABLE_SCC } from "../refusals.ts";
 import { apiGroupOfKind, resourceOfKind } from "../rights.ts";
 import type { PodJson, Workload } from "../workloads.ts";
+import { DRY_RUN, type DryRunTarget, FALLBACK_NAMESPACE, sendDryRun } from "./dryRun.ts";
 import { type AccessReview, AUTHORIZATION_API } from "./permissions.ts";
-import { type ApiClient, isUnauthorized, mapInParallel, readApiError } from "./requests.ts";
+import { type ApiClient, mapInParallel } from "./requests.ts";
 
-/** A dry run needs a namespace that exists. This one shows at least the policies that apply to the whole cluster. */
-const FALLBACK_NAMESPACE = "default";
-const DRY_RUN = { dryRun: "All" } as const;
-/** The statuses with which validation and admission refuse an object. */
-const REFUSAL_STATUSES = [400, 403, 422];
 /** OpenShift's built-in constraints that admit a fixed user id. */
 const FIXED_USER_SCCS = ["nonroot-v2", "nonroot", "anyuid", "privileged"];
 const OPENSHIFT_SECURITY_GROUP = "security.openshift.io";
-
-interface DryRunTarget {
-  readonly client: ApiClient;
-  readonly namespace: string;
-  /** Called with the error of a dry run that ended without a verdict. */
-  readonly onSkipped: (error: unknown) => void;
-}
 
 export async function readAdmission(
   client: ApiClient,
@@ -38,28 +27,11 @@ export async function readAdmission(
   const created = isElsewhere ? namespaces.find(({ name, create }) => name === home && create) : undefined;
   const body: unknown = { metadata: { name: home, labels: created?.labels } };
   const [namespace, dryRuns, lacksFixedUserScc] = await Promise.all([
-    created && send(target, client.core.createNamespace({ body: body as V1Namespace, ...DRY_RUN })),
+    created && sendDryRun(target, client.core.createNamespace({ body: body as V1Namespace, ...DRY_RUN })),
     mapInParallel(workloads, (change) => tryChange(target, change)),
     lacksSccForFixedUser({ ...target, namespace: home }, workloads),
   ]);
   return { isElsewhere, namespaceRefusal: namespace?.refusal, dryRuns, lacksFixedUserScc };
-}
-
-async function send<T>(
-  { onSkipped }: DryRunTarget,
-  request: Promise<T>,
-): Promise<{ readonly admitted?: T; readonly refusal?: string }> {
-  try {
-    return { admitted: await request };
-  } catch (error) {
-    const { status = 0, message } = readApiError(error);
-    // The API server looks for an object of the same name last, so a conflict means that admission has passed.
-    if (status === 409) return {};
-    if (REFUSAL_STATUSES.includes(status) && !isUnauthorized(error) && refusalCause(message) !== "noVerdict")
-      return { refusal: message };
-    onSkipped(error);
-    return {};
-  }
 }
 
 async function tryChange(target: DryRunTarget, { workload, baseline }: WorkloadChange): Promise<DryRunFacts> {
@@ -80,7 +52,7 @@ async function tryWorkload(target: DryRunTarget, workload: Workload): Promise<Dr
   const body = { apiVersion: `${group}/v1`, kind, ...manifest };
   const request = { group, version: "v1", plural: resourceOfKind(kind), namespace: target.namespace, body, ...DRY_RUN };
   const [{ refusal }, pod] = await Promise.all([
-    send(target, target.client.custom.createNamespacedCustomObject(request)),
+    sendDryRun(target, target.client.custom.createNamespacedCustomObject(request)),
     replicas > 0 ? tryPod(target, podOf(workload)) : { refusals: [] },
   ]);
   const refusals = [...(refusal === undefined ? [] : [refusal]), ...pod.refusals];
@@ -91,7 +63,7 @@ async function tryWorkload(target: DryRunTarget, workload: Workload): Promise<Dr
 async function tryPod(target: DryRunTarget, pod: PodJson): Promise<Omit<DryRunFacts, "workload">> {
   const { client, namespace } = target;
   const body: unknown = pod;
-  const { admitted, refusal } = await send(
+  const { admitted, refusal } = await sendDryRun(
     target,
     client.core.createNamespacedPod({ namespace, body: body as V1Pod, ...DRY_RUN }),
   );

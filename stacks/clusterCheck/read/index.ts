@@ -4,6 +4,8 @@ import { loadKubernetesClient } from "../../apiServer/lazyClient.ts";
 import type { ClusterFacts, SkippedCheck } from "../facts.ts";
 import type { ClusterNeeds } from "../needs.ts";
 import { readAdmission } from "./admission.ts";
+import { readClaimAdmission } from "./claims.ts";
+import { readOtherNodePorts } from "./nodePorts.ts";
 import { readNodes } from "./nodes.ts";
 import { isClusterAdmin, readPermissions } from "./permissions.ts";
 import { type ApiClient, isUnauthorized, mapInParallel, readApiError, withTimeLimit } from "./requests.ts";
@@ -30,38 +32,55 @@ export async function readFactsOfCluster(
     (error: unknown): undefined => {
       skipped.push({ check, reason: isUnauthorized(error) ? "no permission" : readApiError(error).message });
     };
-  const { claimSets, placements, rights, workloads } = needs;
+  const { claimSets, claimTemplates, localPorts, placements, rights, workloads } = needs;
   const home = settings.namespace.name;
   const pendingNamespaces = readNamespaces(
     client,
     needs.namespaces.map(({ name }) => name),
   );
-  const [servedKinds, namespaceExists, secretExists, storage, nodes, permissions, admission, requestedTieredTopics] =
-    await Promise.all([
-      readServedKinds(
-        client,
-        needs.customKinds.map(({ apiVersion }) => apiVersion),
-      ),
-      pendingNamespaces,
-      readEach(
-        needs.listenerSecrets.map(({ name }) => name),
-        (name) => hasSecret(client, home, name).catch(skip("Secrets of listeners")),
-      ),
-      claimSets.length > 0 ? readStorage(client, home, claimSets).catch(skip("StorageClasses")) : undefined,
-      // The rules for storage use the nodes only for a warning, so the nodes are optional unless there are placements.
-      placements.length + claimSets.length > 0
-        ? readNodes(client, settings, placements).catch(
-            placements.length > 0 ? skip("nodes and zones") : () => undefined,
-          )
-        : undefined,
-      rights.length > 0 && !isAdmin ? readPermissions(client, home, rights).catch(skip("permissions")) : undefined,
-      workloads.length > 0
-        ? pendingNamespaces.then((exists) =>
-            readAdmission(client, home, needs, exists[home] === false, skip("admission of pods")),
-          )
-        : undefined,
-      readRequestedTieredTopics(client, settings, needs.tieredTeams).catch(skip("tiered topics of teams")),
-    ]);
+  const pendingClaims = pendingNamespaces.then((exists) =>
+    claimTemplates.length > 0
+      ? readClaimAdmission(client, home, claimTemplates, exists[home] === false, skip)
+      : undefined,
+  );
+  const [
+    servedKinds,
+    namespaceExists,
+    secretExists,
+    storage,
+    nodes,
+    permissions,
+    admission,
+    claimAdmission,
+    otherNodePorts,
+    requestedTieredTopics,
+  ] = await Promise.all([
+    readServedKinds(
+      client,
+      needs.customKinds.map(({ apiVersion }) => apiVersion),
+    ),
+    pendingNamespaces,
+    readEach(
+      needs.listenerSecrets.map(({ name }) => name),
+      (name) => hasSecret(client, home, name).catch(skip("Secrets of listeners")),
+    ),
+    claimSets.length > 0
+      ? readStorage(client, home, claimSets, pendingClaims).catch(skip("StorageClasses"))
+      : undefined,
+    // The rules for storage use the nodes only for a warning, so the nodes are optional unless there are placements.
+    placements.length + claimSets.length > 0
+      ? readNodes(client, settings, placements).catch(placements.length > 0 ? skip("nodes and zones") : () => undefined)
+      : undefined,
+    rights.length > 0 && !isAdmin ? readPermissions(client, home, rights).catch(skip("permissions")) : undefined,
+    workloads.length > 0
+      ? pendingNamespaces.then((exists) =>
+          readAdmission(client, home, needs, exists[home] === false, skip("admission of pods")),
+        )
+      : undefined,
+    pendingClaims,
+    localPorts.length > 0 ? readOtherNodePorts(client, home).catch(skip("node ports")) : undefined,
+    readRequestedTieredTopics(client, settings, needs.tieredTeams).catch(skip("tiered topics of teams")),
+  ]);
   return {
     servedKinds,
     namespaceExists,
@@ -70,6 +89,8 @@ export async function readFactsOfCluster(
     nodes,
     permissions,
     admission,
+    claimAdmission,
+    otherNodePorts,
     requestedTieredTopics,
     skipped,
   };

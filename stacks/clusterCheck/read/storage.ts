@@ -1,6 +1,6 @@
 /** Reads the StorageClasses, and the claims and volumes that make a class unnecessary. */
 import type { V1PersistentVolume, V1StorageClass } from "@kubernetes/client-node";
-import type { StorageClassFacts, StorageFacts } from "../facts.ts";
+import type { ClaimAdmissionFacts, StorageClassFacts, StorageFacts } from "../facts.ts";
 import type { ClaimSet } from "../needs.ts";
 import { findStorageClass } from "../rules/storage.ts";
 import type { ApiClient } from "./requests.ts";
@@ -14,6 +14,7 @@ export async function readStorage(
   { core, custom }: ApiClient,
   namespace: string,
   claimSets: readonly ClaimSet[],
+  pendingAdmission: Promise<ClaimAdmissionFacts | undefined>,
 ): Promise<StorageFacts> {
   const [classList, claimList] = await Promise.all([
     custom.listClusterCustomObject({ group: "storage.k8s.io", version: "v1", plural: "storageclasses" }) as Promise<{
@@ -29,7 +30,9 @@ export async function readStorage(
     isPending: status?.phase === "Pending" && !spec?.volumeName,
   }));
   // A large cluster has thousands of volumes, so list them only if they can make a difference.
-  const isClassMissing = claimSets.some(({ className }) => findStorageClass(classes, className) === undefined);
+  const admitted = (await pendingAdmission)?.dryRuns.flatMap(({ admittedClass }) => admittedClass ?? []) ?? [];
+  const classNames = [...claimSets.map(({ className }) => className), ...admitted];
+  const isClassMissing = classNames.some((className) => findStorageClass(classes, className) === undefined);
   const volumes = isClassMissing ? await core.listPersistentVolume({}).catch(() => undefined) : undefined;
   return {
     classes,

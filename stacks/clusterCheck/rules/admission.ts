@@ -12,11 +12,10 @@ import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import type { DryRunFacts } from "../facts.ts";
 import { parseQuantity } from "../quantities.ts";
-import { type RefusalCause, refusalCause, UNUSABLE_SCC } from "../refusals.ts";
+import { type RefusalCause, refusalCause, shortenMessage } from "../refusals.ts";
 import { type Workload, workloadTitle } from "../workloads.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
 
-const MAX_MESSAGE_LENGTH = 700;
 /** The causes that depend on the namespace, about which a dry run in another namespace says nothing. */
 const NAMESPACE_CAUSES: readonly RefusalCause[] = ["scc", "podSecurity", "quotaExceeded", "limits"];
 /** The wording of admission webhooks and of ValidatingAdmissionPolicies. */
@@ -69,16 +68,6 @@ export function admissionProblems(input: ClusterRuleInput): ClusterProblem[] {
     ...(isSccUnreported ? [FIXED_USER_WARNING] : []),
     ...changedResourceProblems(input),
   ];
-}
-
-/** Removes the name of the object and the long list of constraints that OpenShift did not try. */
-function shortenMessage(message: string): string {
-  const text = message
-    .replace(/^\S+ "[^"]*" is (?:forbidden|invalid): /, "")
-    .replaceAll(UNUSABLE_SCC, "")
-    .replaceAll(/\s+/g, " ")
-    .trim();
-  return text.length > MAX_MESSAGE_LENGTH ? `${text.slice(0, MAX_MESSAGE_LENGTH)}…` : text;
 }
 
 /** Whether the deployment itself sets or changes this policy of the namespace, which the dry run could not see. */

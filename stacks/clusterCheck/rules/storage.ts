@@ -1,7 +1,7 @@
 /** Checks that each new claim will get a volume, and that its StorageClass suits Kafka. */
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
-import type { StorageClassFacts, StorageFacts } from "../facts.ts";
+import type { ClaimDryRunFacts, StorageClassFacts, StorageFacts } from "../facts.ts";
 import type { ClaimSet } from "../needs.ts";
 import { zonesOfNodes } from "./eligibleNodes.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
@@ -14,6 +14,10 @@ const MAX_LISTED_CLASSES = 12;
 /** The claims whose class one setting decides. */
 interface ClaimGroup extends Omit<ClaimSet, "section" | "pool"> {
   readonly path: string;
+  /** True if an admission policy has chosen `className`. */
+  readonly isAssigned: boolean;
+  /** True if a dry run was refused, so that it did not show whether a policy assigns a class. */
+  readonly mayBeAssigned: boolean;
 }
 
 export const findStorageClass = (
@@ -48,7 +52,7 @@ function claimsWithoutVolume(group: ClaimGroup, { claims = [], reservedClaims = 
 
 /** The sets of a new stack inherit `kafka.storage.class`, unless they have their own class or their volumes exist. */
 function groupClaimsBySetting(
-  { settings, needs, before, chosen }: ClusterRuleInput,
+  { settings, needs, before, chosen, facts }: ClusterRuleInput,
   existing: ReadonlySet<string>,
 ): ClaimGroup[] {
   const isFresh =
@@ -63,13 +67,28 @@ function groupClaimsBySetting(
     const inheritsNull = isFresh && className === null && settings.kafka.storage.class === null;
     return path in chosen || inheritsNull ? "kafka.storage.class" : path;
   };
-  return [...groupBy(needs.claimSets, pathOf)].map(([path, sets]) => ({
-    path,
-    className: sets[0]?.className ?? null,
-    names: sets.flatMap(({ names }) => names),
-    isNewSet: sets.every(({ isNewSet }) => isNewSet),
-  }));
+  const dryRunsOf = ({ names }: ClaimSet): ClaimDryRunFacts[] =>
+    (facts.claimAdmission?.dryRuns ?? []).filter((dryRun) => dryRun.names.some((name) => names.includes(name)));
+  const assignedClassOf = (set: ClaimSet): string | undefined => {
+    const admitted = dryRunsOf(set)[0]?.admittedClass;
+    const expected = set.className ?? findStorageClass(facts.storage?.classes ?? [], null)?.name;
+    return admitted === expected ? undefined : admitted;
+  };
+  return [...groupBy(needs.claimSets, (set) => `${pathOf(set)} ${assignedClassOf(set) ?? ""}`).values()].flatMap(
+    (sets) =>
+      sets.slice(0, 1).map((first) => ({
+        path: pathOf(first),
+        className: assignedClassOf(first) ?? first.className,
+        isAssigned: assignedClassOf(first) !== undefined,
+        mayBeAssigned: sets.flatMap(dryRunsOf).some(({ refusal }) => refusal !== undefined),
+        names: sets.flatMap(({ names }) => names),
+        isNewSet: sets.every(({ isNewSet }) => isNewSet),
+      })),
+  );
 }
+
+const describeClass = ({ className, isAssigned }: ClaimGroup): string | undefined =>
+  isAssigned ? `${className} (assigned by an admission policy)` : (className ?? undefined);
 
 /** Returns the classes with the best choice for Kafka first. */
 function rankClasses(classes: readonly StorageClassFacts[]): StorageClassFacts[] {
@@ -86,11 +105,11 @@ function missingClassProblems(group: ClaimGroup, { classes, claims, freeVolumes 
   // A claim binds a volume of the same class name even if there is no such StorageClass.
   const volumes = freeVolumes?.filter((volumeClass) => volumeClass === className).length;
   if (volumes !== undefined && volumes >= names.length) return [];
-  const isCertain = volumes === 0 && claims !== undefined;
+  const isCertain = volumes === 0 && claims !== undefined && !group.mayBeAssigned;
   const missing =
     className === null
       ? "null, and the cluster has no default StorageClass"
-      : `${className}, which is not a StorageClass of the cluster`;
+      : `${describeClass(group)}, which is not a StorageClass of the cluster`;
   const staticVolumes = volumes ? `, and only ${pluralize(volumes, "free PersistentVolume")}` : "";
   return [
     {
@@ -104,12 +123,16 @@ function missingClassProblems(group: ClaimGroup, { classes, claims, freeVolumes 
   ];
 }
 
-function missingClassRemedy({ path, className, isNewSet }: ClaimGroup, classes: readonly StorageClassFacts[]): string {
+function missingClassRemedy(
+  { path, className, isNewSet, isAssigned }: ClaimGroup,
+  classes: readonly StorageClassFacts[],
+): string {
   const names = rankClasses(classes).map(({ name }) => name);
   const [best] = names;
   const create = className === null ? "create a default StorageClass" : `create the StorageClass ${className}`;
   if (best === undefined) return `install a CSI driver and ${create}, because the cluster has no class at all`;
   const choices = `(the cluster has ${summarizeList(names, MAX_LISTED_CLASSES)})`;
+  if (isAssigned) return `${create}, or ask an administrator to correct the policy ${choices}`;
   if (isNewSet) return `set ${path}=${best} ${choices}, or ${create}`;
   // The class of an existing StatefulSet cannot change. Kubernetes gives a new default class to claims that are waiting.
   return className === null
@@ -141,14 +164,15 @@ function stuckClaimProblems(
 }
 
 function unsuitableClassProblems(
-  { path, className }: ClaimGroup,
+  group: ClaimGroup,
   used: StorageClassFacts,
   { classes }: StorageFacts,
   zones: number,
 ): ClusterProblem[] {
   const isShared = ({ provisioner }: StorageClassFacts): boolean => NETWORK_FILE_SYSTEM.test(provisioner);
   const better = rankClasses(classes).find((other) => !isShared(other) && !other.bindsImmediately);
-  const title = className ?? `the default class ${used.name}`;
+  const { path } = group;
+  const title = describeClass(group) ?? `the default class ${used.name}`;
   const remedy = better
     ? `set ${path}=${better.name}`
     : `create a StorageClass for block storage with volumeBindingMode: WaitForFirstConsumer, and use it as ${path}`;

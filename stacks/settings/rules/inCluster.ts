@@ -88,6 +88,13 @@ export const CLUSTER_RULES = [
       "Each new PersistentVolumeClaim must be able to get a volume, from its StorageClass, the default StorageClass or an unbound PersistentVolume. Otherwise its pod cannot start.",
   },
   {
+    id: "storage-quota-exceeded",
+    severity: "error",
+    overridable: true,
+    summary:
+      "The namespace's ResourceQuotas must have room for all new PersistentVolumeClaims together. Otherwise some pods cannot be created.",
+  },
+  {
     id: "storage-class-immediate",
     severity: "warning",
     overridable: true,
@@ -100,6 +107,12 @@ export const CLUSTER_RULES = [
     overridable: true,
     summary:
       "The StorageClass should provide block storage rather than a network file system such as NFS, EFS or Azure Files.",
+  },
+  {
+    id: "local-port-taken",
+    severity: "error",
+    overridable: true,
+    summary: "On the local cluster, a new broker's port on `localhost` must not belong to another stack.",
   },
   {
     id: "hosts-too-few",
@@ -152,7 +165,8 @@ export const CLUSTER_RULES = [
     id: "admission-refused",
     severity: "error",
     overridable: true,
-    summary: "The cluster's admission policies must accept each new or changed workload, and its pods, in a dry run.",
+    summary:
+      "The cluster's admission policies must accept each new or changed workload, and its pods and claims, in a dry run.",
   },
   {
     id: "admission-changes-resources",
