@@ -26,8 +26,8 @@ const DEFAULT_TIMEOUT_SECONDS = 10;
 
 export interface AffectedOptions extends EngineOptions {
   /**
-   * How long a preview may take for each lookup in Kafka. Defaults to 10. With 0 it does not contact the brokers, and
-   * reports their clients as unchecked.
+   * How long a preview may take for each lookup in Kafka. Defaults to 10, and to 5 for `destroy`. With 0 it does not
+   * contact the brokers, and reports their clients as unchecked.
    */
   readonly lookupSeconds?: number | undefined;
   readonly signal?: AbortSignal;
@@ -170,7 +170,7 @@ export async function resolveAccess(
 }
 
 /** Stops waiting at the deadline, even if `work` ignores its signal. */
-async function withDeadline<T>(
+export async function withDeadline<T>(
   ms: number,
   outer: AbortSignal | undefined,
   work: (signal: AbortSignal) => Promise<T>,

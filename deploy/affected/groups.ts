@@ -90,7 +90,7 @@ export async function findAffectedGroups(
   return { found, notes: [...problems.map(asSentence), blindSpot] };
 }
 
-const byUrgency = (a: AffectedClient, b: AffectedClient): number =>
+export const byUrgency = (a: AffectedClient, b: AffectedClient): number =>
   Math.sign(b.members ?? 0) - Math.sign(a.members ?? 0) ||
   (b.records ?? 0) - (a.records ?? 0) ||
   a.name.localeCompare(b.name);
@@ -142,17 +142,20 @@ function countUnread({ offsets }: TopicReader, ranges: readonly (OffsetRange | u
   return offsets.length > 0 ? unread : undefined;
 }
 
+export function describeReader(members: number, records?: number): string {
+  const activity = members > 0 ? formatCount(members, "active member") : "no active members";
+  return records === undefined ? activity : `${activity}, ${formatCount(records, "unread record")}`;
+}
+
 /** Returns undefined if the group is not affected. */
 function describeEffect(
   { change, topic, limits }: Deletion,
   { members }: TopicReader,
   records: number | undefined,
 ): string | undefined {
-  const activity = members > 0 ? formatCount(members, "active member") : "no active members";
-  if (limits === undefined)
-    return records === undefined ? activity : `${activity}, ${formatCount(records, "unread record")}`;
+  if (limits === undefined) return describeReader(members, records);
   if (!records) return undefined;
   // Kafka deletes whole segments, so some of these records may last longer.
   const amount = `${limits.bytes === undefined ? "up to" : "about"} ${formatCount(records, "unread record")}`;
-  return `${activity}, loses ${amount}${change.subject === topic ? "" : ` of ${topic}`}`;
+  return `${describeReader(members)}, loses ${amount}${change.subject === topic ? "" : ` of ${topic}`}`;
 }

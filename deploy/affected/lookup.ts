@@ -28,7 +28,10 @@ export interface LookupResult {
 /** One broker gets only a part of the time, so that a broker that hangs does not hide what the others report. */
 export const brokerTimeoutMs = (timeoutMs: number): number => Math.ceil(timeoutMs * 0.6);
 
-export function brokerClientOptions({ timeoutMs, signal }: LookupContext): BrokerClientOptions {
+export function brokerClientOptions({
+  timeoutMs,
+  signal,
+}: Pick<LookupContext, "timeoutMs" | "signal">): BrokerClientOptions {
   const perBroker = brokerTimeoutMs(timeoutMs);
   return { timeoutMs, signal, connectTimeoutMs: perBroker, requestTimeoutMs: perBroker };
 }

@@ -23,7 +23,7 @@ export interface AffectedClient extends ClientOwner {
 
 export interface AffectedChange {
   readonly kind: "topic-deleted" | "topic-recreated" | "retention" | "access" | "listener" | "upgrade";
-  /** The topic, the user, the listener's port, or the new Kafka version. */
+  /** The topic (`*` for `destroy`), the user, the listener's port, or the new Kafka version. */
   readonly subject: string;
   /** The change in words, for example `Topic orders is deleted`. */
   readonly title: string;

@@ -72,7 +72,7 @@ export const PARALLEL_OPTION = countOption("--parallel <n>", "change at most thi
 
 export const LOOKUP_SECONDS_OPTION = new Option(
   "--lookup-seconds <n>",
-  "the time limit for finding the affected clients, or 0 to skip the lookup (default: 10)",
+  "the time limit for finding the affected clients, or 0 to skip the lookup (default: 10, or 5 for destroy)",
 ).argParser(parseSecondsOption(0));
 
 /** `--allow-data-loss` includes this released option. */

@@ -46,6 +46,19 @@ interface ExportedResource {
 
 const SELECT_CLUSTER = "select the stack's cluster with --context, using a name from `kubectl config get-contexts`";
 
+export interface ExportedState {
+  readonly outputs: Readonly<Record<string, unknown>>;
+  readonly resources: Readonly<Record<string, ExportedResource>>;
+}
+
+export async function exportStackState(stack: Pick<Stack, "exportStack">): Promise<ExportedState> {
+  const { resources = [] } = ((await stack.exportStack()).deployment ?? {}) as { resources?: ExportedResource[] };
+  return {
+    outputs: resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs ?? {},
+    resources: Object.fromEntries(resources.map((resource) => [resource.urn, resource])),
+  };
+}
+
 /** @throws RefusedByRuleError if any platform in the stack's state would act on a cluster that is not its own */
 export async function assertStoredClusterIsOwn(
   name: string,
@@ -53,11 +66,7 @@ export async function assertStoredClusterIsOwn(
   operation: GuardedOperation,
   options: ClusterGuardOptions,
 ): Promise<void> {
-  const { resources = [] } = ((await stack.exportStack()).deployment ?? {}) as { resources?: ExportedResource[] };
-  const state = {
-    outputs: resources.find(({ type }) => type === "pulumi:pulumi:Stack")?.outputs ?? {},
-    resources: Object.fromEntries(resources.map((resource) => [resource.urn, resource])),
-  };
+  const state = await exportStackState(stack);
   const isDeleted = (urn: string): boolean =>
     operation === "destroy" && !state.resources[urn]?.retainOnDelete && !state.resources[urn]?.external;
   for (const platform of listPlatformProviders(state)) {

@@ -10,6 +10,7 @@ import { join } from "node:path";
 import type { EngineEvent, OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
 import { CHANGED_SINCE_PREVIEW_RULE_ID, PREVIEW_DIGEST_FILE_ENV } from "../../stacks/state/previewGuard.ts";
 import { findAffected } from "../affected/find.ts";
+import type { Affected } from "../affected/result.ts";
 import { createSettingsRecorder } from "../affected/settingsRecorder.ts";
 import { losesData } from "../plan/dataLoss.ts";
 import { diffFingerprints } from "../plan/fingerprint.ts";
@@ -185,9 +186,24 @@ export async function destroy(stack: string, options: DeployOptions = {}): Promi
   return (await runOperation(stack, "destroy", options, (opened, engine) => opened.destroy(engine))).result;
 }
 
-/** Returns what `destroy` would delete, without changing anything. */
+/** Returns what `destroy` would delete and which clients it would affect, without changing anything. */
 export async function previewDestroy(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
-  return (await runOperation(stack, "destroy", options, (opened, engine) => opened.previewDestroy(engine))).result;
+  const ended = new AbortController();
+  const signal = AbortSignal.any([ended.signal, options.signal ?? []].flat());
+  const lookUpClients = async (opened: Stack): Promise<Affected | undefined> =>
+    options.clusterIsGone
+      ? undefined
+      : (await import("../affected/destruction.ts")).findAffectedByDestroy(stack, opened, { ...options, signal });
+  try {
+    // The lookup runs while the engine plans, so that brokers that do not respond cost little time.
+    const { result, value } = await runOperation(stack, "destroy", options, (opened, engine) =>
+      Promise.all([lookUpClients(opened), opened.previewDestroy(engine)]),
+    );
+    const [affected] = value;
+    return { ...result, ...(affected && { affected }) };
+  } finally {
+    ended.abort();
+  }
 }
 
 /** Returns the stack's outputs from its last deployment. */

@@ -116,6 +116,7 @@ function formatDestruction(plan: OperationResult, format: Format): string[] {
   ];
   return [
     ...parts.flatMap((part) => formatPart(part, format)),
+    ...section(AFFECTED_TITLE, plan.affected ? affectedLines(plan.affected, format.colors) : [], format.colors),
     ...formatWarnings(plan, format),
     ...formatObjects(changedResources(steps), format.verbose, format.colors),
   ];

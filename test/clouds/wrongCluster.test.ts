@@ -5,7 +5,9 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { KubernetesObject } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
+import { NO_COLORS } from "../../deploy/cli/colors.ts";
 import * as deploy from "../../deploy/index.ts";
+import { formatDeployPlan } from "../../deploy/plan/progress.ts";
 import { CloudStack } from "../support/clouds/cloudStack.ts";
 import { ImitatedCloud, sharedCloud } from "../support/clouds/imitatedCloud.ts";
 
@@ -109,6 +111,12 @@ describe("a stack that is run against another stack's cluster", function () {
     await assertRefused("wrong-cluster", () => dev.destroy(inProd()));
     await prod.up({ refresh: true });
     assert.ok(await prodCloud.api.exists(`${STATEFUL_SETS}/kafka`));
+  });
+
+  it("gets a plan for `destroy` in its own cluster although its brokers do not respond", async () => {
+    const plan = await deploy.previewDestroy(dev.name, dev.options);
+    const text = formatDeployPlan(plan, { verbose: false, colors: NO_COLORS });
+    assert.match(text, /Who is affected.*\n +All topics become unavailable: could not be checked\n.*kafka-0/);
   });
 
   it("is not forgotten in a cluster without Kafka, and can be destroyed in its own cluster", async () => {

@@ -120,7 +120,7 @@ describe("teams that declare their own topics", function () {
     assert.deepEqual(await valuesOf(await login("shop", "checkout"), ORDERS), ["first"]);
   });
 
-  it("a preview that deletes a team's topic lists the group that reads it, with its team", async () => {
+  it("a preview that deletes a team's topic or the whole stack lists the group that reads it, with its team", async () => {
     const reader = startGroupReader(await login("shop", "checkout"), ORDERS, "shop.reports");
     try {
       await pollUntil("the group to read a record", 60, () => Promise.resolve(reader.delivered() > 0));
@@ -133,6 +133,9 @@ describe("teams that declare their own topics", function () {
       assert.deepEqual([group?.team, group?.members], ["shop", 1], JSON.stringify(affected));
       const access = affected?.changes.find(({ kind, subject }) => kind === "access" && subject === "shop.checkout");
       assert.equal(access?.clients[0]?.team, "shop");
+      const destruction = (await platform().stack.previewDestroy({ lookupSeconds: 30 })).affected;
+      const listed = destruction?.changes[0]?.clients.find(({ name }) => name === "shop.reports");
+      assert.deepEqual([listed?.team, listed?.members], ["shop", 1], JSON.stringify(destruction));
     } finally {
       await reader.stop();
     }

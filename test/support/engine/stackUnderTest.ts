@@ -257,6 +257,10 @@ export class StackUnderTest {
     return status(this.name, { ...this.#options, timeoutMs: 15_000 });
   }
 
+  previewDestroy(options: deploy.DeployOptions = {}): Promise<deploy.OperationResult> {
+    return deploy.previewDestroy(this.name, { ...this.#options, ...options });
+  }
+
   destroy(options: deploy.DeployOptions = {}): Promise<deploy.OperationResult> {
     return deploy.destroy(this.name, { ...this.#options, ...options });
   }

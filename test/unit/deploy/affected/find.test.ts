@@ -9,6 +9,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { EngineEvent } from "@pulumi/pulumi/automation/index.js";
 import type { SettingsInput } from "../../../../components/schema.ts";
+import { findAffectedByDestroy } from "../../../../deploy/affected/destruction.ts";
 import { type AffectedOptions, findAffected } from "../../../../deploy/affected/find.ts";
 import { createSettingsRecorder, type PlannedSettings } from "../../../../deploy/affected/settingsRecorder.ts";
 import { flattenAppliedSettings, formatAppliedValues } from "../../../../stacks/state/appliedSettings.ts";
@@ -123,6 +124,27 @@ describe("finding who is affected", function () {
     assert.equal(affected.notes.length, 3);
     for (const note of affected.notes) assert.match(note, /could not be checked\. .*within/);
     assert.ok(affected.seconds < 3, `it took ${affected.seconds} s`);
+  });
+
+  it("asks the stored provider's cluster before `destroy`, and gives up in time", async () => {
+    const urn = (type: string, name: string): string => `urn:pulumi:shop::kafka-platform::${type}::${name}`;
+    const resources = [
+      { urn: urn("pulumi:providers:kubernetes", "kubernetes"), inputs: { kubeconfig: join(folder, "kubeconfig") } },
+      { urn: urn("pulumi:index:Stash", "applied"), inputs: { input: { format: 2, number: 1, settings: values({}) } } },
+    ];
+    const lookUp = (state: readonly object[], lookupSeconds: number) => {
+      const stack = { exportStack: () => Promise.resolve({ version: 3, deployment: { resources: state } }) };
+      const env = { KUBECONFIG: join(folder, "missing") };
+      return findAffectedByDestroy("shop", stack, { ...options, env, lookupSeconds });
+    };
+    assert.equal(await lookUp(resources.slice(0, 1), 1), undefined);
+    assert.match((await lookUp(resources, 0))?.notes.join() ?? "", /switched off/);
+    assert.equal(requests, 0);
+    const affected = await lookUp(resources, 1);
+    assert.partialDeepStrictEqual(affected?.changes, [{ subject: "*", clients: [], isComplete: false }]);
+    assert.match(affected?.notes.join() ?? "", /could not be checked\. .*within/);
+    assert.notEqual(requests, 0);
+    assert.ok((affected?.seconds ?? Infinity) < 4);
   });
 
   it("reports the permission that the account lacks", async () => {

@@ -1,6 +1,8 @@
 /** The groups that a change of a topic affects, with a broker that answers from a table. */
 import assert from "node:assert/strict";
+import { inspect } from "node:util";
 import { AclOperations, AclPermissionTypes, ResourcePatternTypes, Writer } from "@platformatic/kafka";
+import { findClientsOfAllTopics } from "../../../../deploy/affected/allTopics.ts";
 import type { AccessChange, TopicChange } from "../../../../deploy/affected/changes.ts";
 import { findAffectedGroups } from "../../../../deploy/affected/groups.ts";
 import { findUserGroups } from "../../../../deploy/affected/users.ts";
@@ -48,7 +50,9 @@ const acl = (user: string, operation: number, permissionType: number = AclPermis
   permissionType,
 });
 
-async function lookUp(changed: Answers, change: TopicChange | AccessChange = DELETION) {
+const context = { running: settings, planned: settings, ownerOf: () => ({ team: null, contact: null }) };
+
+function clientWith(changed: Answers): KafkaClusterClient {
   const answers: Answers = {
     Metadata: () => ({
       brokers: [{ nodeId: 0, host: "kafka-0", port: 9092 }],
@@ -64,8 +68,11 @@ async function lookUp(changed: Answers, change: TopicChange | AccessChange = DEL
     ...changed,
   };
   const call = (_target: unknown, name: string, ...args: never[]) => Promise.resolve(answers[name]?.(...args));
-  const client = { call } as unknown as KafkaClusterClient;
-  const context = { running: settings, planned: settings, ownerOf: () => ({ team: null, contact: null }) };
+  return { call } as unknown as KafkaClusterClient;
+}
+
+async function lookUp(changed: Answers, change: TopicChange | AccessChange = DELETION) {
+  const client = clientWith(changed);
   const pods = Promise.resolve((address: string) => (address === "fd00::7" ? "shop/app-0" : undefined));
   const { found, notes } = await (change.kind === "access"
     ? findUserGroups(client, [change], context, pods)
@@ -199,4 +206,30 @@ describe("the groups that a change affects", () => {
     const seconds = process.cpuUsage(start).user / 1e6;
     assert.ok(seconds < 2, `it took ${seconds} s of CPU time`);
   }).timeout(60_000);
+});
+
+describe("the clients of all topics", () => {
+  it("are listed once each, with the unread records of all topics but Kafka's own", async () => {
+    const topics = ["orders", "audit", "__consumer_offsets"].map((name) => ({
+      name,
+      isInternal: name.startsWith("__"),
+      partitions: [{ partitionIndex: 0, leaderId: 0, errorCode: 0, committedOffset: 3n }],
+    }));
+    const client = clientWith({
+      Metadata: () => ({ brokers: [{ nodeId: 0, host: "kafka-0", port: 9092 }], topics }),
+      OffsetFetch: () => ({ groups: [{ groupId: "app", errorCode: 0, topics }] }),
+      ListOffsets: (...request: unknown[]) => {
+        const isEarliest = inspect(request, { depth: null }).includes("timestamp: -2n");
+        const partitions = [{ partitionIndex: 0, errorCode: 0, offset: isEarliest ? 0n : 10n }];
+        return { topics: topics.map(({ name }) => ({ name, partitions })) };
+      },
+      DescribeAcls: () => ({ errorCode: 0, resources: [{ acls: [acl("shop", AclOperations.WRITE)] }] }),
+    });
+    const { clients, isComplete } = await findClientsOfAllTopics(client, context);
+    assert.deepEqual(
+      clients.map(({ name, effect }) => `${name}: ${effect}`),
+      ["app: no active members, 14 unread records, reads audit, orders", "shop: may write to audit, orders"],
+    );
+    assert.equal(isComplete, true);
+  });
 });
