@@ -1,4 +1,4 @@
-/** Checks that a stack fits the container engine's machine, before minutes are spent on creating a cluster. */
+/** Checks that a stack fits the container engine's machine, before minutes are spent on a cluster or a deployment. */
 import type { ProgressCallback } from "./cache.ts";
 import { type ContainerEngine, ENGINE_TITLES, type EngineMachine } from "./containerEngine.ts";
 import { LocalSetupError } from "./errors.ts";

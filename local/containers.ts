@@ -24,6 +24,8 @@ export interface ContainerStartOptions {
   readonly limits: WaitLimits;
   /** Returns what the stack would request on a machine, or undefined if that is unknown. */
   readonly requestsOn?: ((machine: EngineMachine) => ResourceRequests | undefined) | undefined;
+  /** Whether an existing cluster must have room too. Commands such as `destroy` must work even if the stack does not fit. */
+  readonly mustFitExistingCluster?: boolean | undefined;
 }
 
 /**
@@ -72,7 +74,8 @@ export async function createContainerCluster(
 
 /**
  * Starts the existing cluster unless it is ready, and creates it again if someone deleted it directly with the tool.
- * @throws LocalSetupError if the container engine is not running, or if the cluster does not become ready
+ * @throws LocalSetupError if the container engine is not running, if the stack does not fit, or if the cluster does not
+ * become ready
  */
 export async function resumeContainerCluster(
   cluster: ContainerCluster,
@@ -84,10 +87,14 @@ export async function resumeContainerCluster(
     () => true,
     () => false,
   );
-  if (isReady) return cluster;
+  if (isReady) {
+    await assertStackStillFits(cluster, options);
+    return cluster;
+  }
   const machine = await assertToolIsUsable(cluster);
   const { exists, resume } = TOOL_COMMANDS[tool];
   if (!(await exists(engine))) return await createContainerCluster({ tool, engine, machine }, options);
+  await assertStackStillFits(cluster, options);
   options.progress(`starting the ${tool} cluster`);
   if (!(await inspectNodeContainer(cluster))?.Running) recordRestart(kubeconfig);
   const log = prepareLog(tool, "start");
@@ -101,6 +108,19 @@ export async function resumeContainerCluster(
     );
   }
   return cluster;
+}
+
+/** The stack may have grown since the cluster was created, or the engine's machine may have shrunk. */
+async function assertStackStillFits(
+  { tool, engine, machine: original }: ContainerCluster,
+  { progress, requestsOn, mustFitExistingCluster }: ContainerStartOptions,
+): Promise<void> {
+  // The original size decides which components the stack has, so its requests are unknown without that size.
+  const requests = mustFitExistingCluster && original ? requestsOn?.(original) : undefined;
+  if (requests === undefined) return;
+  const status = await readEngineStatus(engine);
+  if ("machine" in status)
+    assertStackFits(requests, TOOL_COMMANDS[tool].systemRequests, { engine, machine: status.machine }, progress);
 }
 
 /** Removes the cluster, its volumes and the state of its stacks. */

@@ -121,7 +121,9 @@ export interface LocalCluster {
 }
 
 /** What a stack needs from the local cluster. */
-export interface LocalClusterRequirements extends ClusterRequirements, Pick<ContainerStartOptions, "requestsOn"> {
+export interface LocalClusterRequirements
+  extends ClusterRequirements,
+    Pick<ContainerStartOptions, "requestsOn" | "mustFitExistingCluster"> {
   /** Whether the stack installs cert-manager itself, in which case Helm would reject a copy that it does not own. */
   readonly installsCertManager?: boolean;
 }
@@ -296,7 +298,8 @@ async function startApiServer(
   needs: LocalClusterRequirements | undefined,
   limits: WaitLimits,
 ): Promise<StartingLocalCluster> {
-  const container = await startContainerCluster({ progress, limits, requestsOn: needs?.requestsOn });
+  const { requestsOn, mustFitExistingCluster } = needs ?? {};
+  const container = await startContainerCluster({ progress, limits, requestsOn, mustFitExistingCluster });
   if ("tool" in container) return { ...toLocalCluster(container), ready: Promise.resolve() };
   await assertHostSupportsEmbeddedCluster(container);
   for (const note of container.notes) progress(note.replaceAll("\n", " "));

@@ -223,6 +223,15 @@ export const localClusterRequirements = (
     },
   };
 
+/** Returns the requirements for `start`, which also checks the size of a cluster that exists. */
+export function requirementsForStart(
+  settings: Settings | undefined,
+  stack: string,
+): LocalClusterRequirements | undefined {
+  const needs = localClusterRequirements(settings, stack);
+  return needs && { ...needs, mustFitExistingCluster: true };
+}
+
 /**
  * Returns the engine options for `--local`, and starts the local cluster if it is not running.
  * @param onCluster is called as soon as the cluster is known

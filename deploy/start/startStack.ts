@@ -30,6 +30,7 @@ import {
   ensureEngineForStack,
   localClusterRequirements,
   prepareEngineOptions,
+  requirementsForStart,
   resolveStateFolder,
   tryLoadLocalSettings,
 } from "./local.ts";
@@ -174,7 +175,7 @@ async function startCluster(
 ): Promise<StartingCluster> {
   const task = display.begin("Starting the local cluster");
   const { ready, ...local } = await failTaskOnError(task, () =>
-    startLocalCluster(reportSetupTo(display, task), localClusterRequirements(settings, stack)),
+    startLocalCluster(reportSetupTo(display, task), requirementsForStart(settings, stack)),
   );
   ready.then(() => {
     task.finish(`Prepared the local cluster (${local.origin})`);

@@ -9,6 +9,7 @@ import {
   componentsOmittedLocally,
   componentsToDeployLater,
   localClusterRequirements,
+  requirementsForStart,
   tryLoadLocalSettings,
 } from "../../../deploy/start/local.ts";
 import { assertStackFits } from "../../../local/containerSizing.ts";
@@ -304,6 +305,20 @@ describe("the local cluster on a laptop", () => {
       laptop.installDocker(4, 1);
       laptop.installClusterTool("kind");
       await assert.rejects(laptop.start(devStack()), /The stack does not fit/);
+    });
+
+    it("is compared again by each `start`, but does not stop the other commands", async () => {
+      const start = () => laptop.start(requirementsForStart(tryLoadLocalSettings("dev"), "dev"));
+      laptop.installDocker();
+      laptop.installClusterTool("kind");
+      await start();
+      laptop.installDocker(4, 1);
+      await assert.rejects(start(), /The stack does not fit. Docker has 4 CPUs and 1.0 GiB/);
+      laptop.failures.readyz = 1;
+      await assert.rejects(start(), /The stack does not fit/);
+      await laptop.start(devStack());
+      laptop.installDocker();
+      await start();
     });
 
     it("does not remove components from a running stack when it changes", async () => {
