@@ -12,6 +12,7 @@ import { type PlatformLocation, readStackState, type StackState } from "../state
 import { extractFootprint, type Footprint } from "./footprint.ts";
 import { isOfOtherEnvironment, type Occupant, type Occupants } from "./occupants.ts";
 import { CONTEXT_PATH, describeOwnKafka, wrongClusterError } from "./problems.ts";
+import { findSharedTeamWarnings } from "./requestServers.ts";
 import { describeOccupant, isClaimOfAny, judgeCluster } from "./verdict.ts";
 
 /** Resolves to undefined if there is no cluster, for example because the provider only writes files. */
@@ -22,7 +23,7 @@ const SELECT_CLUSTER = `set ${CONTEXT_PATH} to the stack's context, which \`kube
 
 /**
  * @param hasVolumes whether the API server has just listed a platform's volumes in the namespace
- * @returns a warning if the cluster could not be identified, or has nothing of a deployed stack
+ * @returns a warning if the cluster could not be identified, has nothing of a deployed stack, or serves a team twice
  * @throws SettingsError if another Kafka is in the platform's place
  */
 export async function assertOwnCluster(
@@ -51,7 +52,8 @@ export async function assertOwnCluster(
   const verdict = occupants && judgeCluster(footprint, occupants);
   if (verdict?.kind === "foreign")
     throw new SettingsError([wrongClusterError(footprint, verdict.evidence, SELECT_CLUSTER)], "with the change");
-  return verdict?.kind === "absent" && footprint.objects.length > 0 ? [absentWarning(footprint)] : [];
+  if (verdict?.kind === "absent" && footprint.objects.length > 0) return [absentWarning(footprint)];
+  return findSharedTeamWarnings(settings, occupants?.requestServers ?? []);
 }
 
 /** A second platform in a namespace would overwrite the first, or share its labels, Services and team requests. */

@@ -3,6 +3,7 @@ import type { KubernetesObject, V1ConfigMap, V1StatefulSet } from "@kubernetes/c
 import { platformPodSelector } from "../../components/shared/labels.ts";
 import type { loadKubernetesClient } from "../apiServer/lazyClient.ts";
 import { CLUSTER_ID_KEY, ENVIRONMENT_LABEL, type Footprint, type StoredObject, type TrackedKind } from "./footprint.ts";
+import { type RequestServer, readRequestServers } from "./requestServers.ts";
 
 export interface Occupant {
   readonly name: string;
@@ -25,7 +26,7 @@ export interface Counterpart {
   readonly platform?: string | undefined;
 }
 
-/** Only `statefulSets` is read if the stack's own Kafka is among them, which is the usual case. */
+/** Only `statefulSets` is read if the stack's own Kafka is the only one among them, which is the usual case. */
 export interface Occupants {
   readonly statefulSets: readonly LiveStatefulSet[];
   /** The claims of any platform's nodes. Claims have no environment label, so they get that of their namespace. */
@@ -35,6 +36,8 @@ export interface Occupants {
   /** The cluster id in the identity Secret. */
   readonly secretClusterId?: string | undefined;
   readonly counterparts?: readonly Counterpart[];
+  /** The request servers of all platforms, if the stack's Kafka shares its namespace with another. */
+  readonly requestServers?: readonly RequestServer[];
 }
 
 type Client = Pick<Awaited<ReturnType<typeof loadKubernetesClient>>, "apps" | "core" | "ignoreStatus">;
@@ -96,8 +99,12 @@ export async function readOccupants(client: Client, footprint: Footprint): Promi
   const statefulSets = (await apps.listNamespacedStatefulSet({ namespace })).items
     .filter(({ metadata }) => metadata?.deletionTimestamp === undefined)
     .map(toLiveStatefulSet);
-  if (statefulSets.some((set) => set.clusterId !== undefined && isOwnStatefulSet(footprint, set)))
-    return { statefulSets };
+  const kafkaSets = statefulSets.filter(({ clusterId }) => clusterId !== undefined);
+  if (kafkaSets.some((set) => isOwnStatefulSet(footprint, set))) {
+    if (!kafkaSets.some((set) => set.isNodeSet && !isOwnStatefulSet(footprint, set))) return { statefulSets };
+    // The servers are needed only for a warning, so a failure must not leave the cluster unidentified.
+    return { statefulSets, requestServers: await readRequestServers(core, namespace).catch(() => []) };
+  }
   const [namespaceObject, claims, services, secret, counterparts] = await Promise.all([
     core.readNamespace({ name: namespace }).catch(ignoreStatus(403, 404)),
     core.listNamespacedPersistentVolumeClaim({ namespace }).catch(ignoreStatus(403)),

@@ -39,6 +39,10 @@ export const EXISTING_OBJECT_RULES = [
     "platform-runs-already",
     "A stack's first deployment must not use a namespace that already contains a platform, because it would interfere with that platform.",
   ),
+  warning(
+    "team-served-twice",
+    "If two platforms share a namespace, only one of them should accept a team's requests. Otherwise both apply each request.",
+  ),
   error("cluster-id-changed", "The cluster id must not change, because the volumes are formatted with it."),
   error(
     "quorum-of-volumes",

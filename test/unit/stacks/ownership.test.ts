@@ -9,6 +9,8 @@ import { join } from "node:path";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { appSelector, platformLabels } from "../../../components/shared/labels.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
+import { REQUEST_SERVER_CONFIG_FILE, requestServerName } from "../../../components/teams/request/serving.ts";
+import { buildRequestServerConfig } from "../../../components/teams/serverConfig.ts";
 import { assertStoredClusterIsOwn, type ClusterGuardOptions } from "../../../deploy/engine/clusterGuard.ts";
 import { RefusedByRuleError } from "../../../deploy/engine/errors.ts";
 import { createClusterLookups } from "../../../stacks/embedding/lookups.ts";
@@ -97,7 +99,7 @@ describe("the check that a cluster is the stack's own", () => {
     const send = (code: number, body: object = { kind: "Status" }) =>
       response.writeHead(code, { "content-type": "application/json" }).end(JSON.stringify(body));
     if (live === "forbidden") return send(403);
-    const parts = request.url?.split("/namespaces/")[1]?.split("/") ?? [];
+    const parts = request.url?.split("?")[0]?.split("/namespaces/")[1]?.split("/") ?? [];
     const [namespace, plural, name] = parts.length === 1 ? ["", "namespaces", ...parts] : parts;
     const items = live.filter(
       ({ kind, metadata }) => `${kind.toLowerCase()}s` === plural && metadata.namespace === namespace,
@@ -359,6 +361,28 @@ describe("the check that a cluster is the stack's own", () => {
     } finally {
       rmSync(folder, { recursive: true });
     }
+  });
+
+  it("warns if another platform in the namespace reads the requests of one of the stack's teams", async () => {
+    const withTeam = (namespace: string, brokers = "kafka"): SettingsInput => ({
+      names: { brokers },
+      security: { mode: "scram" },
+      teams: { items: { shop: { requests: true, namespaces: [namespace] } } },
+    });
+    const serverOf = (input: SettingsInput) => {
+      const settings = settingsWith(input);
+      const data = { [REQUEST_SERVER_CONFIG_FILE]: JSON.stringify(buildRequestServerConfig(settings)) };
+      const metadata = { ...own.set.metadata, name: requestServerName(settings.names.brokers) };
+      return { kind: "ConfigMap", metadata, data };
+    };
+    const warningsBeside = async (other: SettingsInput): Promise<string[]> => {
+      live = [...without(own), renamed.set, serverOf(withTeam("shop")), serverOf(other)];
+      return (await check(deployed, withTeam("shop"))).map(({ rule, path, found }) => `${rule} ${path}: ${found}`);
+    };
+    assert.deepEqual(await warningsBeside(withTeam("shop", "kafka-a")), [
+      "team-served-twice teams.items.shop.requests: true, and Deployment kafka-a-requests of another platform also reads the requests in namespace shop",
+    ]);
+    assert.deepEqual(await warningsBeside(withTeam("shop-test", "kafka-a")), []);
   });
 
   it("asks for a fixed context, unless the rule is overridden or `start` selects the cluster", async () => {
