@@ -10,6 +10,11 @@ const UNISSUED_CERTIFICATE_REMEDY =
   "platform's namespace shows why. Deploy again once the Certificate is Ready. After a failed order, cert-manager waits an hour or " +
   "more, but `cmctl renew` starts a new order at once.";
 
+/** The kubelet's message does not reveal who owns the object, and a refresh restores only the stack's objects. */
+const missingPodInputRemedy = (kind: string): string =>
+  `A pod needs the ${kind} "$1", which does not exist. If your stack file refers to this ${kind}, you must create it in the pod's ` +
+  "namespace, or correct the name. Otherwise it belongs to the stack, and a deployment with `--refresh` creates it again.";
+
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
     // A restart Job quotes the log of a pod that crashes.
@@ -27,8 +32,11 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     'Either the binding "$1" or the role that it refers to is missing, and `kubectl get roles,rolebindings` in the namespace shows which. If an ' +
       "earlier deployment created it, run the same command with `--refresh`, which creates it again.",
   ],
+  // The kubelet uses the singular, whereas the API server uses the plural.
+  [/\bconfigmap "([^"]+)" not found/, missingPodInputRemedy("ConfigMap")],
+  [/\bsecret "([^"]+)" not found/, missingPodInputRemedy("Secret")],
   [
-    /^(?!.*(?:namespaces|rolebindings\.rbac\.authorization\.k8s\.io) ").*" not found/m,
+    /^(?!.*(?:namespaces|rolebindings\.rbac\.authorization\.k8s\.io) ").*(?<!\b(?:configmap|secret)) "[^"]+" not found/m,
     "Somebody has deleted this object, but it is still in Pulumi's state. Run the same command with `--refresh`, which creates it again.",
   ],
   [

@@ -221,6 +221,20 @@ describe("deploy: the classification of engine failures", () => {
     );
   });
 
+  it("does not claim that a ConfigMap or Secret which a pod lacks is in the state", () => {
+    for (const kind of ["ConfigMap", "Secret"]) {
+      const event = `MountVolume.SetUp failed for volume "own" : ${kind.toLowerCase()} "plugins" not found`;
+      assert.match(
+        findRemediesForError(event).join("\n"),
+        new RegExp(`^A pod needs the ${kind} "plugins".* you must create it .*Otherwise .*--refresh[^\\n]+$`),
+      );
+      assert.match(
+        findRemediesForError(`${kind.toLowerCase()}s "kafka" not found`).join("\n"),
+        /^Somebody has deleted[^\n]+$/,
+      );
+    }
+  });
+
   it("does not claim that somebody deleted a binding whose role is missing", () => {
     assert.match(
       findRemediesForError('rolebindings.rbac.authorization.k8s.io "kafka-volumes" not found').join("\n"),
