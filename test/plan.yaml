@@ -86,7 +86,7 @@ cluster/certManagerWebhook:
   last: {passed: 2, seconds: 3, date: 2026-12-30, commit: "d7b0b6bb"}
 cluster/copies:
   class: rotation
-  folders: [components/topics, components/rollout/job/reassign]
+  folders: [components/topics, components/balance, components/rollout/job/planner, components/rollout/job/reassign]
   last: {passed: 4, seconds: 38, date: 2026-12-30, commit: "d7b0b6bb"}
 cluster/formerControllers:
   class: rotation
@@ -337,7 +337,7 @@ endurance/languages:
   last: {passed: 19, seconds: 334, date: 2026-12-30, commit: "763e9f37"}
 endurance/listenerSecret:
   class: rotation
-  folders: [components/brokers/listenerSecrets.ts, components/brokers/job]
+  folders: [components/brokers/listenerSecrets.ts, components/brokers/job, components/rollout/job/restart]
   last: {passed: 5, seconds: 155, date: 2027-01-01, commit: ff398459}
 endurance/llmAnalyticsHub:
   class: rotation

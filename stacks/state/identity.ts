@@ -18,7 +18,7 @@ import { isOutputKnown } from "./engineCalls.ts";
 import { type ExistingVolumes, findVolumesInCluster, type VolumeLookup } from "./existingVolumes.ts";
 import { findChangedPools, findUnusedPoolVolumes } from "./pools/unusedVolumes.ts";
 import { IDENTITY_RESOURCE_NAME, type PreviousUpdate, type RolloutRecord } from "./read.ts";
-import type { UsedIdentities } from "./usedIdentities/record.ts";
+import type { UsedIdentities } from "./usedIdentities/format.ts";
 import { parseUsedIdentities, USED_IDENTITIES_KEY } from "./usedIdentities/stored.ts";
 
 const CLUSTER_ID_KEY = clusterIdResourceName(CLUSTER_ID_COMPONENT);

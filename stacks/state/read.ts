@@ -30,7 +30,7 @@ import {
   type ProviderConfig,
   type StateResources,
 } from "./engineCalls.ts";
-import type { UsedIdentities } from "./usedIdentities/record.ts";
+import type { UsedIdentities } from "./usedIdentities/format.ts";
 
 export const PLATFORM_RESOURCE_TYPE = "kafka-platform:index:KafkaPlatform";
 export const KUBERNETES_PROVIDER_NAME = "kubernetes";

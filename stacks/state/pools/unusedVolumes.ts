@@ -5,7 +5,7 @@ import { listBrokers } from "../../../kafka/brokers/brokers.ts";
 import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { appendToSettingPath } from "../../../kafka/values/settingPath.ts";
-import type { PoolUse } from "../usedIdentities/record.ts";
+import type { PoolUse } from "../usedIdentities/format.ts";
 
 /**
  * Returns an error for each pool of the destroyed stack whose volumes would be left out, or be used with other ids.

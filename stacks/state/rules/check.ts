@@ -15,7 +15,7 @@ import type { PlatformIdentity } from "../identity.ts";
 import { unfinishedFirstPoolSettings, unfinishedNodeSettings } from "../interrupted.ts";
 import { assertUnchangedSincePreview } from "../previewGuard.ts";
 import type { PreviousUpdate } from "../read.ts";
-import type { UsedIdentities } from "../usedIdentities/record.ts";
+import type { UsedIdentities } from "../usedIdentities/format.ts";
 import { findUsedIdentities } from "../usedIdentities/stored.ts";
 import { firstDeploymentWarnings } from "./firstDeployment.ts";
 import { type ChangeRule, THEN_OVERRIDE } from "./rule.ts";

@@ -10,7 +10,7 @@ import { formatRedacted, type RuleFinding } from "../../../components/shared/set
 import { type MigrationPhase, migrationPhaseLayout } from "../../../kafka/coordination.ts";
 import type { AppliedSettings, AppliedSettingsByPath } from "../appliedSettings.ts";
 import type { DeployedObjects } from "../deployedObjects.ts";
-import type { UsedIdentities } from "../usedIdentities/record.ts";
+import type { UsedIdentities } from "../usedIdentities/format.ts";
 
 export { ALWAYS_ERROR, ALWAYS_WARNING, WARN_IN_DEV_ERROR_IN_PROD } from "../../../components/rule.ts";
 

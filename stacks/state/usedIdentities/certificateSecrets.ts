@@ -10,7 +10,8 @@ import { userCertificateName } from "../../../components/clientCertificates/deli
 import type { Settings } from "../../../components/settings.ts";
 import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import { loadKubernetesClient } from "../../apiServer/lazyClient.ts";
-import { type GenerationUse, recordDeployment, type UsedIdentities, userGenerationUse } from "./record.ts";
+import type { GenerationUse, UsedIdentities } from "./format.ts";
+import { recordDeployment, userGenerationUse } from "./record.ts";
 
 const COMMON_NAME_ANNOTATION = "cert-manager.io/common-name";
 
@@ -25,8 +26,8 @@ export type CertificateSecretLookup = (settings: Settings) => Promise<readonly C
 export const listCertificateSecretsInCluster: CertificateSecretLookup = async ({ kubernetes, namespace }) => {
   const { metadata } = await loadKubernetesClient(kubernetes);
   const { items } = await metadata.listNamespacedSecret({ namespace: namespace.name });
-  return items.flatMap(({ metadata: { name = "", annotations = {} } = {} }) => {
-    const commonName = annotations[COMMON_NAME_ANNOTATION];
+  return items.flatMap((secret) => {
+    const [name = "", commonName] = [secret.metadata?.name, secret.metadata?.annotations?.[COMMON_NAME_ANNOTATION]];
     return commonName === undefined ? [] : [{ name, commonName }];
   });
 };

@@ -13,29 +13,7 @@ import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
 import { trustsPlatformCa } from "../../../kafka/security/clientCertificateAuth.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { appliedUsers } from "../rules/rule.ts";
-
-/** Every generation up to `highest` is revoked, unless it is in `valid`. */
-export interface GenerationUse {
-  /** The highest generation that was ever deployed. It never decreases. */
-  readonly highest: number;
-  /** Newest first. */
-  readonly valid: readonly number[];
-}
-
-export interface PoolUse {
-  readonly statefulSet: string;
-  readonly firstId: number;
-  readonly replicas: number;
-}
-
-/** This is a stored format. */
-export interface UsedIdentities {
-  /** Each user that has ever had a certificate from the clients' CA, by name. */
-  readonly users: Readonly<Record<string, GenerationUse>>;
-  readonly clientCa: GenerationUse;
-  /** The pools of the latest deployment, whose volumes are formatted with these ids. */
-  readonly pools: readonly PoolUse[];
-}
+import type { GenerationUse, UsedIdentities } from "./format.ts";
 
 const NEVER_USED: GenerationUse = { highest: 0, valid: [] };
 export const NO_USED_IDENTITIES: UsedIdentities = { users: {}, clientCa: NEVER_USED, pools: [] };
@@ -96,7 +74,9 @@ export function withoutUnfinishedRemovals(used: UsedIdentities, applied: Applied
   const before = recordDeployment(NO_USED_IDENTITIES, applied);
   const undo = (use: GenerationUse, finished: GenerationUse): GenerationUse =>
     use.valid.length === 0 && use.highest === finished.highest ? finished : use;
-  const users = Object.entries(used.users).map(([name, use]) => [name, undo(use, userGenerationUse(before, name))]);
+  const users = Object.entries(used.users).map(
+    ([name, use]) => [name, undo(use, userGenerationUse(before, name))] as const,
+  );
   return { ...used, users: Object.fromEntries(users), clientCa: undo(used.clientCa, before.clientCa) };
 }
 

@@ -5,13 +5,8 @@ import type { RuleFinding } from "../../../components/shared/settings/problem.ts
 import { openCertificateGenerations } from "../../../kafka/access/certificatePrincipals.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { appliedUsers } from "../rules/rule.ts";
-import {
-  type GenerationUse,
-  isRevokedGeneration,
-  trustedClientCaGenerations,
-  type UsedIdentities,
-  userGenerationUse,
-} from "./record.ts";
+import type { GenerationUse, UsedIdentities } from "./format.ts";
+import { isRevokedGeneration, trustedClientCaGenerations, userGenerationUse } from "./record.ts";
 
 interface CertificateUser {
   readonly name: string;

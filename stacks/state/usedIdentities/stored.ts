@@ -4,12 +4,12 @@ import type { GeneratedValues } from "../../../components/shared/generatedValues
 import { restoreAppliedSettings } from "../appliedSettings.ts";
 import { interruptedDeploymentSettings, isInterrupted } from "../history.ts";
 import type { PreviousUpdate } from "../read.ts";
+import type { UsedIdentities } from "./format.ts";
 import {
   NO_USED_IDENTITIES,
   needsUsedIdentities,
   reconstructUsedIdentities,
   recordDeployment,
-  type UsedIdentities,
   withoutUnfinishedRemovals,
 } from "./record.ts";
 

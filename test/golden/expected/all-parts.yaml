@@ -2907,7 +2907,7 @@ resources:
                     port: 8083
                   periodSeconds: 2
                   timeoutSeconds: 10
-                terminationMessagePolicy: FallbackToLogsOnError
+                terminationMessagePolicy: File
                 volumeMounts:
                   - name: config
                     mountPath: /etc/kafka-platform
@@ -4673,7 +4673,7 @@ resources:
                     port: 8083
                   periodSeconds: 2
                   timeoutSeconds: 10
-                terminationMessagePolicy: FallbackToLogsOnError
+                terminationMessagePolicy: File
                 volumeMounts:
                   - name: config
                     mountPath: /etc/kafka-platform
@@ -8745,6 +8745,15 @@ resources:
             - events
           verbs:
             - list
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
         - apiGroups:
             - coordination.k8s.io
           resources:

@@ -4531,6 +4531,17 @@ resources:
           verbs:
             - list
         - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka-fast
+            - kafka-a
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
             - coordination.k8s.io
           resources:
             - leases

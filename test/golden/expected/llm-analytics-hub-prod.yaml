@@ -4120,6 +4120,14 @@ resources:
           verbs:
             - list
         - apiGroups:
+            - apps
+          resourceNames:
+            - zookeeper
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
             - coordination.k8s.io
           resources:
             - leases

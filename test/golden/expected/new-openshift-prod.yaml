@@ -1877,7 +1877,7 @@ resources:
                     port: 8083
                   periodSeconds: 2
                   timeoutSeconds: 10
-                terminationMessagePolicy: FallbackToLogsOnError
+                terminationMessagePolicy: File
                 volumeMounts:
                   - name: config
                     mountPath: /etc/kafka-platform
@@ -5867,6 +5867,15 @@ resources:
             - events
           verbs:
             - list
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
         - apiGroups:
             - coordination.k8s.io
           resources:

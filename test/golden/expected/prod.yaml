@@ -1895,7 +1895,7 @@ resources:
                     port: 8083
                   periodSeconds: 2
                   timeoutSeconds: 10
-                terminationMessagePolicy: FallbackToLogsOnError
+                terminationMessagePolicy: File
                 volumeMounts:
                   - name: config
                     mountPath: /etc/kafka-platform
@@ -5899,6 +5899,15 @@ resources:
             - events
           verbs:
             - list
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
         - apiGroups:
             - coordination.k8s.io
           resources:

@@ -939,7 +939,7 @@ resources:
           config.providers.secret.param.allowed.paths=/run/secrets/kafka-platform/nodes
           sasl.mechanism=SCRAM-SHA-512
           sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="kafka-admin" password="${secret:/run/secrets/kafka-platform/nodes:admin-password}";
-        init.sh: "[9151 characters, sha256 f3143603fedaa042]"
+        init.sh: "[8845 characters, sha256 b2b818adb5d13bb5]"
         log4j2.properties: |
           status=warn
           rootLogger.level=info
@@ -3015,6 +3015,16 @@ resources:
         ingress:
           - from:
               - podSelector:
+                  matchExpressions:
+                    - key: kafka-platform/policy-probe
+                      operator: DoesNotExist
+                  matchLabels:
+                    app: kafka-agent
+            ports:
+              - port: 9080
+                protocol: TCP
+          - from:
+              - podSelector:
                   matchLabels:
                     app: kafka
             ports:
@@ -3930,6 +3940,15 @@ resources:
           verbs:
             - list
         - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+          resources:
+            - statefulsets
+          verbs:
+            - get
+        - apiGroups:
             - coordination.k8s.io
           resources:
             - leases
@@ -4603,6 +4622,7 @@ resources:
           app.kubernetes.io/name: kafka-agent
           app.kubernetes.io/part-of: kafka-platform
           kafka-platform/environment: dev
+          kafka-platform/policy-probe: "true"
           kafka-platform/system: kafka
       spec:
         activeDeadlineSeconds: 300
@@ -4624,6 +4644,7 @@ resources:
               app.kubernetes.io/name: kafka-agent
               app.kubernetes.io/part-of: kafka-platform
               kafka-platform/environment: dev
+              kafka-platform/policy-probe: "true"
               kafka-platform/system: kafka
               kuma.io/sidecar-injection: disabled
               sidecar.istio.io/inject: "false"
@@ -4723,6 +4744,7 @@ resources:
           app.kubernetes.io/name: kafka-agent
           app.kubernetes.io/part-of: kafka-platform
           kafka-platform/environment: dev
+          kafka-platform/policy-probe: "true"
           kafka-platform/system: kafka
       data:
         spec.json: |

@@ -1408,7 +1408,7 @@ resources:
                     port: 8083
                   periodSeconds: 2
                   timeoutSeconds: 10
-                terminationMessagePolicy: FallbackToLogsOnError
+                terminationMessagePolicy: File
                 volumeMounts:
                   - name: config
                     mountPath: /etc/kafka-platform

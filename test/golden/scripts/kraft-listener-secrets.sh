@@ -68,21 +68,14 @@ fi
 # The sidecar builds these key stores from existing Secrets. Their paths come from this pod's own properties, because
 # the script may be meant for a later pod that has more listeners.
 for keystore in $(sed -n 's|^listener\.name\.[^=]*\.ssl\.keystore\.location=\(/run/kafka-listener-keystores/\)|\1|p' "$properties"); do
-  reported=''
   polls=0
   until [ -s "$keystore" ]; do
     polls=$((polls + 1))
-    reason=''
-    if problem=$(cat "${keystore}.problem" 2>/dev/null); then
-      reason="$problem. Create or fix the Secret: the node then starts by itself within two minutes"
-    elif [ "$polls" -gt 150 ]; then
-      reason="the sidecar has not written $keystore. Read the log of the container sidecar"
-    fi
-    [ -z "$reason" ] || [ "$reason" = "$reported" ] || printf 'waits for a certificate: %s\n' "$reason"
-    reported=$reason
+    [ "$polls" -ne 150 ] ||
+      echo "waits for a certificate: the sidecar has not written $keystore. Read the log of the container sidecar"
     sleep 0.2
   done
-  [ -z "$reported" ] || echo "the sidecar has written $keystore"
+  [ "$polls" -lt 150 ] || echo "the sidecar has written $keystore"
 done
 
 for reference in $(grep -o '[$]{secret:[^}]*}' "$properties" | sort -u); do

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import type { CoreV1Api, V1ContainerStatus } from "@kubernetes/client-node";
+import type { CoreV1Api, V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
 import { readCrashCause } from "../../../../deploy/cluster/logs/containerExit.ts";
 import { readContainerLogLines } from "../../../../deploy/cluster/logs/containerReport.ts";
 
@@ -13,9 +13,10 @@ const PLUGIN_ERROR = [
 /** Returns what `status` and a failed deployment print about a container that has crashed. */
 async function describeCrash(name: string, log: string, message = ""): Promise<string[]> {
   const core = { readNamespacedPodLog: () => Promise.resolve(log) } as unknown as CoreV1Api;
-  const container = { name, lastState: { terminated: { exitCode: 1, message } } } as V1ContainerStatus;
+  const container = { name, lastState: { terminated: { exitCode: 1, message } } } as unknown as V1ContainerStatus;
   const { cause = "" } = await readCrashCause(core, { namespace: "kafka", pod: "w-0" }, container);
-  const lines = await readContainerLogLines(core, { metadata: { namespace: "kafka", name: "w-0" } }, container);
+  const pod = { metadata: { namespace: "kafka", name: "w-0" } } as unknown as V1Pod;
+  const lines = await readContainerLogLines(core, pod, container);
   return [cause, lines.join("\n")];
 }
 

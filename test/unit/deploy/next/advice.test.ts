@@ -53,8 +53,9 @@ function findOutages(loaded: Settings, now: Settings): string[] {
 /** Returns the procedure that a printed command selects. */
 async function parseCommand(command: string): Promise<string> {
   let selected = "";
-  const program = createProgram(async ({ name }, [, operand = name]) => {
+  const program = createProgram(({ name }, [, operand = name]) => {
     selected = operand;
+    return Promise.resolve();
   });
   await program.parseAsync(command.split(" "), { from: "user" });
   return selected;
@@ -82,7 +83,7 @@ describe("the advice for a change in several steps", () => {
           JSON.stringify(
             changes.reduce((all, [path, value]) => withValueAtPath(all, path, value) as SettingsInput, input),
           ),
-        );
+        ) as SettingsInput;
         enforceChangeRules(flattenAppliedSettings(before), settings(input));
         assert.deepEqual(findOutages(loaded, settings(input)), [], advice.message);
         assert.ok(++steps < 10);

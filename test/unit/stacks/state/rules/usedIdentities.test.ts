@@ -172,7 +172,7 @@ describe("a reinstall of a stack with pools", () => {
   const problems = (input: SettingsInput, claims = ["data-kafka-a-0", "data-kafka-a-1"]) =>
     findClusterIdentity({}, uncheckedSettings(input), () => Promise.resolve({ claims, drawn })).then(
       (): readonly SettingsProblem[] => [],
-      (error: SettingsError) => error.problems,
+      (error: unknown) => (error as SettingsError).problems,
     );
 
   it("is refused with another firstId or without the pool, and passes with the remedy", async () => {

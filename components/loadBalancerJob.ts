@@ -1,19 +1,19 @@
 /** Builds the Job that waits for the load balancers of new brokers, before those brokers start and Kafka can use them. */
-import { hasPools, listBrokerPods } from "../../kafka/brokers/ids.ts";
-import type { PlatformContext } from "../context.ts";
-import { listExternalListeners } from "../externalAccess/externalListeners.ts";
-import { listenerServiceName } from "../externalAccess/listener.ts";
-import { loadBalancerTimeoutMs } from "../externalAccess/loadBalancerStatus.ts";
-import type { Settings } from "../settings.ts";
-import { apiOnlyAgentRuntime } from "../shared/jobs/apiAccount.ts";
-import { agentJobObject } from "../shared/jobs/contentJob.ts";
-import { JOB_OVERHEAD_MS } from "../shared/jobs/rebalance.ts";
-import { filterByKind, objectIds, type PlatformObject } from "../shared/objects.ts";
-import { listenerSettingPath } from "../shared/settings/listenerPath.ts";
-import { waitForLoadBalancersCommand } from "./job/index.ts";
-import type { BrokerLoadBalancers } from "./job/settle/loadBalancers.ts";
-import { LOAD_BALANCERS_JOB_ID, ROLLOUT_ACCOUNT } from "./names.ts";
-import type { KafkaSettleArgs } from "./settleObjects.ts";
+import { hasPools, listBrokerPods } from "../kafka/brokers/ids.ts";
+import type { PlatformContext } from "./context.ts";
+import { listExternalListeners } from "./externalAccess/externalListeners.ts";
+import { listenerServiceName } from "./externalAccess/listener.ts";
+import { loadBalancerTimeoutMs } from "./externalAccess/loadBalancerStatus.ts";
+import { waitForLoadBalancersCommand } from "./rollout/job/index.ts";
+import type { BrokerLoadBalancers } from "./rollout/job/settle/loadBalancers.ts";
+import { LOAD_BALANCERS_JOB_ID, ROLLOUT_ACCOUNT } from "./rollout/names.ts";
+import type { KafkaSettleArgs } from "./rollout/settleObjects.ts";
+import type { Settings } from "./settings.ts";
+import { apiOnlyAgentRuntime } from "./shared/jobs/apiAccount.ts";
+import { agentJobObject } from "./shared/jobs/contentJob.ts";
+import { JOB_OVERHEAD_MS } from "./shared/jobs/rebalance.ts";
+import { filterByKind, objectIds, type PlatformObject } from "./shared/objects.ts";
+import { listenerSettingPath } from "./shared/settings/listenerPath.ts";
 
 function listAwaitedListeners(
   settings: Settings,
