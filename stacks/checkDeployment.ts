@@ -113,8 +113,13 @@ async function runChecks(
   const used = findUsedIdentities(previous, settings, identity.former);
   // A new stack without a record cannot tell revoked certificates from those that were valid when its predecessor was destroyed.
   const leftovers =
-    queriesCluster && previous.applied !== undefined
-      ? await inspectCertificateSecrets(used ?? NO_USED_IDENTITIES, settings, lookups.listCertificateSecrets)
+    queriesCluster && (previous.applied ?? used) !== undefined
+      ? await inspectCertificateSecrets(
+          used ?? NO_USED_IDENTITIES,
+          settings,
+          lookups.listCertificateSecrets,
+          pulumi.runtime.isDryRun(),
+        )
       : { used, warnings: [] };
   const changeWarnings = [...assertSafeChange(previous, settings, identity, leftovers.used), ...leftovers.warnings];
   await assertNoPlatformCollision(platform);

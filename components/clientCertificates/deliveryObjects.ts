@@ -3,6 +3,7 @@
  * because its copies would miss renewals. It creates empty Secrets instead, which a Job and an hourly CronJob fill.
  */
 import { TLS_FILES } from "../../kafka/security/tls.ts";
+import { clientCertificateSettings } from "../certificates/clientSettings.ts";
 import type { PlatformContext } from "../context.ts";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
 import { deferredNamespaceName } from "../shared/deferred.ts";
@@ -54,7 +55,9 @@ export function certificateDeliveryObjects(
     inputs: {},
     apiToken: true,
   });
-  const run = invocation({ plan: name, isDeployment: true });
+  // In the first step of a rotation the old CA still signs, and the next step issues all certificates again.
+  const isReplacingCa = clientCertificateSettings(stack.certificates).authority.rotation === "trust";
+  const run = invocation({ plan: name, toleratesUntrusted: isReplacingCa ? "all" : "renewals" });
   // The brokers' CA is unknown during a preview, so the settings that choose it take its place.
   const subject = { plan, certificates, brokersCa: [stack.certificates.issuer, stack.certificates.authority] };
   const scheduledJob = oneShotJobSpec(

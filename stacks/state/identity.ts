@@ -16,10 +16,11 @@ import type { PlatformProviders } from "../provider.ts";
 import { automaticSettingMarkers } from "./automaticSettings.ts";
 import { isOutputKnown } from "./engineCalls.ts";
 import { type ExistingVolumes, findVolumesInCluster, type VolumeLookup } from "./existingVolumes.ts";
-import { findChangedPools, findUnusedPoolVolumes } from "./pools/unusedVolumes.ts";
+import { findChangedPools, formatRecordedPools, RECORDED_POOLS_KEY } from "./pools/recordedPools.ts";
+import { findUnusedPoolVolumes } from "./pools/unusedVolumes.ts";
 import { IDENTITY_RESOURCE_NAME, type PreviousUpdate, type RolloutRecord } from "./read.ts";
 import type { UsedIdentities } from "./usedIdentities/format.ts";
-import { parseUsedIdentities, USED_IDENTITIES_KEY } from "./usedIdentities/stored.ts";
+import { USED_IDENTITIES_KEY } from "./usedIdentities/stored.ts";
 
 const CLUSTER_ID_KEY = clusterIdResourceName(CLUSTER_ID_COMPONENT);
 const CLUSTER_ID_PATH = "coordination.clusterId";
@@ -85,9 +86,7 @@ export async function findClusterIdentity(
   if (drawn !== undefined && previous.clusterId !== undefined && drawn[CLUSTER_ID_KEY] !== previous.clusterId)
     return { ...fromState, isStale: true };
   const knownValues: GeneratedValues = { ...former, ...drawn, ...explicitId };
-  const changedPools = hasGeneratedId
-    ? []
-    : findChangedPools(settings, existing.claims, parseUsedIdentities(drawn ?? {})?.pools);
+  const changedPools = hasGeneratedId ? [] : findChangedPools(settings, existing.claims, drawn);
   if (changedPools.length > 0) throw new SettingsError(changedPools);
   const claims = nodeClaims(settings, existing);
   const isGone = drawn === undefined && claims.length === 0;
@@ -181,6 +180,27 @@ export function writeIdentitySecret(
   return pulumi
     .output(isSecretCreated)
     .apply((isCreated) => (isCreated || clusterId === undefined ? idAfterSecret : pulumi.output(clusterId)));
+}
+
+/**
+ * Adds the pools to the identity Secret. This is a second patch, because it must wait until the deployment is complete.
+ * A pool whose drain has failed still has its records.
+ */
+export function recordPools(
+  settings: Settings,
+  { kubernetes, scope }: PlatformProviders,
+  namespace: pulumi.Input<string>,
+  dependsOn: readonly pulumi.Resource[],
+): void {
+  createSecretPatch(
+    `${scope.prefix}${IDENTITY_RESOURCE_NAME}-pools`,
+    {
+      metadata: { namespace, name: identitySecretName(settings.names.brokers) },
+      type: "Opaque",
+      data: { [RECORDED_POOLS_KEY]: base64(formatRecordedPools(settings)) },
+    },
+    { ...scope.options, provider: kubernetes, dependsOn: [...dependsOn], retainOnDelete: true },
+  );
 }
 
 const base64 = (text: string): string => Buffer.from(text).toString("base64");

@@ -323,7 +323,10 @@ export function resolveProgress(
 ) {
   const targetedRecord = typeof output === "object" ? parseRolloutRecord(output) : undefined;
   if (targetedRecord !== undefined && targetedRecord.number >= (finished ?? NONE_FINISHED)) {
-    const record = targetedRecord.number > (begun?.number ?? 0) ? targetedRecord : begun;
+    // A change to users alone keeps the number, but may have revoked a certificate.
+    const { number, usedIdentities } = targetedRecord;
+    const stashed = begun?.number === number && usedIdentities ? { ...begun, usedIdentities } : begun;
+    const record = number > (begun?.number ?? 0) ? targetedRecord : stashed;
     return { record, stepsFinished: NONE_FINISHED };
   }
   return { record: begun, stepsFinished: finished ?? (typeof output === "number" ? output : undefined) };

@@ -118,6 +118,11 @@ describe("revoked identities", function () {
 
   it("are still known after the stack was destroyed", async () => {
     await platform.destroy();
+    const pooled = {
+      controllers: { mode: "dedicated" },
+      kafka: { replicas: 0, pools: { a: { firstId: 10, replicas: 1 } } },
+    } as const;
+    assert.match(await refusal(pooled, "pools-of-volumes"), /^set kafka\.replicas=1;/);
     const newCa = settingsFromRemedy(await refusal(LISTENER, "client-ca-returned"));
     const newUser = settingsFromRemedy(await refusal(merge(LISTENER, newCa, USER), "certificate-user-returned"));
     const settings = merge(LISTENER, newCa, USER, newUser);

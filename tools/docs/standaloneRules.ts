@@ -50,7 +50,11 @@ export const EXISTING_OBJECT_RULES = [
   ),
   error(
     "pools-of-volumes",
-    "If a new stack reuses existing volumes, each pool that had brokers must keep its name and its `firstId`.",
+    "If a new stack reuses existing volumes, each pool that had brokers must keep its name, its `firstId` and its brokers.",
+  ),
+  error(
+    "certificate-secrets-not-seen",
+    "A deployment that gives a user its first certificate, or adds the clients' CA, must be able to list the namespace's Secrets. A preview only warns.",
   ),
   warning(
     "client-ca-keys-left",

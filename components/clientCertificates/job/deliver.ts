@@ -36,14 +36,14 @@ interface TargetUpdate {
  * Delivers until every target is current or the deadline has passed. A problem with one user or namespace does not
  * hold up the others.
  * @param planName the name of the ConfigMap with the plan
- * @param isDeployment see {@link DeliverCertificatesInput.isDeployment}
+ * @param toleratesUntrusted see {@link DeliverCertificatesInput.toleratesUntrusted}
  */
 export async function deliverCertificates(
   api: ApiServerClient,
   planName: string,
   retry: RetryOptions,
   out: Reporter,
-  isDeployment = false,
+  toleratesUntrusted?: "renewals" | "all",
 ): Promise<AgentExitCode> {
   const delivered: string[] = [];
   const onDelivered = ({ namespace, name, summary }: TargetUpdate) => {
@@ -52,12 +52,14 @@ export async function deliverCertificates(
   };
   let problems: string[] = [];
   const warnings = new Set<string>();
-  const onUntrustedRenewal = isDeployment ? (warning: string) => void warnings.add(warning) : undefined;
+  const tolerate = (problem: string, isRenewal: boolean): boolean => {
+    const isTolerated = toleratesUntrusted === "all" || (toleratesUntrusted === "renewals" && isRenewal);
+    if (isTolerated) warnings.add(problem);
+    return isTolerated;
+  };
   // Even a refusal is retried, because the API server needs a moment to learn of a new RoleBinding.
   await retryUntilDeadline("the certificates", retry, async () => {
-    problems = await runRound(api, planName, onDelivered, onUntrustedRenewal).catch((error: unknown) => [
-      describeProblem(error),
-    ]);
+    problems = await runRound(api, planName, onDelivered, tolerate).catch((error: unknown) => [describeProblem(error)]);
     if (problems.length > 0) throw new TransientError(problems[0]);
   }).catch(() => undefined);
 
@@ -74,13 +76,13 @@ const describeProblem = (error: unknown): string => getErrorMessage(error).repla
 
 /**
  * Tries each outdated target once, and returns the problems.
- * @param onUntrustedRenewal without this function, an untrusted renewal is one of the problems
+ * @param tolerate returns whether an untrusted certificate is left out of the problems
  */
 async function runRound(
   api: ApiServerClient,
   planName: string,
   onDelivered: (update: TargetUpdate) => void,
-  onUntrustedRenewal: ((warning: string) => void) | undefined,
+  tolerate: (problem: string, isRenewal: boolean) => boolean,
 ): Promise<string[]> {
   const problems: string[] = [];
   const recordProblem = (error: unknown): undefined => void problems.push(describeProblem(error));
@@ -110,8 +112,7 @@ async function runRound(
     });
     updates.push(...kept.flat());
     const problem = describeUntrusted(api.namespace, delivery);
-    if (onUntrustedRenewal && kept.length === targets.size) onUntrustedRenewal(problem);
-    else problems.push(problem);
+    if (!tolerate(problem, kept.length === targets.size)) problems.push(problem);
   }
 
   if (updates.length > 0 && !isDeepStrictEqual(await readPlan(api, planName), plan))

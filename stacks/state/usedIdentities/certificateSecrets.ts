@@ -8,7 +8,8 @@
 import { clientCaPrefix } from "../../../components/certificates/clientCas.ts";
 import { userCertificateName } from "../../../components/clientCertificates/deliveries.ts";
 import type { Settings } from "../../../components/settings.ts";
-import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import { SettingsError, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { loadKubernetesClient } from "../../apiServer/lazyClient.ts";
 import type { GenerationUse, UsedIdentities } from "./format.ts";
 import { recordDeployment, userGenerationUse } from "./record.ts";
@@ -58,11 +59,15 @@ export interface LeftoverFindings {
   readonly warnings: readonly SettingsProblem[];
 }
 
-/** Lists the Secrets only if the deployment gives somebody a first certificate, or adds or removes the clients' CA. */
+/**
+ * Lists the Secrets only if the deployment gives somebody a first certificate, or adds or removes the clients' CA.
+ * @throws SettingsError if a deployment cannot list them, because it would record a revoked generation as valid
+ */
 export async function inspectCertificateSecrets(
   used: UsedIdentities,
   next: Settings,
   listSecrets: CertificateSecretLookup,
+  isPreview: boolean,
 ): Promise<LeftoverFindings> {
   const after = recordDeployment(used, next);
   const [hadCa, hasCa] = [used, after].map(({ clientCa }) => clientCa.valid.length > 0);
@@ -71,7 +76,15 @@ export async function inspectCertificateSecrets(
   const addsUser = Object.entries(after.users).some(([name, { valid }]) => valid.length > 0 && isUnused(name));
   if (hadCa === hasCa && !addsUser) return { used, warnings: [] };
 
-  const secrets = (await listSecrets(next).catch(() => [])).flatMap((secret) => parseIssuedSecret(next, secret));
+  let secrets: IssuedSecret[];
+  try {
+    secrets = (await listSecrets(next)).flatMap((secret) => parseIssuedSecret(next, secret));
+  } catch (error) {
+    if (!hasCa) return { used, warnings: [] };
+    const problem = notSeenProblem(next, getErrorMessage(error));
+    if (isPreview) return { used, warnings: [{ ...problem, severity: "warning" }] };
+    throw new SettingsError([problem], "with the change");
+  }
   const users = new Map(Object.entries(used.users));
   let { clientCa } = used;
   for (const { user, generation } of secrets) {
@@ -84,6 +97,16 @@ export async function inspectCertificateSecrets(
     warnings: hadCa && !hasCa && secrets.length > 0 ? [unusedKeysWarning(next, secrets)] : [],
   };
 }
+
+const notSeenProblem = ({ namespace }: Settings, reason: string): SettingsProblem => ({
+  rule: "certificate-secrets-not-seen",
+  severity: "error",
+  message: "The check for revoked certificates could not list the Secrets that cert-manager has left.",
+  path: "namespace.name",
+  found: `no way to list the Secrets in ${namespace.name} (${reason})`,
+  expected: "an answer from the API server",
+  remedy: "deploy with an account that may list the namespace's Secrets",
+});
 
 const unusedKeysWarning = ({ namespace }: Settings, secrets: readonly IssuedSecret[]): SettingsProblem => ({
   rule: "client-ca-keys-left",

@@ -8,16 +8,8 @@ export interface GenerationUse {
   readonly valid: readonly number[];
 }
 
-export interface PoolUse {
-  readonly statefulSet: string;
-  readonly firstId: number;
-  readonly replicas: number;
-}
-
 export interface UsedIdentities {
   /** Each user that has ever had a certificate from the clients' CA, by name. */
   readonly users: Readonly<Record<string, GenerationUse>>;
   readonly clientCa: GenerationUse;
-  /** The pools of the latest deployment, whose volumes are formatted with these ids. */
-  readonly pools: readonly PoolUse[];
 }

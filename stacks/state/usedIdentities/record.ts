@@ -9,14 +9,13 @@ import { trustedCaGenerations } from "../../../components/certificates/caRotatio
 import { clientCertificateSettings } from "../../../components/certificates/clientSettings.ts";
 import { openCertificateGenerations } from "../../../kafka/access/certificatePrincipals.ts";
 import { hasPools } from "../../../kafka/brokers/ids.ts";
-import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
 import { trustsPlatformCa } from "../../../kafka/security/clientCertificateAuth.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
 import { appliedUsers } from "../rules/rule.ts";
 import type { GenerationUse, UsedIdentities } from "./format.ts";
 
 const NEVER_USED: GenerationUse = { highest: 0, valid: [] };
-export const NO_USED_IDENTITIES: UsedIdentities = { users: {}, clientCa: NEVER_USED, pools: [] };
+export const NO_USED_IDENTITIES: UsedIdentities = { users: {}, clientCa: NEVER_USED };
 
 export const userGenerationUse = ({ users }: UsedIdentities, name: string): GenerationUse =>
   (Object.hasOwn(users, name) ? users[name] : undefined) ?? NEVER_USED;
@@ -47,7 +46,6 @@ export function recordDeployment(used: UsedIdentities, settings: AppliedSettings
   return {
     users: Object.fromEntries(users),
     clientCa: withValid(used.clientCa, [...postponed, ...trusted]),
-    pools: listBrokerSets(settings).map(({ statefulSet, firstId, replicas }) => ({ statefulSet, firstId, replicas })),
   };
 }
 
@@ -80,6 +78,6 @@ export function withoutUnfinishedRemovals(used: UsedIdentities, applied: Applied
   return { ...used, users: Object.fromEntries(users), clientCa: undo(used.clientCa, before.clientCa) };
 }
 
-/** A stack that has never had pools or a clients' CA stores no record. */
+/** A stack that has never had a clients' CA or pools stores no record. With a record, it also records its pools. */
 export const needsUsedIdentities = (settings: AppliedSettings): boolean =>
   hasPools(settings) || trustsPlatformCa(settings.listeners);

@@ -4,7 +4,6 @@ import type { Settings, UserSettings } from "../../../components/settings.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { openCertificateGenerations } from "../../../kafka/access/certificatePrincipals.ts";
 import type { AppliedSettings } from "../appliedSettings.ts";
-import { appliedUsers } from "../rules/rule.ts";
 import type { GenerationUse, UsedIdentities } from "./format.ts";
 import { isRevokedGeneration, trustedClientCaGenerations, userGenerationUse } from "./record.ts";
 
@@ -23,17 +22,21 @@ const listCertificateUsers = (used: UsedIdentities, next: Settings): Certificate
     return open.length === 0 ? [] : [{ name, user, use, revoked }];
   });
 
+function appliedUser(previous: Partial<AppliedSettings> | undefined, name: string): UserSettings | undefined {
+  const items = previous?.users?.items ?? {};
+  return Object.hasOwn(items, name) ? items[name] : undefined;
+}
+
 const generationPath = (name: string): string => userSettingPath(name, "credential", "generation");
 const keepPreviousPath = (name: string): string => userSettingPath(name, "credential", "keepPrevious");
 
 /** Checks the users that have no valid certificate now. */
 export function returningUserFindings(used: UsedIdentities, next: Settings, previous?: AppliedSettings): RuleFinding[] {
-  const before = appliedUsers(previous ?? {});
   return listCertificateUsers(used, next).flatMap(({ name, user, use: { highest, valid }, revoked }) => {
     if (valid.length > 0 || revoked === undefined) return [];
     const [generation, keepPrevious] = [generationPath(name), keepPreviousPath(name)];
     // The generation also selects the password, which must not change at once while applications use it.
-    const isInUse = before[name]?.state === "present" && user.state === "present";
+    const isInUse = appliedUser(previous, name)?.state === "present" && user.state === "present";
     return [
       {
         message: `User ${name} would get a certificate of generation ${revoked} again, which would make its revoked certificates valid.`,
@@ -49,10 +52,22 @@ export function returningUserFindings(used: UsedIdentities, next: Settings, prev
 }
 
 /** Checks the users that have a valid certificate now. */
-export const reusedGenerationFindings = (used: UsedIdentities, next: Settings): RuleFinding[] =>
+export const reusedGenerationFindings = (
+  used: UsedIdentities,
+  next: Settings,
+  previous?: AppliedSettings,
+): RuleFinding[] =>
   listCertificateUsers(used, next).flatMap(({ name, user, use: { highest, valid }, revoked }) => {
     const [[newest], { generation }] = [valid, user.credential];
     if (newest === undefined) return [];
+    // After a failed deployment, the applications may still use an older generation, which must not be cut off unnoticed.
+    const inUse = appliedUser(previous, name);
+    const isAhead = inUse?.state === "present" && inUse.credential.generation < newest;
+    const restore = `set ${generationPath(name)}=${newest}`;
+    const finish =
+      isAhead && valid.includes(inUse.credential.generation)
+        ? `${restore} and ${keepPreviousPath(name)}=true, and finish the rotation`
+        : `${restore}, ${keepPreviousPath(name)}=false and ${userSettingPath(name, "state")}=locked, deploy, and then unlock the user`;
     // The next rotation would have to use the generation that a step back revokes.
     if (generation < newest)
       return [
@@ -61,7 +76,7 @@ export const reusedGenerationFindings = (used: UsedIdentities, next: Settings): 
           path: generationPath(name),
           found: `${generation} (previously ${newest})`,
           expected: `${newest} or higher`,
-          remedy: `set ${generationPath(name)}=${newest}`,
+          remedy: isAhead ? finish : restore,
         },
       ];
     if (revoked === undefined) return [];
@@ -80,7 +95,9 @@ export const reusedGenerationFindings = (used: UsedIdentities, next: Settings): 
             path: keepPreviousPath(name),
             found: `true, with generation ${generation}`,
             expected: "false, or a higher generation",
-            remedy: `set ${keepPreviousPath(name)}=false, or raise the generation to replace the certificate`,
+            remedy: isAhead
+              ? finish
+              : `set ${keepPreviousPath(name)}=false, or raise the generation to replace the certificate`,
           },
     ];
   });

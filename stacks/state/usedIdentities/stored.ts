@@ -17,7 +17,7 @@ import {
 export const USED_IDENTITIES_KEY = "used-identities";
 
 /** @param identitySecret the contents of the identity Secret */
-export function parseUsedIdentities(identitySecret: GeneratedValues): UsedIdentities | undefined {
+function parseUsedIdentities(identitySecret: GeneratedValues): UsedIdentities | undefined {
   const text = identitySecret[USED_IDENTITIES_KEY];
   return text === undefined ? undefined : (JSON.parse(text) as UsedIdentities);
 }

@@ -100,7 +100,7 @@ describe("the delivery of client certificates", () => {
     const roles = [...(await objectsWith(OVERLAP))].filter(([key]) => key.startsWith("Role "));
     assert.deepEqual(Object.fromEntries(roles.map(([key, role]) => [key, inputAt(role, "rules")])), {
       [`Role kafka/${NAME}`]: [
-        rule("configmaps", [NAME], "get"),
+        rule("configmaps", [NAME, "kafka-clients-trust-1"], "get"),
         rule("secrets", ["kafka-user-orders-2", "kafka-user-audit-log-1"], "get"),
       ],
       "Role shop-apps/kafka-client-tls-writer": [rule("secrets", ["kafka-client-orders-tls"], "get", "patch")],
@@ -111,7 +111,11 @@ describe("the delivery of client certificates", () => {
     const pod = await inputOf(`Job kafka/${NAME}`, "spec.template.spec");
     assert.partialDeepStrictEqual(pod, { serviceAccountName: NAME });
     assert.doesNotMatch(JSON.stringify(pod), /secretName/);
-    assert.deepEqual(await inputOf(`CronJob kafka/${NAME}`, "spec.jobTemplate.spec.template.spec"), pod);
+    const scheduledPod = await inputOf(`CronJob kafka/${NAME}`, "spec.jobTemplate.spec.template.spec");
+    assert.equal(
+      JSON.stringify(scheduledPod),
+      JSON.stringify(pod).replace(/,\\"toleratesUntrusted\\":\\"renewals\\"/, ""),
+    );
   });
 
   it("has no Role and no alert if no namespace receives a certificate", async () => {
@@ -133,8 +137,8 @@ describe("the delivery of client certificates", () => {
     const clientCa = (rotation: "trust" | "sign") => ({
       certificates: { clients: { authority: { generation: 2, rotation } } },
     });
-    assert.deepEqual(await differences(clientCa("trust")), []);
-    assert.deepEqual(await differences(clientCa("sign")), [...reissued, ...always]);
+    assert.deepEqual(await differences(clientCa("trust")), [...always, `Role kafka/${NAME}`]);
+    assert.deepEqual(await differences(clientCa("sign")), [...reissued, ...always, `Role kafka/${NAME}`]);
     assert.equal(planWith(clientCa("sign")).issuer, "kafka-clients-ca-2");
     const brokersCa = { certificates: { authority: { generation: 2, rotation: "trust" as const } } };
     assert.ok((await differences(brokersCa)).includes(`Job kafka/${NAME}`));

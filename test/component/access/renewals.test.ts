@@ -101,7 +101,7 @@ describe("KafkaRenewals", () => {
     assert.match(said, /^failed: ENOENT: .*\/api\/namespace/);
   });
 
-  it("R-TLS-03 may only read the nodes' Certificates, read events, and read and stop their pods, and has no Kafka credentials", async () => {
+  it("R-TLS-03 may only read the nodes' Certificates and StatefulSets, read events, and read and stop their pods, and has no Kafka credentials", async () => {
     const { one } = await make();
     const pods = ["kafka-controller-0", "kafka-0", "kafka-1"];
     assert.deepEqual(inputAt(one("Role"), "rules"), [
@@ -114,6 +114,12 @@ describe("KafkaRenewals", () => {
       { apiGroups: [""], resources: ["pods"], resourceNames: pods, verbs: ["get", "delete"] },
       { apiGroups: [""], resources: ["pods/eviction"], resourceNames: pods, verbs: ["create"] },
       { apiGroups: [""], resources: ["events"], verbs: ["list"] },
+      {
+        apiGroups: ["apps"],
+        resources: ["statefulsets"],
+        resourceNames: ["kafka-controller", "kafka"],
+        verbs: ["get"],
+      },
     ]);
     assert.deepEqual(inputAt(one("RoleBinding"), "roleRef"), {
       apiGroup: "rbac.authorization.k8s.io",

@@ -88,7 +88,8 @@ export class StackUnderTest {
         ...env,
         KUBECONFIG: kubeconfigPath,
         PULUMI_BACKEND_URL: `file://${join(this.#folder, "backend")}`,
-        PULUMI_CONFIG_PASSPHRASE: "test",
+        // Messages hide the passphrase, so it must not be part of a name.
+        PULUMI_CONFIG_PASSPHRASE: "passphrase-of-the-tests",
       },
       configFile: join(this.#folder, `Pulumi.${name}.yaml`),
       create: true,

@@ -10,6 +10,7 @@ import { usernamesDeletedWithUser } from "../../../../kafka/access/logins.ts";
 import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID, type UserSpec } from "../../../../kafka/access/userFile.ts";
 import { isTokenPrincipal } from "../../../../kafka/security/tokens.ts";
 import type { TopicSpec } from "../../../../kafka/topicFile.ts";
+import { createDenialInheritance } from "../../../users/job/inheritedDenials.ts";
 import { USER_PRINCIPAL_PREFIX } from "../../../users/job/observe.ts";
 import type { AclBackupEntry, MetadataSnapshot, QuotaBackupEntry, TopicBackupEntry } from "./format.ts";
 
@@ -45,6 +46,7 @@ export function buildRestoreTarget(backup: MetadataSnapshot, { topics, users }: 
     ],
     rights: mergeByPrincipal([
       ...backup.rights.map((entry) => (followsDeclaration(loginOf(entry)) ? keepManualDenials(entry) : entry)),
+      ...inheritedDenialEntries(backup, present),
       ...present.flatMap(toAclEntries),
     ]),
     limits: [
@@ -83,11 +85,21 @@ const keepManualDenials = ({ principal, acls }: AclBackupEntry): AclBackupEntry 
   acls: findManualDenyAcls(acls.flatMap((line) => parseAcl(line) ?? [])).map(formatAcl),
 });
 
+/** A user that was blocked in the backup may have got another password or certificate since. */
+function inheritedDenialEntries({ rights }: MetadataSnapshot, users: readonly UserSpec[]): AclBackupEntry[] {
+  const acls = new Map(rights.map((entry) => [loginOf(entry), entry.acls.flatMap((line) => parseAcl(line) ?? [])]));
+  const inheritDenials = createDenialInheritance({ acls, credentials: new Map() });
+  return users
+    .flatMap((user) => [...inheritDenials(user)])
+    .map(([login, denials]) => ({ principal: `${USER_PRINCIPAL_PREFIX}${login}`, acls: denials.map(formatAcl) }));
+}
+
 /** Merges the entries into one per principal, and drops principals without ACLs. */
 function mergeByPrincipal(all: readonly AclBackupEntry[]): AclBackupEntry[] {
   const aclsByPrincipal = new Map<string, readonly string[]>();
   for (const { principal, acls } of all)
-    if (acls.length > 0) aclsByPrincipal.set(principal, [...(aclsByPrincipal.get(principal) ?? []), ...acls]);
+    if (acls.length > 0)
+      aclsByPrincipal.set(principal, [...new Set([...(aclsByPrincipal.get(principal) ?? []), ...acls])]);
   return [...aclsByPrincipal].map(([principal, acls]) => ({ principal, acls }));
 }
 

@@ -144,7 +144,11 @@ export class ThrottledReplicaLists {
       topicAlteration(topic, replacementLists(stillMoving.get(topic) ?? [])),
     );
     await alterResourceConfigs(cluster, "controller", [...subtractions, ...replacements]);
-    for (const topic of narrowed) this.#wildcardTopics.delete(topic);
+    for (const topic of narrowed) {
+      this.#wildcardTopics.delete(topic);
+      // The new lists contain the released replicas again.
+      for (const item of stillMoving.get(topic) ?? []) this.#released.delete(partitionKey(item));
+    }
     for (const item of finished) {
       this.#listed.delete(partitionKey(item));
       this.#released.delete(partitionKey(item));

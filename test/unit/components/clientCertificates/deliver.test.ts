@@ -92,9 +92,9 @@ describe("deliver-certificates", () => {
   let untrusted: SignedCertificate;
   let trustedCas: string;
   /** @param retryMs how long the command may retry. By default it tries once. */
-  const deliver = (retryMs = 0, isDeployment = false) =>
+  const deliver = (retryMs = 0, tolerates?: "renewals" | "all") =>
     runAgentCommand((out) =>
-      deliverCertificates(api, "plan", { deadline: Date.now() + retryMs, say: out.progress }, out, isDeployment),
+      deliverCertificates(api, "plan", { deadline: Date.now() + retryMs, say: out.progress }, out, tolerates),
     );
   const deliveredCertificates = () => [SHOP, BILLING].map((path) => api.files(path)["tls.crt"]);
   /** Runs `action` once, just before the first request that matches. */
@@ -214,11 +214,12 @@ describe("deliver-certificates", () => {
 
   it("never delivers a certificate from a CA that has the right name but another key", async () => {
     api.issue("kafka-user-orders-1", untrusted);
-    for (const isDeployment of [false, true]) {
-      const { code, lines } = await deliver(0, isDeployment);
+    for (const tolerates of [undefined, "renewals"] as const) {
+      const { code, lines } = await deliver(0, tolerates);
       assert.equal(code, 1);
       assert.match(lines.join("\n"), /do not trust the CA .* `kubectl -n kafka delete secret kafka-user-orders-1`/);
     }
+    assert.equal((await deliver(0, "all")).code, 0);
     assert.deepEqual(api.patched, []);
   });
 
@@ -226,7 +227,7 @@ describe("deliver-certificates", () => {
     await deliver();
     api.issue("kafka-user-orders-1", untrusted);
     api.setPlan({ ca: "new CA\n" });
-    const { code, lines } = await deliver(0, true);
+    const { code, lines } = await deliver(0, "renewals");
     assert.equal(code, 0);
     assert.match(lines.join("\n"), /^warning: Certificate kafka-user-orders-1 was not delivered/m);
     assert.equal(api.files(SHOP)["ca.crt"], "new CA\n");

@@ -217,6 +217,16 @@ describe("a restore of certificate users", () => {
     limits: backedUp.map((user) => ({ entity: { user }, quotas: { producer_byte_rate: 1024 } })),
   };
 
+  it("keeps a user blocked that has got a new generation since the backup", () => {
+    const { specs } = jobInput(certificateStack("", bothKinds({ credential: { generation: 2 } })));
+    const rights = [{ principal: "User:cert:orders:1", acls: [formatAcl(WRITE), DENY] }];
+    const target = buildRestoreTarget({ ...EMPTY, rights }, { topics: [], users: specs });
+    assert.deepEqual(target.rights.find(({ principal }) => principal === "User:cert:orders:2")?.acls, [
+      DENY,
+      formatAcl(WRITE),
+    ]);
+  });
+
   it("gives no rights back to a ServiceAccount or an OIDC subject that was removed", () => {
     const accounts = ["system:serviceaccount:shop:former", "oidc:former"];
     const rights = [...accounts, "legacy"].map((login) => ({ principal: `User:${login}`, acls: [formatAcl(WRITE)] }));

@@ -7,7 +7,8 @@ import { openCertificateGenerations } from "../../../../../kafka/access/certific
 import { deepMergeSettings } from "../../../../../stacks/settings/merge.ts";
 import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSettings.ts";
 import { findClusterIdentity } from "../../../../../stacks/state/identity.ts";
-import type { PreviousUpdate } from "../../../../../stacks/state/read.ts";
+import { formatRecordedPools, RECORDED_POOLS_KEY } from "../../../../../stacks/state/pools/recordedPools.ts";
+import { type PreviousUpdate, resolveProgress } from "../../../../../stacks/state/read.ts";
 import { assertSafeChange } from "../../../../../stacks/state/rules/check.ts";
 import { inspectCertificateSecrets } from "../../../../../stacks/state/usedIdentities/certificateSecrets.ts";
 import { NO_USED_IDENTITIES, recordDeployment } from "../../../../../stacks/state/usedIdentities/record.ts";
@@ -97,6 +98,33 @@ describe("the record of used identities", () => {
     assert.ok(rules.includes("certificate-generation-reused"), rules.join());
   });
 
+  it("offers a remedy that works after a failed change of the generation", () => {
+    const [state, rotating] = [deployed(orders()), orders(2, { credential: { generation: 2, keepPrevious: true } })];
+    for (const [failed, input] of [
+      [rotating, orders()],
+      [orders(2, { state: "locked" }), orders()],
+      [orders(2, { state: "locked" }), rotating],
+    ] as const) {
+      const problem = errors(begun(state, failed), input).find(({ rule }) => rule === "certificate-generation-reused");
+      assert.deepEqual(
+        errors(begun(state, failed), deepMergeSettings(input, settingsFromRemedy(problem?.remedy ?? ""))),
+        [],
+      );
+    }
+  });
+
+  it("includes what a deployment with --target has revoked", () => {
+    const state = deployed(orders(2, { state: "locked" }), orders(2, { state: "locked" }));
+    const targeted = {
+      ...(state.record ?? assert.fail()),
+      usedIdentities: deployed(orders(3)).record?.usedIdentities ?? assert.fail(),
+    };
+    assert.equal(
+      resolveProgress(state.record, state.stepsFinished, targeted).record?.usedIdentities?.users["orders"]?.highest,
+      3,
+    );
+  });
+
   it("is reconstructed from the settings that an earlier release stored", () => {
     const released = { applied: flattenAppliedSettings(settings(orders(2, { state: "absent" }))) };
     assertRefused("certificate-user-returned", finished(released, stack()), orders(2));
@@ -140,8 +168,11 @@ describe("the Secrets that cert-manager has left", () => {
     "other-app": "orders:9",
   }).map(([name, commonName]) => ({ name, commonName }));
   const inspect = (from: SettingsInput, to: SettingsInput) =>
-    inspectCertificateSecrets(recordDeployment(NO_USED_IDENTITIES, settings(from)), settings(to), () =>
-      Promise.resolve(SECRETS),
+    inspectCertificateSecrets(
+      recordDeployment(NO_USED_IDENTITIES, settings(from)),
+      settings(to),
+      () => Promise.resolve(SECRETS),
+      false,
     );
 
   it("show the generations that were revoked before there was a record", async () => {
@@ -152,6 +183,21 @@ describe("the Secrets that cert-manager has left", () => {
         { highest: 3, valid: [] },
         { highest: 2, valid: [] },
       ],
+    );
+  });
+
+  it("must be listed before a deployment gives out a first certificate, but a preview only warns", async () => {
+    const run = (isPreview: boolean) =>
+      inspectCertificateSecrets(
+        NO_USED_IDENTITIES,
+        settings(orders()),
+        () => Promise.reject(new Error("403")),
+        isPreview,
+      );
+    await assert.rejects(run(false), /certificate-secrets-not-seen/);
+    assert.deepEqual(
+      (await run(true)).warnings.map(({ severity }) => severity),
+      ["warning"],
     );
   });
 
@@ -167,20 +213,24 @@ describe("the Secrets that cert-manager has left", () => {
 
 describe("a reinstall of a stack with pools", () => {
   const ORIGINAL = poolA(2);
-  const used = recordDeployment(NO_USED_IDENTITIES, uncheckedSettings(ORIGINAL));
-  const drawn = { "cluster-id": "id", [USED_IDENTITIES_KEY]: JSON.stringify(used) };
+  const drawn = { "cluster-id": "id", [RECORDED_POOLS_KEY]: formatRecordedPools(uncheckedSettings(ORIGINAL)) };
   const problems = (input: SettingsInput, claims = ["data-kafka-a-0", "data-kafka-a-1"]) =>
     findClusterIdentity({}, uncheckedSettings(input), () => Promise.resolve({ claims, drawn })).then(
       (): readonly SettingsProblem[] => [],
       (error: unknown) => (error as SettingsError).problems,
     );
 
-  it("is refused with another firstId or without the pool, and passes with the remedy", async () => {
-    for (const input of [poolA(2, { firstId: 50 }), poolA(0), { kafka: { replicas: 3 } }]) {
+  it("is refused with another firstId, with fewer brokers or without the pool, and passes with the remedy", async () => {
+    for (const input of [poolA(2, { firstId: 50 }), poolA(0), poolA(1), { kafka: { replicas: 3 } }]) {
       const [problem] = await problems(input);
       assert.equal(problem?.rule, "pools-of-volumes");
       assert.deepEqual(await problems(deepMergeSettings(input, settingsFromRemedy(problem.remedy))), []);
     }
+  });
+
+  it("is told to rename a pool back", async () => {
+    const [problem] = await problems({ kafka: { pools: { b: ORIGINAL.kafka?.pools?.["a"] ?? assert.fail() } } });
+    assert.match(problem?.remedy ?? "", /^rename kafka\.pools\.b back to kafka\.pools\.a;/);
   });
 
   it("may use other pools once the claims are deleted", async () => {
