@@ -145,7 +145,8 @@ describe("changing the replication factor on three real brokers", function () {
 
   it("spreads partitions that are in one rack with a scheduled rebalance, although the load is even", async () => {
     const rebalance = (action: "plan" | "scheduled") => {
-      const input = { action, replicas: 3, volumeBytes: 2 ** 40, within: 10, throttle: null, keepFree: 0 };
+      // With a small declared volume, the other data on this machine's disk does not count towards the repair's limit.
+      const input = { action, replicas: 3, volumeBytes: 10 * 2 ** 30, within: 10, throttle: null, keepFree: 0 };
       return kafka.agent<BalanceReport>(...agentArgv(balanceCommand.withInput(input)));
     };
     await kafka.create("one.rack", [

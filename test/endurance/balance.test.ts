@@ -2,12 +2,13 @@
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, statfsSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { BalanceReport } from "../../components/balance/job/balance.ts";
 import { readClientQuotas } from "../../components/balance/job/guard/quotaRequests.ts";
+import { currentDiskGuardProducerRate } from "../../components/balance/job/guard/quotas.ts";
 import { type BalanceJobLocation, runBalanceJob } from "../../deploy/cluster/balance.ts";
 import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { cacheFolder } from "../../local/cache.ts";
@@ -122,7 +123,11 @@ describe("rebalancing two unevenly loaded brokers while a client writes", functi
     });
     assert.match(log, /watching the volumes of brokers 0, 1\n$/);
     const cluster = createKafkaClusterClient({ brokers: platform.client.brokers, security: { protocol: "PLAINTEXT" } });
-    assert.deepEqual(await readClientQuotas(cluster).finally(() => cluster.close()), []);
+    const quotas = await readClientQuotas(cluster).finally(() => cluster.close());
+    assert.equal(currentDiskGuardProducerRate(quotas), undefined);
+    // The volumes share this machine's disk. If that is nearly full or fills quickly, the guard rightly has its markers.
+    const { bavail, bsize } = statfsSync(cacheFolder());
+    if (bavail * bsize > 40 * 1024 * MIB) assert.deepEqual(quotas, []);
   });
 
   it("can be paused, and leaves no replication throttle behind", async () => {

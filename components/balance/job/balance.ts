@@ -54,6 +54,9 @@ export interface BalanceReport {
 /** `finish` follows a Job that was stopped or killed, and the Lease of a killed Job needs a minute to expire. */
 const FINISH_LEASE_WAIT_MS = 70_000;
 
+/** This is half of the time by which the Job's own deadline exceeds `rebalance.timeout`. */
+const WIND_DOWN_MS = 300_000;
+
 /**
  * Takes the Lease, unless another Job keeps it for longer than `waitMs`.
  * @returns the reason why the rebalance must give way, or undefined if it holds the Lease
@@ -95,7 +98,8 @@ export async function rebalanceCluster(
     deadline,
     giveWay,
     lease = NO_LEASE,
-  }: Pick<RetryOptions, "deadline"> & Pick<BalanceExecutionOptions, "giveWay" | "lease">,
+    windDownMs = WIND_DOWN_MS,
+  }: Pick<RetryOptions, "deadline"> & Pick<BalanceExecutionOptions, "giveWay" | "lease" | "windDownMs">,
   out: Reporter,
 ): Promise<AgentExitCode> {
   const { action, replicas, throttle, within } = input;
@@ -189,14 +193,13 @@ export async function rebalanceCluster(
     giveWay,
     lease,
     volumes: input.volumes,
+    windDownMs: action === "scheduled" ? windDownMs : undefined,
   });
   const summary = `${pluralize(moved.partitions, "partition")} reassigned, ${formatBytes(moved.bytes)} copied`;
   if (stopReason === undefined)
     return finish(AGENT_EXIT_CODES.ok, { outcome, plan, moved }, `done: ${summary}; no reassignment is running`);
-  const hasProgressed = moved.partitions > 0 || moved.bytes > 0;
-  const isRoutinePause = pausedBy === "lease" || (pausedBy === "timeout" && hasProgressed);
   return finish(
-    action === "scheduled" && isRoutinePause ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES.refused,
+    action === "scheduled" && pausedBy !== undefined ? AGENT_EXIT_CODES.ok : AGENT_EXIT_CODES.refused,
     { outcome, reason: stopReason, plan, moved },
     `${outcome}: ${stopReason}. ${summary}; the next run continues from here`,
   );

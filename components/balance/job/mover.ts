@@ -43,12 +43,18 @@ export interface BalanceExecutionOptions {
   readonly volumes?: readonly DeclaredVolume[] | undefined;
   /** How long the cluster may be unhealthy before running copies are cancelled, in milliseconds. Defaults to 30 s. */
   readonly tolerance?: number;
+  /**
+   * How long running copies may continue after the deadline before they are cancelled, in milliseconds. An unattended
+   * run needs this, because only a running Job releases a replica that has nearly caught up from the throttle. By
+   * default the run ends at the deadline, and Kafka finishes the copies.
+   */
+  readonly windDownMs?: number | undefined;
 }
 
 export interface BalanceExecutionResult {
   readonly outcome: "done" | "paused" | "cancelled";
   readonly reason?: string;
-  /** Set if nothing has gone wrong, and the moves stopped only because another Job took the Lease or the time ran out. */
+  /** Set if nothing has gone wrong: another Job took the Lease, or the run wound down after it had finished a copy. */
   readonly pausedBy?: "lease" | "timeout";
   readonly partitions: number;
   readonly bytes: number;
@@ -57,6 +63,9 @@ export interface BalanceExecutionResult {
 const TOLERANCE_MS = 30_000;
 /** The space of a moved replica becomes free only a minute later (`file.delete.delay.ms`). */
 const FREE_SPACE_WAIT_MS = 120_000;
+/** The time for cancelling the copies and removing the throttles at the end of a wind-down. */
+const CLEANUP_MS = 120_000;
+const TIMEOUT_REASON = "kafka.rebalance.timeout has expired";
 
 /**
  * Stops a rebalance immediately. Running copies keep their throttles, and the next Job waits for the copies and removes
@@ -87,14 +96,23 @@ export async function executeBalancePlan(
   moves: readonly PartitionMove[],
   options: BalanceExecutionOptions,
 ): Promise<BalanceExecutionResult> {
-  const { retry, tolerance = TOLERANCE_MS, lease = NO_LEASE } = options;
+  const { throttle, windDownMs, tolerance = TOLERANCE_MS, lease = NO_LEASE } = options;
+  const { deadline } = options.retry;
+  const retry = {
+    ...options.retry,
+    deadline: windDownMs === undefined ? deadline : deadline + windDownMs + CLEANUP_MS,
+  };
+  const cancelAt = deadline + (windDownMs ?? Number.POSITIVE_INFINITY);
+  const maxBytesPerRun = ((throttle ?? Number.POSITIVE_INFINITY) * (cancelAt - Date.now())) / 1000;
   const guarded = guardedByLease(cluster, lease);
   const queue = new PartitionMoveQueue(moves, options.brokers, Date.now());
   // This is the only change that needs no Lease, because it only takes back what this run has started.
-  const cancelOwnCopies = async (): Promise<void> => {
+  const cancelOwnCopies = async (): Promise<PartitionMove[]> => {
     const state = await readClusterState(cluster);
     queue.update(state, Date.now());
-    await cancelReassignments(cluster, queue.cancellable(state));
+    const copies = queue.cancellable(state);
+    await cancelReassignments(cluster, copies);
+    return copies;
   };
   const finish = (outcome: BalanceExecutionResult["outcome"], reason?: string): BalanceExecutionResult => {
     if (queue.skipped.length > 0)
@@ -104,9 +122,23 @@ export async function executeBalancePlan(
   let [healthyAt, busyAt] = [Date.now(), Date.now()];
   let lastProblem: string | undefined;
   let cancelled: string | undefined;
+  let hasWoundDown = false;
+  /** The copies that started first, and so have had the whole run. */
+  let firstCopies: readonly PartitionMove[] = [];
+  const windDown = async (now: number): Promise<readonly PartitionMove[]> => {
+    if (queue.running.length > 0 && now <= cancelAt) return queue.running;
+    // Every later run would start and cancel these copies again.
+    const tooLong = (await cancelOwnCopies()).filter(
+      (copy) => firstCopies.includes(copy) || copy.bytes > maxBytesPerRun,
+    );
+    if (tooLong.length > 0) cancelled = describeTooLongCopies(tooLong);
+    hasWoundDown = true;
+    return [];
+  };
   const step = async (state: ClusterState, run: ThrottleContext) => {
-    if (cancelled !== undefined) return [];
+    if (cancelled !== undefined || hasWoundDown) return [];
     const now = Date.now();
+    const isWindingDown = windDownMs !== undefined && now > deadline;
     queue.update(state, now);
     const yieldReason = await options.giveWay();
     if (yieldReason !== undefined) throw new PausedError(yieldReason);
@@ -116,7 +148,8 @@ export async function executeBalancePlan(
     const problem =
       (await catchTransientError(lease.confirm())) ??
       findBalanceHealthProblem(state, options.brokers.length) ??
-      (await catchTransientError(startNextMoves(guarded, state, queue, options, run)));
+      (isWindingDown ? undefined : await catchTransientError(startNextMoves(guarded, state, queue, options, run)));
+    if (firstCopies.length === 0) firstCopies = queue.running.filter((move) => addedReplicaIds(move).length > 0);
     if (problem !== undefined && problem !== lastProblem) retry.say(problem);
     lastProblem = problem;
     if (problem === undefined) healthyAt = now;
@@ -125,6 +158,7 @@ export async function executeBalancePlan(
       cancelled = problem;
     }
     const pending = queue.open(state);
+    if (isWindingDown && cancelled === undefined && pending.length > 0) return windDown(now);
     if (problem !== undefined || queue.running.length > 0 || state.partitions.some(({ moving }) => moving))
       busyAt = now;
     else if (now - busyAt > FREE_SPACE_WAIT_MS && pending.length > 0)
@@ -132,26 +166,36 @@ export async function executeBalancePlan(
     return pending;
   };
   try {
-    await runReassignmentLoop(guarded, { retry, throttle: options.throttle, keepsForeignRates: true }, step);
-    if (cancelled === undefined) await electPreferredLeaders(guarded, retry);
+    await runReassignmentLoop(guarded, { retry, throttle, keepsForeignRates: true }, step);
+    if (cancelled === undefined && !hasWoundDown) await electPreferredLeaders(guarded, retry);
   } catch (error) {
-    const pause = (reason: string, pausedBy: "lease" | "timeout"): BalanceExecutionResult =>
-      cancelled === undefined ? { ...finish("paused", reason), pausedBy } : finish("cancelled", cancelled);
+    const pause = (reason: string, cause: Pick<BalanceExecutionResult, "pausedBy"> = {}): BalanceExecutionResult =>
+      cancelled === undefined ? { ...finish("paused", reason), ...cause } : finish("cancelled", cancelled);
     if (error instanceof LeaseLostError) {
       // The new holder would otherwise wait for these copies. The throttles stay, because it may already rely on them.
       const failure = await catchTransientError(cancelOwnCopies());
       if (failure !== undefined) retry.say(`could not cancel the running copies, so Kafka finishes them: ${failure}`);
-      return pause(error.message, "lease");
+      return pause(error.message, { pausedBy: "lease" });
     }
     if (error instanceof PausedError) return finish("paused", error.message);
-    if (error instanceof ReassignmentTimeoutError) return pause("kafka.rebalance.timeout has expired", "timeout");
+    if (error instanceof ReassignmentTimeoutError) return pause(TIMEOUT_REASON);
     throw error;
   }
-  return cancelled === undefined ? finish("done") : finish("cancelled", cancelled);
+  if (cancelled !== undefined) return finish("cancelled", cancelled);
+  if (!hasWoundDown) return finish("done");
+  const isRoutine = queue.finishedCopies > 0 && lastProblem === undefined;
+  return { ...finish("paused", lastProblem ?? TIMEOUT_REASON), ...(isRoutine && { pausedBy: "timeout" }) };
+}
+
+function describeTooLongCopies(copies: readonly PartitionMove[]): string {
+  const names = copies.map(
+    ({ topic, partition, bytes }) => `${formatTopicPartition(topic, partition)} (${formatBytes(bytes)})`,
+  );
+  return `a whole run is too short to copy ${summarizeList(names)}; raise kafka.rebalance.timeout or kafka.rebalance.throttle, and run \`up\``;
 }
 
 /** Returns the message of a transient error, or undefined if the attempt succeeded. Other errors are rethrown. */
-async function catchTransientError(attempt: Promise<void>): Promise<string | undefined> {
+async function catchTransientError(attempt: Promise<unknown>): Promise<string | undefined> {
   try {
     await attempt;
     return undefined;

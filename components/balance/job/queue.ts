@@ -51,6 +51,8 @@ export class PartitionMoveQueue {
   readonly skipped: string[] = [];
   moved = 0;
   copied = 0;
+  /** The finished steps that have added a replica, as opposed to only changing the leader. */
+  finishedCopies = 0;
 
   constructor(moves: readonly PartitionMove[], brokers: readonly BrokerLocation[], now: number) {
     this.#pending = new Map(
@@ -115,6 +117,7 @@ export class PartitionMoveQueue {
       entry.isBegun = false;
       entry.steps.shift();
       this.copied += step.bytes;
+      if (addedReplicaIds(step).length > 0) this.finishedCopies += 1;
     }
     return true;
   }

@@ -58,7 +58,7 @@ const rackRepairLines = ({ partitions, bytes, blocked }: RackRepair): string[] =
     partitions > 0 &&
       `The moves spread ${pluralize(partitions, "partition")} with too many replicas in one zone, which takes ${formatBytes(bytes)}.`,
     blocked > 0 &&
-      `${pluralize(blocked, "partition")} will still have too many replicas in one zone, because the other zones have no room or a replica is on a cordoned broker. ` +
+      `${pluralize(blocked, "partition")} will still have too many replicas in one zone, because the disks in the other zones would become too full or a replica is on a cordoned broker. ` +
         "Add disk space or brokers to those zones, or remove the cordon.",
   ].filter((line) => line !== false);
 

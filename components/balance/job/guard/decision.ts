@@ -18,6 +18,8 @@ import { roundToDiskGuardQuotaRate } from "./quotas.ts";
 export interface VolumeUsage extends Omit<BrokerVolume, "sizes"> {
   /** The total size of all replicas in bytes, or all used bytes if the replica sizes were not requested. */
   readonly replicas: number;
+  /** How fast the free space has shrunk since the previous check, in bytes per second. */
+  readonly fillRate?: number;
 }
 
 const MIB = 2 ** 20;
@@ -25,8 +27,10 @@ const MIB = 2 ** 20;
 const FIRST_RATE_SECONDS = 20_000;
 /** The rate is halved this many times between the threshold and a full volume, unless it reaches the lowest rate before. */
 const HALVINGS = 10;
-/** The fastest rate at which producers are assumed to fill a volume. It determines how early the guard must act. */
-const MAX_FILL_BYTES_PER_SEC = 250 * MIB;
+/** Producers can start at any moment, so the guard expects this rate even of a volume that fills more slowly now. */
+const ASSUMED_FILL_BYTES_PER_SEC = 250 * MIB;
+/** The markers always exist below this many times the threshold, so that a larger volume withstands a faster burst. */
+const MARKER_FACTOR = 2;
 const MIN_CHECK_DELAY_MS = 500;
 
 /**
@@ -39,7 +43,7 @@ export const freeSpaceThreshold = (volume: VolumeUsage, percent: number): number
 
 /** Returns whether the decision depends on the replica sizes, which require a large response. */
 export const needsReplicaSizes = ({ total, free }: BrokerVolume, percent: number): boolean =>
-  free < (DISK_GUARD_RELEASE_FACTOR * percent * total) / 100;
+  free < (MARKER_FACTOR * percent * total) / 100;
 
 /**
  * Returns the producer rate for each client id and broker. Followers fill up too, so the fullest volume decides for all
@@ -72,15 +76,22 @@ export function nextProducerRate(
 
 /** Returns the shortest time in which producers could fill any volume up to its threshold. */
 const msUntilThreshold = (volumes: readonly VolumeUsage[], percent: number): number =>
-  (1000 * Math.min(...volumes.map((volume) => volume.free - freeSpaceThreshold(volume, percent)))) /
-  MAX_FILL_BYTES_PER_SEC;
+  1000 *
+  Math.min(
+    ...volumes.map(
+      (volume) =>
+        (volume.free - freeSpaceThreshold(volume, percent)) /
+        Math.max(ASSUMED_FILL_BYTES_PER_SEC, volume.fillRate ?? 0),
+    ),
+  );
 
 /**
  * Returns whether a volume could reach its threshold before marker quotas that were created at the next check would let
- * the guard throttle. The current write rate is no guide, because a producer can start at any moment.
+ * the guard throttle.
  * @param meterMs how long the markers must exist before the guard can throttle
  */
 export const isNearThreshold = (volumes: readonly VolumeUsage[], percent: number, meterMs: number): boolean =>
+  volumes.some((volume) => volume.free < MARKER_FACTOR * freeSpaceThreshold(volume, percent)) ||
   msUntilThreshold(volumes, percent) < meterMs + MIN_CHECK_DELAY_MS;
 
 /**

@@ -143,13 +143,15 @@ export class DiskGuard {
     const brief = await readBrokerVolume(cluster, address, false);
     if (!brief) return;
     const { total, free } = brief;
+    const last = this.#volumes.get(id);
+    const fillRate = last && now > last.seenAt ? (1000 * (last.free - free)) / (now - last.seenAt) : 0;
     if (percent === null || !needsReplicaSizes(brief, percent)) {
-      this.#volumes.set(id, { id, total, free, replicas: total - free, seenAt: now });
+      this.#volumes.set(id, { id, total, free, replicas: total - free, fillRate, seenAt: now });
       return;
     }
     // A broker may be too slow to list its replicas. Its free space still counts then, with the replicas of the last check, if any.
-    const replicas = this.#volumes.get(id)?.replicas ?? total - free;
-    this.#volumes.set(id, { id, total, free, replicas, seenAt: now });
+    const replicas = last?.replicas ?? total - free;
+    this.#volumes.set(id, { id, total, free, replicas, fillRate, seenAt: now });
     const sized = await readBrokerVolume(cluster, address, true);
     if (sized)
       this.#volumes.set(id, {
@@ -157,6 +159,7 @@ export class DiskGuard {
         total: sized.total,
         free: sized.free,
         replicas: totalReplicaBytes(sized),
+        fillRate,
         seenAt: now,
       });
   }

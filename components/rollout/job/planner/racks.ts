@@ -1,4 +1,5 @@
 /** Finds the partitions that have more replicas in one rack than necessary, and spreads them over the racks. */
+import { expandBelowFreePercent } from "../../../../kafka/diskHeadroom.ts";
 import { groupBy, sum } from "../../../../kafka/values/lists.ts";
 import {
   countReplicasInRack,
@@ -10,6 +11,9 @@ import {
 import { cheapestBroker } from "./place.ts";
 import { MOVE_OVERHEAD_BYTES } from "./relieve.ts";
 
+/** A repair can run unattended, so it must not fill a volume until an alert fires or the disk guard expands it. */
+const MIN_FREE_AFTER_REPAIR = expandBelowFreePercent(null) / 100;
+
 /** Returns the partitions for which one rack has at least two replicas more than another rack with a spare broker. */
 export function findUnevenlySpreadPartitions({ nodes, items }: ReplicaAssignment): PlannedPartition[] {
   return items.filter((item) => listRepairTargets(nodes, item).length > 0);
@@ -18,11 +22,12 @@ export function findUnevenlySpreadPartitions({ nodes, items }: ReplicaAssignment
 /**
  * Spreads each partition as evenly over the racks as the free disk space allows. Each move goes from the partition's
  * fullest rack to its emptiest rack, so no plan could copy fewer replicas. The brokers' limits must be set.
- * @param keepFree the fraction of each volume that the copies must leave free
+ * @param keepFree the fraction of each volume that the copies must leave free, if that is more than a quarter
  */
 export function repairRackSpread(assignment: ReplicaAssignment, keepFree: number): void {
+  const maxUsage = 1 - Math.max(keepFree, MIN_FREE_AFTER_REPAIR);
   const moveOneReplica = (item: PlannedPartition): boolean => {
-    const hasRoom = ({ size, broker }: PlannedBroker) => size.load + item.size <= (1 - keepFree) * broker.capacity;
+    const hasRoom = ({ size, broker }: PlannedBroker) => size.load + item.size <= maxUsage * broker.capacity;
     const cost = (node: PlannedBroker) => [countReplicasInRack(item, node.rack), ...loadWithReplica(node, item)];
     const to = cheapestBroker(listRepairTargets(assignment.nodes, item).filter(hasRoom), cost);
     // The list is reversed so that the preferred leader stays if the brokers are equally loaded.

@@ -97,8 +97,8 @@ describe("a disk check of the disk guard", () => {
   const newGuard = () => new DiskGuard({ free: 5, expand: null, throttle: null }, undefined, () => undefined);
 
   it("schedules the next check before producers can reach the threshold, even without replica sizes", async () => {
-    const { cluster } = clusterOf(1, () => ({ free: (512 + 500) * MIB }));
-    assert.equal(await newGuard().look(cluster), 2_000);
+    const { cluster } = clusterOf(1, () => ({ free: (512 + 750) * MIB }));
+    assert.equal(await newGuard().look(cluster), 3_000);
   });
 
   it("retains no memory per replica, because the guard's heap is only 64 MiB", async () => {

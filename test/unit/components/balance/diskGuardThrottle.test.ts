@@ -45,7 +45,7 @@ function setUp() {
 describe("the disk guard's throttle", () => {
   it("stores nothing while there is room, and a hidden marker quota of each kind near the threshold", async () => {
     const { fake, rateAt } = setUp();
-    await rateAt(0, 6);
+    await rateAt(-600, 10.1);
     assert.equal(fake.quotas.length, 0);
     assert.equal(await rateAt(10, NEAR), undefined);
     const kinds = fake.quotas.map(({ entity }) => entity.map(({ entityType }) => entityType).join("+"));
@@ -91,6 +91,23 @@ describe("the disk guard's throttle", () => {
         }
         assert.ok(free >= GIB - 126 * MIB, `${free / MIB} MiB were left of ${gib} GiB after a start at ${startMs} ms`);
       }
+  });
+
+  it("creates the markers below twice the threshold", async () => {
+    const { fake, rateAt } = setUp();
+    await rateAt(0, 9.9);
+    assert.equal(fake.quotas.length, 2);
+  });
+
+  it("starts within half a second of the threshold if a volume fills steadily at 1 GiB/s", async () => {
+    const [fake, guard] = [new DiskGuardCluster(), newGuard()];
+    let free = 90 * GIB;
+    for (let now = 0; free > 0 && currentDiskGuardProducerRate(fake.quotas) === undefined; ) {
+      free = (90 - now / 1000) * GIB;
+      fake.volumes.set(0, { total: 100 * GIB, free });
+      now += await guard.look(fake.cluster, now);
+    }
+    assert.ok(free >= 4.49 * GIB, `${free / MIB} MiB were left`);
   });
 
   it("starts for a full broker that is too slow to list its replicas", async () => {

@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { rebalanceCluster } from "../../../../components/balance/job/balance.ts";
 import type { BalanceInput } from "../../../../components/balance/job/input.ts";
+import { PartitionMoveQueue } from "../../../../components/balance/job/queue.ts";
+import type { ClusterState } from "../../../../components/rollout/job/reassign/state.ts";
 import { filterByKind } from "../../../../components/shared/objects.ts";
 import { LeaseHeldError, LeaseLostError, NO_LEASE } from "../../../../components/shared/runtime/lease.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
@@ -28,7 +30,12 @@ const movingPartitions = (fake: FakeBrokers): string[] =>
   [...fake.partitions].flatMap(([name, { target }]) => (target ? [name] : []));
 
 /** @param obstacle returns the error with which the Lease is denied at this moment */
-async function rebalance(fake: FakeBrokers, action: BalanceInput["action"], obstacle: () => Error | undefined) {
+async function rebalance(
+  fake: FakeBrokers,
+  action: BalanceInput["action"],
+  obstacle: () => Error | undefined,
+  { throttle }: Pick<BalanceInput, "throttle"> = { throttle: 50 * MIB },
+) {
   const cancelled: string[] = [];
   const call = (...[target, name, ...args]: [unknown, string, ...unknown[]]): Promise<unknown> => {
     const topics = (name === "AlterPartitionReassignments" ? args[2] : []) as {
@@ -43,9 +50,10 @@ async function rebalance(fake: FakeBrokers, action: BalanceInput["action"], obst
     const error = obstacle();
     return error ? Promise.reject(error) : Promise.resolve();
   };
-  const input = { action, replicas: 3, volumeBytes: fake.volume, within: 10, throttle: 50 * MIB, keepFree: 0.1 };
+  const input = { action, replicas: 3, volumeBytes: fake.volume, within: 10, throttle, keepFree: 0.1 };
   const context = {
     deadline: Date.now() + 1_500,
+    windDownMs: 1_000,
     giveWay: () => Promise.resolve(undefined),
     lease: { ...NO_LEASE, confirm },
   };
@@ -127,19 +135,75 @@ describe("the exit code of a scheduled rebalance", () => {
     );
   });
 
-  for (const [action, finishesOne, expected] of [
-    ["scheduled", true, 0],
-    ["scheduled", false, 3],
-    ["move", true, 3],
-  ] as const)
-    it(`is ${expected} if "${action}" times out after ${finishesOne ? "one move" : "no move"}`, async () => {
-      const fake = fullBrokers();
-      let isDue: boolean = finishesOne;
-      fake.before = () => {
-        const target = fake.partitions.get(movingPartitions(fake)[0] ?? "")?.target;
-        if (target && isDue) [target.looks, isDue] = [0, false];
-      };
-      const { code, reason } = await rebalance(fake, action, free);
-      assert.deepEqual([code, reason], [expected, "kafka.rebalance.timeout has expired"]);
-    });
+  /** Lets the running copies finish once, as soon as `isDue` returns true. */
+  function finishCopies(fake: FakeBrokers, isDue: () => boolean, count = Number.POSITIVE_INFINITY): void {
+    let isDone = false;
+    fake.before = () => {
+      if (isDone || !isDue()) return;
+      for (const name of movingPartitions(fake).slice(0, count)) {
+        Object.assign(fake.partitions.get(name)?.target ?? {}, { looks: 0 });
+        isDone = true;
+      }
+    };
+  }
+  /** The plan has more copies than can run at a time. */
+  const brokersWithManyCopies = (): FakeBrokers =>
+    Object.assign(
+      fakeBrokers(
+        3,
+        topicLayout("t", 24, () => [0]),
+      ),
+      { volume: 30 * GIB, pace: 1_000 },
+    );
+  const withoutThrottle = { throttle: null };
+
+  it("is 0 if the running copies finish soon after the timeout, and no further copy starts", async () => {
+    const [fake, start] = [brokersWithManyCopies(), Date.now()];
+    finishCopies(fake, () => Date.now() > start + 1_900);
+    const { code, reason, cancelled } = await rebalance(fake, "scheduled", free);
+    assert.deepEqual([code, reason, cancelled], [0, "kafka.rebalance.timeout has expired", []]);
+    assert.deepEqual([movingPartitions(fake), countLeftoverConfigs(fake)], [[], 0]);
+  });
+
+  it("is 0 if it cancels only copies that started late", async () => {
+    const fake = brokersWithManyCopies();
+    finishCopies(fake, () => true);
+    const { code, cancelled } = await rebalance(fake, "scheduled", free, withoutThrottle);
+    assert.ok(cancelled.length > 0);
+    assert.deepEqual([code, cancelled.toSorted()], [0, movingPartitions(fake).toSorted()]);
+  });
+
+  it("is 3 if it cancels a copy that the throttle would not let finish in a whole run", async () => {
+    const fake = brokersWithManyCopies();
+    finishCopies(fake, () => true);
+    const { code, reason } = await rebalance(fake, "scheduled", free);
+    assert.equal(code, 3);
+    assert.match(String(reason), /a whole run is too short to copy t-/);
+  });
+
+  it("is 3 if a copy has taken the whole run, although another copy has finished", async () => {
+    const fake = fullBrokers();
+    finishCopies(fake, () => true, 1);
+    const { code, reason, cancelled } = await rebalance(fake, "scheduled", free, withoutThrottle);
+    assert.deepEqual([code, cancelled.toSorted()], [3, movingPartitions(fake).toSorted()]);
+    assert.match(String(reason), /too short to copy t-.*; raise kafka\.rebalance\.timeout/);
+  });
+
+  it("does not count a change of the leader as progress", () => {
+    const move = { topic: "t", partition: 0, from: [0, 1], bytes: 0 };
+    const copiesAfter = (replicas: number[]): number => {
+      const queue = new PartitionMoveQueue([{ ...move, replicas }], [], 0);
+      const partitions = [{ ...move, replicas, target: replicas, moving: false }];
+      queue.update({ partitions } as unknown as ClusterState, 0);
+      return queue.finishedCopies;
+    };
+    assert.deepEqual([copiesAfter([1, 0]), copiesAfter([0, 2])], [0, 1]);
+  });
+
+  it("differs from a manual run, which exits with 3 at the timeout and lets its copies finish", async () => {
+    const fake = fullBrokers();
+    finishCopies(fake, () => true, 1);
+    const { code, reason, cancelled } = await rebalance(fake, "move", free);
+    assert.deepEqual([code, reason, cancelled], [3, "kafka.rebalance.timeout has expired", []]);
+  });
 });

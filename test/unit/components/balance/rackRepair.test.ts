@@ -84,6 +84,13 @@ describe("the repair of the spread over racks", () => {
     );
   });
 
+  it("fills the only broker of a zone to at most 75 %", () => {
+    const partitions = placed(...Array.from({ length: 18 }, () => [5, 0, 2] as const));
+    const brokers = smallBrokers(3, 2).map((broker) => (broker.id === 1 ? broker : { ...broker, capacity: 500 * GIB }));
+    for (const plan of [planRackRepair, planBalance])
+      assert.deepEqual(plan(brokers, partitions, GOALS).rackRepair, { partitions: 15, bytes: 75 * GIB, blocked: 3 });
+  });
+
   it("uses neither cordoned brokers nor brokers without a rack", () => {
     const repair = (id: number, change: Partial<BrokerCapacity>) => {
       const brokers = smallBrokers(3, 2).map((broker) => (broker.id === id ? { ...broker, ...change } : broker));
