@@ -11,9 +11,12 @@ const UNISSUED_CERTIFICATE_REMEDY =
   "more, but `cmctl renew` starts a new order at once.";
 
 /** The kubelet's message does not reveal who owns the object, and a refresh restores only the stack's objects. */
-const missingPodInputRemedy = (kind: string): string =>
+const missingPodInputRemedy = (kind: string, otherOwner = ""): string =>
   `A pod needs the ${kind} "$1", which does not exist. If your stack file refers to this ${kind}, you must create it in the pod's ` +
-  "namespace, or correct the name. Otherwise it belongs to the stack, and a deployment with `--refresh` creates it again.";
+  `namespace, or correct the name. ${otherOwner}Otherwise it belongs to the stack, and a deployment with \`--refresh\` creates it again.`;
+
+const CERT_MANAGER_SECRET_REMEDY =
+  "If cert-manager issues the Secret, `kubectl describe certificate` in that namespace shows why it is missing. ";
 
 const REMEDIES: readonly (readonly [RegExp, string])[] = [
   [
@@ -34,7 +37,7 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
   // The kubelet uses the singular, whereas the API server uses the plural.
   [/\bconfigmap "([^"]+)" not found/, missingPodInputRemedy("ConfigMap")],
-  [/\bsecret "([^"]+)" not found/, missingPodInputRemedy("Secret")],
+  [/\bsecret "([^"]+)" not found/, missingPodInputRemedy("Secret", CERT_MANAGER_SECRET_REMEDY)],
   [
     /^(?!.*(?:namespaces|rolebindings\.rbac\.authorization\.k8s\.io) ").*(?<!\b(?:configmap|secret)) "[^"]+" not found/m,
     "Somebody has deleted this object, but it is still in Pulumi's state. Run the same command with `--refresh`, which creates it again.",

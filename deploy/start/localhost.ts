@@ -30,7 +30,7 @@ export const localhostListenerSettings = (first: number) =>
 /**
  * Adds the localhost listener to a working copy if the stack is new or already had it. Adding it to a running stack
  * would restart the brokers.
- * @param stackFile the stack file's settings. If they configure external access, nothing is added.
+ * @param stackFile the stack file's settings. If they configure more of external access than the first port, nothing is added.
  * @param previous the previous working copy, which is empty for a new stack
  * @param others the working copies of the other stacks on the cluster, whose ports must not be reused
  */
@@ -42,13 +42,18 @@ export function addLocalhostListener(
 ): string {
   const settings = mergeSettingsLayers(buildSettingsLayers(stackFile));
   const externalAccess = stackFile["externalAccess"];
-  const hasExternalAccess = isJsonObject(externalAccess) && Object.keys(externalAccess).length > 0;
+  const chosenPort = getAtPath(stackFile, ["externalAccess", "nodePorts", "first"]);
+  const isPortChosen = typeof chosenPort === "number";
+  const hasExternalAccess = isJsonObject(externalAccess) && Object.keys(externalAccess).length > (isPortChosen ? 1 : 0);
   const first = previous === "" ? findFreePort(text, others) : readFirstPort(previous);
   if (hasExternalAccess || getAtPath(settings, ["externalAccess", "enabled"]) === true || first === undefined)
     return text;
   const copy = parsePulumiYaml(text);
   if (copy.hasIn(["config", "externalAccess"])) copy.deleteIn(["config", "externalAccess"]);
-  copy.setIn(["config", EXTERNAL_ACCESS_KEY], copy.createNode(localhostListenerSettings(first)));
+  copy.setIn(
+    ["config", EXTERNAL_ACCESS_KEY],
+    copy.createNode(localhostListenerSettings(isPortChosen ? chosenPort : first)),
+  );
   const allowed = ["allowUnsafe", "kafka-platform:allowUnsafe"].find((key) => isSeq(copy.getIn(["config", key])));
   if (allowed === undefined) {
     // A list in the stack file replaces the preset's list, so the preset's entries are copied.

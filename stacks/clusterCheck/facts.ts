@@ -34,6 +34,14 @@ export interface ClaimDryRunFacts extends ClaimTemplate {
   readonly admittedClass?: string | undefined;
 }
 
+/** An existing claim that is smaller than its template, and so will be expanded. */
+export interface ClaimGrowthFacts {
+  readonly name: string;
+  readonly path: string;
+  readonly className: string | undefined;
+  readonly addedBytes: number;
+}
+
 export interface QuotaFacts {
   readonly name: string;
   readonly hard: Readonly<Record<string, string>>;
@@ -44,6 +52,7 @@ export interface ClaimAdmissionFacts {
   /** True if the dry runs went to another namespace, because the platform's namespace does not exist yet. */
   readonly isElsewhere: boolean;
   readonly dryRuns: readonly ClaimDryRunFacts[];
+  readonly growths: readonly ClaimGrowthFacts[];
   /** The ResourceQuotas that apply to every claim in the platform's namespace. */
   readonly quotas: readonly QuotaFacts[];
 }
@@ -51,6 +60,9 @@ export interface ClaimAdmissionFacts {
 export interface NodePortFacts {
   readonly port: number;
   readonly namespace: string;
+  readonly service: string;
+  /** Whether the Service belongs to a platform, as opposed to another program. */
+  readonly isOfPlatform: boolean;
 }
 
 export interface NodeFacts {

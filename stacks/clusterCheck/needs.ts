@@ -12,6 +12,7 @@ import { componentSpecsForSettings } from "../contents.ts";
 import { losesRemoteRecords } from "../state/rules/tieredStorage.ts";
 import { type LocalBrokerPort, listLocalBrokerPorts } from "./localPorts.ts";
 import { listChangedPlacements, type Placement } from "./placements.ts";
+import { requestedBytes } from "./quantities.ts";
 import { grantedRights, listRequiredRights, type Right, rightKey } from "./rights.ts";
 import { hasSameTemplate, listStackWorkloads, type Workload, workloadTitle } from "./workloads.ts";
 
@@ -39,6 +40,8 @@ export interface ClaimSet {
 export interface ClaimTemplate {
   readonly template: ApiJson<V1PersistentVolumeClaim>;
   readonly names: readonly string[];
+  /** The claims of the last deployment, if the template now declares a larger size. */
+  readonly grownNames: readonly string[];
   /** The settings of the volumes, such as `kafka.storage`. */
   readonly path: string;
 }
@@ -122,7 +125,7 @@ export function listClusterNeeds(
     namespaces: added(listNamespaces, ({ name }) => name).filter(({ name }) => checkedNamespaces.has(name)),
     listenerSecrets: changes.some(startsBrokers) ? listListenerSecrets(settings) : [],
     claimSets: changes.flatMap(addedClaims),
-    claimTemplates: changes.flatMap(addedClaimTemplates),
+    claimTemplates: changes.flatMap(changedClaimTemplates),
     localPorts: added(listLocalBrokerPorts, ({ port }) => String(port)),
     ...listChangedPlacements(settings, before),
     rights: rights.filter(({ namespace }) => checkedNamespaces.has(namespace)),
@@ -185,12 +188,16 @@ function addedClaims({ workload, before }: WorkloadChange): ClaimSet[] {
   ];
 }
 
-function addedClaimTemplates({ workload, before }: WorkloadChange): ClaimTemplate[] {
+function changedClaimTemplates({ workload, before }: WorkloadChange): ClaimTemplate[] {
   const known = new Set(before ? claimNames(before) : []);
   const path = `${workload.pool?.path ?? workload.section}.storage`;
   return workload.claimTemplates.flatMap((template) => {
-    const names = claimNames(workload, [template]).filter((name) => !known.has(name));
-    return names.length === 0 ? [] : [{ template, names, path }];
+    const all = claimNames(workload, [template]);
+    const names = all.filter((name) => !known.has(name));
+    const old = before?.claimTemplates.find(({ metadata }) => metadata?.name === template.metadata?.name);
+    const grownNames =
+      old && requestedBytes(template) > requestedBytes(old) ? all.filter((name) => known.has(name)) : [];
+    return names.length + grownNames.length === 0 ? [] : [{ template, names, grownNames, path }];
   });
 }
 

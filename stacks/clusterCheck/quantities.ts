@@ -39,3 +39,9 @@ export const sumPodRequests = (pods: readonly PodRequests[]): ComputeAmount => (
   cpu: sum(pods.map((pod) => podRequest(pod, "cpu"))),
   memory: sum(pods.map((pod) => podRequest(pod, "memory"))),
 });
+
+interface SizedClaim {
+  readonly spec?: { readonly resources?: { readonly requests?: Readonly<Record<string, string>> } };
+}
+
+export const requestedBytes = ({ spec }: SizedClaim): number => parseQuantity(spec?.resources?.requests?.["storage"]);

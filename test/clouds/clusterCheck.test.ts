@@ -208,7 +208,7 @@ describe("the cluster check", function () {
       );
     });
 
-    it("ignores the stack's own quota if the deployment raises it", async () => {
+    it("uses the new limit of the stack's own quota if the deployment raises it", async () => {
       const quota = { cpu: "100", memory: "200Gi", storage: "30Gi" };
       const stack = deepMergeSettings(await smallStackIn("check-own"), { namespace: { quota } });
       const [own] = filterByKind(componentSpecsForSettings(loadTestSettings(stack).settings), "ResourceQuota");

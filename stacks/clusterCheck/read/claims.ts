@@ -3,8 +3,9 @@
  * well, to compare them with the total of all claims.
  */
 import type { V1PersistentVolumeClaim } from "@kubernetes/client-node";
-import type { ClaimAdmissionFacts, ClaimDryRunFacts, QuotaFacts } from "../facts.ts";
+import type { ClaimAdmissionFacts, ClaimDryRunFacts, ClaimGrowthFacts, QuotaFacts } from "../facts.ts";
 import type { ClaimTemplate } from "../needs.ts";
+import { requestedBytes } from "../quantities.ts";
 import { DRY_RUN, type DryRunTarget, FALLBACK_NAMESPACE, sendDryRun } from "./dryRun.ts";
 import { type ApiClient, mapInParallel } from "./requests.ts";
 
@@ -22,16 +23,23 @@ export async function readClaimAdmission(
     ? { items: [] }
     : await client.core.listNamespacedPersistentVolumeClaim({ namespace: home }).catch(onSkipped);
   if (claims === undefined) return undefined;
-  const existing = new Set(claims.items.map(({ metadata }) => metadata?.name));
+  const existing = new Map(claims.items.map((claim) => [claim.metadata?.name, claim]));
+  const growths = templates.flatMap(({ template, names, grownNames, path }) =>
+    [...grownNames, ...names].flatMap((name): ClaimGrowthFacts[] => {
+      const claim = existing.get(name);
+      const addedBytes = claim ? requestedBytes(template) - requestedBytes(claim) : 0;
+      return addedBytes > 0 ? [{ name, path, className: claim?.spec?.storageClassName, addedBytes }] : [];
+    }),
+  );
   const missing = templates
     .map((template) => ({ ...template, names: template.names.filter((name) => !existing.has(name)) }))
     .filter(({ names }) => names.length > 0);
   const target = { client, namespace: isElsewhere ? FALLBACK_NAMESPACE : home, onSkipped };
   const [dryRuns, quotas = []] = await Promise.all([
     mapInParallel(missing, (template) => tryClaim(target, template)),
-    isElsewhere || missing.length === 0 ? [] : readQuotas(client, home).catch(skip("storage quotas")),
+    isElsewhere || missing.length + growths.length === 0 ? [] : readQuotas(client, home).catch(skip("storage quotas")),
   ]);
-  return { isElsewhere, dryRuns, quotas };
+  return { isElsewhere, dryRuns, growths, quotas };
 }
 
 async function tryClaim(target: DryRunTarget, claims: ClaimTemplate): Promise<ClaimDryRunFacts> {

@@ -1,4 +1,5 @@
 /** Reads the node ports that the Services of other namespaces occupy. */
+import { platformPodSelector } from "../../../components/shared/labels.ts";
 import type { NodePortFacts } from "../facts.ts";
 import type { ApiClient } from "./requests.ts";
 
@@ -7,6 +8,10 @@ export async function readOtherNodePorts({ core }: ApiClient, home: string): Pro
   return items.flatMap(({ metadata, spec }) => {
     const namespace = metadata?.namespace ?? "";
     const ports = namespace === home ? [] : (spec?.ports ?? []);
-    return ports.flatMap(({ nodePort: port }) => (port ? [{ port, namespace }] : []));
+    const service = metadata?.name ?? "";
+    const isOfPlatform = Object.entries(platformPodSelector({})).every(
+      ([key, value]) => metadata?.labels?.[key] === value,
+    );
+    return ports.flatMap(({ nodePort: port }) => (port ? [{ port, namespace, service, isOfPlatform }] : []));
   });
 }

@@ -1,4 +1,4 @@
-/** Checks that the namespace's quotas and the cluster's policies admit the claims that the StatefulSets will create. */
+/** Checks that the namespace's quotas and the cluster's policies admit the claims that the StatefulSets will create or expand. */
 import { isDeepStrictEqual } from "node:util";
 import { filterByKind } from "../../../components/shared/objects.ts";
 import { groupBy, sum } from "../../../kafka/values/lists.ts";
@@ -6,7 +6,7 @@ import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../kafka/values/units.ts";
 import { componentSpecsForSettings } from "../../contents.ts";
 import type { ClaimDryRunFacts, QuotaFacts } from "../facts.ts";
-import { parseQuantity } from "../quantities.ts";
+import { parseQuantity, requestedBytes } from "../quantities.ts";
 import { refusalCause, shortenMessage } from "../refusals.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
 import { findStorageClass } from "./storage.ts";
@@ -18,7 +18,7 @@ export function claimProblems(input: ClusterRuleInput): ClusterProblem[] {
   const { dryRuns = [], quotas = [], isElsewhere = false } = input.facts.claimAdmission ?? {};
   const changed = listChangedQuotas(input);
   const exceeded = quotas
-    .filter(({ name }) => !changed.includes(name))
+    .map((quota) => (changed.includes(quota.name) ? { ...quota, hard: listOwnLimits(input) } : quota))
     .map((quota) => ({ name: quota.name, problems: quotaProblems(quota, dryRuns, input) }))
     .filter(({ problems }) => problems.length > 0);
   const settledQuotas = [...changed, ...exceeded.map(({ name }) => name)];
@@ -36,13 +36,16 @@ export function claimProblems(input: ClusterRuleInput): ClusterProblem[] {
   ];
 }
 
-/** Returns the stack's own quota if this deployment changes it. The rules for the settings check its new size. */
+/** Returns the stack's own quota if this deployment changes it. A dry run still meets its old limit. */
 function listChangedQuotas({ settings, before }: ClusterRuleInput): string[] {
   if (isDeepStrictEqual(settings.namespace.quota, before?.namespace.quota ?? null)) return [];
   return [settings, before ?? []]
     .flat()
     .flatMap((stack) => filterByKind(componentSpecsForSettings(stack), "ResourceQuota").map(({ name }) => name));
 }
+
+const listOwnLimits = ({ settings }: ClusterRuleInput): QuotaFacts["hard"] =>
+  settings.namespace.quota ? { "requests.storage": settings.namespace.quota.storage } : {};
 
 function quotaProblems(
   { name, hard, used }: QuotaFacts,
@@ -53,13 +56,23 @@ function quotaProblems(
     admittedClass ?? template.spec?.storageClassName ?? findStorageClass(facts.storage?.classes ?? [], null)?.name;
   return Object.entries(hard).flatMap(([key, limit]): ClusterProblem[] => {
     const [, className, resource] = QUOTA_KEY.exec(key) ?? [];
-    const counted = dryRuns.filter((claims) => className === undefined || classOf(claims) === className);
+    const isSize = resource === "requests.storage";
+    const created = dryRuns.map((claims) => ({
+      ...claims,
+      className: classOf(claims),
+      amount: claims.names.length * (isSize ? requestedBytes(claims.template) : 1),
+    }));
+    const grown = (isSize ? (facts.claimAdmission?.growths ?? []) : []).map((claim) => ({
+      ...claim,
+      names: [claim.name],
+      amount: claim.addedBytes,
+    }));
+    const counted = [...grown, ...created].filter(
+      (claims) => className === undefined || claims.className === className,
+    );
     const [first] = counted;
     if (resource === undefined || first === undefined) return [];
-    const isSize = resource === "requests.storage";
-    const amountOf = ({ names, template }: ClaimDryRunFacts): number =>
-      names.length * (isSize ? parseQuantity(template.spec?.resources?.requests?.["storage"]) : 1);
-    const [requested, inUse] = [sum(counted.map(amountOf)), parseQuantity(used[key])];
+    const [requested, inUse] = [sum(counted.map(({ amount }) => amount)), parseQuantity(used[key])];
     if (inUse + requested <= parseQuantity(limit)) return [];
     const format = isSize ? formatBytes : String;
     const needed = isSize ? `${Math.ceil((inUse + requested) / 2 ** 30)}Gi` : String(inUse + requested);
@@ -75,7 +88,7 @@ function quotaProblems(
         rule: "storage-quota-exceeded",
         severity: "error",
         path: first.path,
-        found: `new claims that need ${format(requested)} of ${key} (${summarizeList(counted.flatMap(({ names }) => names))})`,
+        found: `new${grown.length > 0 ? " or larger" : ""} claims that need ${format(requested)} of ${key} (${summarizeList(counted.flatMap(({ names }) => names))})`,
         expected: `at most ${format(Math.max(0, parseQuantity(limit) - inUse))}, which is what ResourceQuota ${name} has left of ${limit}`,
         remedy: isSize ? `${raise}, or choose smaller volumes in ${paths.join(" or ")}` : raise,
       },

@@ -92,7 +92,7 @@ export const CLUSTER_RULES = [
     severity: "error",
     overridable: true,
     summary:
-      "The namespace's ResourceQuotas must have room for all new PersistentVolumeClaims together. Otherwise some pods cannot be created.",
+      "The namespace's ResourceQuotas must have room for all new and expanded PersistentVolumeClaims together. Otherwise some pods cannot be created, or some volumes cannot grow.",
   },
   {
     id: "storage-class-immediate",
@@ -112,7 +112,7 @@ export const CLUSTER_RULES = [
     id: "local-port-taken",
     severity: "error",
     overridable: true,
-    summary: "On the local cluster, a new broker's port on `localhost` must not belong to another stack.",
+    summary: "On the local cluster, a new broker's port on `localhost` must not belong to another stack or Service.",
   },
   {
     id: "hosts-too-few",

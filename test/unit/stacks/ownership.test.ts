@@ -9,7 +9,11 @@ import { join } from "node:path";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { appSelector, platformLabels } from "../../../components/shared/labels.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
-import { REQUEST_SERVER_CONFIG_FILE, requestServerName } from "../../../components/teams/request/serving.ts";
+import {
+  REQUEST_SERVER_APP,
+  REQUEST_SERVER_CONFIG_FILE,
+  requestServerName,
+} from "../../../components/teams/request/serving.ts";
 import { buildRequestServerConfig } from "../../../components/teams/serverConfig.ts";
 import { assertStoredClusterIsOwn, type ClusterGuardOptions } from "../../../deploy/engine/clusterGuard.ts";
 import { RefusedByRuleError } from "../../../deploy/engine/errors.ts";
@@ -99,10 +103,15 @@ describe("the check that a cluster is the stack's own", () => {
     const send = (code: number, body: object = { kind: "Status" }) =>
       response.writeHead(code, { "content-type": "application/json" }).end(JSON.stringify(body));
     if (live === "forbidden") return send(403);
-    const parts = request.url?.split("?")[0]?.split("/namespaces/")[1]?.split("/") ?? [];
+    const { pathname, searchParams } = new URL(request.url ?? "", "http://127.0.0.1");
+    const parts = pathname.split("/namespaces/")[1]?.split("/") ?? [];
+    const selector = searchParams.get("labelSelector")?.split(",") ?? [];
+    const isSelected = (labels: object): boolean =>
+      selector.every((term) => Object.entries(labels).some((label) => label.join("=") === term));
     const [namespace, plural, name] = parts.length === 1 ? ["", "namespaces", ...parts] : parts;
     const items = live.filter(
-      ({ kind, metadata }) => `${kind.toLowerCase()}s` === plural && metadata.namespace === namespace,
+      ({ kind, metadata }) =>
+        `${kind.toLowerCase()}s` === plural && metadata.namespace === namespace && isSelected(metadata.labels),
     );
     const body = name === undefined ? { items } : items.find(({ metadata }) => metadata.name === name);
     return send(body ? 200 : 404, body);
@@ -372,11 +381,14 @@ describe("the check that a cluster is the stack's own", () => {
     const serverOf = (input: SettingsInput) => {
       const settings = settingsWith(input);
       const data = { [REQUEST_SERVER_CONFIG_FILE]: JSON.stringify(buildRequestServerConfig(settings)) };
-      const metadata = { ...own.set.metadata, name: requestServerName(settings.names.brokers) };
+      const labels = platformLabels(REQUEST_SERVER_APP, { system: "none", environment: "dev" });
+      const metadata = { ...own.set.metadata, name: requestServerName(settings.names.brokers), labels };
       return { kind: "ConfigMap", metadata, data };
     };
+    // This ConfigMap has the same contents, but lacks the labels of a request server.
+    const unrelated = { ...serverOf(withTeam("shop")), metadata: { ...own.set.metadata, name: "copy" } };
     const warningsBeside = async (other: SettingsInput): Promise<string[]> => {
-      live = [...without(own), renamed.set, serverOf(withTeam("shop")), serverOf(other)];
+      live = [...without(own), renamed.set, serverOf(withTeam("shop")), serverOf(other), unrelated];
       return (await check(deployed, withTeam("shop"))).map(({ rule, path, found }) => `${rule} ${path}: ${found}`);
     };
     assert.deepEqual(await warningsBeside(withTeam("shop", "kafka-a")), [

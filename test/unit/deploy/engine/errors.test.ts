@@ -235,6 +235,11 @@ describe("deploy: the classification of engine failures", () => {
     }
   });
 
+  it("points to the Certificate for a missing Secret, which cert-manager may own", () => {
+    assert.match(findRemediesForError('secret "kafka-tls" not found').join(), /`kubectl describe certificate`/);
+    assert.doesNotMatch(findRemediesForError('configmap "plugins" not found').join(), /certificate/);
+  });
+
   it("does not claim that somebody deleted a binding whose role is missing", () => {
     assert.match(
       findRemediesForError('rolebindings.rbac.authorization.k8s.io "kafka-volumes" not found').join("\n"),
