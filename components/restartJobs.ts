@@ -3,10 +3,12 @@
  * strategy `OnDelete`, so no pod restarts without this Job.
  */
 import { countBrokers, removesBrokers } from "../kafka/brokers/ids.ts";
+import { hasListenerSecrets } from "../kafka/security/listenerCertificates.ts";
 import type { PlatformContext } from "./context.ts";
 import { describePodSets } from "./podSets.ts";
 import { restartOutdatedCommand } from "./rollout/job/index.ts";
 import type { DeployedNodeSet, PodSetWork } from "./rollout/job/restart/outdated.ts";
+import { listNextHosts } from "./rollout/listenerHosts.ts";
 import {
   type NodeRole,
   RESTART_JOB_ID,
@@ -46,13 +48,16 @@ export function withRestartJob(
   const timeout = nodeGroupTimeout(stack, role, isFirstStart ? "create" : "update");
   const isScalingDown = role === "brokers" && removesBrokers(rollout);
   const remainingBrokers = isScalingDown ? (listRemainingBrokers(stack) ?? countBrokers(stack)) : undefined;
+  const hasSecrets = role === "brokers" && hasListenerSecrets(stack);
+  const listenerSecrets = hasSecrets ? { nextHosts: listNextHosts(stack, group.sets), isFirstStart } : undefined;
+  const input = { ...group, sets, checks: !overrides.preflight, remainingBrokers, listenerSecrets };
   const job = agentJobObject({
     id: RESTART_JOB_ID,
     labels: labels("kafka-agent"),
     name: restartJobName(role),
     agent: { ...adminAgent, serviceAccount: ROLLOUT_ACCOUNT },
     run: {
-      ...restartOutdatedCommand.withInput({ ...group, sets, checks: !overrides.preflight, remainingBrokers }, timeout),
+      ...restartOutdatedCommand.withInput(input, timeout),
       ...{ brokers, inputs: {}, apiToken: true, usesLease: true },
     },
     // Every attempt at a first deployment has the number 1, so the number alone would miss a corrected template.

@@ -205,3 +205,6 @@ export function listenerProperties(
   if (brokersKnown) properties.push(["inter.broker.listener.name", withPurpose("REPLICATION")[0]?.name ?? ""]);
   return properties;
 }
+
+/** The ports that Kubernetes allows as node ports by default. */
+export const NODE_PORT_RANGE = { first: 30_000, last: 32_767 } as const;

@@ -52,8 +52,8 @@ export interface ListenerSecretProblem extends Pick<ListenerSecretFiles, "listen
   readonly reason: string;
   /** What the listener presents instead: an earlier certificate of the Secret, valid or not, or that of the nodes. */
   readonly serves: "previous" | "expired" | "fallback";
-  /** Whether the only fault is that the certificate lacks the host that this pod advertises. */
-  readonly isHostMismatch: boolean;
+  /** The host that this pod advertises. It is set if the only fault is that the certificate lacks this host. */
+  readonly missingHost?: string;
 }
 
 /**

@@ -12,7 +12,13 @@ import { oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { cronJobSpec } from "../shared/jobs/cronJob.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { MIRROR_MAKER_NAME } from "./connectors.ts";
-import { FAILOVER_USERS_FILE, listFailoverUsers } from "./failoverUsers.ts";
+import {
+  FAILOVER_PASSWORDS_DIR,
+  FAILOVER_SECRET_NAME_FILE,
+  FAILOVER_USERS_CONFIG_MAP,
+  FAILOVER_USERS_FILE,
+  listFailoverUsers,
+} from "./failoverUsers.ts";
 import {
   failbackConnectors,
   isFailoverSource,
@@ -34,8 +40,6 @@ interface FailoverObjectsArgs {
 const CONNECTORS_DIR = "/etc/kafka-platform/connectors";
 const FAILBACK_CONNECTORS_DIR = "/etc/kafka-platform/connectors-back";
 const USERS_DIR = "/etc/kafka-platform/users";
-const PASSWORDS_DIR = "/etc/kafka-platform/passwords";
-const USERS_CONFIG_MAP = `${MIRROR_MAKER_NAME}-users`;
 const DEADLINE_SECONDS = 300;
 /** The status Job regularly records the source's end offsets, so that a failover can report which records were lost. */
 const RECORD_OFFSETS_SCHEDULE = "*/5 * * * *";
@@ -70,13 +74,14 @@ export function failoverObjects({ context, own, logins }: FailoverObjectsArgs): 
   const statusRun = {
     ...run,
     role: "dr-status",
-    args: [...common, ...(comparesPasswords ? ["--users", USERS_DIR, "--passwords", PASSWORDS_DIR] : []), "--note"],
+    args: [
+      ...common,
+      ...(comparesPasswords ? ["--users", USERS_DIR, "--passwords", FAILOVER_PASSWORDS_DIR] : []),
+      "--note",
+    ],
     inputs: { [CONNECTORS_DIR]: [connectors] },
-    // The mounts are optional, because the scheduled run prepares for a failover and needs neither of them.
-    ...(comparesPasswords && {
-      laterInputs: { [USERS_DIR]: USERS_CONFIG_MAP },
-      ownSecrets: { [PASSWORDS_DIR]: userPasswordsSecretName(stack.names.brokers) },
-    }),
+    // The scheduled run compares no passwords, so this mount is optional, and the CLI mounts the passwords in its own pod.
+    ...(comparesPasswords && { laterInputs: { [USERS_DIR]: FAILOVER_USERS_CONFIG_MAP } }),
   };
   // The switch Job needs admin credentials, because it blocks clients and sets offsets. This exposes nothing new,
   // because anyone who can create Jobs here can already mount the admin Secret.
@@ -89,11 +94,22 @@ export function failoverObjects({ context, own, logins }: FailoverObjectsArgs): 
     inputs,
   };
   const data = connectorFiles(failbackConnectors(stack, own));
-  const usersFile = { [FAILOVER_USERS_FILE]: JSON.stringify(users) };
+  const usersFile = {
+    [FAILOVER_USERS_FILE]: JSON.stringify(users),
+    [FAILOVER_SECRET_NAME_FILE]: userPasswordsSecretName(stack.names.brokers),
+  };
   return [
     { kind: "ConfigMap", id: "back", name: failbackName, labels, body: { data } },
     ...(comparesPasswords
-      ? [{ kind: "ConfigMap", id: "users", name: USERS_CONFIG_MAP, labels, body: { data: usersFile } } as const]
+      ? [
+          {
+            kind: "ConfigMap",
+            id: "users",
+            name: FAILOVER_USERS_CONFIG_MAP,
+            labels,
+            body: { data: usersFile },
+          } as const,
+        ]
       : []),
     cronJob("status", login, statusRun, hasStandbyFlow ? RECORD_OFFSETS_SCHEDULE : NEVER_SCHEDULE),
     cronJob("switch", admin, switchRun, NEVER_SCHEDULE),

@@ -1,6 +1,9 @@
 /** Runs one of the agent's `dr-*` commands in a copy of a CronJob's pod, which has the logins of both clusters. */
 import type { V1PodSpec } from "@kubernetes/client-node";
+import { FAILOVER_USERS_CONFIG_MAP } from "../../components/mirrorMaker/failoverUsers.ts";
+import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
+import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import {
   findIdenticalRunningJob,
   type JobWatchOptions,
@@ -9,6 +12,7 @@ import {
   runOneOffJob,
   waitForJobResult,
 } from "../cluster/cluster.ts";
+import { withStandbyPasswords } from "./passwordsMount.ts";
 
 /** A switch has a long deadline, because a failback may first have to mirror several days of records. */
 const DEADLINE_SECONDS = { "dr-status": 600, "dr-rehearse": 6 * 3600, "dr-switch": 7 * 24 * 3600 } as const;
@@ -30,7 +34,14 @@ async function readPodSpec({ access, namespace, role }: DrJobRequest): Promise<V
       `Namespace ${namespace} has no stack that replicates another cluster. Run this command on the standby stack, which must have mirrorMaker.enabled and an entry in mirrorMaker.clusters.`,
     );
   if (another) throw new Error(`Namespace ${namespace} has several stacks with MirrorMaker 2, expected one.`);
-  return pod;
+  if (!pod.containers[0]?.command?.includes("--passwords")) return pod;
+  const { core } = createKubernetesClient(access);
+  // Without the list, the Job still shows the lag, and reports the passwords as not checked.
+  const users = await core
+    .readNamespacedConfigMap({ namespace, name: FAILOVER_USERS_CONFIG_MAP })
+    .catch(ignoreStatus(404))
+    .catch(ignoreStatus(403));
+  return withStandbyPasswords(pod, users?.data ?? {});
 }
 
 /** Returns the Job's name and pod, and the Job that is already doing the same, if there is one. */

@@ -174,7 +174,7 @@ describe("clients that change over between two clusters", function () {
 
   it("compares the client ports and the passwords if clients follow a shared name", async () => {
     const files = mkdtempSync(join(folder, "users-"));
-    const users = ["shop", "only-here"].map((name) => ({ name, logins: [name] }));
+    const users = ["shop", "only-here"].map((name) => ({ name, logins: [name], isCopied: true }));
     writeFileSync(join(files, FAILOVER_USERS_FILE), JSON.stringify(users));
     const compare = (password: string): Promise<string> => {
       writeFileSync(join(files, "shop"), password);

@@ -194,13 +194,13 @@ describe("Kafka Connect with a database at both ends", function () {
       assert.ok(!output.includes(database.login.password), output);
     assert.match(failure, /refused: shop: the plugin rejects database\.hostname, but/);
 
-    const commands = failure.split("\n").filter((line) => /^ +(?:kubectl|curl) /.test(line));
+    const commands = failure.split("\n").filter((line) => /^ +(?:kubectl|curl|kill) /.test(line));
     const env = {
       ...process.env,
       PATH: `${dirname(findKubectl(cacheFolder()))}:${process.env["PATH"] ?? ""}`,
       KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig,
     };
-    const shell = spawn("sh", ["-c", [...commands, "kill $!"].join("\n")], {
+    const shell = spawn("sh", ["-c", commands.join("\n")], {
       env,
       stdio: ["ignore", "pipe", "inherit"],
     });

@@ -107,7 +107,7 @@ describe("listeners with certificates from existing Secrets", function () {
       ...(await ensurePulumiEngine({ progress: () => undefined })).env,
       KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig,
       PULUMI_BACKEND_URL: `file://${join(dirname(configFile), "backend")}`,
-      PULUMI_CONFIG_PASSPHRASE: "test",
+      PULUMI_CONFIG_PASSPHRASE: "passphrase-of-the-tests",
     };
     const copy = join(PROJECT_ROOT, `Pulumi.${name}.yaml`);
     copyFileSync(configFile, copy);

@@ -16,6 +16,8 @@ function withPortForward(url: string, request: (origin: string) => readonly stri
     `${kubectl} port-forward service/${workers} ${port} &`,
     `curl -s -o /dev/null --retry 5 --retry-connrefused ${origin}`,
     ...request(origin),
+    // The API has no authentication, so its port must not stay open.
+    "kill $!",
   ];
   return ["to read the message, run:", ...commands.map((command) => `  ${command}`)].join("\n");
 }

@@ -2,6 +2,7 @@
 
 import { isIP } from "node:net";
 import { countBrokers, hasPools, listBrokerIds } from "../../../kafka/brokers/ids.ts";
+import { NODE_PORT_RANGE } from "../../../kafka/listeners.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
@@ -17,8 +18,6 @@ import { accessPath, forEachExternalListener, whenEnabled } from "./helpers.ts";
 import { EXTERNAL_HOST_RULES } from "./hosts.ts";
 import { EXTERNAL_TYPE_RULES } from "./types.ts";
 
-/** The default node port range of Kubernetes. */
-const NODE_PORT_RANGE = { first: 30_000, last: 32_767 };
 /** Returns whether the text has the form `address/bits`, which NetworkPolicies and load balancers require. */
 function isCidr(text: string): boolean {
   const [address = "", bits = "", rest] = text.split("/");

@@ -3,6 +3,7 @@
  * for the source. Only the commands that move no clients run this check, so it never stands in the way of a failover.
  */
 import { describeError } from "../../../kafka/client/retry.ts";
+import { NODE_PORT_RANGE } from "../../../kafka/listeners.ts";
 import { pluralize, summarizeList } from "../../../kafka/values/messageText.ts";
 import type { FailoverContext } from "./failoverContext.ts";
 import { comparePasswords } from "./passwords.ts";
@@ -23,35 +24,42 @@ const PASSWORD_STEPS = 'follow "Use the same passwords" in docs/failover-by-name
 
 export const isClientAccessProblem = ({ result }: ClientAccessFinding): boolean => MARKS[result] === "x";
 
+/** Kafka does not show the type of a listener, so with a single broker only the port's range can point to a node port. */
+const seemsToUseNodePorts = (ports: readonly string[]): boolean =>
+  ports.length === 1
+    ? Number(ports[0]) >= NODE_PORT_RANGE.first && Number(ports[0]) <= NODE_PORT_RANGE.last
+    : new Set(ports).size > 1;
+
 async function checkPort({ flow, from, to, retry }: FailoverContext): Promise<Finding[]> {
   const [source, target] = [
     await readAdvertisedPorts(from, flow.from, retry()),
     await readAdvertisedPorts(to, flow.to, retry()),
   ];
   for (const [name, ports] of [[flow.from, source] as const, [flow.to, target] as const]) {
-    if (ports.length === 1) continue;
+    if (ports.length > 0 && !seemsToUseNodePorts(ports)) continue;
     const why =
       ports.length === 0
         ? `${name} has no listener from externalAccess`
-        : `${name} uses node ports. Check that both stacks have the same externalAccess.nodePorts.bootstrap`;
+        : `${name} appears to use node ports. Check that both stacks have the same externalAccess.nodePorts.bootstrap`;
     return [{ result: "skipped", message: `client port not checked, because ${why}` }];
   }
-  const [expected, found] = [source.join(), target.join()];
+  const [expected, found] = [source[0] ?? "", target[0] ?? ""];
   if (found === expected) return [{ result: "same", message: `both clusters have the client port ${found}` }];
-  const message = `${flow.to} has the client port ${found}, expected ${expected} as at ${flow.from}. Deploy the stack of ${flow.to} with externalAccess.advertisedPort=${expected}`;
+  const message = `${flow.to} has the client port ${found}, expected ${expected} as at ${flow.from}. Deploy the stack of ${flow.to} with externalAccess.advertisedPort=${expected}, and override the rule external-access-removed in allowUnsafe, because the port changes for its clients`;
   return [{ result: "different", message }];
 }
 
 async function checkPasswords({ flow, from, copiers, passwords }: FailoverContext): Promise<Finding[]> {
   if (passwords?.isAccepted === undefined) {
-    const why = passwords
-      ? `MirrorMaker does not log in to ${flow.from} with SCRAM-SHA-512`
-      : `${flow.to} has no users with passwords`;
+    const login = passwords?.lacksTls
+      ? `MirrorMaker connects to ${flow.from} without TLS, whereas the clients of ${flow.to} use TLS`
+      : `MirrorMaker does not log in to ${flow.from} with SCRAM-SHA-512`;
+    const why = passwords ? login : `${flow.to} has no users with passwords`;
     return [{ result: "skipped", message: `passwords not checked, because ${why}` }];
   }
   const source = { cluster: from, mirrorLogin: copiers.from.replace(/^User:/, "") };
   const comparison = await comparePasswords(source, passwords.readUsers(), passwords.isAccepted);
-  const { equal, rejected, missing, leftBehind, unchecked } = comparison;
+  const { equal, rejected, missing, leftBehind, notCopied, isListed, unchecked } = comparison;
   const findings: Finding[] = [];
   const add = (result: Finding["result"], message: string): number => findings.push({ result, message });
   if (equal > 0) add("same", `both clusters have the same password for ${pluralize(equal, "login")}`);
@@ -71,6 +79,16 @@ async function checkPasswords({ flow, from, copiers, passwords }: FailoverContex
     add(
       "skipped",
       `clients cannot follow the name as ${summarizeList(leftBehind, SHOWN_LOGINS)}, because these users belong to a team or are not declared at ${flow.to}`,
+    );
+  if (notCopied.length > 0)
+    add(
+      "skipped",
+      `passwords of ${summarizeList(notCopied, SHOWN_LOGINS)} not checked, because these users have no passwordFrom at ${flow.to}. If their clients follow the name, ${PASSWORD_STEPS}`,
+    );
+  if (!isListed)
+    add(
+      "skipped",
+      `${flow.from} does not list its logins, because ${source.mirrorLogin} lacks Describe on the cluster. Logins that exist only there are not reported`,
     );
   if (findings.length === 0) add("skipped", "passwords not checked, because the clusters have no login in common");
   return findings;

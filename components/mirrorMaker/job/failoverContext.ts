@@ -70,7 +70,9 @@ export async function withFailoverContext<T>(
   const workers = { api: new ConnectRestClient(url), retry };
   const sharedHost = name ? { name, own: ownHost } : undefined;
   const passwords =
-    users && passwordFolder ? openStandbyPasswords({ users, passwords: passwordFolder }, source) : undefined;
+    users && passwordFolder
+      ? openStandbyPasswords({ users, passwords: passwordFolder }, source, target.security)
+      : undefined;
   try {
     return await body({ flow, from, to, copiers, workers, sharedHost, passwords, retry, out });
   } finally {

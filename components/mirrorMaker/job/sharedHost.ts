@@ -65,14 +65,14 @@ function readExternalListeners(
   });
 }
 
-/** Returns the distinct ports that the brokers advertise to external clients. Only node ports differ between brokers. */
+/** Returns the port that each broker advertises to external clients. Only node ports differ between brokers. */
 export async function readAdvertisedPorts(
   cluster: KafkaClusterClient,
   name: string,
   retry: RetryOptions,
 ): Promise<string[]> {
   const listeners = await readExternalListeners(cluster, name, retry);
-  return [...new Set(listeners.map(({ advertised }) => advertised.slice(advertised.lastIndexOf(":") + 1)))];
+  return listeners.map(({ advertised }) => advertised.slice(advertised.lastIndexOf(":") + 1));
 }
 
 const formatBrokerIds = (listeners: readonly ExternalListener[]): string =>

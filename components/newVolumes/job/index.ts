@@ -12,11 +12,19 @@ export const replaceVolumesCommand = defineJsonCommand<VolumeReplacementInput>({
     const { createBrokerVolumeClient } = await import("./kubernetes.ts");
     const { createInClusterApiClient } = await import("../../shared/runtime/apiServer.ts");
     const { openLease, runWithLease } = await import("../../shared/runtime/lease.ts");
+    const { ListenerSecretGuard } = await import("../../rollout/job/restart/listenerSecrets.ts");
+    const { findPods } = await import("../../rollout/job/restart/target.ts");
     const api = createInClusterApiClient(env);
     const [brokers, lease] = [createBrokerVolumeClient(api, input), openLease(api, env)];
+    const guard = new ListenerSecretGuard({ api, say: out.progress });
+    const findRefusals = async (): Promise<ReadonlyMap<string, string>> =>
+      guard.findRefusals(await findPods(api, [{ name: input.set, replicas: input.replicas }]));
     const report = await runWithLease(lease, stopped(), () =>
       connected((cluster) =>
-        runVolumeReplacementJob({ cluster, brokers, clusterId, deadline, lease, say: out.progress }, input),
+        runVolumeReplacementJob(
+          { cluster, brokers, clusterId, deadline, lease, findRefusals, say: out.progress },
+          input,
+        ),
       ),
     );
     out.document(report);

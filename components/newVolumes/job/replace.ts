@@ -24,6 +24,8 @@ export interface VolumeReplacementJobContext {
   readonly clock?: Clock;
   /** By default the run takes no part in the Lease. */
   readonly lease?: OperationsLease;
+  /** Returns why brokers must keep running for the sake of a listener's certificate, by pod name. Defaults to none. */
+  readonly findRefusals?: () => Promise<ReadonlyMap<string, string>>;
 }
 
 const ROUND_MS = 1_000;
@@ -85,7 +87,7 @@ async function findBlockers(
 
 /** Assesses all remaining brokers, so that a run does not start what it cannot finish. */
 async function assessQueue(
-  { cluster, clusterId }: VolumeReplacementJobContext,
+  { cluster, clusterId, findRefusals }: VolumeReplacementJobContext,
   input: VolumeReplacementInput,
   queue: readonly BrokerWithClaims[],
 ) {
@@ -96,7 +98,10 @@ async function assessQueue(
     input,
   );
   const foreign = found === clusterId ? [] : [`found cluster ${String(found)}, expected ${String(clusterId)}`];
-  return { ...assessment, refusals: [...foreign, ...assessment.refusals] };
+  // A broker that is down is replaced first, because it has no certificate to lose.
+  const protectedPods = queue[0]?.isReady ? await findRefusals?.() : undefined;
+  const certificates = queue.flatMap(({ name }) => protectedPods?.get(name) ?? []).slice(0, 1);
+  return { ...assessment, refusals: [...foreign, ...assessment.refusals, ...certificates] };
 }
 
 async function checkUntilDeadline(

@@ -1,10 +1,12 @@
 /** The agent commands that run before, during and after a change to the Kafka or ZooKeeper pods. */
+
 import type { VoterEndpoint } from "../../../kafka/client/apis.ts";
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import type { ImageCheckSpec } from "./preflight/images.ts";
 import type { PreflightOptions } from "./preflight/options.ts";
 import type { RemainingBroker, RemainingBrokers } from "./reassign/remaining.ts";
 import type { CertificateRestartTiming, StatefulSetCertificateRef } from "./renewals/nodes.ts";
+import type { ListenerHosts } from "./restart/listenerSecrets.ts";
 import type { DeployedNodeSet } from "./restart/outdated.ts";
 import type { RequestedPod } from "./restart/requested.ts";
 import type { NodeGroup } from "./restart/target.ts";
@@ -41,6 +43,8 @@ export interface RestartOutdatedInput extends NodeGroup<DeployedNodeSet> {
   readonly checks: boolean;
   /** Set only if the deployment removes brokers. */
   readonly remainingBrokers?: RemainingBrokers | undefined;
+  /** Set only for brokers, and only if a listener takes its certificate from an existing Secret. */
+  readonly listenerSecrets?: { readonly nextHosts: ListenerHosts; readonly isFirstStart: boolean } | undefined;
 }
 
 export const restartOutdatedCommand = defineJsonCommand<RestartOutdatedInput>({

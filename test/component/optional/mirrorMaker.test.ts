@@ -33,7 +33,7 @@ describe("KafkaMirrorMaker", () => {
     assert.equal(outputs["mirrorMaker"], "http://kafka-mirror-maker.kafka.svc.cluster.local:8083");
   });
 
-  it("gives only the status Job of a standby with a shared host the users and their passwords", async () => {
+  it("gives only the status Job of a standby with a shared host the users, and no CronJob their passwords", async () => {
     const standby = (sharedHost: string | null) =>
       make({
         preset: "none",
@@ -64,8 +64,10 @@ describe("KafkaMirrorMaker", () => {
         { name: "held", logins: [] },
       ]),
     );
-    for (const text of ['"--passwords"', '"kafka-user-passwords"', '"kafka-mirror-maker-users"'])
+    for (const text of ['"--passwords"', '"kafka-mirror-maker-users"'])
       assert.ok(jobOf(world, "status").includes(text), text);
+    assert.equal(files["secret-name"], "kafka-user-passwords");
+    assert.doesNotMatch(jobOf(world, "status"), /kafka-user-passwords/);
     assert.doesNotMatch(jobOf(world, "switch") + jobOf(await standby(null), "status"), /passwords/);
   });
 

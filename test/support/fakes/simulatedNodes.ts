@@ -117,6 +117,8 @@ export class SimulatedNodes {
   containers: Readonly<Record<string, readonly object[]>> = {};
   /** Returns the body of a sidecar's state. */
   sidecarState: (pod: string, isOutdated: boolean) => string = () => "{}";
+  /** The hosts that the new pod template advertises. */
+  nextHosts: RestartContext["nextHosts"];
   /** The status of every Certificate. */
   certificate: object | undefined;
   /** Returns the response that replaces the simulated one, for a request such as `POST kafka-2`. */
@@ -190,7 +192,8 @@ export class SimulatedNodes {
     // A pod's address is its name.
     const readSidecar = (pod: string) =>
       Promise.resolve().then(() => this.sidecarState(pod, this.outdated.includes(pod)));
-    return { api: this.api, cluster, lease, checks, readSidecar, say: (line) => this.lines.push(line) };
+    const { api, nextHosts } = this;
+    return { api, cluster, lease, checks, readSidecar, nextHosts, say: (line) => this.lines.push(line) };
   }
 
   /** Runs `body` while `Date.now` returns the simulated time. */

@@ -46,6 +46,8 @@ interface Node {
 const TIMES = { stop: 1, register: 1, sync: 2, removeVoter: 12, addVoter: 25 };
 
 export class VolumeReplacementCluster {
+  /** Why brokers must keep running for the sake of a listener's certificate, by pod name. */
+  readonly refusals = new Map<string, string>();
   now = 1000;
   readonly nodes: Node[] = [0, 1, 2].map((id) => ({
     id,
@@ -107,6 +109,7 @@ export class VolumeReplacementCluster {
       cluster: { call } as unknown as KafkaClusterClient,
       brokers: createBrokerVolumeClient({ namespace: "kafka", send } as ApiServerClient, whole),
       clusterId,
+      findRefusals: () => Promise.resolve(this.refusals),
       lease: this.lease,
       deadline: (this.now + seconds) * 1000,
       say: () => undefined,

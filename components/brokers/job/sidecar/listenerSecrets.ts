@@ -17,7 +17,7 @@ import type { CertificateRenewals } from "./renewal.ts";
 import { writeAtomically } from "./writeAtomically.ts";
 
 type Log = (line: string) => void;
-type SecretFault = Pick<ListenerSecretProblem, "reason" | "isHostMismatch">;
+type SecretFault = Pick<ListenerSecretProblem, "reason" | "missingHost">;
 
 export interface ListenerSecretNode {
   readonly encrypted?: readonly Pick<TlsListener, "name" | "certifiedHost">[];
@@ -80,9 +80,7 @@ export class ListenerKeystores {
       const isRejected = failure !== undefined && !loaded.startsWith(written);
       const fault =
         this.#faults.get(listener) ??
-        (isRejected
-          ? { reason: `Kafka has not loaded the certificate: ${failure}`, isHostMismatch: false }
-          : undefined);
+        (isRejected ? { reason: `Kafka has not loaded the certificate: ${failure}` } : undefined);
       if (fault) problems.push({ listener, secret, ...fault, serves: await classifyKeystore(loaded) });
     }
     return problems;
@@ -96,7 +94,7 @@ export class ListenerKeystores {
       text = await buildPemKeystore({ cert: readKey(files, cert), key: readKey(files, key) }, host);
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
-      this.#handleFault(files, { reason, isHostMismatch: error instanceof HostMismatchError });
+      this.#handleFault(files, { reason, ...(error instanceof HostMismatchError && { missingHost: host }) });
       return;
     }
     const hadFault = this.#faults.delete(listener);

@@ -105,14 +105,30 @@ function scaleTimingToLifetime(
   configured: CertificateRestartTiming,
   certificate: CertManagerCertificate | undefined,
 ): CertificateRestartTiming {
-  const { notBefore = "", notAfter = "", renewalTime = "" } = certificate?.status ?? {};
-  const left = Date.parse(notAfter) - Date.parse(renewalTime);
-  const untilRenewal = Date.parse(renewalTime) - Date.parse(notBefore);
+  const { left, untilRenewal } = splitLifetime(certificate);
   if (!(left > 0 && untilRenewal > 0)) return configured;
   return {
     grace: Math.min(configured.grace, renewalRestartDelays(Math.min(left, untilRenewal)).grace),
     settle: Math.min(configured.settle, renewalRestartDelays(left).settle),
   };
+}
+
+/** Returns the milliseconds before and after a certificate's renewal time, which are NaN if they are unknown. */
+function splitLifetime(certificate: CertManagerCertificate | undefined): { untilRenewal: number; left: number } {
+  const { notBefore = "", notAfter = "", renewalTime = "" } = certificate?.status ?? {};
+  const renewal = Date.parse(renewalTime);
+  return { untilRenewal: renewal - Date.parse(notBefore), left: Date.parse(notAfter) - renewal };
+}
+
+/**
+ * Returns whether the previous certificate is too close to its expiry for a restart to wait any longer. Its expiry is
+ * not recorded, so half of the time is kept as a margin for a late renewal and for failed runs.
+ */
+export function isRestartUrgent(certificate: CertManagerCertificate | undefined, now: number): boolean {
+  const { left, untilRenewal } = splitLifetime(certificate);
+  // The next renewal would start the wait again, so the wait must end before that renewal too.
+  const limit = Date.parse(certificate?.status?.notBefore ?? "") + Math.min(left, untilRenewal) / 2;
+  return Number.isNaN(limit) || now >= limit;
 }
 
 /** Returns the time from which the newest certificate is valid, or a message that explains why that is unknown. */

@@ -6,6 +6,7 @@ import {
   type CertificateRestartTiming,
   type CertManagerCertificate,
   findStaleCertificates,
+  isRestartUrgent,
   type NodeSetCertificateState,
   type StaleCertificateNode,
   type StatefulSetCertificateRef,
@@ -36,7 +37,8 @@ export class StaleCertificateSelector {
 
   /** A selected pod does not have to be Ready, because its old certificate may be the cause. */
   readonly select: PodSelector = async (pods) => {
-    const { older, unknown } = findStaleCertificates(await this.#readSets(pods), this.#timing);
+    const sets = await this.#readSets(pods);
+    const { older, unknown } = findStaleCertificates(sets, this.#timing);
     if (unknown.length > 0) throw new TransientError(unknown.join("; "));
     return pods.map(({ name }) => {
       const node = older.find((stale) => stale.name === name);
@@ -48,7 +50,8 @@ export class StaleCertificateSelector {
         );
       this.#firstDue.set(name, node.uid);
       const restartReason = `${node.certificate} was renewed, and the server has been running since ${formatTime(node.started)}`;
-      return { restartReason, mayStopUnready: true };
+      const { found } = sets.find(({ certificate }) => certificate.name === node.certificate)?.certificate ?? {};
+      return { restartReason, mayStopUnready: true, isUrgent: isRestartUrgent(found, Date.now()) };
     });
   };
 

@@ -1,12 +1,16 @@
 /** The agent commands that restart pods for a deployment and for the `restart` command. */
+
+import { retryUntilDeadline } from "../../../../kafka/client/retry.ts";
 import type { AgentCommandContext } from "../../../shared/runtime/agentCommand.ts";
 import { createInClusterApiClient } from "../../../shared/runtime/apiServer.ts";
 import type { AgentExitCode } from "../../../shared/runtime/exit.ts";
 import { reportJobProblem } from "../../../shared/runtime/jobProblem.ts";
 import { guardedByLease, openLease, runWithLease } from "../../../shared/runtime/lease.ts";
+import type { Reporter } from "../../../shared/runtime/reporter.ts";
 import { runDeploymentStep } from "../deploymentStep.ts";
 import type { RestartOutdatedInput, RestartRequestedInput } from "../index.ts";
-import { ListenerSecretGuard } from "./listenerSecrets.ts";
+import { ListenerSecretGuard, type ListenerSecretsContext } from "./listenerSecrets.ts";
+import type { RestartResult } from "./loop.ts";
 import { selectOutdatedPods } from "./outdated.ts";
 import { drainRemovedPods } from "./removedPods.ts";
 import { selectRequestedPods } from "./requested.ts";
@@ -14,8 +18,10 @@ import { RESTART_REQUEST_TIMEOUT_MS, reportRestart, restartGroups } from "./rest
 import { RESTART_RUNBOOK } from "./runbook.ts";
 import { findPods, listPodRefs } from "./target.ts";
 
+const SECRETS_CHECK_MS = 30_000;
+
 export async function restartOutdatedPods(
-  { checks, remainingBrokers, ...group }: RestartOutdatedInput,
+  { checks, remainingBrokers, listenerSecrets, ...group }: RestartOutdatedInput,
   context: AgentCommandContext,
 ): Promise<AgentExitCode> {
   const { env, deadline, out } = context;
@@ -24,25 +30,38 @@ export async function restartOutdatedPods(
   const result = await runDeploymentStep(
     context,
     async (cluster, lease) => {
-      const restartContext = { api, cluster, lease, checks, say: out.progress };
+      const restartContext = { api, cluster, lease, checks, nextHosts: listenerSecrets?.nextHosts, say: out.progress };
       if (remainingBrokers !== undefined)
         await drainRemovedPods(restartContext, group.sets, remainingBrokers, deadline);
       return restartGroups(restartContext, [group], select, deadline);
     },
     RESTART_REQUEST_TIMEOUT_MS,
   );
+  return reportDeployedPods({ api, say: out.progress }, { sets: group.sets, checks, listenerSecrets }, result, out);
+}
+
+/** A broker becomes Ready without a usable Secret, so the Secrets are checked before the deployment may continue. */
+export async function reportDeployedPods(
+  context: ListenerSecretsContext,
+  { sets, checks, listenerSecrets }: Pick<RestartOutdatedInput, "sets" | "checks" | "listenerSecrets">,
+  result: RestartResult,
+  out: Reporter,
+): Promise<AgentExitCode> {
   const warnings = result.ignored.length > 0 ? [`${result.ignored.join("; ")}; see ${RESTART_RUNBOOK}`] : [];
-  // A broker becomes Ready without a usable Secret, so the deployment would otherwise succeed without a word.
-  if (group.role === "brokers" && result.problems.length === 0) {
-    const guard = new ListenerSecretGuard({ api, say: out.progress });
-    const unusable = await findPods(api, group.sets)
-      .then((pods) => guard.describeProblems(pods))
-      // The restart has succeeded, so a failure to read a warning must not fail the Job.
-      .catch(() => []);
+  if (listenerSecrets !== undefined && result.problems.length === 0) {
+    const guard = new ListenerSecretGuard(context);
+    const retry = { deadline: Date.now() + SECRETS_CHECK_MS, say: context.say };
+    const { unusable, problems } = await retryUntilDeadline("the listeners' Secrets", retry, async () => {
+      const pods = await findPods(context.api, sets);
+      // The next Job would move partitions to a broker that the listener's clients cannot reach.
+      const mayFail = checks && !listenerSecrets.isFirstStart;
+      return { unusable: await guard.describeProblems(pods), problems: mayFail ? await guard.findGaps(pods) : [] };
+    });
+    if (problems.length > 0) return reportRestart({ ...result, problems }, out, "clients cannot reach all brokers");
     for (const line of unusable) out.line(`Warning: ${line}`);
     warnings.push(...unusable);
   }
-  if (warnings.length > 0) await reportJobProblem(() => api, warnings.join("; "), out);
+  if (warnings.length > 0) await reportJobProblem(() => context.api, warnings.join("; "), out);
   return reportRestart(result, out);
 }
 

@@ -24,7 +24,12 @@ export type SidecarStateReader = (host: string) => Promise<string>;
 const readSidecarState: SidecarStateReader = (host) =>
   sidecarHttpGet({ host, port: SIDECAR_CONTRACT.port }, SIDECAR_CONTRACT.paths.state, SIDECAR_TIMEOUT_MS);
 
+/** The advertised hosts, by the listener's name in Kafka and then by pod name. */
+export type ListenerHosts = Readonly<Record<string, Readonly<Record<string, string>>>>;
+
 export interface ListenerSecretsContext {
+  /** The hosts that new pods advertise. Only a deployment knows them, and other callers assume that they do not change. */
+  readonly nextHosts?: ListenerHosts | undefined;
   readonly api: ApiServerClient;
   readonly say: (line: string) => void;
   /** By default the sidecar is asked on its port. */
@@ -42,6 +47,8 @@ interface InspectedBroker {
   /** The Secrets that the pod's successor would mount. */
   readonly nextSecrets: readonly ListenerSecretFiles[];
   readonly isOutdated: boolean;
+  /** The listeners with a Secret that the pod has now. It is empty unless the sidecar answers. */
+  readonly listeners: readonly string[];
   /** Undefined if the sidecar does not tell. */
   readonly problems: readonly ListenerSecretProblem[] | undefined;
 }
@@ -69,12 +76,33 @@ export class ListenerSecretGuard {
     const brokers = await this.#inspect(pods);
     const refusals = new Map<string, string>();
     for (const broker of brokers) {
-      const [problem] = broker.nextSecrets.flatMap((files) => predictProblem(broker, files, brokers) ?? []);
+      const [problem] = broker.nextSecrets.flatMap(
+        (files) =>
+          predictProblem(broker, files, brokers, this.#context.nextHosts?.[files.listener]?.[broker.name]) ?? [],
+      );
       if (problem === undefined) continue;
       const remedy = "Fix the Secret and wait two minutes for the brokers to see it, or specify another Secret";
       refusals.set(broker.name, `${broker.name} must keep running, because ${problem}. ${remedy}`);
     }
     return refusals;
+  }
+
+  /**
+   * Returns one line for each listener on which some brokers present the fallback and others a valid certificate. It
+   * looks at all brokers, so that the result is the same if a failed scale-up is deployed again.
+   */
+  async findGaps(pods: readonly BrokerPod[]): Promise<string[]> {
+    const brokers = await this.#inspect(pods);
+    const gaps = new Map<string, string>();
+    for (const { name, problems = [] } of brokers)
+      for (const problem of problems.filter(({ serves }) => serves === "fallback")) {
+        const peer = brokers.find((other) => servesValidly(other, problem.listener));
+        if (peer === undefined) continue;
+        const gap = `Its clients can connect to ${peer.name}, but not to ${name}`;
+        const remedy = "Fix the Secret and wait two minutes for the brokers to see it";
+        gaps.set(problem.listener, `${describeProblem(name, problem)}. ${gap}. ${remedy}`);
+      }
+    return [...gaps.values()];
   }
 
   /** Returns one line for each listener and Secret that some broker has a problem with. */
@@ -97,7 +125,9 @@ export class ListenerSecretGuard {
       // The network policies close the sidecar's port to this Job once the last such listener is removed.
       const host = nextSecrets.length > 0 && listSecrets(pod?.spec).length > 0 ? pod?.status?.podIP : undefined;
       const problems = host === undefined ? undefined : await this.#readProblems(name, host);
-      return { name, nextSecrets, isOutdated, problems };
+      const isAnswering = host !== undefined && !this.#silent.has(name);
+      const listeners = isAnswering ? listSecrets(pod?.spec).map(({ listener }) => listener) : [];
+      return { name, nextSecrets, isOutdated, listeners, problems };
     });
     return Promise.all(brokers);
   }
@@ -111,7 +141,9 @@ export class ListenerSecretGuard {
   async #readProblems(name: string, host: string): Promise<InspectedBroker["problems"]> {
     const { readSidecar = readSidecarState, say } = this.#context;
     try {
-      return parseListenerProblems(await readSidecar(host));
+      const body = await readSidecar(host);
+      this.#silent.delete(name);
+      return parseListenerProblems(body);
     } catch (error) {
       if (!this.#silent.has(name))
         say(`The sidecar of ${name} does not show whether its listeners' Secrets are usable: ${describeError(error)}`);
@@ -121,16 +153,22 @@ export class ListenerSecretGuard {
   }
 }
 
+/** A sidecar of an earlier release reports no problems, but its broker would not have started without a certificate. */
+const servesValidly = ({ listeners, problems = [] }: InspectedBroker, listener: string): boolean =>
+  listeners.includes(listener) && problems.every((each) => each.listener !== listener || each.serves === "previous");
+
 /** Returns why the broker's successor could not use this Secret, unless the listener has no valid certificate to lose. */
 function predictProblem(
   { name, isOutdated, problems }: InspectedBroker,
   { listener, secret }: ListenerSecretFiles,
   brokers: readonly InspectedBroker[],
+  nextHost: string | undefined,
 ): string | undefined {
   const own = problems?.find((problem) => problem.listener === listener);
   if (own !== undefined && own.serves !== "previous") return undefined;
   // The new template may advertise the very hosts that the certificate is for.
-  if (own?.secret === secret && !(own.isHostMismatch && isOutdated)) return describeProblem(name, own);
+  const changesHost = isOutdated && own?.missingHost !== undefined && (nextHost ?? own.missingHost) !== own.missingHost;
+  if (own?.secret === secret && !changesHost) return describeProblem(name, own);
   if (problems !== undefined && !isOutdated) return undefined;
   // This pod cannot speak for its successor, but the pods that already have the new template can.
   for (const peer of brokers.filter((other) => !other.isOutdated)) {

@@ -139,7 +139,7 @@ class RestartRun {
     // A pod that is not Ready comes first, because every other pod would have to wait for it.
     const unready = candidates.filter(({ isReady }) => !isReady);
     const refusals = checks && unready.length === 0 ? await this.#target.findRefusals?.() : undefined;
-    const allowed = candidates.filter(({ name }) => refusals?.has(name) !== true);
+    const allowed = candidates.filter(({ name, isUrgent }) => isUrgent === true || refusals?.has(name) !== true);
     const [refusal] = candidates.flatMap(({ name }) => refusals?.get(name) ?? []);
     if (allowed.length === 0 && refusal !== undefined) return { problems: [refusal] };
     const choice = await this.#target.choose(unready.length > 0 ? unready : allowed, pods);

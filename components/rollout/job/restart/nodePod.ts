@@ -27,6 +27,8 @@ export interface NodePod extends PodStatus {
   readonly isDown?: boolean;
   /** Set if the pod may be stopped although it is not Ready, because waiting for it would not help. */
   readonly mayStopUnready?: boolean;
+  /** Set if the pod restarts even if a listener then loses its certificate, because waiting would break all listeners. */
+  readonly isUrgent?: boolean;
   /**
    * Set if the run fails unless the pod becomes Ready, because the deployment has added it or changed its template.
    * Any other pod that is down matters only if it keeps a pod from restarting.

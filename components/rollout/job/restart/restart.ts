@@ -33,7 +33,8 @@ export async function restartGroups<Set extends NodeSetRef>(
   return total;
 }
 
-export function reportRestart(result: RestartResult, out: Reporter): AgentExitCode {
+/** @param failure what a failure means if no pod is left to restart */
+export function reportRestart(result: RestartResult, out: Reporter, failure = "not all pods are Ready"): AgentExitCode {
   const { restarted, pending, problems, ignored } = result;
   const outcome = problems.length > 0 ? "failed" : restarted.length > 0 ? "restarted" : "unchanged";
   out.document({ outcome, ...result } satisfies RestartReport);
@@ -43,8 +44,7 @@ export function reportRestart(result: RestartResult, out: Reporter): AgentExitCo
     return AGENT_EXIT_CODES.ok;
   }
   for (const problem of problems) out.error(`x ${problem}`);
-  const consequence =
-    pending.length > 0 ? `the restart has stopped before ${summarizeList(pending)}` : "not all pods are Ready";
+  const consequence = pending.length > 0 ? `the restart has stopped before ${summarizeList(pending)}` : failure;
   out.error(`failed: ${consequence}. Correct the cause and run the command again; see ${RESTART_RUNBOOK}`);
   return AGENT_EXIT_CODES.failed;
 }

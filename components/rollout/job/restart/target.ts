@@ -41,9 +41,9 @@ export interface FoundPod<Set extends NodeSetRef = NodeSetRef> {
 /** Decides in each round which pods must restart and which must become Ready. It returns one entry for each pod. */
 export type PodSelector<Set extends NodeSetRef = NodeSetRef> = (
   pods: readonly FoundPod<Set>[],
-) => Promise<readonly Pick<NodePod, "restartReason" | "required" | "mayStopUnready">[]>;
+) => Promise<readonly Pick<NodePod, "restartReason" | "required" | "mayStopUnready" | "isUrgent">[]>;
 
-export interface RestartContext extends Pick<ListenerSecretsContext, "readSidecar"> {
+export interface RestartContext extends Pick<ListenerSecretsContext, "readSidecar" | "nextHosts"> {
   readonly api: ApiServerClient;
   readonly cluster: KafkaClusterClient;
   readonly lease: OperationsLease;

@@ -273,7 +273,7 @@ describe("the agent's connectors command", () => {
       assert.equal(await run(withSecretIn(key)), AGENT_EXIT_CODES.failed);
       assert.ok(!said.includes(SECRET.slice(4)), said);
       assert.match(said, /failed: a: java\.lang\.IllegalArgumentException \(the message may contain a secret/);
-      assert.match(said, /^ {2}curl -s localhost:\d+\/connectors\/a\/status$/m);
+      assert.match(said, /^ {2}curl -s localhost:\d+\/connectors\/a\/status\n {2}kill \$!$/m);
     });
 
   it("shows a task's whole reason if no password refers to a secret", async () => {

@@ -12,7 +12,6 @@ const PROBLEM: ListenerSecretProblem = {
   secret: "corp-tls",
   reason: "it is damaged",
   serves: "previous",
-  isHostMismatch: false,
 };
 const SAMPLE = [{ broker: "4", listener: "extra_office", secret: "corp-tls", serves: "previous" }, 1];
 

@@ -110,6 +110,10 @@ describe("the Job that replaces the brokers' volumes", () => {
       (one) => Object.assign(one.template, { size: "2Gi" }),
       /templates/,
     ],
+    "the last broker would lose a listener's certificate": [
+      (one) => one.refusals.set("kafka-0", "kafka-0 must keep running"),
+      /kafka-0 must keep running/,
+    ],
     "another Job holds the Lease": [
       (one) =>
         Object.assign(one, { lease: { ...NO_LEASE, confirm: () => Promise.reject(new LeaseHeldError("held")) } }),
@@ -128,6 +132,16 @@ describe("the Job that replaces the brokers' volumes", () => {
     const cluster = Object.assign(new VolumeReplacementCluster(), topic([0, 1], 1, 0.65 * 2 ** 30));
     assert.equal(reasonsOf(await cluster.run({ action: "check", guardFree: 5 })), "planned");
     assert.match(reasonsOf(await cluster.run({ action: "check", guardFree: 40 })), /more than 15 % of 1Gi/);
+  });
+
+  it("refuses in a check, and before the next broker, once a listener's Secret has become unusable", async () => {
+    const cluster = new VolumeReplacementCluster();
+    cluster.onRequest = (request) => {
+      if (request === "after POST kafka-2") cluster.refusals.set("kafka-1", "kafka-1 must keep running");
+    };
+    assert.match(reasonsOf(await cluster.run()), /must keep running/);
+    assert.deepEqual([cluster.lost, deleted(cluster)], [[2], []]);
+    assert.match(reasonsOf(await cluster.run({ action: "check" })), /must keep running/);
   });
 
   it("deletes nothing if the cluster id does not match", async () => {

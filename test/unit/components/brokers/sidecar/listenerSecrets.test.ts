@@ -167,7 +167,7 @@ describe("a listener's certificate from an existing Secret", () => {
       assert.equal(statSync(files.keystore).mode & 0o007, 0);
       const reason = "it does not exist in the pod's namespace, or it has no key tls.crt";
       assert.deepEqual(await problems(), [
-        { listener: "EXTRA_OFFICE", secret: "corp-tls", reason, serves: "fallback", isHostMismatch: false },
+        { listener: "EXTRA_OFFICE", secret: "corp-tls", reason, serves: "fallback" },
       ]);
       mount(valid);
       await sync();
@@ -185,7 +185,7 @@ describe("a listener's certificate from an existing Secret", () => {
       mount(issue(["another.test"]));
       await restartSidecar().sync();
       assert.ok(contains(valid));
-      assert.partialDeepStrictEqual(await problems(), [{ serves: "previous", isHostMismatch: true }]);
+      assert.partialDeepStrictEqual(await problems(), [{ serves: "previous", missingHost: "b0.corp.test" }]);
     });
 
     it("and reports that the previous certificate has expired", async () => {
