@@ -17,6 +17,7 @@ import { kafkaTool } from "../support/cluster/kafkaTool.ts";
 import { isPodReady, pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { renewCertificate } from "../support/cluster/renewCertificate.ts";
+import { STACK_PASSPHRASE } from "../support/engine/stackUnderTest.ts";
 import {
   createTestCa,
   RSA_KEY_OPTIONS,
@@ -107,7 +108,7 @@ describe("listeners with certificates from existing Secrets", function () {
       ...(await ensurePulumiEngine({ progress: () => undefined })).env,
       KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig,
       PULUMI_BACKEND_URL: `file://${join(dirname(configFile), "backend")}`,
-      PULUMI_CONFIG_PASSPHRASE: "passphrase-of-the-tests",
+      PULUMI_CONFIG_PASSPHRASE: STACK_PASSPHRASE,
     };
     const copy = join(PROJECT_ROOT, `Pulumi.${name}.yaml`);
     copyFileSync(configFile, copy);

@@ -14,6 +14,7 @@ import { untilInSync, watchIsr } from "../support/clients/kafkaAdmin.ts";
 import { startLoad } from "../support/clients/load.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { STACK_PASSPHRASE } from "../support/engine/stackUnderTest.ts";
 
 const STACK = "test-restart";
 /** The command reads stack files only from the project's folder. */
@@ -61,7 +62,7 @@ describe("the restart command", function () {
       ...(await ensurePulumiEngine({ progress: () => undefined })).env,
       KUBECONFIG: embeddedClusterPaths(cacheFolder()).kubeconfig,
       PULUMI_BACKEND_URL: `file://${join(dirname(platform.stack.configFile), "backend")}`,
-      PULUMI_CONFIG_PASSPHRASE: "test",
+      PULUMI_CONFIG_PASSPHRASE: STACK_PASSPHRASE,
     };
   });
   // A failed test leaves its watch running, which would keep the process alive.

@@ -781,7 +781,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-restart-brokers-c49309a1
+        name: kafka-restart-brokers-4e95cee4
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -823,7 +823,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - restart-outdated
-                  - '{"role":"brokers","sets":[{"name":"kafka","replicas":2,"firstId":0,"existing":0,"restart":"changed"}],"startTimeout":4500000,"checks":true}'
+                  - '{"role":"brokers","sets":[{"name":"kafka","replicas":2,"firstId":0,"existing":0,"restart":"changed"}],"startTimeout":4500000,"checks":true,"listenerSecrets":{"nextHosts":{"EXTERNAL":{"kafka-0":"b0.public.test","kafka-1":"b1.public.test"}},"isFirstStart":true}}'
                   - --timeout
                   - 1200000ms
                   - --client-config

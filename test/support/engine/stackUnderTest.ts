@@ -59,6 +59,9 @@ export const SMALL_STACK_SETTINGS: SettingsInput = {
   clients: { namespaces: {} },
 };
 
+/** Messages hide the passphrase, so it must not be part of a name. */
+export const STACK_PASSPHRASE = "passphrase-of-the-tests";
+
 export interface CommandResult {
   /** Null if the command was killed. */
   readonly code: number | null;
@@ -88,8 +91,7 @@ export class StackUnderTest {
         ...env,
         KUBECONFIG: kubeconfigPath,
         PULUMI_BACKEND_URL: `file://${join(this.#folder, "backend")}`,
-        // Messages hide the passphrase, so it must not be part of a name.
-        PULUMI_CONFIG_PASSPHRASE: "passphrase-of-the-tests",
+        PULUMI_CONFIG_PASSPHRASE: STACK_PASSPHRASE,
       },
       configFile: join(this.#folder, `Pulumi.${name}.yaml`),
       create: true,
