@@ -1,5 +1,5 @@
 /** Gives the pod of `dr status` and `dr compare` the passwords that it compares. The scheduled runs get none. */
-import type { V1PodSpec, V1Volume, V1VolumeMount } from "@kubernetes/client-node";
+import type { V1PodSpec } from "@kubernetes/client-node";
 import {
   FAILOVER_PASSWORDS_DIR,
   FAILOVER_SECRET_NAME_FILE,
@@ -17,14 +17,10 @@ export function withStandbyPasswords(pod: V1PodSpec, files: Readonly<Record<stri
   // A volume with an empty list of items would contain every key, including the admin's password.
   if (secretName === undefined || logins.length === 0) return pod;
   const items = logins.map((login) => ({ key: login, path: login }));
-  const volume: V1Volume = { name: VOLUME, secret: { secretName, optional: true, items } };
-  const mount: V1VolumeMount = { name: VOLUME, mountPath: FAILOVER_PASSWORDS_DIR, readOnly: true };
-  return {
-    ...pod,
-    volumes: [...(pod.volumes ?? []), volume],
-    containers: pod.containers.map((container) => ({
-      ...container,
-      volumeMounts: [...(container.volumeMounts ?? []), mount],
-    })),
-  };
+  const mount = { name: VOLUME, mountPath: FAILOVER_PASSWORDS_DIR, readOnly: true };
+  const copy = structuredClone(pod);
+  for (const container of copy.containers)
+    Object.assign(container, { volumeMounts: [...(container.volumeMounts ?? []), mount] });
+  const volume = { name: VOLUME, secret: { secretName, optional: true, items } };
+  return Object.assign(copy, { volumes: [...(copy.volumes ?? []), volume] });
 }

@@ -122,7 +122,7 @@ export async function executeBalancePlan(
   let [healthyAt, busyAt] = [Date.now(), Date.now()];
   let lastProblem: string | undefined;
   let cancelled: string | undefined;
-  let hasWoundDown = false;
+  const progress = { hasWoundDown: false };
   /** The copies that started first, and so have had the whole run. */
   let firstCopies: readonly PartitionMove[] = [];
   const windDown = async (now: number): Promise<readonly PartitionMove[]> => {
@@ -132,11 +132,11 @@ export async function executeBalancePlan(
       (copy) => firstCopies.includes(copy) || copy.bytes > maxBytesPerRun,
     );
     if (tooLong.length > 0) cancelled = describeTooLongCopies(tooLong);
-    hasWoundDown = true;
+    progress.hasWoundDown = true;
     return [];
   };
   const step = async (state: ClusterState, run: ThrottleContext) => {
-    if (cancelled !== undefined || hasWoundDown) return [];
+    if (cancelled !== undefined || progress.hasWoundDown) return [];
     const now = Date.now();
     const isWindingDown = windDownMs !== undefined && now > deadline;
     queue.update(state, now);
@@ -167,7 +167,7 @@ export async function executeBalancePlan(
   };
   try {
     await runReassignmentLoop(guarded, { retry, throttle, keepsForeignRates: true }, step);
-    if (cancelled === undefined && !hasWoundDown) await electPreferredLeaders(guarded, retry);
+    if (cancelled === undefined && !progress.hasWoundDown) await electPreferredLeaders(guarded, retry);
   } catch (error) {
     const pause = (reason: string, cause: Pick<BalanceExecutionResult, "pausedBy"> = {}): BalanceExecutionResult =>
       cancelled === undefined ? { ...finish("paused", reason), ...cause } : finish("cancelled", cancelled);
@@ -182,7 +182,7 @@ export async function executeBalancePlan(
     throw error;
   }
   if (cancelled !== undefined) return finish("cancelled", cancelled);
-  if (!hasWoundDown) return finish("done");
+  if (!progress.hasWoundDown) return finish("done");
   const isRoutine = queue.finishedCopies > 0 && lastProblem === undefined;
   return { ...finish("paused", lastProblem ?? TIMEOUT_REASON), ...(isRoutine && { pausedBy: "timeout" }) };
 }
