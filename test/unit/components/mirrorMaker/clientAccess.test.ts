@@ -6,6 +6,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { V1PodSpec } from "@kubernetes/client-node";
 import { ScramMechanisms } from "@platformatic/kafka";
 import { type FailoverUser, listFailoverUsers } from "../../../../components/mirrorMaker/failoverUsers.ts";
 import { runFailover } from "../../../../components/mirrorMaker/job/failover.ts";
@@ -116,8 +117,8 @@ describe("the client port and the passwords of a standby", () => {
   it("are tested only for users with passwordFrom, and the others are listed", async () => {
     const items = { shop: { state: "present", passwordFrom: "main" }, wrong: { state: "present" } };
     const credential = { generation: 1, keepPrevious: false };
-    const users = Object.entries(items).map(([name, item]) => [name, { ...item, credential }]);
-    const { scene, text, tried } = await byName(listFailoverUsers(Object.fromEntries(users)), [
+    const users = Object.entries(items).map(([name, item]) => [name, { ...item, credential }] as const);
+    const { scene, text, tried } = await byName(listFailoverUsers(Object.fromEntries(users) as never), [
       "shop",
       "wrong",
       "wrong.2",
@@ -181,7 +182,7 @@ describe("the client port and the passwords of a standby", () => {
   });
 
   it("are mounted in the one-off pod only for the logins that are compared", () => {
-    const pod = { containers: [{ name: "dr-status" }] };
+    const pod = { containers: [{ name: "dr-status" }] } as unknown as V1PodSpec;
     const mount = (...users: FailoverUser[]) =>
       withStandbyPasswords(pod, { "users.json": JSON.stringify(users), "secret-name": "kafka-user-passwords" });
     const generated = { name: "local", logins: ["local"] };
