@@ -152,6 +152,9 @@ cluster/teamLosses:
   class: rotation
   folders: [components/teams, components/topics]
   last: {passed: 6, seconds: 19, date: 2026-12-30, commit: "d7b0b6bb"}
+cluster/throttledMove:
+  class: rotation
+  folders: [components/rollout/job/reassign]
 cluster/tokens:
   class: rotation
   folders: [components/brokers/subjects, components/brokers/job, kafka/security]

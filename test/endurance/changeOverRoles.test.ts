@@ -135,6 +135,11 @@ describe("clients that change over between two clusters", function () {
       await writer.more(50);
       assert.match(await dr(0, "dr-switch"), /already/);
 
+      await pollUntil(
+        "the consumers have left the old cluster",
+        30,
+        async () => (await worker.dr("dr-switch", ["--back"])).code === 0,
+      );
       assert.match(await dr(0, "dr-switch", ["--back"]), /offsets to copy back/);
       const failback = await confirm("--back");
       await writer.more(50);

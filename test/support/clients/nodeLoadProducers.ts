@@ -12,7 +12,7 @@ const TICK_MS = 50;
 const STOP_MS = 60_000;
 const RETRY_DELAY_MS = 100;
 /** A longer gap is printed with its errors, because the client retries silently and the test may still pass. */
-const PRINTED_GAP_MS = 30_000;
+const PRINTED_GAP_MS = 10_000;
 
 export function startNodeProducers(plan: LoadPlan): LoadProducers {
   const { client, topic, run, partitions, ratePerSecond, keys, maxRecords, maxSeconds } = plan;
