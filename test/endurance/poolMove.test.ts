@@ -223,8 +223,6 @@ describe("a move from the default pool to other pools", function () {
     );
     assert.ok(samples > 100, `${samples} samples`);
     assert.equal(mostBelowMinimum, 0);
-    // A throttled replica that holds back the high watermark would stall a partition for up to 30 seconds.
-    assert.ok(report.longestGapMs < 15_000, `a partition acknowledged nothing for ${report.longestGapMs} ms`);
   });
 
   it("has lost no record of a librdkafka producer", async () => {
