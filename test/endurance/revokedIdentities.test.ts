@@ -10,6 +10,7 @@ import { CertificatePlatform } from "../support/cluster/certificatePlatform.ts";
 import { kafkaTool } from "../support/cluster/kafkaTool.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { checkOutRelease } from "../support/engine/released.ts";
 import { settingsFromRemedy } from "../support/settings/remedy.ts";
 
 const LISTENER: SettingsInput = {
@@ -69,7 +70,13 @@ describe("revoked identities", function () {
     });
     test = new CertificatePlatform(platform);
     await platform.stack.makeNamespace();
-    await platform.up(merge(LISTENER, USER));
+    // This release has client certificates, but keeps no record of their generations.
+    const release = await checkOutRelease("68ae1e10");
+    try {
+      await platform.up(merge(LISTENER, USER), {}, release.deploy);
+    } finally {
+      release.remove();
+    }
     revoked = (await test.delivered()).client;
     await assertWrite(revoked, "written");
   });
