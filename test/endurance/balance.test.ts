@@ -155,7 +155,8 @@ describe("rebalancing two unevenly loaded brokers while a client writes", functi
     await platform.up({ kafka: { rebalance: { throttle: "20Mi" } } });
     const { outcome, reason } = await ended;
     assert.equal(outcome, "paused");
-    assert.match(reason ?? "", /Job kafka-(?:preflight|settle)-/);
+    // The deployment's Job may already have released the Lease when the rebalance notices the loss.
+    assert.match(reason ?? "", /^(?:Job kafka-(?:preflight|settle)-\S+|another Job) has taken over Lease/);
   });
 
   it("evens out the disk usage without losing records, and has nothing to do in a second run", async () => {
