@@ -197,7 +197,7 @@ endurance/backup:
 endurance/balance:
   class: rotation
   folders: [components/balance, components/rollout/job/planner, components/shared/runtime/lease.ts]
-  last: {passed: 5, seconds: 380, date: 2026-12-29, commit: "e0422859"}
+  last: {passed: 5, seconds: 240, date: 2027-01-01, commit: d0a26056}
 endurance/broughtBack:
   class: rotation
   folders: [stacks/ownership, stacks/state]
@@ -217,11 +217,11 @@ endurance/changeOver:
 endurance/changeOverRoles:
   class: rotation
   folders: [components/mirrorMaker/job]
-  last: {passed: 2, seconds: 103, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 3, seconds: 99, date: 2027-01-01, commit: 99db4a97}
 endurance/clientCaRotation:
   class: rotation
   folders: [components/clientCertificates]
-  last: {passed: 3, seconds: 310, date: 2027-01-01, commit: ff398459}
+  last: {passed: 3, seconds: 324, date: 2027-01-01, commit: d0a26056}
 endurance/clientCertificates:
   class: rotation
   folders: [components/clientCertificates]
@@ -233,7 +233,7 @@ endurance/commandLine:
 endurance/connect:
   class: rotation
   folders: [components/connect]
-  last: {passed: 4, seconds: 153, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 5, seconds: 184, date: 2027-01-01, commit: 6ac12ba0}
 endurance/connectToS3:
   class: rotation
   folders: [components/connect]
@@ -261,7 +261,7 @@ endurance/deployService:
 endurance/diskGuard:
   class: rotation
   folders: [components/balance/job/guard]
-  last: {passed: 6, seconds: 209, date: 2026-12-29, commit: "138c3f0b"}
+  last: {passed: 6, seconds: 153, date: 2027-01-01, commit: 14f2973d}
 endurance/diskGuardHungBroker:
   class: rotation
   folders: [components/balance/job/guard]
@@ -269,7 +269,7 @@ endurance/diskGuardHungBroker:
 endurance/diskGuardRelease:
   class: rotation
   folders: [components/balance/job/guard]
-  last: {passed: 9, seconds: 320, date: 2026-12-30, commit: "f761c51d"}
+  last: {passed: 10, seconds: 327, date: 2027-01-01, commit: 99db4a97}
 endurance/dnsCache:
   class: rotation
   folders: [components/brokers/job, components/rollout/job/settle, components/rollout/job/restart]
@@ -341,7 +341,7 @@ endurance/languages:
 endurance/listenerSecret:
   class: rotation
   folders: [components/brokers/listenerSecrets.ts, components/brokers/job, components/rollout/job/restart]
-  last: {passed: 5, seconds: 155, date: 2027-01-01, commit: ff398459}
+  last: {passed: 8, seconds: 183, date: 2027-01-01, commit: 6ac12ba0}
 endurance/llmAnalyticsHub:
   class: rotation
   folders: [stacks/presets, components/zookeeper, components/rollout/job/restart]
@@ -384,7 +384,7 @@ endurance/monitoring:
 endurance/networkChecks:
   class: rotation
   folders: [components/networkPolicies, components/verify]
-  last: {passed: 3, seconds: 182, date: 2026-12-30, commit: "47b67a46"}
+  last: {passed: 3, seconds: 204, date: 2027-01-01, commit: 6ac12ba0}
 endurance/nextRelease:
   class: rotation
   folders: [deploy/release]
@@ -416,7 +416,7 @@ endurance/poolDiskGuard:
 endurance/poolMove:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/reassign]
-  last: {passed: 4, seconds: 510, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 4, failed: 1, seconds: 590, date: 2027-01-01, commit: 1f6b2eb2}
 endurance/poolRestarts:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/restart]
@@ -487,7 +487,7 @@ endurance/renewals:
 endurance/restartCommand:
   class: rotation
   folders: [deploy/cluster/restart, deploy/commands/restart]
-  last: {passed: 2, seconds: 145, date: 2027-01-01, commit: 1a194681}
+  last: {passed: 2, seconds: 151, date: 2027-01-01, commit: b5c2ffc1}
 endurance/restartOrder:
   class: rotation
   folders: [components/rollout/job/restart, deploy/status, stacks/state/podWork.ts]
@@ -495,6 +495,7 @@ endurance/restartOrder:
 endurance/revokedIdentities:
   class: rotation
   folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]
+  last: {passed: 4, seconds: 420, date: 2027-01-01, commit: d0a26056}
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -519,7 +520,7 @@ endurance/securitySteps:
   last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
 endurance/sharedHost:
   class: release
-  last: {passed: 3, seconds: 721, date: 2027-01-01, commit: b192295a}
+  last: {passed: 0, failed: 1, seconds: 493, date: 2027-01-01, commit: d0a26056}
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2733, date: 2026-12-29, commit: "37272715"}
