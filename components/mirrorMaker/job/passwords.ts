@@ -2,19 +2,16 @@
  * Compares the passwords of the standby's users with those of the source cluster. Kafka reveals neither a password nor its
  * hash, so each password is tested with a login. SCRAM does not send the password itself.
  */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { baseUsername } from "../../../kafka/access/logins.ts";
 import { PLATFORM_USERS } from "../../../kafka/access/platformUsers.ts";
-import {
-  createKafkaClusterClient,
-  fetchApiVersions,
-  type KafkaClusterClient,
-  type KafkaClusterClientOptions,
-} from "../../../kafka/client/connection.ts";
+import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
 import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
 import { describeError, retryUntilDeadline, TransientError } from "../../../kafka/client/retry.ts";
 import { MINUTE_MS, SECOND_MS } from "../../../kafka/values/units.ts";
+import { canAuthenticate } from "../../users/job/changes.ts";
 import { readScramCredentials } from "../../users/job/observe.ts";
 import { FAILOVER_USERS_FILE, type FailoverUser, listComparedLogins } from "../failoverUsers.ts";
 
@@ -82,16 +79,12 @@ function hasKafkaError(error: unknown, id: string): boolean {
 
 /** The client library also reports a timeout or a closed connection as an authentication error, so Kafka's code decides. */
 async function testLogin(endpoint: KafkaClusterClientOptions, username: string, password: string): Promise<boolean> {
-  const sasl = { mechanism: "SCRAM-SHA-512", username, password } as const;
-  const client = createKafkaClusterClient({ ...endpoint, security: { ...endpoint.security, sasl } });
   try {
-    await fetchApiVersions(client);
-    return true;
+    return await canAuthenticate(endpoint, username, password, (error) =>
+      hasKafkaError(error, "SASL_AUTHENTICATION_FAILED"),
+    );
   } catch (error) {
-    if (hasKafkaError(error, "SASL_AUTHENTICATION_FAILED")) return false;
     throw new TransientError(describeError(error));
-  } finally {
-    await client.close();
   }
 }
 

@@ -37,12 +37,14 @@ export async function computeAccessChanges(
 
 /**
  * Tests a password by connecting as its user, because Kafka can neither return nor compare passwords.
+ * @param isRejection decides whether an error means that the password is wrong
  * @throws the client library's error if the broker does not respond
  */
 export async function canAuthenticate(
   brokerEndpoint: KafkaClusterClientOptions,
   username: string,
   password: string,
+  isRejection: (error: unknown) => boolean = isAuthenticationFailure,
 ): Promise<boolean> {
   const sasl = { mechanism: "SCRAM-SHA-512", username, password } as const;
   const client = createKafkaClusterClient({ ...brokerEndpoint, security: { ...brokerEndpoint.security, sasl } });
@@ -50,7 +52,7 @@ export async function canAuthenticate(
     await fetchApiVersions(client);
     return true;
   } catch (error) {
-    if (isAuthenticationFailure(error)) return false;
+    if (isRejection(error)) return false;
     throw error;
   } finally {
     await client.close();
