@@ -134,13 +134,23 @@ describe("external clients that fail over by name", function () {
     return { code: child.exitCode, text: lines.join("\n") };
   }
 
-  /** Waits until each application has written further records, and has read the records of both applications. */
+  /**
+   * Waits until each application has written further records, and has read the records of both applications. If the
+   * librdkafka consumer stops reconnecting, it is restarted, as the page advises. The Java consumer never is.
+   */
   async function untilBothWork(): Promise<void> {
     const goals = apps.map(({ acked }) => acked.length + 10);
-    await pollUntil("both applications write and read", 150, () => {
-      const last = apps.map(({ acked }, index) => acked[goals[index] ?? 0]);
-      const hasRead = apps.every(({ read }) => last.every((value) => value !== undefined && read.includes(value)));
-      return Promise.resolve(hasRead || apps.some(({ failed }) => failed.length > 0));
+    const untilRead = (readers: readonly FailoverApp[], seconds: number) =>
+      pollUntil(`new records are read by ${readers.map(({ name }) => name).join(" and ")}`, seconds, () => {
+        const last = apps.map(({ acked }, index) => acked[goals[index] ?? 0]);
+        const hasRead = readers.every(({ read }) => last.every((value) => value !== undefined && read.includes(value)));
+        return Promise.resolve(hasRead || apps.some(({ failed }) => failed.length > 0));
+      });
+    await untilRead(apps.slice(0, 1), 150);
+    await untilRead(apps, 60).catch(() => {
+      log("the librdkafka consumer has not followed, and is restarted");
+      apps[1]?.restart("consumer");
+      return untilRead(apps, 90);
     });
     assert.deepEqual(apps.flatMap(({ failed }) => failed).slice(0, 5), []);
     log("both applications write and read");
@@ -295,13 +305,13 @@ describe("external clients that fail over by name", function () {
   });
 
   it("R-DR-02 a failback fails no write and loses no record", async () => {
-    apps[1]?.restartProducer();
+    apps[1]?.restart("producer");
     await follow("Failback by name");
     assert.deepEqual(await lostAt("main", IN_FLIGHT + REPEATED), []);
   });
 
   it("R-DR-05 if the main cluster stops responding, only records from the printed offsets on are lost", async () => {
-    apps[1]?.restartProducer();
+    apps[1]?.restart("producer");
     await pollUntil("the standby is ready", 120, async () => {
       const { code, text } = await dr("status");
       return code === 0 && text.includes(`client port ${PORT}`) && text.includes("same password for 1 login");

@@ -19,8 +19,8 @@ export interface FailoverApp {
   readonly acked: readonly string[];
   readonly read: readonly string[];
   readonly failed: readonly string[];
-  /** Makes the librdkafka application create a new producer. The Java application ignores this call. */
-  restartProducer(): void;
+  /** Makes the librdkafka application replace one of its clients. The Java application ignores this call. */
+  restart(client: "producer" | "consumer"): void;
   stop(): void;
 }
 
@@ -39,7 +39,7 @@ function start(name: string, folder: string, command: readonly string[], env: No
     if (kind) said[kind as keyof typeof said].push(rest);
     log.write(`${line}\n`);
   });
-  return { name, ...said, restartProducer: () => child.stdin.write("\n"), stop: () => child.stdin.end() };
+  return { name, ...said, restart: (client) => child.stdin.write(`${client}\n`), stop: () => child.stdin.end() };
 }
 
 /**

@@ -1,10 +1,13 @@
-"""The librdkafka counterpart of java/MovingApp.java. It creates a new producer for each line on standard input.
+"""The librdkafka counterpart of java/MovingApp.java.
+
+The line `producer` or `consumer` on standard input restarts that client.
 
 Usage: moving_app.py SETTINGS_JSON TOPIC NAME
 """
 
 import itertools
 import json
+import multiprocessing
 import os
 import sys
 import threading
@@ -54,9 +57,32 @@ def read():
             say(f"{'failed' if error.fatal() else 'noticed'} consumer: {error}")
 
 
-threading.excepthook = lambda hook: say(f"failed {hook.exc_value!r}")
-for work in (write, read):
-    threading.Thread(target=work, daemon=True).start()
-for _ in sys.stdin:
-    restart.set()
-os._exit(0)
+def report_failure(work):
+    try:
+        work()
+    except Exception as error:
+        say(f"failed {error!r}")
+
+
+def start_consumer():
+    """The consumer has its own process, because a consumer that hangs cannot be closed."""
+    process = multiprocessing.get_context("spawn").Process(target=report_failure, args=(read,))
+    process.start()
+    return process
+
+
+def main():
+    threading.Thread(target=report_failure, args=(write,), daemon=True).start()
+    consumer = start_consumer()
+    for line in sys.stdin:
+        if line.strip() == "consumer":
+            consumer.kill()
+            consumer = start_consumer()
+        else:
+            restart.set()
+    consumer.kill()
+    os._exit(0)
+
+
+if __name__ == "__main__":
+    main()
