@@ -193,7 +193,7 @@ endurance/authority:
 endurance/backup:
   class: rotation
   folders: [components/backup, deploy/backup]
-  last: {passed: 4, seconds: 461, date: 2026-12-29, commit: "e0422859"}
+  last: {passed: 4, seconds: 249, date: 2027-01-01, commit: 0eb1a956}
 endurance/balance:
   class: rotation
   folders: [components/balance, components/rollout/job/planner, components/shared/runtime/lease.ts]
@@ -205,11 +205,11 @@ endurance/broughtBack:
 endurance/certificateRefusals:
   class: rotation
   folders: [components/clientCertificates, kafka/security]
-  last: {passed: 22, seconds: 478, date: 2026-12-30, commit: "f761c51d"}
+  last: {passed: 22, seconds: 377, date: 2027-01-01, commit: 0eb1a956}
 endurance/certificateUsers:
   class: rotation
   folders: [components/clientCertificates, components/users]
-  last: {passed: 10, seconds: 250, date: 2026-12-29, commit: "e0422859"}
+  last: {passed: 10, seconds: 137, date: 2027-01-01, commit: cda4fe10}
 endurance/changeOver:
   class: rotation
   folders: [components/mirrorMaker, deploy/disasterRecovery]
@@ -225,7 +225,7 @@ endurance/clientCaRotation:
 endurance/clientCertificates:
   class: rotation
   folders: [components/clientCertificates]
-  last: {passed: 7, seconds: 151, date: 2026-12-30, commit: "f761c51d"}
+  last: {passed: 7, seconds: 131, date: 2027-01-01, commit: 0eb1a956}
 endurance/commandLine:
   class: rotation
   folders: [deploy/cli, deploy/commands, deploy/init]
@@ -341,7 +341,7 @@ endurance/languages:
 endurance/listenerSecret:
   class: rotation
   folders: [components/brokers/listenerSecrets.ts, components/brokers/job, components/rollout/job/restart]
-  last: {passed: 8, seconds: 183, date: 2027-01-01, commit: 6ac12ba0}
+  last: {passed: 8, seconds: 160, date: 2027-01-01, commit: 0eb1a956}
 endurance/llmAnalyticsHub:
   class: rotation
   folders: [stacks/presets, components/zookeeper, components/rollout/job/restart]
@@ -388,11 +388,11 @@ endurance/networkChecks:
 endurance/nextRelease:
   class: rotation
   folders: [deploy/release]
-  last: {passed: 3, seconds: 468, date: 2026-12-29, commit: "e53702af"}
+  last: {passed: 3, seconds: 206, date: 2027-01-01, commit: 0eb1a956}
 endurance/nextSteps:
   class: rotation
   folders: [deploy/next]
-  last: {passed: 1, seconds: 488, date: 2027-01-01, commit: b192295a}
+  last: {passed: 1, seconds: 472, date: 2027-01-01, commit: 0eb1a956}
 endurance/oneBroker:
   class: rotation
   folders: [components/brokers]
@@ -412,11 +412,11 @@ endurance/planContract:
 endurance/poolDiskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/brokers]
-  last: {passed: 5, seconds: 111, date: 2026-12-30, commit: "72040c5c"}
+  last: {passed: 5, seconds: 109, date: 2027-01-01, commit: 0eb1a956}
 endurance/poolMove:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/reassign]
-  last: {passed: 4, failed: 1, seconds: 590, date: 2027-01-01, commit: 1f6b2eb2}
+  last: {passed: 5, seconds: 433, date: 2027-01-01, commit: 0eb1a956}
 endurance/poolRestarts:
   class: rotation
   folders: [kafka/brokers, components/rollout/job/restart]
@@ -459,7 +459,7 @@ endurance/releasedStacks:
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
-  last: {passed: 2, seconds: 51, date: 2027-01-01, commit: b192295a}
+  last: {passed: 2, seconds: 52, date: 2027-01-01, commit: 0eb1a956}
 endurance/renderedEnsembleTls:
   class: rotation
   folders: [components/zookeeper]
@@ -483,7 +483,7 @@ endurance/renderedVerboseLogs:
 endurance/renewals:
   class: rotation
   folders: [components/rollout/job/renewals, components/certificates, components/rollout/job/restart]
-  last: {passed: 1, seconds: 366, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 1, seconds: 237, date: 2027-01-01, commit: 0eb1a956}
 endurance/restartCommand:
   class: rotation
   folders: [deploy/cluster/restart, deploy/commands/restart]
@@ -520,7 +520,7 @@ endurance/securitySteps:
   last: {passed: 4, seconds: 1642, date: 2027-01-01, commit: acd08f9b}
 endurance/sharedHost:
   class: release
-  last: {passed: 0, failed: 1, seconds: 493, date: 2027-01-01, commit: d0a26056}
+  last: {passed: 3, seconds: 679, date: 2027-01-01, commit: 0eb1a956}
 endurance/tokens:
   class: release
   last: {passed: 3, seconds: 2733, date: 2026-12-29, commit: "37272715"}
@@ -534,7 +534,7 @@ endurance/upgrade:
 endurance/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
-  last: {passed: 2, seconds: 225, date: 2027-01-01, commit: b192295a}
+  last: {passed: 2, seconds: 205, date: 2027-01-01, commit: 0eb1a956}
 endurance/voterMissing:
   class: rotation
   folders: [components/brokers/start, components/rollout/job/settle]
