@@ -151,6 +151,10 @@ config:
     type: object
     description: "Health check at the end of a deployment: enabled"
     default: {}
+  repair:
+    type: object
+    description: "Repair of deleted and edited Kubernetes objects between deployments: enabled, createClientSecrets"
+    default: {}
   deletionProtection:
     type: string
     description: If true, Pulumi does not delete resources that hold data. If empty, the environment decides

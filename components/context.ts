@@ -41,6 +41,8 @@ export interface RolloutState {
   readonly firstVoters?: readonly number[];
   /** What this deployment does to the nodes' pods. It is never stored, and is missing if nothing is known about them. */
   readonly podWork?: PodWork | undefined;
+  /** The number of Secrets that the repair's list of objects needs. It is never stored, and defaults to 1. */
+  readonly objectListParts?: number;
 }
 
 export interface PodWork {

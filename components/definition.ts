@@ -9,7 +9,7 @@ import type { SettingsRule } from "./rule.ts";
 import type { Settings } from "./settings.ts";
 import type { ComponentPods } from "./shared/componentContext.ts";
 import type { StringInput } from "./shared/deferred.ts";
-import type { PlatformObject } from "./shared/objects.ts";
+import type { ComponentSpec, PlatformObject } from "./shared/objects.ts";
 import type { ResourceScope } from "./shared/scope.ts";
 
 export interface ComponentDefinition {
@@ -55,6 +55,8 @@ export interface ComponentDefinition {
   readonly dependsOn?: readonly string[] | ((context: PlatformContext) => readonly string[]);
   /** Describes the component's Kubernetes objects. If there are none, the stack gets no ComponentResource either. */
   readonly objects?: (context: PlatformContext) => readonly PlatformObject[];
+  /** Describes objects that depend on the objects of all earlier rows, and wait for them. Use it instead of `objects`. */
+  readonly finalObjects?: (context: PlatformContext, earlier: readonly ComponentSpec[]) => readonly PlatformObject[];
   /**
    * Creates the ComponentResource even if it has no objects. Set this if the end of a deployment waits for the
    * component.

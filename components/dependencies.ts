@@ -9,6 +9,9 @@ import { selfServiceTeams } from "./teams/settingsView.ts";
 /** The id of the rollout record, which every deployment writes before it changes anything in the namespace. */
 export const ROLLOUT_RECORD_ID = "steps";
 
+/** The id of the component that tells the repair that a deployment has begun. */
+export const DEPLOYMENT_MARKER_ID = "deployment";
+
 /** The components that must exist before any pod sends or verifies credentials. */
 export const ACCESS_COMPONENT_IDS = ["certificates", "logins", "users"];
 

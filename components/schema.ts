@@ -28,6 +28,7 @@ import { ksqldbSettings } from "./ksqldb/settings.ts";
 import { mirrorMakerSettings } from "./mirrorMaker/settings.ts";
 import { monitoringSettings } from "./monitoring/settings.ts";
 import { namespaceSettings } from "./namespace/settings.ts";
+import { repairSettings } from "./repair/settings.ts";
 import { schemaRegistrySettings } from "./schemaRegistry/settings.ts";
 import { defineSettingsSection, type SectionSettings, type SettingsSection } from "./shared/settings/section.ts";
 import { markSharedByNodes } from "./shared/settings/sharedByNodes.ts";
@@ -298,6 +299,7 @@ const TYPED_SECTIONS = [
   additionsSettings,
   agentSettings,
   verifySettings,
+  repairSettings,
   defineSettingsSection({
     key: "deletionProtection",
     description: "If true, Pulumi does not delete resources that hold data. If empty, the environment decides",

@@ -4,6 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { certManager } from "../components/certificates/index.ts";
 import type { CertManagerRelease } from "../components/certificates/release.ts";
 import type { PodWork } from "../components/context.ts";
+import { deploymentMarker } from "../components/repair/index.ts";
 import type { Settings } from "../components/settings.ts";
 import { formatProblemBlock, SettingsError, type SettingsProblem } from "../components/shared/settings/problem.ts";
 import { isUnitTest } from "../components/shared/testing/pulumiMocks.ts";
@@ -16,6 +17,7 @@ import { assertPlatformNotMoved } from "./embedding/moved.ts";
 import { assertOptionsMatchSettings, type ResolvedOptions } from "./embedding/options.ts";
 import { toPlainSettings } from "./embedding/plainSettings.ts";
 import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/siblingPlatforms.ts";
+import { createFieldManagerLookup, type FieldManagerLookup } from "./fieldManagers.ts";
 import { assertOwnCluster } from "./ownership/deployment.ts";
 import { findContextWarnings } from "./ownership/fixedContext.ts";
 import { mayOverwriteFields } from "./provider.ts";
@@ -34,6 +36,7 @@ import { listDeletedNodeSets, planPodWork } from "./state/podWork.ts";
 import {
   type PreviousUpdate,
   type RolloutRecord,
+  readAllResources,
   readCertManagerRelease,
   readPreviousUpdate,
   readStackState,
@@ -55,6 +58,8 @@ export interface CheckedDeployment {
   readonly stash: pulumi.Stash;
   /** Whether the provider may overwrite fields that somebody changed by hand. */
   readonly overwrite: boolean;
+  /** Undefined for a stack that has never had the repair. */
+  readonly fieldManagerOf: FieldManagerLookup | undefined;
   readonly rolledOut: RolledOutTemplates;
   readonly podWork: PodWork | undefined;
   /** The objects with a field that this preview cannot remove. The list is empty in a deployment. */
@@ -169,6 +174,7 @@ async function runChecks(
   // The first deployment of an earlier release may have failed after it had created the StatefulSets.
   const listCreatedObjects = async (): Promise<readonly LiveKubernetesObject[]> =>
     previous.applied === undefined && stored.length > 0 ? lookups.listLiveObjects(settings).catch(() => []) : live;
+  const overwrite = mayOverwriteFields(problems);
   const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
   return {
     previous,
@@ -180,7 +186,10 @@ async function runChecks(
       ...(losses.approvals && { approvals: losses.approvals }),
     },
     stash,
-    overwrite: mayOverwriteFields(problems),
+    overwrite,
+    fieldManagerOf: deploymentMarker.isEnabled(settings)
+      ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)
+      : undefined,
     rolledOut,
     fixedObjects: pulumi.runtime.isDryRun() ? listObjectsWithFixedField(await listCreatedObjects()) : [],
     podWork: planPodWork(previous, settings, { rolledOut, mustRunJobs, deletedSets }),

@@ -2,11 +2,12 @@
 
 import { applyPodAdditions } from "../components/additions/objects.ts";
 import type { PlatformContext } from "../components/context.ts";
+import { DEPLOYMENT_MARKER_ID } from "../components/dependencies.ts";
 import { enabledComponents } from "../components/enabled.ts";
 import type { Settings } from "../components/settings.ts";
 import type { InClusterProgramBundles } from "../components/shared/componentContext.ts";
 import { memoizeByValue } from "../components/shared/memoize.ts";
-import { type ComponentSpec, componentSpec } from "../components/shared/objects.ts";
+import { type ComponentSpec, componentSpec, objectIds } from "../components/shared/objects.ts";
 import { getErrorMessage } from "../kafka/values/messageText.ts";
 import { createPlatformContext } from "./context.ts";
 import { assertKnownDependencyPaths, assertKnownObjectIds, resolveDependencies } from "./dependencies.ts";
@@ -14,14 +15,16 @@ import type { RolloutRecord } from "./state/read.ts";
 
 /** Returns the components that have Kubernetes objects in this stack, in the order of components/index.ts. */
 export function platformComponentSpecs(context: PlatformContext): ComponentSpec[] {
-  const specs = enabledComponents(context.stack).flatMap((component) => {
-    const { id, type } = component;
-    const objects = component.objects?.(context) ?? [];
-    if (objects.length === 0 && !component.keepIfEmpty) return [];
+  const specs: ComponentSpec[] = [];
+  for (const component of enabledComponents(context.stack)) {
+    const { id, type, finalObjects } = component;
+    const objects = finalObjects?.(context, specs) ?? component.objects?.(context) ?? [];
+    if (objects.length === 0 && !component.keepIfEmpty) continue;
     if (type === undefined) throw new Error(`The component "${id}" has objects but no type. Give its row a \`type\`.`);
     assertKnownObjectIds(id, objects);
-    return [componentSpec(type, id, objects, resolveDependencies(component, context))];
-  });
+    const awaited = specs.filter((spec) => finalObjects !== undefined || spec.id === DEPLOYMENT_MARKER_ID);
+    specs.push(componentSpec(type, id, objects, [...resolveDependencies(component, context), ...objectIds(awaited)]));
+  }
   assertKnownDependencyPaths(specs);
   return applyPodAdditions(specs, context.stack);
 }

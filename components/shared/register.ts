@@ -214,6 +214,8 @@ export interface ComponentRegistry extends RegisteredResources {
   readonly register: (spec: ComponentSpec) => void;
   /** Lets later components depend on a resource that was created elsewhere. */
   readonly add: (id: string, resource: pulumi.Resource) => void;
+  /** Sets a deferred value that no object provides. */
+  readonly provide: (key: string, value: StringInput) => void;
   /** Returns the resources at these paths, and skips the paths of components that the stack does not have. */
   readonly existing: (paths: readonly string[]) => pulumi.Resource[];
 }
@@ -230,6 +232,9 @@ export function createComponentRegistry({ namespace, prefix, options }: Componen
     text: (text) => pulumi.output(resolveDeferred(text, (key) => values.get(key)) as StringInput),
     add: (id, resource) => {
       resources.set(id, resource);
+    },
+    provide: (key, value) => {
+      values.set(key, value);
     },
     register: ({ type, id, objects, after = [] }) => {
       const componentOptions = { ...options, dependsOn: existing(after) };

@@ -45,6 +45,8 @@ function listNotes(settings: Settings, needsClusterId: boolean): string[] {
     canUseDynamicQuorum(settings) &&
       "The quorum is static, because the cluster may already be running. For a new cluster, set coordination.quorum=dynamic, " +
         "so that you can change the number of controllers and replace a lost volume.",
+    settings.repair.enabled === true &&
+      "repair.enabled has no effect on manifests. To restore deleted and edited objects, use Flux or Argo CD's selfHeal.",
     choices.length > 0 &&
       `The pods are rendered as for a running cluster, so that none restarts. For a new cluster, set ${choices.join(", ")}.`,
   ].filter((note) => note !== false);

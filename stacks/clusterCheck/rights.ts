@@ -5,6 +5,7 @@
 import type { V1PolicyRule } from "@kubernetes/client-node";
 import { certManager } from "../../components/certificates/index.ts";
 import type { Settings } from "../../components/settings.ts";
+import { apiGroupOfKind, RBAC_GROUP, resourceOfKind } from "../../components/shared/api/resources.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
 import {
   type KubernetesKind,
@@ -13,8 +14,6 @@ import {
   type NamespaceSpec,
 } from "../../components/shared/objects.ts";
 import { componentSpecsForSettings } from "../contents.ts";
-
-export const RBAC_GROUP = "rbac.authorization.k8s.io";
 
 /** A question for the API server's authorizer. */
 export interface Access {
@@ -39,19 +38,6 @@ export interface Right extends Access {
   /** Set if only the installation of cert-manager needs the right. */
   readonly isForCertManager?: true;
 }
-
-const GROUP_BY_KIND: Readonly<Partial<Record<KubernetesKind, string>>> = {
-  Deployment: "apps",
-  StatefulSet: "apps",
-  Job: "batch",
-  CronJob: "batch",
-  PodDisruptionBudget: "policy",
-  NetworkPolicy: "networking.k8s.io",
-  Role: RBAC_GROUP,
-  RoleBinding: RBAC_GROUP,
-  ClusterRole: RBAC_GROUP,
-  ClusterRoleBinding: RBAC_GROUP,
-};
 
 /** The provider uses server-side apply, which is a `patch` that also needs `create` if the object is new. */
 const APPLY_VERBS = ["get", "create", "patch"];
@@ -79,10 +65,6 @@ export const accessKey = ({ verb, group, resource, namespace }: Access): string 
   [verb, group, resource, namespace].join(" ");
 
 export const rightKey = (right: Right): string => `${accessKey(right)} ${right.purpose}`;
-
-export const apiGroupOfKind = (kind: KubernetesKind): string => GROUP_BY_KIND[kind] ?? "";
-
-export const resourceOfKind = (kind: string): string => `${kind.toLowerCase().replace(/y$/, "ie")}s`;
 
 /** Lists each right once for each purpose. */
 export function listRequiredRights(settings: Settings): Right[] {

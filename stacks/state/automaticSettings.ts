@@ -1,6 +1,6 @@
 /**
- * Fills in the settings whose best value suits new stacks only, because it would restart the pods of a running stack or
- * keep them from returning to their volumes. Such a setting defaults to null. The first deployment chooses a value, and
+ * Fills in the settings whose best value suits new stacks only, because it would restart the pods of a running stack,
+ * keep them from returning to their volumes, or undo manual edits. Such a setting defaults to null. The first deployment chooses a value, and
  * later deployments keep that value unless the stack file specifies one.
  */
 
@@ -34,6 +34,7 @@ export type AutomaticSettings = {
   readonly podDefaults?: Settings["podDefaults"];
   readonly "namespace.podUser"?: Settings["namespace"]["podUser"];
   readonly "rackAwareness.strict"?: Settings["rackAwareness"]["strict"];
+  readonly "repair.enabled"?: Settings["repair"]["enabled"];
 } & { readonly [C in keyof typeof INHERITING_COMPONENTS as `${C}.storage.class`]?: string | null };
 
 /**
@@ -44,6 +45,7 @@ const MARKERS = {
   podDefaults: LATEST_POD_DEFAULTS,
   "namespace.podUser": "assigned",
   "rackAwareness.strict": true,
+  "repair.enabled": true,
 } as const satisfies AutomaticSettings;
 
 const readSetting = (settings: Settings, path: string): unknown => getAtPath(settings, path.split("."));
@@ -81,6 +83,7 @@ export function chooseAutomaticSettings(settings: Settings, { isOpenShift, zones
   return onlyUnset(settings, {
     ...(isOpenShift === true ? { "namespace.podUser": "assigned" } : {}),
     ...(settings.rackAwareness.enabled ? { "rackAwareness.strict": isStrict } : {}),
+    "repair.enabled": true,
     ...storageClasses(settings, () => settings.kafka.storage.class),
   });
 }
@@ -98,6 +101,7 @@ export function restoreAutomaticSettings(settings: Settings, markers: GeneratedV
   return onlyUnset(settings, {
     ...("namespace.podUser" in markers ? { "namespace.podUser": "assigned" } : {}),
     ...(settings.rackAwareness.enabled ? { "rackAwareness.strict": "rackAwareness.strict" in markers } : {}),
+    ...("repair.enabled" in markers ? { "repair.enabled": true } : {}),
     ...storageClasses(settings, recordedClass),
   });
 }

@@ -167,6 +167,10 @@ export async function readStackState(returnsOutputs: boolean): Promise<StackStat
   return { outputs, resources: isNew ? {} : await fetchStateResources(name) };
 }
 
+/** Includes the resources of an unfinished first deployment, which {@link readStackState} skips. */
+export const readAllResources = async ({ resources }: StackState): Promise<StateResources> =>
+  Object.keys(resources).length > 0 ? resources : fetchStateResources(qualifiedStackName());
+
 const qualifiedStackName = (): string => `${pulumi.getOrganization()}/${pulumi.getProject()}/${pulumi.getStack()}`;
 
 /** The location of a platform's resources in the state. */
@@ -252,10 +256,7 @@ export async function readCertManagerRelease(
   state: StackState,
   location: PlatformLocation,
 ): Promise<CertManagerRelease | undefined> {
-  // `readStackState` skips the resources of a stack without outputs, but an unfinished first deployment may have
-  // installed the release already.
-  const resources =
-    Object.keys(state.resources).length > 0 ? state.resources : await fetchStateResources(qualifiedStackName());
+  const resources = await readAllResources(state);
   const outputs = resources[resourceUrn(location, CERT_MANAGER_RELEASE_TYPE, "cert-manager-release-helm")]?.outputs;
   const [name, version] = ["name", "version"].map((key): unknown => pulumi.runtime.unwrapRpcSecret(outputs?.[key]));
   return typeof name === "string" && typeof version === "string" ? { name, version } : undefined;

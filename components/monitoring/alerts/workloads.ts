@@ -5,6 +5,7 @@
 import { BALANCE_CRONJOB_NAME } from "../../balance/settingsView.ts";
 import { connectorRestartsName } from "../../connect/autoRestart.ts";
 import { FAILOVER_CRON_JOB_NAMES } from "../../mirrorMaker/names.ts";
+import { REPAIR_NAME } from "../../repair/names.ts";
 import { certificateRestartCronJobName } from "../../rollout/job/renewals/restarts.ts";
 import { SCHEMAS_DRIFT_CRON_JOB } from "../../schemaRegistry/resolve.ts";
 import { SHARED_SERVICES } from "../../shared/services.ts";
@@ -22,6 +23,7 @@ const watchedDeployments = ({ names }: AlertSettingsView): string[] => [
 const watchedCronJobs = ({ names }: AlertSettingsView): string[] => [
   certificateRestartCronJobName(names.brokers),
   BALANCE_CRONJOB_NAME,
+  REPAIR_NAME,
   SCHEMAS_DRIFT_CRON_JOB,
   FAILOVER_CRON_JOB_NAMES.status,
 ];

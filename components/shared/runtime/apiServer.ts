@@ -18,6 +18,8 @@ export interface ApiObjectRef {
   readonly query?: Readonly<Record<string, string>>;
   /** Whether to fetch only metadata such as names and labels, which keeps the response small even for large objects. */
   readonly metadataOnly?: boolean;
+  /** Whether a PATCH is a server-side apply. By default it is a merge patch. */
+  readonly isApply?: boolean;
 }
 
 export interface ApiServerResponse<T> {
@@ -61,7 +63,7 @@ export function createInClusterApiClient(env: NodeJS.ProcessEnv, tokenDir = API_
     ref: ApiObjectRef,
     body?: unknown,
   ): Promise<ApiServerResponse<T>> => {
-    const contentType = CONTENT_TYPE_BY_METHOD[method];
+    const contentType = ref.isApply ? "application/apply-patch+yaml" : CONTENT_TYPE_BY_METHOD[method];
     const payload = body === undefined ? undefined : JSON.stringify(body);
     const { url, ...options } = buildApiServerRequest(env, tokenDir, objectPath(ref, namespace), {
       accept: ref.metadataOnly === true ? METADATA_ONLY_ACCEPT : "application/json",

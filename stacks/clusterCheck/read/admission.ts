@@ -3,10 +3,10 @@
  * policies look only at workloads, and others, such as Pod Security and OpenShift's constraints, only at pods.
  */
 import type { V1Namespace, V1Pod } from "@kubernetes/client-node";
+import { apiGroupOfKind, resourceOfKind } from "../../../components/shared/api/resources.ts";
 import type { AdmissionFacts, DryRunFacts } from "../facts.ts";
 import type { ClusterNeeds, WorkloadChange } from "../needs.ts";
 import { refusalCause, UNUSABLE_SCC } from "../refusals.ts";
-import { apiGroupOfKind, resourceOfKind } from "../rights.ts";
 import type { PodJson, Workload } from "../workloads.ts";
 import { DRY_RUN, type DryRunTarget, FALLBACK_NAMESPACE, sendDryRun } from "./dryRun.ts";
 import { type AccessReview, AUTHORIZATION_API } from "./permissions.ts";

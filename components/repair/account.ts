@@ -1,0 +1,78 @@
+/** Builds the repair's account. Apart from creating Events, it has permissions only for objects with given names. */
+import type { types } from "@pulumi/kubernetes";
+import { groupBy } from "../../kafka/values/lists.ts";
+import type { PlatformContext } from "../context.ts";
+import { rbacRoleObjects, serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
+import type { PlatformObject } from "../shared/objects.ts";
+import { PAUSE_CONFIG_MAP_NAME, REPAIR_NAME } from "./names.ts";
+import { isApplied, type RepairTarget } from "./targets.ts";
+
+type PolicyRule = types.input.rbac.v1.PolicyRule;
+
+const coreRule = (resource: string, resourceNames: readonly string[], verbs: string[]): PolicyRule[] =>
+  // A rule without resource names would apply to all objects.
+  resourceNames.length === 0
+    ? []
+    : [{ apiGroups: [""], resources: [resource], resourceNames: [...resourceNames], verbs }];
+
+/** Server-side apply is a `patch` that also needs `create` for a new object. Unlike a POST, it can be limited by name. */
+const verbsOf = ({ policy }: RepairTarget): string[] => [
+  "get",
+  ...(policy.ifMissing === "create" ? ["create"] : []),
+  ...(isApplied(policy) ? ["patch"] : []),
+];
+
+function rulesFor(targets: readonly RepairTarget[]): PolicyRule[] {
+  const groups = groupBy(targets, (target) => {
+    const { api, plural } = target.address;
+    return [api === "api/v1" ? "" : api.split("/")[1], plural, ...verbsOf(target)].join(" ");
+  });
+  const claims = targets.flatMap(({ policy }) => policy.claims ?? []);
+  return [
+    ...[...groups].map(([key, alike]) => {
+      const [group = "", plural = "", ...verbs] = key.split(" ");
+      return {
+        apiGroups: [group],
+        resources: [plural],
+        resourceNames: alike.map(({ address }) => address.name),
+        verbs,
+      };
+    }),
+    ...coreRule("persistentvolumeclaims", claims, ["get"]),
+    { apiGroups: [""], resources: ["events"], verbs: ["create"] },
+  ];
+}
+
+export function repairAccountObjects(
+  { stack, imagePullSecrets, ...context }: PlatformContext,
+  targets: readonly RepairTarget[],
+  listSecrets: readonly string[],
+): PlatformObject[] {
+  const labels = context.labels("kafka-agent");
+  const home = stack.namespace.name;
+  const byNamespace = groupBy(targets, ({ address }) => address.namespace);
+  return [
+    ...serviceAccountWithRoleObjects({ name: REPAIR_NAME, labels, imagePullSecrets }, [
+      ...coreRule("secrets", listSecrets, ["get"]),
+      ...coreRule("configmaps", [PAUSE_CONFIG_MAP_NAME], ["get"]),
+      ...coreRule("configmaps", [REPAIR_NAME], ["get", "create", "patch"]),
+      ...rulesFor(byNamespace.get(home) ?? []),
+    ]),
+    ...[...byNamespace]
+      .filter(([namespace]) => namespace !== home)
+      .flatMap(([namespace, there]) =>
+        rbacRoleObjects(
+          // Another platform may have the same client namespace, but its objects there have another prefix.
+          {
+            name: `${stack.names.client}-restorer`,
+            labels,
+            account: REPAIR_NAME,
+            accountIn: home,
+            namespace,
+            prefix: `${namespace}-`,
+          },
+          rulesFor(there),
+        ),
+      ),
+  ];
+}

@@ -1,0 +1,116 @@
+/**
+ * Produces the list from which the repair restores objects. The manifests are recorded as they are sent to the engine,
+ * so that the list includes what the program's transformations have added.
+ */
+import * as pulumi from "@pulumi/pulumi";
+import { gzipSync } from "fflate";
+import { LIST_FORMAT, type Manifest, type ObjectList } from "../components/repair/job/objectList.ts";
+import { listPartDeferredKey } from "../components/repair/objects.ts";
+import { isApplied, type RepairTarget } from "../components/repair/targets.ts";
+import { resolveDeferredValues, type StringInput } from "../components/shared/deferred.ts";
+import { formatBytes } from "../kafka/values/units.ts";
+
+/** A Secret holds 1 MiB. */
+const PART_BYTES = 1_000_000;
+/** The repair's pod keeps the whole list in memory. */
+const MAX_LIST_BYTES = 40 * 2 ** 20;
+/** What certificates and passwords add to a Secret. After compression, only the passwords take much space. */
+const SECRET_BYTES = { plain: 6_000, compressed: 1_000 } as const;
+
+/** fflate's output is the same on every machine, whereas a different zlib would make a preview show a change. */
+const compress = (text: string): Buffer => Buffer.from(gzipSync(Buffer.from(text), { mtime: 0 }));
+
+/**
+ * Returns the number of Secrets for the list. It is estimated, because a preview does not know the generated values.
+ * @throws RunError if the list is too long for the repair
+ */
+export function countObjectListParts(targets: readonly RepairTarget[]): number {
+  const text = JSON.stringify(
+    targets.map(({ address, policy, spec }) => [
+      address,
+      policy,
+      isApplied(policy) && resolveDeferredValues(spec, () => ""),
+    ]),
+  );
+  const secrets = targets.filter(({ address }) => address.kind === "Secret").length;
+  const bytes = Buffer.byteLength(text) + secrets * SECRET_BYTES.plain;
+  if (bytes > MAX_LIST_BYTES)
+    throw new pulumi.RunError(
+      `repair.enabled: found about ${formatBytes(bytes)} of objects, expected at most ${formatBytes(MAX_LIST_BYTES)}; set repair.enabled=false`,
+    );
+  if (bytes <= PART_BYTES) return 1;
+  return Math.ceil((1.5 * compress(text).length + secrets * SECRET_BYTES.compressed) / PART_BYTES);
+}
+
+export interface ObjectListRecorder {
+  /** It must be the last transformation. */
+  readonly record: pulumi.ResourceTransformation;
+  /** Returns the deferred values with the parts of the list. Call it after the targets have been registered. */
+  readonly finish: () => [key: string, value: StringInput][];
+}
+
+export function createObjectListRecorder(targets: readonly RepairTarget[], parts: number): ObjectListRecorder {
+  const kinds = new Set<unknown>(targets.map(({ address }) => address.kind));
+  const recorded: unknown[] = [];
+  return {
+    record: ({ props, opts }) => {
+      // A resource with an id is only read.
+      if (kinds.has(props["kind"]) && opts.id === undefined) recorded.push(props);
+      return undefined;
+    },
+    finish: () => {
+      const list = pulumi.secret(
+        resolveOutputs(recorded).apply((json) =>
+          compress(JSON.stringify(toObjectList(targets, JSON.parse(json) as Manifest[]))).toString("base64"),
+        ),
+      );
+      return Array.from({ length: parts }, (_, part) => [
+        listPartDeferredKey(part),
+        list.apply((whole) => slicePart(whole, part, parts)),
+      ]);
+    },
+  };
+}
+
+function slicePart(base64: string, part: number, parts: number): string {
+  const whole = Buffer.from(base64, "base64");
+  const size = Math.ceil(whole.length / parts);
+  return whole.subarray(part * size, (part + 1) * size).toString("base64");
+}
+
+function toObjectList(targets: readonly RepairTarget[], manifests: readonly Manifest[]): ObjectList {
+  const byKey = new Map(
+    manifests.map((manifest) => [
+      [manifest.kind, manifest.metadata.namespace, manifest.metadata.name].join(),
+      manifest,
+    ]),
+  );
+  const objects = targets.map(({ address, policy }) => {
+    const manifest = isApplied(policy) ? byKey.get([address.kind, address.namespace, address.name].join()) : undefined;
+    return { ...address, ...policy, ...(manifest && { manifest }) };
+  });
+  return { format: LIST_FORMAT, objects };
+}
+
+/**
+ * Returns a value as JSON, with its Outputs resolved and without nulls, which the provider drops too. `pulumi.output`
+ * would create promises for every nested field, which takes seconds in a large stack.
+ */
+function resolveOutputs(value: unknown): pulumi.Output<string> {
+  const outputs = new Set<pulumi.Output<unknown>>();
+  const collect = (node: unknown): void => {
+    if (pulumi.Output.isInstance(node)) outputs.add(node);
+    else if (typeof node === "object" && node !== null) Object.values(node).forEach(collect);
+  };
+  collect(value);
+  return pulumi.all([...outputs]).apply((results) => {
+    const resolved = new Map([...outputs].map((output, index) => [output, results[index]]));
+    const substitute = (node: unknown): unknown => {
+      const plain = pulumi.Output.isInstance(node) ? resolved.get(node) : node;
+      if (Array.isArray(plain)) return plain.map(substitute);
+      if (typeof plain !== "object" || plain === null) return plain ?? undefined;
+      return Object.fromEntries(Object.entries(plain).map(([key, child]) => [key, substitute(child)]));
+    };
+    return JSON.stringify(substitute(value));
+  });
+}
