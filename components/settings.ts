@@ -29,10 +29,15 @@ interface CrossSectionSettings {
   users: { items: Readonly<Record<string, UserSettings>> };
   /** This section is absent if the stack has no teams. */
   teams?: ResolvedTeamsSettings;
+  /** The entries that were removed from `allowUnsafe` because they have expired, if any. Only error messages use them. */
+  expiredOverrides?: ParsedSettings["allowUnsafe"];
 }
 
 /** Converts the settings to a plain object in which topics are keyed by name. */
-export function settingsToJsonObject(settings: Omit<Settings, "kubernetes">): JsonObject {
+export function settingsToJsonObject({
+  expiredOverrides: _notASetting,
+  ...settings
+}: Omit<Settings, "kubernetes">): JsonObject {
   const items = settings.topics.items.map(({ name, ...topic }) => [name, topic] as const);
   return { ...settings, topics: { ...settings.topics, items: Object.fromEntries(items) } };
 }

@@ -70,7 +70,7 @@ export async function findClusterProblems(
     const rule = CLUSTER_RULES.find(({ id }) => id === problem.rule);
     return rule === undefined ? problem : { ...problem, summary: rule.summary };
   });
-  return suggestRuleOverrides(remaining, settings.allowUnsafe, CLUSTER_RULES);
+  return suggestRuleOverrides(remaining, settings, CLUSTER_RULES);
 }
 
 function skippedCheckWarnings(input: ClusterRuleInput): ClusterProblem[] {

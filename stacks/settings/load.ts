@@ -17,6 +17,7 @@ import { buildSettingsLayers, isUserWrittenLayer, type SettingOverrides } from "
 import { layerNamesByPath, mergeSettingsLayers, type SettingsLayer } from "./merge.ts";
 import { hasRejectedPool, type ParsedLayers, parseSettingsLayers } from "./parse.ts";
 import { resolveSettings } from "./resolve.ts";
+import { withoutExpiredOverrides } from "./rules/allowUnsafe.ts";
 import { downgradeExistingErrors } from "./rules/existingErrors.ts";
 import { checkSettingsRules, type SettingsRule, type SettingsRuleContext, withParseSummary } from "./rules/index.ts";
 import type { TeamFileReader } from "./teams/files.ts";
@@ -67,7 +68,7 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
     parseSettingsLayers(buildSettingsLayers(stackFile, options.set)),
     options.teamFiles,
   );
-  const settings = deepFreeze(resolveSettings(parsed, declared));
+  const settings = deepFreeze(withoutExpiredOverrides(resolveSettings(parsed, declared), options.today));
   let applied: Settings | undefined;
   const running = () => (applied ??= options.running?.(settings));
   const context = { parsed, today: options.today, running, ...layerLookups(layers) };

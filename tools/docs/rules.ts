@@ -144,7 +144,8 @@ in the stack. It turns the rule's errors into warnings, and hides any problem th
    \`\`\`
 
 3. Run \`${commandLine("up <stack>")}\`. The error now appears as a warning, together with your reason.
-4. If the override has an \`until\` date, remove the override after the deployment, because an expired override is an error.
+4. If the override has an \`until\` date, remove the override after the deployment. An expired override causes a warning, and its rule
+   applies again.
 
 \`until\` is the last day, in UTC, on which the override applies. It is required for change rules, for \`preflight\` and for
 \`log-level-outside-kafka\`, and optional for all other rules.

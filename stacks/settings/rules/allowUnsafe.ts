@@ -5,7 +5,8 @@
 
 import type { SettingsRule } from "../../../components/rule.ts";
 import type { ParsedSettings } from "../../../components/schema.ts";
-import type { SettingsProblem } from "../../../components/shared/settings/problem.ts";
+import type { Settings } from "../../../components/settings.ts";
+import { problemSentence, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import type { DeepReadonly } from "../../../components/shared/settings/section.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 
@@ -29,6 +30,16 @@ export interface OverridableRule extends Pick<SettingsRule, "id" | "overridable"
    * state.
    */
   readonly expires?: boolean;
+}
+
+const isExpired = ({ until }: DeepReadonly<Override>, today: string): boolean => until !== undefined && until < today;
+
+/** Removes the expired entries from `allowUnsafe`, so that the rules and Jobs that read it need not know the date. */
+export function withoutExpiredOverrides(settings: Settings, today: string): Settings {
+  const expiredOverrides = settings.allowUnsafe.filter((override) => isExpired(override, today));
+  if (expiredOverrides.length === 0) return settings;
+  const allowUnsafe = settings.allowUnsafe.filter((override) => !isExpired(override, today));
+  return { ...settings, allowUnsafe, expiredOverrides };
 }
 
 /**
@@ -61,26 +72,33 @@ export function applyRuleOverrides(
 }
 
 /**
- * Adds the value of `allowUnsafe` that would override it to each error of an overridable rule.
- * @param overrides the stack's current entries, which are kept
+ * Adds the value of `allowUnsafe` that would override it to each error of an overridable rule. That value keeps the
+ * stack's current entries. If an override of the rule has expired, the error says so.
  * @param today the date as `YYYY-MM-DD`, from which an expiry date is calculated
  */
 export function suggestRuleOverrides(
   problems: readonly SettingsProblem[],
-  overrides: readonly DeepReadonly<Override>[],
+  { allowUnsafe, expiredOverrides = [] }: Pick<Settings, "allowUnsafe" | "expiredOverrides">,
   rules: readonly OverridableRule[],
   today = new Date().toISOString().slice(0, 10),
 ): SettingsProblem[] {
   // Tomorrow rather than today, because dates are in UTC, where today may be almost over.
   const tomorrow = new Date(Date.parse(today) + DAY_MS).toISOString().slice(0, 10);
   // If the local cluster's entry were pasted into the stack file, it would also apply to a real cluster.
-  const kept = overrides.filter(({ reason }) => reason !== LOCAL_CLUSTER_OVERRIDE.reason);
+  const kept = allowUnsafe.filter(({ reason }) => reason !== LOCAL_CLUSTER_OVERRIDE.reason);
   return problems.map((problem) => {
     const rule = rules.find(({ id }) => id === problem.rule);
     if (problem.severity !== "error" || !rule?.overridable) return problem;
     const entry = { rule: rule.id, reason: "accepted risk", ...(rule.expires === true ? { until: tomorrow } : {}) };
     const entries = [...kept.filter((override) => override.rule !== rule.id), entry];
-    return { ...problem, override: { key: "allowUnsafe", entries } };
+    const expiry = expiredOverrides.find((override) => override.rule === rule.id)?.until;
+    return {
+      ...problem,
+      ...(expiry === undefined
+        ? {}
+        : { message: `${problemSentence(problem)} Your override of this rule expired on ${expiry}.` }),
+      override: { key: "allowUnsafe", entries },
+    };
   });
 }
 
@@ -135,8 +153,9 @@ function validateOverride(
   if (until === undefined || until >= today) return undefined;
   return {
     rule: "allow-unsafe-expired",
-    severity: "error",
-    message: `The override of ${id} expired on ${until}.`,
+    // A date must not stop an unattended stack. If the stack still breaks the rule, that rule refuses the deployment.
+    severity: "warning",
+    message: `The override of ${id} expired on ${until}, so the rule applies again.`,
     path: `${path}.until`,
     found: until,
     expected: `${today} or later`,

@@ -85,7 +85,7 @@ export function enforceChangeRules(
     next.allowUnsafe,
   );
   if (problems.every(({ severity }) => severity === "warning")) return problems;
-  throw new SettingsError(suggestRuleOverrides(problems, next.allowUnsafe, CHANGE_RULES, today), "with the change");
+  throw new SettingsError(suggestRuleOverrides(problems, next, CHANGE_RULES, today), "with the change");
 }
 
 const RULES_AFTER_INTERRUPTION: readonly ChangeRule[] = CHANGE_RULES.filter((rule) => !rule.ignoresInterrupted).map(
