@@ -105,6 +105,7 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
     annotations: { "pulumi.com/skipAwait": "true" },
     body: {
       spec: {
+        type: "ClusterIP",
         selector: podSelector,
         ports: [{ name: "rest", port: CONNECT_REST_PORT, targetPort: CONNECT_REST_PORT }],
       },

@@ -64,7 +64,11 @@ export const httpServiceObjects = (
     labels,
     annotations: SKIP_AWAIT_ANNOTATION,
     body: {
-      spec: { selector: platformPodSelector(appSelector(app)), ports: [{ name: "http", port, targetPort: port }] },
+      spec: {
+        type: "ClusterIP",
+        selector: platformPodSelector(appSelector(app)),
+        ports: [{ name: "http", port, targetPort: port }],
+      },
     },
   }));
 

@@ -13,15 +13,16 @@ export const NEVER_SCHEDULE = "0 0 31 2 *";
 
 /**
  * Returns the spec of a CronJob.
- * @param suspend whether its Jobs are only started manually; defaults to false
+ * @param suspend whether its Jobs are only started manually
  */
-export const cronJobSpec = (schedule: string, job: ReturnType<typeof oneShotJobSpec>, suspend?: boolean) =>
+export const cronJobSpec = (schedule: string, job: ReturnType<typeof oneShotJobSpec>, suspend = false) =>
   ({
     schedule,
     // Set the time zone explicitly. Otherwise the schedule would follow the time zone of kube-controller-manager, which
     // differs between clusters.
     timeZone: "Etc/UTC",
-    ...(suspend === undefined ? {} : { suspend }),
+    // A refresh and the repair resume a suspended CronJob only if the field is stated.
+    suspend,
     concurrencyPolicy: "Forbid",
     startingDeadlineSeconds: 3600,
     successfulJobsHistoryLimit: 1,

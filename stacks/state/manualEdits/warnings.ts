@@ -25,7 +25,10 @@ function describeEffect(conflict: FieldConflict, outcome: ManualChangeOutcome): 
   if (outcome === "drained") return "this deployment drains the extra nodes and then removes them";
   const pods =
     outcome === "deferred" ? `, ${KEEPS_PODS} until you run ${RESTART_OUTDATED_COMMAND}` : ", which restarts its pods";
-  const effect = `${undoVerb(conflict)} the field${isInPodTemplate(conflict) ? pods : ""}`;
+  const isResumed = conflict.path === "spec.suspend" && conflict.wanted === false;
+  const effect = isResumed
+    ? "resumes the CronJob"
+    : `${undoVerb(conflict)} the field${isInPodTemplate(conflict) ? pods : ""}`;
   if (outcome === "restarted" && isInPodTemplate(conflict)) return `this deployment ${undoVerb(conflict)} the field`;
   // A refresh compares only the fields that the program specifies.
   return conflict.wanted === undefined
