@@ -99,6 +99,11 @@ describe("the work of the restart Jobs", () => {
     assert.equal(plan(deployed(OLD), OLD, brokers(OLD, [NEW, NEW, NEW])).restart, "none");
   });
 
+  it("restarts no pod when a refresh undoes a manual edit of the template", () => {
+    assert.equal(plan(deployed(OLD), OLD, brokers(NEW, [OLD, OLD, OLD])).restart, "none");
+    assert.equal(plan(deployed(OLD), OLD, brokers(NEW, [OLD, OLD, NEW])).restart, "none");
+  });
+
   it("continues an interrupted restart until all pods have the template and are Ready", () => {
     assert.equal(plan(interrupted(), NEW).restart, "changed");
     for (const live of [
