@@ -8,6 +8,7 @@ import { LIST_FORMAT, type Manifest, type ObjectList } from "../components/repai
 import { listPartDeferredKey } from "../components/repair/objects.ts";
 import { isApplied, type RepairTarget } from "../components/repair/targets.ts";
 import { resolveDeferredValues, type StringInput } from "../components/shared/deferred.ts";
+import { shortDigest } from "../components/shared/digest.ts";
 import { formatBytes } from "../kafka/values/units.ts";
 
 /** A Secret holds 1 MiB. */
@@ -21,10 +22,11 @@ const SECRET_BYTES = { plain: 6_000, compressed: 1_000 } as const;
 const compress = (text: string): Buffer => Buffer.from(gzipSync(Buffer.from(text), { mtime: 0 }));
 
 /**
- * Returns the number of Secrets for the list. It is estimated, because a preview does not know the generated values.
+ * Returns a digest of the list and the number of Secrets for it. Both are derived without the generated values, because
+ * a preview does not know them.
  * @throws RunError if the list is too long for the repair
  */
-export function countObjectListParts(targets: readonly RepairTarget[]): number {
+export function outlineObjectList(targets: readonly RepairTarget[]): { digest: string; parts: number } {
   const text = JSON.stringify(
     targets.map(({ address, policy, spec }) => [
       address,
@@ -38,8 +40,8 @@ export function countObjectListParts(targets: readonly RepairTarget[]): number {
     throw new pulumi.RunError(
       `repair.enabled: found about ${formatBytes(bytes)} of objects, expected at most ${formatBytes(MAX_LIST_BYTES)}; set repair.enabled=false`,
     );
-  if (bytes <= PART_BYTES) return 1;
-  return Math.ceil((1.5 * compress(text).length + secrets * SECRET_BYTES.compressed) / PART_BYTES);
+  const stored = bytes <= PART_BYTES ? bytes : 1.5 * compress(text).length + secrets * SECRET_BYTES.compressed;
+  return { digest: shortDigest(text), parts: Math.ceil(stored / PART_BYTES) };
 }
 
 export interface ObjectListRecorder {
@@ -60,7 +62,7 @@ export function createObjectListRecorder(targets: readonly RepairTarget[], parts
     },
     finish: () => {
       const list = pulumi.secret(
-        resolveOutputs(recorded).apply((json) =>
+        resolveOutputs([...recorded]).apply((json) =>
           compress(JSON.stringify(toObjectList(targets, JSON.parse(json) as Manifest[]))).toString("base64"),
         ),
       );

@@ -45,6 +45,9 @@ clouds/productionStack:
   class: rotation
   folders: [stacks/clusterCheck, stacks/presets, components/shared]
   last: {passed: 4, seconds: 164, date: 2026-12-31, commit: 0dbe782d}
+clouds/repair:
+  class: rotation
+  folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/nodeSet.ts, components/shared/statefulSets.ts]
@@ -366,6 +369,9 @@ endurance/lostSchemas:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
   last: {passed: 1, seconds: 266, date: 2026-12-29, commit: "07a916bd"}
+endurance/maintenanceWindow:
+  class: rotation
+  folders: [components/maintenance, stacks/maintenance]
 endurance/manyTeams:
   class: rotation
   folders: [components/teams]
@@ -397,6 +403,9 @@ endurance/oneBroker:
   class: rotation
   folders: [components/brokers]
   last: {passed: 6, seconds: 100, date: 2026-12-31, commit: 3b401650}
+endurance/operatorCalls:
+  class: rotation
+  folders: [deploy/gitops]
 endurance/passwords:
   class: rotation
   folders: [components/users]
@@ -492,6 +501,9 @@ endurance/restartOrder:
   class: rotation
   folders: [components/rollout/job/restart, deploy/status, stacks/state/podWork.ts]
   last: {passed: 2, seconds: 231, date: 2026-12-31, commit: 1a194681}
+endurance/restoreObjects:
+  class: rotation
+  folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
 endurance/revokedIdentities:
   class: rotation
   folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]

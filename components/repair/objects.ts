@@ -1,8 +1,7 @@
 /** Builds the marker that begins a deployment, and the list and the CronJob that end it. */
 import type { PlatformContext } from "../context.ts";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
-import { deferred } from "../shared/deferred.ts";
-import { shortDigest } from "../shared/digest.ts";
+import { combineDeferredStrings, deferred, type StringInput } from "../shared/deferred.ts";
 import { agentPodSpec } from "../shared/jobs/agentPod.ts";
 import { apiOnlyAgentRuntime } from "../shared/jobs/apiAccount.ts";
 import { oneShotJobSpec } from "../shared/jobs/contentJob.ts";
@@ -22,9 +21,9 @@ const JOB_OVERHEAD_MS = 240_000;
 /** The key of the deferred value with one part of the list, in base64. stacks/objectList.ts provides the values. */
 export const listPartDeferredKey = (part: number): string => `object list ${part}`;
 
-/** The revision differs whenever the settings or the release do, and after an interrupted deployment. */
-const revisionOf = ({ settingsDigest, programs, rollout }: PlatformContext): string =>
-  shortDigest([settingsDigest(), programs.agent.digest, rollout.number]);
+/** The key of the deferred value that differs between deployments. It depends on all objects, so no component knows it. */
+export const REVISION_DEFERRED_KEY = "deployment revision";
+const revision = deferred(REVISION_DEFERRED_KEY);
 
 export const deploymentMarkerObjects = (context: PlatformContext): PlatformObject[] => [
   {
@@ -32,7 +31,7 @@ export const deploymentMarkerObjects = (context: PlatformContext): PlatformObjec
     id: "marker",
     name: DEPLOYMENT_MARKER_NAME,
     labels: context.labels("kafka-agent"),
-    body: { data: { [REVISION_KEY]: revisionOf(context) } },
+    body: { data: { [REVISION_KEY]: revision } },
   },
 ];
 
@@ -43,7 +42,7 @@ export function repairObjects(context: PlatformContext, earlier: readonly Compon
   const account = repairAccountObjects(context, listRepairTargets(stack, earlier), parts.map(listSecretName));
   const listSecret = (
     part: number,
-    data: Readonly<Record<string, string>>,
+    data: Readonly<Record<string, StringInput>>,
     after: readonly PlatformObject[],
   ): PlatformObject => ({
     kind: "Secret",
@@ -66,7 +65,7 @@ export function repairObjects(context: PlatformContext, earlier: readonly Compon
     // The repair acts on the list as soon as this Secret has the revision of the marker.
     listSecret(
       0,
-      { [REVISION_KEY]: btoa(revisionOf(context)), [PARTS_KEY]: btoa(String(parts.length)) },
+      { [REVISION_KEY]: combineDeferredStrings([revision], btoa), [PARTS_KEY]: btoa(String(parts.length)) },
       prerequisites,
     ),
     // `destroy` deletes in the opposite order, so the CronJob is gone before any object that it would restore.

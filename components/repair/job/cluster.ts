@@ -1,5 +1,6 @@
 /** The requests that the repair sends to the API server. */
 import { gunzipSync } from "node:zlib";
+import { HOUR_MS } from "../../../kafka/values/units.ts";
 import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../shared/runtime/apiServer.ts";
 import {
   DEPLOYMENT_MARKER_NAME,
@@ -31,6 +32,7 @@ import {
 
 export type DataObject = LiveObject & { readonly data?: Readonly<Record<string, string>> };
 
+const MAX_DEPLOYMENT_HOURS = 6;
 /** Kubernetes rejects an Event with a longer message. */
 const MAX_EVENT_MESSAGE_LENGTH = 1024;
 
@@ -114,14 +116,22 @@ export async function readListedObjects(api: ApiServerClient, { secret }: ListHe
   );
 }
 
-/** Returns why the repair must not write now, or undefined if it may. */
+/**
+ * Returns why the repair must not write now, or undefined if it may.
+ * @throws Error if a deployment has been unfinished for so long that somebody must be alerted
+ */
 export async function findReasonToWait(api: ApiServerClient, { revision }: ListHead): Promise<string | undefined> {
   const [pause, marker] = await Promise.all(
     [PAUSE_CONFIG_MAP_NAME, DEPLOYMENT_MARKER_NAME].map((name) => readObject(api, coreAddress(api, "ConfigMap", name))),
   );
   if (pause !== undefined) return `the stack is paused (${pause.data?.[PAUSE_REASON_KEY] ?? "no reason was given"})`;
   // A missing marker is in the list like any other object.
-  return (marker?.data?.[REVISION_KEY] ?? revision) === revision ? undefined : "a deployment has not finished";
+  if ((marker?.data?.[REVISION_KEY] ?? revision) === revision) return undefined;
+  const begun = Math.max(...(marker?.metadata.managedFields ?? []).map(({ time = "" }) => Date.parse(time) || 0));
+  if (Date.now() - begun < MAX_DEPLOYMENT_HOURS * HOUR_MS) return "a deployment has not finished";
+  throw new Error(
+    `Nothing has been repaired for more than ${MAX_DEPLOYMENT_HOURS} hours, because a deployment has not finished. Unless it is still running, run \`up --refresh\`.`,
+  );
 }
 
 export async function recordEvent(api: ApiServerClient, object: LiveObject, repair: Repair): Promise<void> {

@@ -6,6 +6,7 @@ import type { Manifest } from "./objectList.ts";
 export interface ManagedFields {
   readonly manager: string;
   readonly operation?: string;
+  readonly time?: string;
   readonly subresource?: string;
   readonly fieldsV1?: JsonObject;
 }
@@ -76,9 +77,9 @@ function select(parent: unknown, key: string): unknown {
 
 /** Returns the manifest with the running values of the fields that the repair must leave alone. */
 export function withKeptFields(manifest: Manifest, live: LiveObject): Manifest {
-  // `kubectl scale` is a manual edit. Any other manager of the scale is an autoscaler, which would undo each repair.
+  // An autoscaler would undo each repair. The horizontal pod autoscaler is a part of kube-controller-manager.
   const isAutoscaled = managersOf(live).some(
-    ({ manager, subresource }) => subresource === "scale" && !manager.startsWith("kubectl"),
+    ({ manager, subresource }) => subresource === "scale" && /^kube-controller-manager$|^keda|autoscaler/.test(manager),
   );
   if (manifest.kind === "Deployment" && isAutoscaled)
     return { ...manifest, spec: { ...(manifest["spec"] as object), replicas: undefined } };

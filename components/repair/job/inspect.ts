@@ -2,6 +2,7 @@
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { FIELD_MANAGER_ANNOTATION, FIELD_MANAGER_PREFIX, findPulumiManager } from "../../shared/api/fieldManager.ts";
 import type { ApiServerClient } from "../../shared/runtime/apiServer.ts";
+import { getAtPath } from "../../shared/settings/path.ts";
 import { applyObject, readObject, replacePorts } from "./cluster.ts";
 import {
   correctPortNumbers,
@@ -56,7 +57,8 @@ async function inspectMissing(
       message: `${object} is missing, and so are its claims ${summarizeList(lost)}. It was not created again, because its pods would start without their data. Restore the claims, or see docs/runbooks/volumes.md.`,
     };
   const write = () => applyObject(api, listed, manifest, { fieldManager: fieldManagerOf(manifest) });
-  return { type: "repair", repair: { object, action: "created" }, write };
+  const isBalanced = getAtPath(manifest, ["spec", "type"]) === "LoadBalancer";
+  return { type: "repair", repair: { object, action: "created", ...(isBalanced && { hasNewAddress: true }) }, write };
 }
 
 async function findLostClaims(api: ApiServerClient, { namespace, claims = [] }: ListedObject): Promise<string[]> {
@@ -85,7 +87,14 @@ async function inspectExisting(
   if (fields.length === 0) return INTACT;
 
   const object = describeObject(listed);
-  if (overwritesOwnValue(live, result, fieldManager)) return { type: "newer", object };
+  if (overwritesOwnValue(live, result, fieldManager))
+    // The users of a client namespace can apply under any manager's name, and must not be able to stop the whole repair.
+    return listed.namespace === api.namespace
+      ? { type: "newer", object }
+      : {
+          type: "problem",
+          message: `${object} has other values from Pulumi than the last finished deployment listed. Run \`up --refresh\`.`,
+        };
   if (listed.ifEdited !== "restore")
     return {
       type: listed.ifEdited === "warn" ? "warning" : "problem",

@@ -11,6 +11,8 @@ export interface Repair {
   readonly action: "created" | "restored";
   /** The paths of the restored fields. Their values are never reported, because they may be secret. */
   readonly fields?: readonly string[];
+  /** Set for a Service that gets a new load balancer. */
+  readonly hasNewAddress?: true;
 }
 
 export interface RepairReport {
@@ -35,7 +37,7 @@ export const extendRepairReport = (earlier: RepairReport, run: RepairReport): Re
   warnings: run.warnings,
 });
 
-export const describeRepair = ({ object, action, fields = [] }: Repair): string =>
+export const describeRepair = ({ object, action, fields = [], hasNewAddress }: Repair): string =>
   action === "created"
-    ? `${object} was missing, and was created again.`
+    ? `${object} was missing, and was created again.${hasNewAddress ? " Its new load balancer may have another address, so check your DNS records." : ""}`
     : `${object} was edited, and was restored: ${fields.join(", ")}.`;

@@ -77,6 +77,8 @@ export class StackUnderTest {
   readonly core: CoreV1Api;
   readonly #options: deploy.EngineOptions & { readonly configFile: string };
   readonly #folder: string;
+  /** Earlier releases do not know the setting `repair`, and their stacks do not get the repair by themselves. */
+  #isFromRelease = false;
 
   private constructor(name: string, kubeconfigPath: string, env: Readonly<Record<string, string>>) {
     this.name = name;
@@ -118,10 +120,16 @@ export class StackUnderTest {
     return this.#options.configFile;
   }
 
-  /** Writes the stack file: {@link SMALL_STACK_SETTINGS} in this stack's namespace, merged with `change`. */
+  /**
+   * Writes the stack file: {@link SMALL_STACK_SETTINGS} in this stack's namespace, merged with `change`. The repair is
+   * off, because many tests delete and edit objects on purpose.
+   */
   configure(change: SettingsInput = {}): void {
     const settings = deepMergeSettings(
-      deepMergeSettings(SMALL_STACK_SETTINGS, { namespace: { name: this.namespace } }),
+      deepMergeSettings(SMALL_STACK_SETTINGS, {
+        namespace: { name: this.namespace },
+        ...(!this.#isFromRelease && { repair: { enabled: false } }),
+      }),
       change,
     );
     const config = Object.fromEntries(Object.entries(settings).map(([key, value]) => [`kafka-platform:${key}`, value]));
@@ -145,6 +153,7 @@ export class StackUnderTest {
 
   /** @param program the deploy library to use, by default the current version */
   up(change?: SettingsInput, options: deploy.UpOptions = {}, program = deploy): Promise<deploy.UpResult> {
+    this.#isFromRelease ||= program !== deploy;
     this.configure(change);
     return program.up(this.name, { ...this.#options, ...options });
   }

@@ -70,7 +70,7 @@ const NEW_ON_OPENSHIFT: GoldenStack = {
     () =>
       loadSettings(readStackFileSettings(PROJECT_ROOT, "prod"), {
         today: TODAY,
-        set: { podDefaults: 2, "namespace.podUser": "assigned" },
+        set: { podDefaults: 2, "namespace.podUser": "assigned", "repair.enabled": true },
       }).settings,
   ),
 };
