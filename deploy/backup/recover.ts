@@ -24,6 +24,7 @@ import { StackNotFoundError } from "../engine/errors.ts";
 import { withGracefulStop } from "../engine/gracefulStop.ts";
 import * as operations from "../engine/operations.ts";
 import { openStepDurationCache } from "../engine/stepTimes.ts";
+import { createCommandPause } from "../pause/commandPause.ts";
 import { startProgressDisplay } from "../progress/liveProgress.ts";
 import { disableComponentsInYaml } from "../start/omittedComponents.ts";
 import { runBackupCommandInPod } from "./backupPod.ts";
@@ -97,24 +98,27 @@ export async function recoverPlatform(
   const done = [...state.done];
   const warnings = [...(state.warnings ?? [])];
   let backupId = state.backup;
-  for (const step of remainingSteps) {
-    const since = Date.now();
-    const result = await runRecoveryStep(step, {
-      stack,
-      engine,
-      access,
-      namespace,
-      state,
-      say,
-      backup: backupId,
-      up,
-    });
-    backupId = result.backup;
-    warnings.push(...result.warnings);
-    done.push(describeRecoveryStep(step));
-    await writeRecoveryState(access, namespace, { ...state, done, backup: backupId, warnings });
-    say(`done in ${formatElapsed(since)}: ${describeRecoveryStep(step)}`);
-  }
+  // An unattended deployment would start the components that must wait for the restored offsets and records.
+  await createCommandPause({ stack, access, namespace, say }, "backup recover", engine.target).during(async () => {
+    for (const step of remainingSteps) {
+      const since = Date.now();
+      const result = await runRecoveryStep(step, {
+        stack,
+        engine,
+        access,
+        namespace,
+        state,
+        say,
+        backup: backupId,
+        up,
+      });
+      backupId = result.backup;
+      warnings.push(...result.warnings);
+      done.push(describeRecoveryStep(step));
+      await writeRecoveryState(access, namespace, { ...state, done, backup: backupId, warnings });
+      say(`done in ${formatElapsed(since)}: ${describeRecoveryStep(step)}`);
+    }
+  });
   await deleteRecoveryState(access, namespace);
   const failing = await findFailingComponents(stack, engine);
   for (const warning of warnings) say(warning);
@@ -239,7 +243,13 @@ async function deployWithout(
     const configFile = join(folder, `Pulumi.${basename(stack)}.yaml`);
     const { text } = decodeYamlBytes(readFileSync(requireStackFile(stack, engine.configFile)));
     if (without.length > 0) writeFileSync(configFile, disableComponentsInYaml(text, without));
-    const options = { ...engine, ...(without.length > 0 ? { configFile } : {}), refresh: true };
+    const options = {
+      ...engine,
+      ...(without.length > 0 ? { configFile } : {}),
+      refresh: true,
+      whilePaused: true,
+      now: true,
+    };
     await withGracefulStop((signal) => operations.up(stack, { ...options, signal, onEvent: progress.onEvent }));
   } finally {
     progress.stop();

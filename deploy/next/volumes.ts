@@ -23,6 +23,7 @@ import { type EngineOptions, requireStackFile } from "../engine/engine.ts";
 import { VolumeChangeRejectedError } from "../engine/errors.ts";
 import * as operations from "../engine/operations.ts";
 import type { OperationResult } from "../engine/results.ts";
+import { type CommandPause, createCommandPause } from "../pause/commandPause.ts";
 import { isRestartLine } from "../plan/podChanges.ts";
 import { withOverriddenSettings } from "../settingsOverrides.ts";
 import { findTemplateEditBlockers } from "./templateEdits.ts";
@@ -37,6 +38,7 @@ export interface VolumeReplacementContext extends UserPrompts {
   readonly applied: AppliedSettings;
   readonly settings: Settings;
   readonly cluster: VolumeReplacementClient;
+  readonly pause: CommandPause;
   /** Previews the stack file, overriding the rules that refuse volume changes. */
   readonly preview: () => Promise<Partial<Pick<OperationResult, "settingsPlan" | "restartPlan">>>;
   /** Refreshes and deploys the stack, with the same rule overrides. */
@@ -119,6 +121,13 @@ function formatVolumePlan(
   ].join("\n");
 }
 
+/** It asks first, because a dry run must end before anything changes. */
+async function endLeftOverPause({ pause, confirm }: VolumeReplacementContext): Promise<void> {
+  if (!(await pause.isLeftOver())) return;
+  await confirm("The migration has finished, but an interrupted run has left the stack paused. Resume it?");
+  await pause.end();
+}
+
 /**
  * Replaces the brokers' volumes.
  * @returns the claims that were due for replacement, or none if it followed an earlier command's Job
@@ -142,6 +151,7 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   if (await cluster.isRunning(replacing)) {
     say("A Job is already replacing the volumes. Following its log:");
     expectOutcome(await cluster.run(replacing), "done");
+    await endLeftOverPause(change);
     return [];
   }
 
@@ -155,7 +165,10 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   const plan = expectOutcome(await cluster.run({ ...wanted, action: "check" }), "planned");
   const set = await cluster.readSet();
   const isDue = plan.claims.length > 0 || changes.length > 0 || set === undefined;
-  if (!isDue) return [];
+  if (!isDue) {
+    await endLeftOverPause(change);
+    return [];
+  }
 
   const isOutdated = !claimTemplatesMatch(set?.spec?.volumeClaimTemplates ?? [], wanted);
   if (isOutdated && set) refuse(findTemplateEditBlockers(set, settings));
@@ -167,16 +180,19 @@ export async function replaceBrokerVolumes(change: VolumeReplacementContext): Pr
   if (restarts) say(["The deployment also restarts pods:", ...restartPlan].join("\n  "));
   if (plan.claims.length > 0) say(formatVolumePlan(plan, wanted));
   await change.confirm("Replace the brokers' volumes like this?");
-  if (isOutdated) await cluster.orphanPods();
-  if (deploys)
-    await change.up().catch((error: unknown) => {
-      say(`! No claim was deleted, but StatefulSet ${wanted.set} may be missing. Run the same command again soon.`);
-      throw error;
-    });
-  if (plan.claims.length > 0) {
-    say("If you press Ctrl-C, the Job keeps running. To follow it again, run the same command.");
-    expectOutcome(await cluster.run(replacing), "done");
-  }
+  // The repair would recreate the old StatefulSet, and a commit could restart brokers while one has an empty volume.
+  await change.pause.during(async () => {
+    if (isOutdated) await cluster.orphanPods();
+    if (deploys)
+      await change.up().catch((error: unknown) => {
+        say(`! No claim was deleted, but StatefulSet ${wanted.set} may be missing. Run the same command again soon.`);
+        throw error;
+      });
+    if (plan.claims.length > 0) {
+      say("If you press Ctrl-C, the Job keeps running. To follow it again, run the same command.");
+      expectOutcome(await cluster.run(replacing), "done");
+    }
+  });
   return plan.claims.map(({ name }) => name);
 }
 
@@ -204,14 +220,18 @@ export async function replaceStackVolumes(
     ...settings.allowUnsafe,
     ...OVERRIDDEN_RULES.map((rule) => ({ rule, reason: "next volumes", until })),
   ];
+  const target = { stack, access, namespace: applied.namespace.name, say: dialogue.say };
+  // The brokers must not be left without a StatefulSet until the next maintenance window.
+  const options = { ...engine, whilePaused: true, now: true };
   return withOverriddenSettings(stack, requireStackFile(stack, engine.configFile), { allowUnsafe }, (configFile) =>
     replaceBrokerVolumes({
       ...dialogue,
       applied,
       settings,
       cluster: createVolumeReplacementClient(access, { ...applied, kubernetes: settings.kubernetes }, dialogue.say),
-      preview: () => operations.preview(stack, { ...engine, configFile }),
-      up: () => up({ ...engine, configFile, refresh: true }),
+      pause: createCommandPause(target, "migrate volumes", engine.target),
+      preview: () => operations.preview(stack, { ...options, configFile }),
+      up: () => up({ ...options, configFile, refresh: true }),
     }),
   );
 }

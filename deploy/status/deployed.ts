@@ -23,6 +23,14 @@ export interface Deployment {
   readonly objects: readonly ObjectReference[];
   /** The names of the resources that a refresh has removed from the state, because their objects were missing. */
   readonly droppedResources: readonly string[];
+  readonly heldChanges?: HeldChanges | undefined;
+}
+
+/** The changes that the last deployment has held back for a maintenance window. */
+export interface HeldChanges {
+  readonly lines: readonly string[];
+  /** The time of that deployment, as an ISO timestamp. */
+  readonly heldAt: string | undefined;
 }
 
 export async function readDeployment(context: StatusContext, options: EngineOptions): Promise<Deployment> {
@@ -33,8 +41,10 @@ export async function readDeployment(context: StatusContext, options: EngineOpti
   const progress = determineProgress(state, history);
   const { resources = [] } = state;
   const droppedResources = progress === "finished" ? listDroppedResources(resources) : [];
-  const deployment = { progress, objects: listPlatformObjects(resources), droppedResources, changes: [] };
-  const { appliedShape } = stackOutputsOf(state);
+  const { appliedShape, pending } = stackOutputsOf(state);
+  const heldAt = history?.find(({ kind }) => kind === "update")?.endTime ?? state.manifest?.time;
+  const heldChanges = Array.isArray(pending) ? { lines: pending.map(String), heldAt } : undefined;
+  const deployment = { progress, objects: listPlatformObjects(resources), droppedResources, heldChanges, changes: [] };
   const values = parseAppliedOutput(appliedShape);
   if (values === undefined) return deployment;
   const applied = restoreAppliedSettings(values, settings);

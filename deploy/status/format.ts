@@ -1,4 +1,5 @@
 /** Formats the status for the terminal. The verdict comes last, so that it stays visible below a long table. */
+import { describeRepair } from "../../components/repair/job/report.ts";
 import { wrap } from "../../components/shared/settings/problem.ts";
 import { groupBy, sum } from "../../kafka/values/lists.ts";
 import { alignTableRows, pluralize, printable, summarizeList } from "../../kafka/values/messageText.ts";
@@ -23,6 +24,9 @@ type Style = Colors["danger"];
 /** With more nodes than this, the output would no longer fit on one screen. */
 const MAX_SINGLE_NODES = 12;
 
+const MAX_SHOWN_REPAIRS = 5;
+const RECENT_REPAIR_MS = 7 * DAY_MS;
+
 const DEPLOYMENT_TEXTS: Readonly<Record<DeploymentProgress, string>> = {
   finished: "finished",
   unfinished: "unfinished",
@@ -44,6 +48,8 @@ export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS,
     formatNodes(status, colors),
     formatSummary(status, colors),
     section("Under way", changes),
+    formatPending(status, colors),
+    section("Recent repairs", listRecentRepairs(status)),
     section("Not seen", notSeen, colors.warning),
     section("Warnings", warnings, colors.warning),
     [formatVerdict(status, colors), ...formatFindings(status.problems, colors, width)],
@@ -52,6 +58,16 @@ export function formatStatus(status: PlatformStatus, colors: Colors = NO_COLORS,
     .map((lines) => lines.join("\n"))
     .join("\n\n");
 }
+
+/** The lines are not wrapped, because their indentation shows which setting restarts which pods. */
+const formatPending = ({ pending }: PlatformStatus, { heading }: Colors): string[] =>
+  pending ? [heading("Pending"), ...pending.lines.map((line) => `  ${printable(line)}`)] : [];
+
+const listRecentRepairs = ({ repair, checkedAt }: PlatformStatus): StatusFinding[] =>
+  (repair?.recent ?? [])
+    .filter(({ time }) => Date.parse(checkedAt) - Date.parse(time) < RECENT_REPAIR_MS)
+    .slice(-MAX_SHOWN_REPAIRS)
+    .map((entry) => ({ message: `${formatInterval(entry.time, checkedAt)} ago: ${describeRepair(entry)}` }));
 
 /** A finding can quote a log or an error from the cluster. */
 const oneLine = (text: string): string => printable(text.replace(/[\t\n]+/g, " "));
@@ -173,6 +189,7 @@ function formatSummary(status: PlatformStatus, colors: Colors): string[] {
     ["Last backup", backups.length === 0 && hasSeen(/backups/) ? "none, backups are not enabled" : undefined],
     ["Components", components.map(({ name, ready, replicas }) => `${name} ${ready}/${replicas}`).join(", ")],
     ["Deployment", DEPLOYMENT_TEXTS[deployment]],
+    ["Repair", status.repair?.state],
     ["Under way", changes.length === 0 && hasSeenChanges ? "no changes" : undefined],
   ];
   return alignTableRows(rows.flatMap(([label, text]) => (text ? [[label, text]] : [])));

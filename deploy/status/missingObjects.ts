@@ -5,7 +5,7 @@ import { explainForbidden } from "../cluster/direct/permissions.ts";
 import { PLATFORM_SELECTOR } from "../cluster/network/certificates.ts";
 import type { StatusContext } from "./context.ts";
 import type { NeededKind, NeededObject } from "./neededObjects.ts";
-import type { CertificateStatus, StatusFinding } from "./report.ts";
+import type { PlatformStatus, StatusFinding } from "./report.ts";
 
 /** An object that cannot be listed is recorded as not seen, and does not count as missing. */
 export async function findMissingObjects(
@@ -54,12 +54,15 @@ async function findMissingInNamespace(
   return expected.filter((_, index) => !exists[index]);
 }
 
+type Circumstances = Pick<PlatformStatus, "certificates" | "repair" | "deployment">;
+
 export function describeMissingObjects(
   missing: readonly NeededObject[],
-  certificates: readonly CertificateStatus[],
+  circumstances: Circumstances,
   context: StatusContext,
 ): { readonly problems: StatusFinding[]; readonly warnings: StatusFinding[] } {
   const { command, kubectl } = context;
+  const { certificates } = circumstances;
   const describe = (objects: readonly NeededObject[], remedy: Omit<StatusFinding, "message">): StatusFinding[] =>
     objects.length === 0 ? [] : [{ message: formatMissing(objects, context), ...remedy }];
   // A Certificate has the name of the Secret that it fills.
@@ -77,10 +80,7 @@ export function describeMissingObjects(
     problems: [
       ...describe(
         missing.filter(({ isManaged, isCertain }) => isManaged && isCertain),
-        {
-          detail: "To recreate the stack's missing objects, run:",
-          command: command("up", "--refresh"),
-        },
+        suggestRecreation(circumstances, context),
       ),
       ...missing.filter(({ isManaged }) => !isManaged).flatMap((object) => describe([object], unmanagedRemedy(object))),
     ],
@@ -92,6 +92,26 @@ export function describeMissingObjects(
         command: command("preview", "--refresh"),
       },
     ),
+  };
+}
+
+function suggestRecreation(
+  { repair, deployment }: Circumstances,
+  { command }: StatusContext,
+): Omit<StatusFinding, "message"> {
+  // The repair does nothing until a deployment that has begun is finished.
+  const state = deployment === "running" || deployment === "unfinished" ? undefined : repair?.state;
+  if (state === "paused")
+    return {
+      detail: "The repair recreates no object while the stack is paused. When the work is finished, run:",
+      command: command("resume"),
+    };
+  return {
+    detail:
+      state === "on"
+        ? "The repair recreates most objects within two minutes. If an object is still missing then, run:"
+        : "To recreate the stack's missing objects, run:",
+    command: command("up", "--refresh"),
   };
 }
 

@@ -1,5 +1,7 @@
 /** The result of `status`, which `--json` prints unchanged. A field is absent if the stack lacks it or it was not seen. */
+import type { Repair } from "../../components/repair/job/report.ts";
 import type { CertificateCopy } from "../cluster/clientCertificates/copies.ts";
+import type { Pause } from "../pause/configMap.ts";
 
 export type NodeRole = "broker" | "controller" | "zookeeper";
 
@@ -129,6 +131,22 @@ export interface ChangeStatus extends StatusFinding {
   readonly kind: "restart" | "reassignment" | "job" | "procedure";
 }
 
+export interface RepairStatus {
+  /** `unknown` means that the CronJob or the pause could not be read. */
+  readonly state: "on" | "paused" | "suspended" | "unknown";
+  /** The most recent repairs, oldest first. */
+  readonly recent: readonly Repair[];
+}
+
+export interface PendingStatus {
+  /** The stack output `pending`, whose first line tells which window the last deployment expected. */
+  readonly lines: readonly string[];
+  /** `missed` means that a window has opened and closed since the last deployment, and `none` that the stack file has no windows. */
+  readonly window: "ahead" | "open" | "missed" | "none";
+  /** The start of the next window, unless a deployment would apply the changes now. */
+  readonly nextWindowAt?: string | undefined;
+}
+
 export interface UnseenPart {
   readonly what: string;
   readonly reason: string;
@@ -163,6 +181,10 @@ export interface PlatformStatus {
   readonly backups: readonly BackupStatus[];
   readonly components: readonly ComponentStatus[];
   readonly changes: readonly ChangeStatus[];
+  readonly pause?: Pause | undefined;
+  readonly repair?: RepairStatus | undefined;
+  /** The changes that wait for a maintenance window. */
+  readonly pending?: PendingStatus | undefined;
   /** The reasons why the platform is unhealthy. */
   readonly problems: readonly StatusFinding[];
   readonly warnings: readonly StatusFinding[];

@@ -20,7 +20,9 @@ import { describeMissingObjects, findMissingObjects } from "./missingObjects.ts"
 import { listNeededObjects, type NeededObject } from "./neededObjects.ts";
 import { listMissingNodes, readNodes, ZONES } from "./nodes.ts";
 import { countReplicas, summarizePartitions } from "./partitions.ts";
+import { findDueDeployment, summarizePending } from "./pending.ts";
 import { readZooKeeperQuorum, withMissingMembers } from "./quorum.ts";
+import { findRepairWarnings, readRepairView, summarizeRepair } from "./repair.ts";
 import type { ChangeStatus, NodeStatus, PlatformStatus, StatusFinding, ThrottlingStatus } from "./report.ts";
 import { describeOutdatedPods } from "./restarts.ts";
 import { readSecretCertificates } from "./secretCertificates.ts";
@@ -58,16 +60,25 @@ export async function collectStatus(
     const existing = await readNodes(context, pods);
     return { existing, ensemble: await readZooKeeperQuorum(context, sortNodes(existing)) };
   };
-  const [workloads, { existing, ensemble }, kafka, secretCertificates, listeners, { copies, errors }, [state]] =
-    await Promise.all([
-      readWorkloads(context, pods),
-      readServers(),
-      readKafka(context),
-      readSecretCertificates(context, pods),
-      findUnusableListenerSecrets(context, pods),
-      readCertificateCopies(context.kubernetes, context.settings),
-      readingState,
-    ]);
+  const [
+    workloads,
+    { existing, ensemble },
+    kafka,
+    secretCertificates,
+    listeners,
+    { copies, errors },
+    repairView,
+    [state],
+  ] = await Promise.all([
+    readWorkloads(context, pods),
+    readServers(),
+    readKafka(context),
+    readSecretCertificates(context, pods),
+    findUnusableListenerSecrets(context, pods),
+    readCertificateCopies(context.kubernetes, context.settings),
+    readRepairView(context),
+    readingState,
+  ]);
   for (const error of errors) skip("the delivery of client certificates")(error);
   const deployment = state.status === "fulfilled" ? state.value : undefined;
   // A table of missing pods would hide that this may be the wrong cluster.
@@ -104,6 +115,9 @@ export async function collectStatus(
     backups: workloads.backups,
     components: workloads.components,
     changes: [...workloads.changes, ...describeReassignments(kafka), ...(deployment?.changes ?? [])],
+    pause: repairView.pause,
+    repair: summarizeRepair(repairView, workloads.cronJobs),
+    pending: summarizePending(deployment?.heldChanges, context.settings.maintenance, new Date()),
   };
   const delivery = describeCertificateCopies(isPresent ? copies : [], context);
   // A missing copy of a client certificate is already one of the delivery's problems.
@@ -113,7 +127,11 @@ export async function collectStatus(
   const needed = isPresent
     ? listNeededObjects(context.settings, workloads, deployment).filter((object) => !isCopy(object))
     : [];
-  const missing = describeMissingObjects(await findMissingObjects(needed, context), workloads.certificates, context);
+  const missing = describeMissingObjects(
+    await findMissingObjects(needed, context),
+    { ...facts, certificates: workloads.certificates },
+    context,
+  );
   const failedJobs = findFailedJobs(workloads, deployment, context);
   const problems =
     nodes.length === 0
@@ -133,6 +151,8 @@ export async function collectStatus(
     ...missing.warnings,
     ...findOtherEnvironment(pods, context),
     ...findWarnings(facts, context),
+    ...findRepairWarnings(facts, repairView, context),
+    ...findDueDeployment(facts, context),
     ...describeOutdatedPods(workloads, facts.deployment, context),
     ...listeners.warnings,
     ...delivery.warnings,

@@ -4,6 +4,7 @@ import { randomBytes } from "node:crypto";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { AppsV1Api } from "@kubernetes/client-node";
 import { Producer, stringSerializers } from "@platformatic/kafka";
 import type { SettingsInput } from "../../components/schema.ts";
 import {
@@ -23,6 +24,7 @@ import { readVoterIds } from "../support/clients/metadataWrites.ts";
 import { readTopic } from "../support/clients/topicReader.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { runRepair } from "../support/cluster/repair.ts";
 import { runRecipes } from "../support/pages/recipes.ts";
 import { type PluginServer, startPluginServer } from "../support/processes/pluginServer.ts";
 import { loadTestSettings } from "../support/settings/load.ts";
@@ -37,6 +39,7 @@ const HIGH_WATERMARK = -1n;
 const STACK = {
   preset: "none",
   controllers: { mode: "combined" },
+  repair: { enabled: true },
   kafka: {
     replicas: 3,
     heap: "512m",
@@ -248,11 +251,25 @@ describe("a platform on its first day in production", function () {
       assert.deepEqual(await dataClaims(), Array(3).fill("standard 2Gi"));
     });
 
+    /** Runs the repair as soon as the migration has deleted the StatefulSet, which the repair would otherwise recreate. */
+    async function repairAfterDeletion(): ReturnType<typeof runRepair> {
+      const { kubeconfig, namespace } = platform.stack;
+      const readUid = async (): Promise<string | undefined> => {
+        const { items } = await kubeconfig.makeApiClient(AppsV1Api).listNamespacedStatefulSet({ namespace });
+        return items.find(({ metadata }) => metadata?.name === "kafka")?.metadata?.uid;
+      };
+      const old = await readUid();
+      await pollUntil("the migration has deleted the StatefulSet", 600, async () => (await readUid()) !== old);
+      return runRepair(platform);
+    }
+
     it("moves the brokers under load, and keeps their records and the voters", async () => {
       const traffic = await startLoad({ ...platform.client, topic: "orders", ratePerSecond: 30, maxSeconds: 900 });
       try {
         await traffic.more(60);
-        assert.deepEqual(await platform.nextVolumes(NEW_STORAGE), ["data-kafka-2", "data-kafka-1", "data-kafka-0"]);
+        const [during, replaced] = await Promise.all([repairAfterDeletion(), platform.nextVolumes(NEW_STORAGE)]);
+        assert.deepEqual(replaced, ["data-kafka-2", "data-kafka-1", "data-kafka-0"]);
+        assert.match(during.log, /Nothing is repaired now, because the stack is paused \(migrate volumes/);
         await traffic.more(60);
       } finally {
         report = await traffic.stop();
@@ -260,6 +277,9 @@ describe("a platform on its first day in production", function () {
       assert.deepEqual(await dataClaims(), Array(3).fill("gp3 1Gi"));
       assert.deepEqual(await readVoterIds(platform.client), [0, 1, 2]);
       await assertAllRecords("events");
+      const resumed = await runRepair(platform);
+      assert.match(resumed.log, /Checked \d+ objects/);
+      assert.ok(resumed.succeeded, resumed.log);
     });
 
     it("loses no record of that load, and fails no write", () => {

@@ -7,6 +7,7 @@ import { startLoad } from "../support/clients/load.ts";
 import { readVoterIds, startMetadataWrites } from "../support/clients/metadataWrites.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { runRepair } from "../support/cluster/repair.ts";
 import { runRecipes } from "../support/pages/recipes.ts";
 import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../support/settings/selfMonitor.ts";
 
@@ -22,6 +23,7 @@ describe("a quorum of three controllers", function () {
     platform = await PlatformUnderTest.open("majority", {
       ...SELFMONITOR_STAGING,
       controllers: { ...SELFMONITOR_STAGING.controllers, replicas: 3 },
+      repair: { enabled: true },
     });
   });
   after(() => platform.close());
@@ -53,11 +55,20 @@ describe("a quorum of three controllers", function () {
     const topics = await topicNames(platform.client);
     const load = await startLoad({ ...platform.client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
     await load.more(200);
+    let whileStopped = { succeeded: false, log: "the runbook did not stop the controllers" };
     const results = await runRecipes("coordination", "A lost majority", platform.stack.namespace, {
       kinds: ["by-hand"],
+      afterBlock: async (recipe) => {
+        if (recipe.includes("--replicas=0")) whileStopped = await runRepair(platform);
+      },
     });
     for (const { recipe, code, output } of results) assert.equal(code, 0, `${recipe}\n${output}`);
     assert.match(results.map(({ output }) => output).join(""), /had the directory \S{22}$/m);
+    assert.match(
+      whileStopped.log,
+      /Nothing is repaired now, because the stack is paused \(recovery of a lost majority\)/,
+    );
+    assert.ok(whileStopped.succeeded, whileStopped.log);
     await platform.pods.untilReady("kafka-controller", 3, 300);
     await pollUntil(
       "all three controllers are voters",
@@ -74,6 +85,9 @@ describe("a quorum of three controllers", function () {
     const metadata = await startMetadataWrites(platform.client);
     await sleep(3_000);
     assert.deepEqual((await metadata.stop()).errors, []);
+    const resumed = await runRepair(platform);
+    assert.match(resumed.log, /Checked \d+ objects/);
+    assert.ok(resumed.succeeded, resumed.log);
     await platform.preview({}, { expectNoChanges: true });
   });
 });

@@ -105,7 +105,8 @@ const CONDITIONS: Readonly<Record<AlertName, Condition>> = {
   KafkaDeploymentDown:
     "Schema Registry, ksqlDB, the web UI, the request server or the pod that restarts connectors has no available pod.",
   KafkaCronJobFailed:
-    "The last run of a scheduled rebalance, a restart after a renewal, the schema drift check or MirrorMaker's status check has failed.",
+    "The last run of a scheduled rebalance, a restart after a renewal, the repair, the schema drift check or MirrorMaker's status check has failed.",
+  KafkaStackPaused: (threshold) => `The stack has been paused for more than ${threshold} hours.`,
 };
 
 function describeCondition(name: AlertName): string {

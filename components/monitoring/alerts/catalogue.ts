@@ -22,6 +22,7 @@ import { CLUSTER_HEALTH_ALERTS } from "./cluster.ts";
 import { INFRASTRUCTURE_ALERTS } from "./infrastructure.ts";
 import { KAFKA_LOAD_ALERTS } from "./load.ts";
 import { OLD_CLIENT_ALERTS } from "./oldClients.ts";
+import { PAUSE_ALERTS } from "./pause.ts";
 import { WORKLOAD_ALERTS } from "./workloads.ts";
 
 /**
@@ -59,6 +60,7 @@ const ALERTS = {
   ),
   ...whileEnabled("topics", hasDriftCheck, DRIFT_ALERTS),
   ...WORKLOAD_ALERTS,
+  ...PAUSE_ALERTS,
 };
 
 export type AlertName = keyof typeof ALERTS;

@@ -54,6 +54,36 @@ const restart: CommandDefinition = {
   load: async () => (await import("../../commands/restart/index.ts")).runRestart,
 };
 
+const pause: CommandDefinition = {
+  name: "pause",
+  summary: "Stop the repair and unattended deployments",
+  details:
+    "Run `pause` before you delete or edit the platform's objects by hand. It returns when the repair can no longer write. " +
+    "Kafka and the other CronJobs keep running. If the stack is already paused, the pause keeps its reason.",
+  stack: {},
+  options: [
+    new Option("--reason <text>", "why you pause the stack, which `status` shows").makeOptionMandatory(),
+    JSON_OPTION,
+    ...CLUSTER_OPTIONS,
+  ],
+  examples: ["pause shop --reason recovery"],
+  page: "repair.md",
+  load: async () => (await import("../../commands/pause.ts")).runPause,
+};
+
+const resume: CommandDefinition = {
+  name: "resume",
+  summary: "End a pause",
+  details:
+    "`resume` ends the pause, whoever began it. The next run of the repair undoes the manual changes that remain. " +
+    "If the Pulumi Kubernetes Operator deploys the stack, `resume` asks it to deploy the latest commit.",
+  stack: {},
+  options: [JSON_OPTION, ...CLUSTER_OPTIONS],
+  examples: ["resume shop"],
+  page: "repair.md",
+  load: async () => (await import("../../commands/pause.ts")).runResume,
+};
+
 export const BACK_OPTION = new Option("--back", "undo the last step of an unfinished change");
 
 export const SECURITY_MODE_OPTION = new Option(
@@ -181,5 +211,5 @@ const benchmark: CommandDefinition = {
 
 export const OPERATE: CommandSection = {
   title: "Operate",
-  commands: [restart, rebalance, upgrade, rotate, migrate, exec, benchmark],
+  commands: [restart, rebalance, upgrade, rotate, migrate, pause, resume, exec, benchmark],
 };

@@ -42,6 +42,7 @@ const FAILED =
   'kafka_connect_connect_worker_metrics_connector_failed_task_count{job="kafka-connect",pod="kafka-connect-0",connector="archive"}';
 const EXPORTER_POLL = 'kafka_exporter_up{job="kafka-exporter",pod="kafka-exporter-abc"}';
 const LAST_DRIFT_CHECK = 'kube_cronjob_status_last_successful_time{cronjob="kafka-topics-init-drift"}';
+const PAUSE_START = 'kube_configmap_created{configmap="kafka-paused"}';
 const deployment = (name: string, wanted: number, available: number): PromtoolSeries => ({
   [`kube_deployment_spec_replicas{deployment="${name}"}`]: constantSeries(wanted),
   [`kube_deployment_status_replicas_available{deployment="${name}"}`]: constantSeries(available),
@@ -99,6 +100,9 @@ export const HEALTHY_SERIES: PromtoolSeries = {
   // A rebalance runs for hours, and somebody has suspended a CronJob after a failure.
   ...unfinishedCronJob("kafka-balance", 1),
   ...unfinishedCronJob("schema-registry-schemas-drift", 0, 1),
+  // The stack has been paused for almost four hours when the test ends. Other ConfigMaps are much older.
+  [PAUSE_START]: constantSeries(-3600 * 2),
+  'kube_configmap_created{configmap="kafka-deployment"}': constantSeries(-SECONDS_PER_DAY),
   "kafka_brokers{}": constantSeries(3),
   // This certificate is valid for six days and will be renewed in one day.
   ...servedCertificateSeries(-3, 3),
@@ -279,6 +283,7 @@ export const FAULT_SERIES_BY_ALERT: Readonly<Record<string, PromtoolSeries>> = {
   KafkaExporterCannotReachBrokers: { [EXPORTER_POLL]: constantSeries(0), "kafka_brokers{}": null },
   KafkaDeploymentDown: deployment("schema-registry", 2, 0),
   KafkaCronJobFailed: unfinishedCronJob("kafka-renewals", 0),
+  KafkaStackPaused: { [PAUSE_START]: constantSeries(-3600 * 2.5) },
   KafkaDriftCheckFailed: { [LAST_DRIFT_CHECK]: constantSeries(-3600 * 3) },
   KafkaMetricsMissing: { [up("kafka", "kafka-2")]: constantSeries(0) },
   ...Object.fromEntries(COMPONENT_CASES.flatMap(({ alerts = {} }) => Object.entries(alerts))),

@@ -38,6 +38,7 @@ const OF_OTHERS: Readonly<Record<string, string>> = {
   certmanager_certificate_renewal_timestamp_seconds: "cert-manager, which makes the certificates",
   kube_statefulset_status_update_revision: "kube-state-metrics",
   kube_statefulset_status_current_revision: "kube-state-metrics",
+  kube_configmap_created: "kube-state-metrics",
   kube_deployment_spec_replicas: "kube-state-metrics",
   kube_cronjob_spec_suspend: "kube-state-metrics",
   kube_cronjob_status_active: "kube-state-metrics",

@@ -52,6 +52,8 @@ interface RecipeOptions {
   readonly kinds?: readonly Kind[];
   /** An endless block is stopped as soon as its output matches all of these. */
   readonly until?: readonly RegExp[];
+  /** Runs after each block that has succeeded. */
+  readonly afterBlock?: (recipe: string) => Promise<void>;
 }
 
 /** Runs the commands of a section in a shell, block by block, up to the first that fails. */
@@ -59,7 +61,7 @@ export async function runRecipes(
   page: string,
   heading: string,
   namespace: string,
-  { kinds = ["sh", "endless"], until = [] }: RecipeOptions = {},
+  { kinds = ["sh", "endless"], until = [], afterBlock }: RecipeOptions = {},
 ): Promise<RecipeResult[]> {
   const functions = readRecipes(page, "").filter(({ kind }) => kind === "sh");
   // The pages assume the stack prod and the namespace kafka. Commands such as `exec` also accept the path of a stack
@@ -74,7 +76,7 @@ export async function runRecipes(
         .join("\n")
         .replaceAll("-n kafka ", `-n ${namespace} `)
         .replaceAll(
-          / (exec|group list|group reset|topic describe) prod\b/g,
+          / (exec|group list|group reset|topic describe|pause|resume) prod\b/g,
           ` $1 --context "$(kubectl config current-context)" ${stackFile}`,
         );
       const hasShownEnough = (soFar: string) => kind === "endless" && until.every((pattern) => pattern.test(soFar));
@@ -82,6 +84,7 @@ export async function runRecipes(
       // An endless block has no exit code, because it is stopped by a signal.
       ran.push({ recipe: text, code: kind === "endless" ? (code ?? 0) : code, output });
       if (ran.at(-1)?.code !== 0) break;
+      await afterBlock?.(text);
     }
   } finally {
     rmSync(folder, { recursive: true });

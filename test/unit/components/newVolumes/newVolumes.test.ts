@@ -209,14 +209,26 @@ describe("`next volumes`", () => {
     const state = { applied: settingsOf(OLD), failsAt: "", isRunning: false, otherChanges: [] as string[] };
     let set: object | undefined = setOf(state.applied);
     const steps: string[] = [];
-    const step = (name: string) =>
-      state.failsAt === name ? Promise.reject(new Error(name)) : Promise.resolve(void steps.push(name));
+    const pause = { isOn: false, covered: [] as string[] };
+    const step = (name: string) => {
+      if (pause.isOn) pause.covered.push(name);
+      return state.failsAt === name ? Promise.reject(new Error(name)) : Promise.resolve(void steps.push(name));
+    };
     brokers.template = { class: "gp3", size: "10Gi" };
     const own = (): VolumeReplacementContext => ({
       applied: state.applied,
       settings,
       say: () => undefined,
       confirm: () => step("confirm"),
+      pause: {
+        during: async (work) => {
+          pause.isOn = true;
+          await work();
+          pause.isOn = false;
+        },
+        isLeftOver: () => Promise.resolve(pause.isOn),
+        end: () => Promise.resolve(void Object.assign(pause, { isOn: false })),
+      },
       preview: () => {
         const ofStorage = state.applied === settings ? [] : ["kafka.storage.data: …"];
         return Promise.resolve({ settingsPlan: ["allowUnsafe: …", ...ofStorage, ...state.otherChanges] });
@@ -250,7 +262,7 @@ describe("`next volumes`", () => {
       const managedFields = [{ manager: "kubectl-edit", fieldsV1: { "f:spec": { "f:replicas": {} } } }];
       set = { metadata: { managedFields }, spec: { ...setOf(state.applied).spec, replicas: 4 } };
     };
-    return { state, steps, brokers, annotate, scale, run: () => replaceBrokerVolumes(own()) };
+    return { state, steps, pause, brokers, annotate, scale, run: () => replaceBrokerVolumes(own()) };
   }
 
   it("asks for confirmation, recreates the StatefulSet, replaces the claims, and then has nothing to do", async () => {
@@ -300,6 +312,25 @@ describe("`next volumes`", () => {
       [state.failsAt, steps.length] = ["", 0];
       await run();
       assert.deepEqual(steps, ["confirm", ...again, "replace"], failsAt);
+    }
+  });
+
+  it("makes every change while the stack is paused", async () => {
+    const { run, pause } = stack();
+    await run();
+    assert.deepEqual(pause, { isOn: false, covered: ["orphan", "up", "replace"] });
+  });
+
+  it("ends the pause of an interrupted run whose Job has continued, but only after a confirmation", async () => {
+    for (const isRunning of [true, false]) {
+      const { run, state, pause } = stack();
+      await run();
+      [pause.isOn, state.isRunning, state.failsAt] = [true, isRunning, "confirm"];
+      await assert.rejects(run(), /confirm/);
+      assert.equal(pause.isOn, true);
+      state.failsAt = "";
+      await run();
+      assert.equal(pause.isOn, false);
     }
   });
 

@@ -90,11 +90,13 @@ describe("R-BKP-05 backup -- recover", () => {
   it("resumes after the last completed step, even though brokers exist by then", async () => {
     refuses = (call) => call === 2;
     await assert.rejects(attempt(), /no node has room/);
+    assert.ok(api.configMaps.has("kafka-paused"));
     const before = roles().length;
     api.objects.set("statefulsets", [{ metadata: { name: "kafka" } }]);
     refuses = () => false;
     assert.match(await attempt({ env: {} }), /done: restore records of clicks/);
     assert.deepEqual([ups.length, roles().length], [3, before]);
+    assert.equal(api.configMaps.size, 0);
   });
 
   it("rejects a cluster that already has brokers or broker volumes", async () => {

@@ -8,7 +8,7 @@ import { projectPath } from "../../../support/paths.ts";
 
 describe("shell completion", () => {
   for (const [line, expected] of [
-    ["re", ["render", "refresh", "restart", "rebalance"]],
+    ["re", ["render", "refresh", "restart", "rebalance", "resume"]],
     ["de", ["destroy"]],
     ["backup re", ["restore", "recover"]],
     ["up pr", ["prod"]],

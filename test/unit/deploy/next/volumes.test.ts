@@ -16,6 +16,7 @@ async function announce(restartPlan: readonly string[]): Promise<string> {
     applied: settings({}),
     settings: settings({}),
     cluster: cluster as VolumeReplacementClient,
+    pause: { during: () => assert.fail(), isLeftOver: () => assert.fail(), end: () => assert.fail() },
     say: (line) => lines.push(line),
     confirm: () => Promise.reject(new Error("declined")),
     preview: () => Promise.resolve({ restartPlan }),

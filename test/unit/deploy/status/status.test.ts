@@ -114,6 +114,69 @@ describe("status", () => {
     ]);
   });
 
+  describe("with the repair", () => {
+    const configMap = (name: string, data: object) => ({
+      metadata: { name, creationTimestamp: inMs(-5 * HOUR_MS) },
+      data,
+    });
+    const paused = configMap("kafka-paused", { reason: "controller recovery" });
+    const schedule = (suspend: boolean): void => {
+      api.objects["cronjobs"] = [named("kafka-restore-objects", { spec: { suspend, jobTemplate: {} } })];
+    };
+
+    it("shows a pause, the recent repairs and the repair's warnings, and stays healthy", async () => {
+      const repairs = [-30 * DAY_MS, -3 * HOUR_MS].map((ms) => ({
+        time: inMs(ms),
+        object: "Service kafka/kafka",
+        action: "created",
+      }));
+      const report = JSON.stringify({ repairs, warnings: ["A budget was edited."] });
+      api.objects["configmaps"] = [paused, configMap("kafka-restore-objects", { "report.json": report })];
+      schedule(false);
+      const result = await read();
+      assert.deepEqual([result.health, result.repair], ["healthy", { state: "paused", recent: repairs }]);
+      assert.deepEqual(messages(result.warnings), [
+        "The stack has been paused for 5h (controller recovery).",
+        "A budget was edited.",
+      ]);
+      assert.match(formatStatus(result), /^Recent repairs\n {2}3h ago: Service kafka\/kafka was missing.*\n\n/m);
+    });
+
+    it("warns about a suspended CronJob", async () => {
+      schedule(true);
+      assert.match(messages((await read()).warnings).join(), /kafka-restore-objects is suspended/);
+    });
+
+    it("stays healthy for an account that may not read ConfigMaps", async () => {
+      schedule(false);
+      api.forbidden.add("configmaps");
+      const { health, repair, unseen } = await read();
+      assert.deepEqual([health, repair?.state], ["healthy", "unknown"]);
+      assert.ok(unseen.some(({ what }) => what === "a pause and repairs"));
+    });
+
+    it("advises to wait for the repair of a missing object, or to resume", async () => {
+      schedule(false);
+      api.objects["services"] = [];
+      const deployment = finishedDeployment(settings, {
+        objects: [{ kind: "Service", namespace: "kafka", name: "kafka" }],
+      });
+      assert.match(
+        (await read(deployment)).problems[0]?.detail ?? "",
+        /repair recreates most objects within two minutes/,
+      );
+      api.objects["configmaps"] = [paused];
+      assert.match((await read(deployment)).problems[0]?.command ?? "", /resume shop --local$/);
+    });
+  });
+
+  it("lists the changes that wait for a window, and asks for a deployment once they are due", async () => {
+    const heldChanges = { lines: ["waiting for the window", "brokers: kafka-0 restarts"], heldAt: inMs(-HOUR_MS) };
+    const result = await read(finishedDeployment(settings, { heldChanges }));
+    assert.match(formatStatus(result), /^Pending\n {2}waiting for the window\n {2}brokers: kafka-0 restarts$/m);
+    assert.deepEqual([result.health, result.warnings[0]?.command], ["healthy", "npx kafka-platform up shop --local"]);
+  });
+
   it("gives the sidecar's reason for a broker that is down, and counts its partitions", async () => {
     pods[2] = kafkaPod("kafka-2", { ready: false });
     await respond("kafka-2:9080", "HTTP/1.1 503 Service Unavailable\r\n\r\nbroker 2 is not registered, or fenced\n");

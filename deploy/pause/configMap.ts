@@ -1,0 +1,89 @@
+/** Reads and writes the ConfigMap that marks a stack as paused. */
+import type { CoreV1Api, V1ConfigMap } from "@kubernetes/client-node";
+import { PAUSE_CONFIG_MAP_NAME, PAUSE_REASON_KEY } from "../../components/repair/names.ts";
+import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import { explainForbidden } from "../cluster/direct/permissions.ts";
+
+const COMMAND_KEY = "command";
+/** The API server answers with this code if another client has created or changed the ConfigMap in the meantime. */
+const CONFLICT = 409;
+
+export interface Pause {
+  readonly reason: string;
+  /** The start of the pause, as an ISO timestamp. */
+  readonly since: string;
+  /** The command that has paused the stack and resumes it when it finishes, such as `migrate volumes`. */
+  readonly command?: string;
+}
+
+export type PauseRequest = Omit<Pause, "since">;
+
+export interface PauseLocation {
+  readonly core: CoreV1Api;
+  readonly namespace: string;
+}
+
+export async function readPause(location: PauseLocation): Promise<Pause | undefined> {
+  const found = await readConfigMap(location);
+  return found && toPause(found);
+}
+
+/**
+ * Creates the ConfigMap unless it exists. A person takes over the pause of a command, so that the command does not end it.
+ * @returns the pause that is in effect afterwards
+ */
+export async function writePause(location: PauseLocation, { reason, command }: PauseRequest): Promise<Pause> {
+  const { core, namespace } = location;
+  const name = PAUSE_CONFIG_MAP_NAME;
+  const data = { [PAUSE_REASON_KEY]: reason, ...(command === undefined ? {} : { [COMMAND_KEY]: command }) };
+  for (;;) {
+    const found = await readConfigMap(location);
+    if (found && (command !== undefined || toPause(found).command === undefined)) return toPause(found);
+    const plain: unknown = { metadata: found?.metadata ?? { name }, data };
+    const body = plain as V1ConfigMap;
+    const request = found
+      ? core.replaceNamespacedConfigMap({ namespace, name, body }).catch(ignoreStatus(404))
+      : core.createNamespacedConfigMap({ namespace, body });
+    const written = await request
+      .catch(ignoreStatus(CONFLICT))
+      .catch(explainForbidden(`${found ? "update" : "create"} configmaps`, namespace));
+    if (written) return toPause(written);
+  }
+}
+
+/**
+ * Deletes the ConfigMap.
+ * @param command restricts the deletion to a pause that belongs to this command
+ * @returns the pause that has ended, if any
+ */
+export async function deletePause(location: PauseLocation, command?: string): Promise<Pause | undefined> {
+  const { core, namespace } = location;
+  for (;;) {
+    const found = await readConfigMap(location);
+    if (!found || (command !== undefined && toPause(found).command !== command)) return undefined;
+    const { uid = "", resourceVersion = "" } = found.metadata ?? {};
+    const body = { preconditions: { uid, resourceVersion } };
+    const isGone = await core
+      .deleteNamespacedConfigMap({ namespace, name: PAUSE_CONFIG_MAP_NAME, body })
+      .catch(ignoreStatus(404))
+      .then(() => true, ignoreStatus(CONFLICT))
+      .catch(explainForbidden("delete configmaps", namespace));
+    if (isGone) return toPause(found);
+  }
+}
+
+const readConfigMap = ({ core, namespace }: PauseLocation): Promise<V1ConfigMap | undefined> =>
+  core
+    .readNamespacedConfigMap({ namespace, name: PAUSE_CONFIG_MAP_NAME })
+    .catch(ignoreStatus(404))
+    .catch(explainForbidden("get configmaps", namespace));
+
+/** Somebody may have created the ConfigMap with kubectl, and without any data. */
+function toPause({ metadata, data = {} }: V1ConfigMap): Pause {
+  const command = data[COMMAND_KEY];
+  return {
+    reason: data[PAUSE_REASON_KEY] ?? "no reason was given",
+    since: (metadata?.creationTimestamp ?? new Date()).toISOString(),
+    ...(command === undefined ? {} : { command }),
+  };
+}
