@@ -25,6 +25,7 @@ import { clientsSettings } from "./clients/settings.ts";
 import { connectSettings } from "./connect/settings.ts";
 import { externalAccessSettings } from "./externalAccess/settings.ts";
 import { ksqldbSettings } from "./ksqldb/settings.ts";
+import { maintenanceSettings } from "./maintenance/settings.ts";
 import { mirrorMakerSettings } from "./mirrorMaker/settings.ts";
 import { monitoringSettings } from "./monitoring/settings.ts";
 import { namespaceSettings } from "./namespace/settings.ts";
@@ -300,6 +301,7 @@ const TYPED_SECTIONS = [
   agentSettings,
   verifySettings,
   repairSettings,
+  maintenanceSettings,
   defineSettingsSection({
     key: "deletionProtection",
     description: "If true, Pulumi does not delete resources that hold data. If empty, the environment decides",

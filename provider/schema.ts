@@ -68,6 +68,7 @@ export const PLATFORM_OUTPUT_SCHEMA: Readonly<Record<string, PulumiTypeSpec>> = 
   restartPlan: stringListType("How the last deployment changed pods"),
   topicPlan: stringListType("How the last deployment changed topics"),
   userPlan: stringListType("How the last deployment changed users"),
+  pending: stringListType("The change that waits for a maintenance window, if there is one"),
   volumePlan: stringListType("What happened to volumes that existed before the platform was deployed"),
 };
 

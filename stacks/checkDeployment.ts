@@ -18,6 +18,8 @@ import { assertOptionsMatchSettings, type ResolvedOptions } from "./embedding/op
 import { toPlainSettings } from "./embedding/plainSettings.ts";
 import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/siblingPlatforms.ts";
 import { createFieldManagerLookup, type FieldManagerLookup } from "./fieldManagers.ts";
+import { holdRestarts } from "./maintenance/hold.ts";
+import { findPauseProblems } from "./maintenance/paused.ts";
 import { assertOwnCluster } from "./ownership/deployment.ts";
 import { findContextWarnings } from "./ownership/fixedContext.ts";
 import { mayOverwriteFields } from "./provider.ts";
@@ -50,7 +52,10 @@ import { stashReusedGeneratedValues } from "./state/write.ts";
 /** A deployment that has passed all checks. */
 export interface CheckedDeployment {
   readonly previous: PreviousUpdate;
+  /** The settings to deploy. They differ from the stack file while a change waits for a maintenance window. */
   readonly settings: Settings;
+  /** The description of the change that waits, if there is one. */
+  readonly pending: readonly string[] | undefined;
   readonly identity: PlatformIdentity;
   /** The record that the next deployment reads if this one is interrupted. */
   readonly rollout: RolloutRecord;
@@ -110,9 +115,16 @@ async function runChecks(
   const state = isUnitTest() ? { outputs: {}, resources: {} } : await readStackState(isWholeProgram);
   const previous = await readPreviousUpdate(state, location);
   const plainInput = typeof input === "function" ? (isNew: boolean) => toPlainSettings(input(isNew)) : input;
-  const { settings, identity, warnings, chosen } = await loadDeploymentSettings(previous, plainInput, lookups);
+  const loaded = await loadDeploymentSettings(previous, plainInput, lookups);
+  const { settings: wanted, identity, warnings, chosen } = loaded;
+  assertOptionsMatchSettings(wanted, options);
+  const held = await holdRestarts(previous, loaded, {
+    now: new Date(),
+    used: findUsedIdentities(previous, wanted, identity.former),
+    listLiveObjects: () => lookups.listLiveObjects(wanted),
+  });
+  const settings = held?.settings ?? wanted;
 
-  assertOptionsMatchSettings(settings, options);
   const platform = { name: location.name, settings, cluster: options.kubernetes ?? settings.kubernetes };
   await assertPlatformNotMoved(state, location, platform);
   const used = findUsedIdentities(previous, settings, identity.former);
@@ -140,10 +152,24 @@ async function runChecks(
     isPreview: pulumi.runtime.isDryRun(),
   };
   const losses = planLosses(previous, settings, identity.claims?.length !== 0);
+  const checkCluster = (next: Settings): Promise<readonly SettingsProblem[]>[] => [
+    assertNoForeignObjects(previous, next, lookups.findOwners, claims !== undefined),
+    ...(queriesCluster ? [findClusterProblems(previous, next, checkOptions)] : []),
+  ];
+  // A change that the cluster cannot run is refused now, and not in the window, when nobody may be watching.
+  if (held) await assertNoErrors(checkCluster(wanted));
+  const mayBePaused = previous.applied !== undefined && (queriesCluster || overrides.findPause !== undefined);
   const clusterWarnings = await assertNoErrors([
     Promise.resolve(losses.problems),
-    assertNoForeignObjects(previous, settings, lookups.findOwners, claims !== undefined),
-    ...(queriesCluster ? [findClusterProblems(previous, settings, checkOptions)] : []),
+    ...(mayBePaused
+      ? [
+          findPauseProblems(settings, lookups.findPause, {
+            stack: pulumi.getStack(),
+            isPreview: checkOptions.isPreview,
+          }),
+        ]
+      : []),
+    ...checkCluster(settings),
     ...(queriesCluster && !options.kubernetes ? [findContextWarnings(settings)] : []),
   ]);
   const stored = readStoredWorkloads(state, location);
@@ -159,12 +185,13 @@ async function runChecks(
     ...warnings,
     ...ownershipWarnings,
     ...changeWarnings,
+    ...(held?.warnings ?? []),
     ...clusterWarnings,
     ...manualChanges.warnings,
     ...findOutdatedPodWarnings(previous, settings, live),
   ];
   const located = isWholeProgram ? problems.map(inStackFile(currentStackFile())) : problems;
-  for (const warning of [...notices, ...located.map(formatProblemBlock)])
+  for (const warning of new Set([...notices, ...located.map(formatProblemBlock)]))
     await pulumi.log.warn(warning, scope.options.parent);
 
   // If somebody added or deleted nodes by hand, treat the previous deployment as unfinished. The preflight Job then
@@ -179,6 +206,7 @@ async function runChecks(
   return {
     previous,
     settings,
+    pending: held?.pending,
     identity,
     rollout: {
       ...createRolloutRecord(settings, rolloutBase, chooseInitialVoters(settings, identity, previous.record)),

@@ -27,7 +27,7 @@ import { findClusterIdentity, type PlatformIdentity } from "./state/identity.ts"
 import { chooseInitialQuorumKind, keepAppliedQuorumKind, pinKafkaReleaseLine } from "./state/pinnedDefaults.ts";
 import type { PreviousUpdate } from "./state/read.ts";
 
-export interface DeploymentSettings extends Pick<LoadedSettings, "settings" | "warnings"> {
+export interface DeploymentSettings extends Pick<LoadedSettings, "settings" | "warnings" | "checkVariant"> {
   readonly identity: PlatformIdentity;
   /**
    * The values that this deployment chose because it is the first one and the stack file omits them. A choice that
@@ -62,7 +62,7 @@ export async function loadDeploymentSettings(
     const unfinished = interruptedDeploymentSettings(previous);
     const settings = keepAutomaticSettings(keepAppliedQuorumKind(loaded.settings, applied), applied, unfinished);
     const identity = await findClusterIdentity(previous, settings, findVolumes);
-    return { settings, identity, warnings: loaded.warnings, chosen: {} };
+    return { settings, identity, warnings: loaded.warnings, checkVariant: loaded.checkVariant, chosen: {} };
   }
 
   const loadedAsNew = load(LATEST_POD_DEFAULTS);
@@ -82,7 +82,7 @@ export async function loadDeploymentSettings(
     identity.quorum,
     previous.record,
   );
-  return { settings, identity, warnings: loaded.warnings, chosen };
+  return { settings, identity, warnings: loaded.warnings, checkVariant: loaded.checkVariant, chosen };
 }
 
 /**

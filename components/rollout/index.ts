@@ -95,6 +95,7 @@ export const certificateRestarts = {
       groups: listNodeGroups(stack).filter((group) => group.sets.some(({ name }) => names.includes(name))),
       brokers,
       renewBefore: stack.certificates.renewBefore,
+      maintenance: stack.maintenance.windows.length > 0 ? stack.maintenance : undefined,
     });
   },
 } satisfies ComponentDefinition;

@@ -5,6 +5,7 @@
  */
 
 import type { NodeCertificateRefs } from "../certificates/objects.ts";
+import type { Maintenance } from "../maintenance/windows.ts";
 import { type NodeSetTimings, nodeSetTimeouts, toSecondsRoundedUp } from "../shared/availability.ts";
 import { type AgentRuntime, agentPodSpec } from "../shared/jobs/agentPod.ts";
 import { apiOnlyAgentRuntime, serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
@@ -17,6 +18,7 @@ import { type PolicyRule, restartLoopRules } from "./accountObjects.ts";
 import { certificateRestartCommand } from "./job/index.ts";
 import { renewalCheckSchedule, renewalRestartDelays } from "./job/renewals/restarts.ts";
 import type { NodeGroup } from "./job/restart/target.ts";
+import { renewalScheduleInWindows } from "./renewalWindows.ts";
 
 export interface KafkaRenewalsArgs extends PodNamespaceArgs {
   readonly labels: Readonly<Record<string, string>>;
@@ -34,6 +36,8 @@ export interface KafkaRenewalsArgs extends PodNamespaceArgs {
    * Lease. By default it relies on the readiness of the pods.
    */
   readonly groups?: readonly NodeGroup[] | undefined;
+  /** The windows in which a restart may begin. By default it may begin in any run. */
+  readonly maintenance?: Maintenance | undefined;
 }
 
 /** The time that the pod needs to start and to report its result. */
@@ -50,10 +54,17 @@ export function certificateRestartObjects(args: Omit<KafkaRenewalsArgs, "namespa
       id: "look",
       name: args.name,
       labels: args.labels,
-      body: { spec: cronJobSpec(renewalCheckSchedule(args.renewBefore), renewalJobSpec(args)) },
+      body: { spec: renewalCronJobSpec(args) },
       after: account.map(({ id }) => id),
     },
   ];
+}
+
+function renewalCronJobSpec(args: Omit<KafkaRenewalsArgs, "namespace">) {
+  const { renewBefore, maintenance } = args;
+  const spec = cronJobSpec(renewalCheckSchedule(renewBefore), renewalJobSpec(args));
+  if (maintenance === undefined) return spec;
+  return { ...spec, schedule: renewalScheduleInWindows(renewBefore, maintenance), timeZone: maintenance.timeZone };
 }
 
 /** A Certificate has the name of the Secret that it fills. */
@@ -72,12 +83,15 @@ function rbacRules({ sets, groups }: Pick<KafkaRenewalsArgs, "sets" | "groups">)
 }
 
 function renewalJobSpec(args: Omit<KafkaRenewalsArgs, "namespace">) {
-  const { sets, groups, renewBefore, labels, name, brokers, agent } = args;
+  const { sets, groups, renewBefore, labels, name, brokers, agent, maintenance } = args;
   const targets = sets.map((set) => ({ name: set.name, replicas: set.replicas, certificate: certificateName(set) }));
   const totalRestartMs = sets.reduce((time, set) => time + nodeSetTimeouts(set).update, 0);
   const timeout = Math.min(MAX_RUN_MS, totalRestartMs);
   const pod = agentPodSpec(groups ? { ...agent, serviceAccount: name } : apiOnlyAgentRuntime(agent, name), {
-    ...certificateRestartCommand.withInput({ sets: targets, groups, ...renewalRestartDelays(renewBefore) }, timeout),
+    ...certificateRestartCommand.withInput(
+      { sets: targets, groups, ...renewalRestartDelays(renewBefore), ...(maintenance && { maintenance }) },
+      timeout,
+    ),
     brokers,
     inputs: {},
     apiToken: true,

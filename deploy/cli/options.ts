@@ -78,11 +78,16 @@ export const LOOKUP_SECONDS_OPTION = new Option(
 /** `--allow-data-loss` includes this released option. */
 const CONFIRM_REPLACE_OPTION = new Option("--confirm-replace").hideHelp();
 
+export const NOW_OPTION = new Option("--now", "restart pods although no maintenance window is open");
+export const WHILE_PAUSED_OPTION = new Option("--while-paused", "deploy an unattended stack although it is paused");
+
 /** The options of every command that previews a deployment, asks for confirmation and then deploys. */
 export const DEPLOYMENT_OPTIONS = [
   ...CONFIRMATION_OPTIONS,
   DATA_LOSS_OPTION,
   CONFIRM_REPLACE_OPTION,
+  NOW_OPTION,
+  WHILE_PAUSED_OPTION,
   LOOKUP_SECONDS_OPTION,
   PARALLEL_OPTION,
   VERBOSE_OPTION,

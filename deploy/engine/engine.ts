@@ -12,6 +12,7 @@ import {
 } from "@pulumi/pulumi/automation/index.js";
 import { parse, stringify } from "yaml";
 import { EXECUTABLE_SUFFIX } from "../../local/host.ts";
+import { NOW_ENV, WHILE_PAUSED_ENV } from "../../stacks/maintenance/switches.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { SettingsNotFoundError } from "./errors.ts";
 
@@ -29,6 +30,10 @@ export interface EngineOptions {
   readonly target?: string;
   /** Creates the stack if it does not exist. Defaults to false, so that a typo does not create a stack. */
   readonly create?: boolean;
+  /** Restarts pods although no maintenance window is open. Defaults to false. */
+  readonly now?: boolean | undefined;
+  /** Deploys an unattended stack although it is paused. Defaults to false. */
+  readonly whilePaused?: boolean | undefined;
 }
 
 /**
@@ -121,6 +126,14 @@ export function defaultEngineEnvironment(env: Readonly<Record<string, string | u
   };
 }
 
+/** Returns the variables that the engine and the program get in addition to those of this process. */
+export const engineEnvironment = ({ env, now, whilePaused }: EngineOptions): Record<string, string> => ({
+  ...defaultEngineEnvironment({ ...process.env, ...env }),
+  ...env,
+  ...(now ? { [NOW_ENV]: "true" } : {}),
+  ...(whilePaused ? { [WHILE_PAUSED_ENV]: "true" } : {}),
+});
+
 export interface OpenedPulumiStack {
   readonly stack: Stack;
   /** Whether the stack was just created, in which case it has no resources to lose. */
@@ -130,10 +143,9 @@ export interface OpenedPulumiStack {
 /** Selects the stack with this name, and creates it first if `options.create` allows that. */
 export async function openPulumiStack(name: string, options: EngineOptions): Promise<OpenedPulumiStack> {
   const workDir = options.workDir ?? PROJECT_ROOT;
-  const env = { ...defaultEngineEnvironment({ ...process.env, ...options.env }), ...options.env };
   const workspace: LocalWorkspaceOptions = {
     workDir,
-    envVars: env,
+    envVars: engineEnvironment(options),
     pulumiCommand: await getPulumiCli(options.env?.["PATH"] ?? process.env["PATH"] ?? ""),
   };
   const args = { stackName: name, workDir };

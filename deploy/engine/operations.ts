@@ -8,6 +8,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { EngineEvent, OutputMap, Stack } from "@pulumi/pulumi/automation/index.js";
+import { KEEP_WAITING_ENV } from "../../stacks/maintenance/switches.ts";
 import { CHANGED_SINCE_PREVIEW_RULE_ID, PREVIEW_DIGEST_FILE_ENV } from "../../stacks/state/previewGuard.ts";
 import { findAffected } from "../affected/find.ts";
 import type { Affected } from "../affected/result.ts";
@@ -151,9 +152,17 @@ async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResu
   const call = (opened: Stack, engine: EngineCall) => skipReadAfterUp(opened).up(engine);
   const confirmed = approved === undefined ? options.plan : plan;
   const live = confirmed && findLiveTopics(confirmed);
+  // If a window has opened since the preview, the deployment must not start a restart that the plan did not announce. The
+  // preview's program process and workspace lack the variable. An approved plan is protected by its digest instead.
+  const keepsWaiting = plan?.pending !== undefined && approved === undefined && !options.now;
+  const upOptions: UpOptions = keepsWaiting
+    ? { ...options, env: { ...options.env, [KEEP_WAITING_ENV]: "true" }, program: undefined }
+    : options;
   const deployment = live
-    ? withLiveTopics(live, options, (liveOptions) => runOperation(stack, "up", liveOptions, call))
-    : runOperation(stack, "up", options, call, previewed?.opened);
+    ? withLiveTopics(live, upOptions, (liveOptions) => runOperation(stack, "up", liveOptions, call))
+    : withProgramProcess(upOptions, (programOptions) =>
+        runOperation(stack, "up", programOptions, call, keepsWaiting ? undefined : previewed?.opened),
+      );
   const { result, ...deployed } = await deployment.catch((error: unknown) => {
     const isChanged =
       error instanceof RefusedByRuleError && error.problems.some(({ rule }) => rule === CHANGED_SINCE_PREVIEW_RULE_ID);

@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { parseDocument } from "yaml";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { defaultEngineEnvironment, type EngineOptions, type PulumiCliRunner } from "./engine.ts";
+import { type EngineOptions, engineEnvironment, type PulumiCliRunner } from "./engine.ts";
 
 /** The entry file of a project that `kafka-platform init` created. */
 export const PROGRAM_ENTRY_FILE = "index.mjs";
@@ -42,14 +42,14 @@ export async function withProgramProcess<
  * Starts the program process.
  * @returns undefined if the project's program may contain more than this package
  */
-export function startProgramProcess({ workDir = PROJECT_ROOT, env }: EngineOptions): ProgramProcess | undefined {
+export function startProgramProcess(options: EngineOptions): ProgramProcess | undefined {
+  const { workDir = PROJECT_ROOT } = options;
   if (!runsOnlyThisPackage(workDir)) return undefined;
   const child = spawn(process.execPath, [SERVER_SCRIPT], {
     cwd: workDir,
     env: {
       ...process.env,
-      ...defaultEngineEnvironment({ ...process.env, ...env }),
-      ...env,
+      ...engineEnvironment(options),
       PULUMI_NODEJS_ROOT_DIRECTORY: workDir,
     },
     stdio: ["ignore", "ignore", "inherit", "ipc"],

@@ -104,6 +104,8 @@ export interface OperationResult {
   readonly newStackPlan?: readonly string[];
   /** The preview's description of what happens to volumes that existed before the stack, one line each. */
   readonly volumePlan: readonly string[];
+  /** The change that waits for a maintenance window. The first line says until when. Absent if nothing waits. */
+  readonly pending?: readonly string[];
   /**
    * The clients that the plan affects, as found in the running cluster. Only a preview fills this in, and only if the
    * plan has a change that can affect clients. It is not part of the fingerprint.

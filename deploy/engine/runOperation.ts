@@ -159,6 +159,7 @@ export async function runOperation<T>(
       .filter(({ severity }) => severity === "warning")
       .map((warning) => ({ ...warning, text: completeCommands(warning.text, name, options.target) }));
     const seconds = Math.round((performance.now() - begin) / 100) / 10;
+    const pending = isPreview || operation === "up" ? outputs?.["pending"] : undefined;
     const result: OperationResult = {
       stack: name,
       operation: operation as Operation,
@@ -171,6 +172,7 @@ export async function runOperation<T>(
       settingsPlan: isPreview ? planned.settingsPlan().map(clean) : [],
       ...planned.settingsOverview(),
       volumePlan,
+      ...(Array.isArray(pending) ? { pending: pending.map((line) => clean(String(line))) } : {}),
       ...(isPreview ? { fingerprint: await computeFingerprint(found, target, planned) } : {}),
       isUpToDate: isPreview && steps.length === 0 && !changesOutputs,
       seconds,

@@ -17,7 +17,8 @@ const comesLast = ({ kind, title }: PlanPart): boolean =>
  * more room than a comment has, the text is too long for GitHub: .github/scripts/comment.sh then refers to the run's log.
  */
 export function reviewMarkdown({ stack, outcome, parts, affected, fingerprint, losesData }: Review): string {
-  const title = `### ${basename(stack)}: ${OUTCOMES[outcome]}${losesData ? ", with data loss" : ""}`;
+  const waits = parts.some((part) => part.title === PART_TITLES.pending) ? "; a restart waits for its window" : "";
+  const title = `### ${basename(stack)}: ${OUTCOMES[outcome]}${losesData ? ", with data loss" : ""}${waits}`;
   const approval = outcome === "changes" && fingerprint ? [`Fingerprint: \`${fingerprint}\``] : [];
   const clients = affectedMarkdown(affected);
   const complete = parts.filter(isNeverCut);

@@ -35,6 +35,7 @@ export interface PlanPart {
 /** The titles of the parts that a formatter treats specially. */
 export const PART_TITLES = {
   pods: "Pods",
+  pending: "Not deployed yet",
   settings: "Other settings",
   /** This part is never truncated either, although it loses no data. */
   deleted: "Objects that are deleted",
@@ -59,6 +60,13 @@ const resumptionLines = ({ steps }: OperationResult): string[] =>
     ? ["The previous deployment did not finish, or nodes were added by hand. All objects are applied and all Jobs run."]
     : [];
 
+/** Returns the section on the change that waits for a maintenance window. It has no lines if nothing waits. */
+export const pendingPart = ({ pending }: OperationResult): PlanPart => ({
+  kind: "change",
+  title: PART_TITLES.pending,
+  lines: pending ? [...pending, "To deploy this at once, add --now."] : [],
+});
+
 /**
  * Returns the non-empty sections of a plan, without the list of all objects.
  * @param isShort see {@link formatOtherSettings}
@@ -69,6 +77,7 @@ export function summaryParts(plan: OperationResult, isShort: boolean): PlanPart[
     ...planDataLossSections(plan).map((section) => ({ kind: "danger" as const, ...section })),
     { kind: "change", title: "New stack", lines: newStackLines(plan) },
     { kind: "change", title: PART_TITLES.pods, lines: formatPodChanges(plan) },
+    pendingPart(plan),
     { kind: "change", title: "Manual changes that are undone", lines: formatUndoneChanges(plan) },
     { kind: "change", title: "Topics", lines: rest.topics },
     { kind: "change", title: "Users", lines: rest.users },

@@ -15,7 +15,7 @@ import {
   mainNamespace,
   STEP_SIGNS,
 } from "./objectChanges.ts";
-import { PART_TITLES, type PlanPart, summaryParts } from "./planParts.ts";
+import { PART_TITLES, type PlanPart, pendingPart, summaryParts } from "./planParts.ts";
 import { isRestartLine } from "./podChanges.ts";
 
 export interface PlanFormatOptions {
@@ -91,6 +91,12 @@ function formatWarnings(result: OperationResult, format: Format): string[] {
 
 function formatUpdate(plan: OperationResult, format: Format): string[] {
   const { verbose, colors } = format;
+  if (plan.isUpToDate && plan.pending)
+    return [
+      ...formatPart(pendingPart(plan), format),
+      ...formatWarnings(plan, format),
+      "No changes until the window opens.",
+    ];
   if (plan.isUpToDate)
     return [...formatWarnings(plan, format), colors.success(`No changes. Stack "${plan.stack}" is up to date.`)];
   const parts = summaryParts(plan, !verbose).filter(({ title }) => title !== PART_TITLES.warnings);

@@ -26,6 +26,7 @@ export function formatDeployClosing(result: UpResult, colors: Colors = NO_COLORS
   const { bootstrap, externalBrokers: external, listenerBrokers } = outputs;
   return [
     ...formatOutdatedPods(result, flags).map((line) => colors.warning(line)),
+    ...(result.pending ?? []).slice(0, 1).map((line) => colors.warning(`A change is ${line}. Run \`up\` again then.`)),
     colors.success(outcome) + (typeof bootstrap === "string" ? ` Brokers: ${bootstrap}` : ""),
     ...(typeof external === "string" ? [`External brokers: ${external}`] : []),
     ...Object.entries(isJsonObject(listenerBrokers) ? listenerBrokers : {}).flatMap(([name, brokers]) =>

@@ -9,6 +9,7 @@ import { isUnitTest } from "../../components/shared/testing/pulumiMocks.ts";
 import { loadKubeconfigLazily, loadKubernetesClient } from "../apiServer/lazyClient.ts";
 import type { ClusterFactsLookup } from "../clusterCheck/facts.ts";
 import { readFactsOfCluster } from "../clusterCheck/read/index.ts";
+import { findPauseInCluster, type PauseLookup } from "../maintenance/paused.ts";
 import type { OccupantLookup } from "../ownership/deployment.ts";
 import { readOccupants } from "../ownership/occupants.ts";
 import { type ClusterTraitsLookup, findTraitsOfCluster } from "../state/clusterTraits.ts";
@@ -33,6 +34,7 @@ export interface KubernetesClusterLookups {
   readonly readFacts: ClusterFactsLookup;
   readonly listLiveObjects: LiveObjectLookup;
   readonly listCertificateSecrets: CertificateSecretLookup;
+  readonly findPause: PauseLookup;
 }
 export type LookupOverrides = {
   readonly [K in keyof KubernetesClusterLookups]?: KubernetesClusterLookups[K] | undefined;
@@ -45,6 +47,7 @@ const EMPTY_CLUSTER: LookupOverrides = {
   findOccupants: () => Promise.resolve(undefined),
   findTraits: () => Promise.resolve({}),
   listLiveObjects: () => Promise.resolve([]),
+  findPause: () => Promise.resolve(undefined),
 };
 
 /**
@@ -82,6 +85,10 @@ export function createClusterLookups(
     listCertificateSecrets:
       overrides.listCertificateSecrets ??
       (async (settings) => listCertificateSecretsInCluster(withProviderCluster(settings))),
+    findPause:
+      overrides.findPause ??
+      (async (settings) =>
+        provider?.["renderYamlToDirectory"] ? undefined : findPauseInCluster(withProviderCluster(settings))),
   };
 }
 

@@ -45,6 +45,8 @@ export interface LoadedSettings {
    * computed on access.
    */
   readonly provenance: ReadonlyMap<string, string>;
+  /** Runs the rules on settings that were derived from these, and returns their problems. */
+  readonly checkVariant: (variant: Settings) => readonly SettingsProblem[];
 }
 
 /** These rules would mislead if the schema has rejected a pool, because they would not count its brokers. */
@@ -99,6 +101,7 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
   return {
     settings,
     warnings: allProblems,
+    checkVariant: (variant) => checkSettingsRules(variant, context),
     get provenance() {
       return resolvedProvenance(settings, layerNamesByPath(tree, layers));
     },

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
+import { type Maintenance, WEEKDAYS } from "../../components/maintenance/windows.ts";
 import { certificateRestartCommand } from "../../components/rollout/job/index.ts";
 import { amendCommandInput } from "../support/agent/commandInputs.ts";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
@@ -39,9 +40,9 @@ describe("restarts after a certificate renewal", function () {
       return (await platform.pods.core.readNamespacedSecret({ name, namespace })).data?.["tls.crt"];
     };
     const uids = async () => (await pods()).map(({ metadata }) => metadata?.uid);
-    const runCronJob = async () => {
+    const runCronJob = async (maintenance?: Maintenance) => {
       const pod = await platform.pods.podOfCronJob("kafka-renewals");
-      amendCommandInput(certificateRestartCommand, pod, { grace: 0, settle: 0 });
+      amendCommandInput(certificateRestartCommand, pod, { grace: 0, settle: 0, maintenance });
       const run = await platform.runPod("renewals", pod, platform.stack.namespace, 600);
       assert.ok(run.succeeded, run.log);
       return run.log;
@@ -61,6 +62,13 @@ describe("restarts after a certificate renewal", function () {
       await pollUntil(`${name} is renewed`, 120, async () => (await certificate(name)) !== previous);
     }
     const before = await uids();
+    const inTwoDays = WEEKDAYS.filter((_, day) => day === (new Date().getUTCDay() + 2) % 7);
+    const waiting = await runCronJob({
+      timeZone: "Europe/Berlin",
+      windows: [{ days: inTwoDays, from: "12:00", to: "13:00" }],
+    });
+    assert.match(waiting, /the restarts wait for the maintenance window on .* 12:00 \(Europe\/Berlin\)/);
+    assert.deepEqual(await uids(), before);
     // On a slow machine, six restarts can outlast the default number of records.
     const load = await startLoad({ ...(await platform.login("kafka-client-app")), topic: TOPIC, maxRecords: 250_000 });
     await load.more(300);

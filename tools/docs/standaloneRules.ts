@@ -89,6 +89,18 @@ export const APPROVAL_RULES = [
     "A new entry of `allowDataLoss` should match a loss of the same deployment, because it cannot approve a later loss.",
   ),
   error(
+    "paused",
+    "An `unattended` stack must not be deployed while it is paused, unless you pass `--while-paused`. Previews and other stacks only get a warning.",
+  ),
+  error(
+    "restart-outside-window",
+    "A restart that cannot be held, for example because a new release changes the pods, must be deployed in a maintenance window or with `--now`.",
+  ),
+  error(
+    "allow-unsafe-ends-before-window",
+    "If a change waits for a maintenance window, the overrides that it needs must last until that window opens.",
+  ),
+  error(
     "changed-meanwhile",
     "The stack's state and settings must not change between the preview and the deployment, because the deployment would differ from the approved plan.",
   ),

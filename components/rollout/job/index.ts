@@ -1,6 +1,7 @@
 /** The agent commands that run before, during and after a change to the Kafka or ZooKeeper pods. */
 
 import type { VoterEndpoint } from "../../../kafka/client/apis.ts";
+import type { Maintenance } from "../../maintenance/windows.ts";
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import type { ImageCheckSpec } from "./preflight/images.ts";
 import type { PreflightOptions } from "./preflight/options.ts";
@@ -118,6 +119,8 @@ export interface CertificateRestartInput extends CertificateRestartTiming {
   readonly sets: readonly StatefulSetCertificateRef[];
   /** All nodes of those StatefulSets' roles. Without them, only the readiness of the pods decides when a pod may stop. */
   readonly groups?: readonly NodeGroup[] | undefined;
+  /** The windows in which a restart may begin. */
+  readonly maintenance?: Maintenance | undefined;
 }
 
 export const certificateRestartCommand = defineJsonCommand<CertificateRestartInput>({

@@ -16,6 +16,8 @@ import { createStopSignal } from "./stopSignal.ts";
 export interface OperationInput extends StackInput, ConfirmationFlags, OutputFlags {
   readonly expectNoChanges?: boolean;
   readonly refresh?: boolean;
+  readonly now?: boolean;
+  readonly whilePaused?: boolean;
   readonly parallel?: number;
   readonly lookupSeconds?: number;
 }
@@ -31,12 +33,14 @@ export async function prepareOperation(
   input: OperationInput & EngineTargetFlags,
   isAnnounced = false,
 ): Promise<PreparedOperation> {
-  const { stack, expectNoChanges, refresh, parallel, lookupSeconds } = input;
+  const { stack, expectNoChanges, refresh, now, whilePaused, parallel, lookupSeconds } = input;
   const { engine, context } = await resolveEngineTarget(stack, input, isAnnounced);
   const options = {
     ...engine,
     ...(expectNoChanges ? { expectNoChanges } : {}),
     ...(refresh ? { refresh } : {}),
+    ...(now ? { now } : {}),
+    ...(whilePaused ? { whilePaused } : {}),
     ...(parallel === undefined ? {} : { parallel }),
     lookupSeconds,
     signal: createStopSignal(),

@@ -1,5 +1,6 @@
 /** Implements `preview`. */
 import { resolve } from "node:path";
+import { NOW_ENV, WHILE_PAUSED_ENV } from "../../../stacks/maintenance/switches.ts";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { EXIT_CODES } from "../../cli/exitCodes.ts";
 import { requireStackFile } from "../../engine/engine.ts";
@@ -50,6 +51,9 @@ async function runReleasePreview(release: string, input: PreviewInput): Promise<
   requireStackFile(stack);
   // Earlier releases have neither --verbose nor --lookup-seconds, so those are not passed on.
   const flags = toCliArgs({ set, refresh, expectNoChanges, parallel, markdown, json });
+  // Earlier releases would reject these two flags, but they ignore the variables.
+  if (input.now) process.env[NOW_ENV] = "true";
+  if (input.whilePaused) process.env[WHILE_PAUSED_ENV] = "true";
   const args = [stack, ...flags, ...(await selectClusterForRelease(input))];
   const project = { cwd: PROJECT_ROOT, signal: createStopSignal() };
   // Closing the terminal would otherwise kill this process without running the exit handlers that remove the temporary

@@ -1,5 +1,6 @@
 /** Implements `upgrade`, `rotate` and `migrate`, which take the next step of a change that needs several deployments. */
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
+import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { UsageError } from "../../cli/definition.ts";
 import { stackFilePath } from "../../engine/engine.ts";
 import { assertStackUnlocked } from "../../engine/killed/stackLock.ts";
@@ -62,16 +63,27 @@ async function replaceVolumes(input: StepInput): Promise<void> {
   printResult({ stack, replaced }, "The brokers use the volumes that the stack file describes.", input);
 }
 
+/** The next step follows from the applied settings, which may contain only a part of the step that waits. */
+export function assertNothingPending(stack: string, pending: unknown): void {
+  if (!Array.isArray(pending)) return;
+  throw new Error(
+    `An earlier change is ${String(pending[0])}, and must be deployed before the next step. ` +
+      `Run \`up\` in the window, or deploy the change at once: ${commandLine(`up ${stack} --now`)}`,
+  );
+}
+
 /** Takes the next step of the named change. Without a name, it lists all changes and their steps. */
 export async function runNext(input: StepInput & { readonly name?: string }): Promise<void> {
   const { stack, name, back, to } = input;
   if (name === "volumes") return replaceVolumes(input);
   const { engine } = await resolveEngineTarget(stack, input);
-  const statuses = readProcedureStatuses(stack, (await operations.outputs(stack, engine))["appliedShape"], to);
+  const outputs = await operations.outputs(stack, engine);
+  const statuses = readProcedureStatuses(stack, outputs["appliedShape"], to);
   if (name === undefined) {
     printResult(statuses, formatProcedureStatuses(stack, statuses), input);
     return;
   }
+  assertNothingPending(stack, outputs["pending"]);
   const step = selectNextStep(statuses, { name, back, stack });
   printStderr(`${describeThisStep(step)}\n${formatSettingChanges(step.changes)}`);
   await applyProcedureStep(stack, step, async (writeStep) => {

@@ -47,11 +47,11 @@ export async function runRenewCommand(
 
 export async function restartForRenewals(
   context: RestartContext,
-  { sets, groups, ...timing }: CertificateRestartInput,
+  { sets, groups, maintenance, ...timing }: CertificateRestartInput,
   deadline: number,
   out: Reporter,
 ): Promise<AgentExitCode> {
-  const selector = new StaleCertificateSelector(context.api, sets, timing);
+  const selector = new StaleCertificateSelector(context.api, sets, timing, maintenance);
   const asOneGroup: NodeGroup = { role: "brokers", sets, startTimeout: deadline - Date.now() };
   const { restarted, problems, ignored } = await restartGroups(
     context,
@@ -59,6 +59,8 @@ export async function restartForRenewals(
     () => selector.select,
     deadline,
   );
+  if (selector.awaitedWindow !== undefined)
+    context.say(`the restarts wait for the maintenance window on ${selector.awaitedWindow}`);
   const nodes = sets.reduce((total, { replicas }) => total + replicas, 0);
   // A pod that was replaced because it was down, and that is still down, has not loaded its certificate.
   const failed = ignored.filter((line) => restarted.some((name) => line.startsWith(`${name} `)));

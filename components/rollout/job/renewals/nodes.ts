@@ -146,7 +146,7 @@ function newestCertificateStart({
   return Number.isNaN(at) ? `certificate ${name} has no start time` : { at, first: revision === 1 };
 }
 
-function serverStartTime(pod: PodWithStartTime | undefined): number | undefined {
+export function serverStartTime(pod: PodWithStartTime | undefined): number | undefined {
   const server = pod?.status?.containerStatuses?.find(({ name = "" }) => SERVER_CONTAINERS.includes(name));
   const at = Date.parse(server?.state?.running?.startedAt ?? "");
   return Number.isNaN(at) ? undefined : at;

@@ -1,5 +1,6 @@
 /** Tests which nodes are due for a restart after a certificate renewal, and the Job that restarts them. */
 import assert from "node:assert/strict";
+import type { Maintenance } from "../../../../components/maintenance/windows.ts";
 import { restartForRenewals } from "../../../../components/rollout/job/renewals/command.ts";
 import {
   type CertificateRestartTiming,
@@ -147,6 +148,52 @@ describe("the Job that restarts nodes for renewed certificates", () => {
     const { code, lines } = await report(nodes);
     const expected = "nothing to restart: 3 of 3 use an older certificate; restarts are due from 2026-12-15T00:00:00Z";
     assert.deepEqual([code, lines], [0, [expected]]);
+  });
+
+  describe("with maintenance windows", () => {
+    // The simulated clock starts on a Tuesday at midnight.
+    const tuesday = (from: string, to: string): Maintenance => ({
+      timeZone: "UTC",
+      windows: [{ days: ["Tue"], from, to }],
+    });
+    /** The previous certificate expires 30 days after the renewal. */
+    function withLifetime(daysAgo: number): SimulatedNodes {
+      const nodes = new SimulatedNodes();
+      const day = (days: number) => at(nodes.now + (days - daysAgo) * DAY);
+      nodes.certificate = certificate({ notBefore: day(0), renewalTime: day(60), notAfter: day(90) }).status;
+      return nodes;
+    }
+    const selector = (nodes: SimulatedNodes, window: Maintenance) =>
+      new StaleCertificateSelector(nodes.api, sets, TIMING, window);
+    const restartIn = async (nodes: SimulatedNodes, window: Maintenance) =>
+      (await nodes.run({ select: selector(nodes, window).select })).restarted;
+
+    it("waits for the window, and finishes although the window closes meanwhile", async () => {
+      const [nodes, window] = [withLifetime(4), tuesday("02:00", "02:01")];
+      const waiting = selector(nodes, window);
+      assert.deepEqual((await nodes.run({ select: waiting.select })).restarted, []);
+      assert.equal(waiting.awaitedWindow, "Tue 2026-12-01 02:00 (UTC)");
+      nodes.now = Date.parse("2026-12-01T02:00:59Z");
+      assert.equal((await restartIn(nodes, window)).length, 3);
+    });
+
+    it("finishes what an earlier run began in a window, but ignores a pod that restarted outside one", async () => {
+      const nodes = withLifetime(4);
+      const { select } = selector(nodes, tuesday("00:00", "01:00"));
+      const onlyFirst: typeof select = async (pods) =>
+        (await select(pods)).map((entry, index) => (index === 0 ? entry : {}));
+      await nodes.run({ select: onlyFirst });
+      nodes.now += DAY;
+      assert.deepEqual(await restartIn(nodes, tuesday("02:00", "03:00")), []);
+      await restartIn(nodes, tuesday("00:00", "01:00"));
+      assert.deepEqual(nodes.stopped.toSorted(), ["kafka-0", "kafka-1", "kafka-2"]);
+    });
+
+    it("does not wait if the window would come too close to the expiry of the old certificate", async () => {
+      const nodes = withLifetime(9);
+      nodes.now += 60 * MINUTE;
+      assert.equal((await restartIn(nodes, tuesday("00:00", "00:30"))).length, 3);
+    });
   });
 
   it("begins with a node that is not Ready, because its certificate may be the cause", async () => {

@@ -1,6 +1,12 @@
 /** The cases for the production profile and for overrides. */
 import { type CasesByRule, kafka, production } from "./case.ts";
 
+const WEEKLY_WINDOW = {
+  security: { mode: "scram-tls" },
+  kafka: { replicas: 3 },
+  maintenance: { windows: [{ days: ["Sun"], from: "02:00", to: "04:00" }] },
+};
+
 export const PRODUCTION: CasesByRule = {
   "prod-auto-create": [
     {
@@ -36,6 +42,15 @@ export const PRODUCTION: CasesByRule = {
       good: production({ deletionProtection: true }),
       at: "deletionProtection",
       says: "planned removal",
+    },
+  ],
+  "maintenance-window-too-rare": [
+    {
+      what: "a weekly window with certificates that are renewed a week before they expire",
+      bad: { ...WEEKLY_WINDOW, certificates: { renewBefore: "7d" } },
+      good: WEEKLY_WINDOW,
+      at: "maintenance.windows",
+      says: "certificates.renewBefore",
     },
   ],
   "unattended-without-protection": [

@@ -1,0 +1,35 @@
+/** Tells an interrupted restart from a deployment that failed before it stopped a pod. */
+import type { Settings } from "../../components/settings.ts";
+import { isUnfinished } from "../state/interrupted.ts";
+import { planPodChangesIfKnown } from "../state/interruptedPods.ts";
+import { listLiveStatefulSets, readRolledOutTemplates } from "../state/livePods/sets.ts";
+import type { LiveKubernetesObject } from "../state/manualEdits/objects.ts";
+import type { PreviousUpdate } from "../state/read.ts";
+
+/**
+ * Whether a pod has a template of an unfinished deployment, or is about to get one because it is gone or the restart Job
+ * still runs. Pods that could not be listed prove nothing.
+ * @param applied the settings of the last finished deployment
+ */
+export function hasRestartBegun(
+  previous: PreviousUpdate,
+  applied: Settings,
+  wanted: Settings,
+  live: readonly LiveKubernetesObject[],
+): boolean {
+  if (!isUnfinished(previous)) return false;
+  const visible = listLiveStatefulSets(live).flatMap(({ name, pods }) => (pods.length > 0 ? name : []));
+  // Only the templates matter here, not whether the pods are Ready.
+  const templates = Object.fromEntries(
+    Object.entries(readRolledOutTemplates(live)).map(([name, found]) => [name, { ...found, hasUnreadyPods: false }]),
+  );
+  const changesTo = (settings: Settings) =>
+    (planPodChangesIfKnown(previous, settings, templates) ?? []).filter(({ name }) => visible.includes(name));
+  return (
+    changesTo(applied).some(({ interruption }) => interruption === "undone") ||
+    // If a new release changes the template, the applied template cannot be built, so compare with the wanted one too.
+    changesTo(wanted).some(
+      ({ name, interruption }) => interruption === "done" || (interruption === "continued" && !(name in templates)),
+    )
+  );
+}
