@@ -1,6 +1,6 @@
 /**
  * Implements `init`, which writes a first stack file. Outside a checkout, it also turns the folder into a Pulumi project
- * that runs the package, with GitHub workflows.
+ * that runs the package, with GitHub workflows and, on request, the files for the Pulumi Kubernetes Operator.
  */
 
 import { existsSync, readFileSync, realpathSync } from "node:fs";
@@ -15,6 +15,7 @@ import { wrapLines } from "../cli/wrapLines.ts";
 import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../engine/programProcess.ts";
 import { type Environment, environmentNamedBy } from "../init/environment.ts";
 import { inspectProjectFolder, mayContainCode } from "../init/existingProject.ts";
+import { type GitOpsPlan, planGitOps } from "../init/gitOps.ts";
 import { type CreateFile, createAllOrNothing } from "../init/newFiles.ts";
 import { describeWorkflowsWithoutStack, describeWrittenWorkflows, writeWorkflows } from "../init/writeWorkflows.ts";
 import { type OutputFlags, printResult } from "./output.ts";
@@ -25,6 +26,7 @@ interface InitInput extends CommandInput, OutputFlags {
   readonly environment?: Environment;
   readonly context?: string;
   readonly workflows?: boolean;
+  readonly gitops?: boolean;
 }
 
 interface FileResult {
@@ -52,18 +54,27 @@ const ENVIRONMENT_LINES: Readonly<Record<string, readonly string[]>> = {
   prod: ["kafka-platform:rackAwareness: { enabled: true }"],
 };
 
-const starterLines = (stack: string, environment: Environment): string[] => [
-  // Stacks with custom names get their own namespace, because they often share a cluster, such as the local cluster.
-  ...(stack === environment ? [] : [`kafka-platform:namespace: { name: kafka-${labelOf(stack)} }`]),
+function namespaceLines({ stack, preset, gitops }: InitInput, environment: Environment): string[] {
+  const fields = [
+    // Stacks with custom names get their own namespace, because they often share a cluster, such as the local cluster.
+    ...(preset === "none" && stack !== environment ? [`name: kafka-${labelOf(stack)}`] : []),
+    ...(gitops ? ["create: false"] : []),
+  ];
+  return fields.length > 0 ? [`kafka-platform:namespace: { ${fields.join(", ")} }`] : [];
+}
+
+const starterLines = ({ stack, gitops }: InitInput, environment: Environment): string[] => [
   ...(ENVIRONMENT_LINES[environment] ?? []),
   "kafka-platform:security: { mode: scram-tls }",
   "kafka-platform:topics:",
   "  items:",
   "    orders: { partitions: 6 }",
-  "# Namespaces of your applications. For one that exists already, write {}.",
+  gitops
+    ? "# Namespaces of your applications. They must exist, and the operator's account needs a Role in each."
+    : "# Namespaces of your applications. For one that exists already, write {}.",
   "kafka-platform:clients:",
   "  namespaces:",
-  `    ${labelOf(stack)}-apps: { create: true }`,
+  `    ${labelOf(stack)}-apps: ${gitops ? "{}" : "{ create: true }"}`,
   "# Each of them gets the Secret kafka-client-app with this user's login. Its consumer group is named app.",
   "kafka-platform:users:",
   "  items:",
@@ -81,13 +92,32 @@ const contextLines = (context: string | undefined): string[] => [
     : "# kafka-platform:kubernetes: { context: <name> }",
 ];
 
-function formatStackFile({ stack, preset, context }: InitInput, environment: Environment): string {
+const parsePreset = (preset: string, environment: Environment) =>
+  parseSettingsLayers(buildSettingsLayers({ preset, environment })).parsed;
+
+/** The operator's account may not create namespaces, so a preset's client namespaces are created with the Stack. */
+function gitOpsLines(preset: string, environment: Environment): string[] {
+  const created = Object.entries(parsePreset(preset, environment).clients.namespaces).filter(
+    ([, { create }]) => create,
+  );
+  const clients = created.map(([name]) => `${name}: { create: false }`).join(", ");
+  return [
+    "# Nobody confirms the plan of a commit, so each loss of data needs an entry in allowDataLoss.",
+    "kafka-platform:unattended: true",
+    "kafka-platform:deletionProtection: true",
+    ...(created.length > 0 ? [`kafka-platform:clients: { namespaces: { ${clients} } }`] : []),
+  ];
+}
+
+function formatStackFile(input: InitInput, environment: Environment): string {
+  const { preset, context, gitops } = input;
   const settings = [
     'pulumi:disable-default-providers: ["kubernetes"]',
     `kafka-platform:preset: ${preset}`,
     `kafka-platform:environment: ${environment}`,
-    ...contextLines(context),
-    ...(preset === "none" ? starterLines(stack, environment) : []),
+    ...(gitops ? gitOpsLines(preset, environment) : contextLines(context)),
+    ...namespaceLines(input, environment),
+    ...(preset === "none" ? starterLines(input, environment) : []),
   ];
   const schema = relative(process.cwd(), join(PACKAGE_ROOT, "stacks", "stack.schema.json"));
   return `# yaml-language-server: $schema=${schema}\nconfig:\n${settings.map((line) => `  ${line}\n`).join("")}`;
@@ -95,7 +125,7 @@ function formatStackFile({ stack, preset, context }: InitInput, environment: Env
 
 function countStarterBrokers(preset: string, environment: Environment): number {
   if (preset === "none" && environment === "dev") return STARTER_DEV_BROKERS;
-  return countBrokers(parseSettingsLayers(buildSettingsLayers({ preset, environment })).parsed);
+  return countBrokers(parsePreset(preset, environment));
 }
 
 function describeEnvironment(input: InitInput, brokers: number): string {
@@ -154,6 +184,18 @@ function formatNextSteps(stack: string, environment: Environment, needsContext: 
   ];
 }
 
+function prepareGitOps(input: InitInput, environment: Environment, isCheckout: boolean): GitOpsPlan {
+  if (isCheckout)
+    throw new Error(
+      "Nothing was written, because the image of --gitops installs kafka-platform as a package, and this folder is a clone of it. " +
+        "Create a project that uses the package (docs/package.md), copy your stack files there, and run the command in that project.",
+    );
+  const text = formatStackFile(input, environment);
+  const plainText = formatStackFile({ ...input, gitops: false }, environment);
+  const isNew = !existsSync(`Pulumi.${input.stack}.yaml`);
+  return planGitOps(process.cwd(), input.stack, isNew ? { text, plainText } : undefined);
+}
+
 export function runInit(input: InitInput): void {
   const { stack, preset } = input;
   const isCheckout = realpathSync(process.cwd()) === realpathSync(PACKAGE_ROOT);
@@ -162,15 +204,18 @@ export function runInit(input: InitInput): void {
   const environment = environmentOf(input);
   const brokers = countStarterBrokers(preset, environment);
   const existing = isCheckout ? undefined : inspectProjectFolder(process.cwd());
-  const { project, stackFile, workflows } = createAllOrNothing((create) => ({
+  const gitOps = input.gitops ? prepareGitOps(input, environment, isCheckout) : undefined;
+  const { project, stackFile, operatorFiles, workflows } = createAllOrNothing((create) => ({
     project: existing ? writeProject(create, existing.usesEntryFile) : [],
     stackFile: writeIfMissing(create, `Pulumi.${stack}.yaml`, formatStackFile(input, environment)),
+    operatorFiles: (gitOps?.files ?? []).map(({ file, text }) => writeIfMissing(create, file, text)),
     workflows: wantsWorkflows ? writeWorkflows(process.cwd(), create) : undefined,
   }));
   const isNewStack = stackFile.action === "wrote";
   const files: FileResult[] = [
     ...project,
     stackFile,
+    ...operatorFiles,
     ...(workflows?.written ?? []).map((file) => ({ file, action: "wrote" as const })),
     ...(workflows?.different ?? []).map((file) => ({ file, action: "kept" as const })),
   ];
@@ -180,6 +225,7 @@ export function runInit(input: InitInput): void {
     ...(!isNewStack && input.context ? ["--context had no effect, because the stack file exists."] : []),
     ...(workflows ? describeWrittenWorkflows(workflows, stack) : []),
     ...(checksWorkflows ? describeWorkflowsWithoutStack(process.cwd(), stack) : []),
+    ...(gitOps?.notes ?? []),
   ];
   const starter = `The stack has the topic orders and the user app, whose Secret kafka-client-app is created in namespace ${labelOf(stack)}-apps.`;
   const lines = [
@@ -187,7 +233,7 @@ export function runInit(input: InitInput): void {
     ...(isNewStack ? [describeEnvironment(input, brokers)] : []),
     ...(isNewStack && preset === "none" ? [starter] : []),
     ...(notes.length > 0 ? ["", ...notes] : []),
-    ...formatNextSteps(stack, environment, isNewStack && !input.context),
+    ...(gitOps?.nextSteps ?? formatNextSteps(stack, environment, isNewStack && !input.context)),
   ];
   printResult(
     { stack, ...(isNewStack && { environment, brokers }), files, notes },

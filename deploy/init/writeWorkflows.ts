@@ -13,7 +13,7 @@ export interface WrittenWorkflows {
   readonly outerRepository?: string;
 }
 
-function findRepository(folder: string): string | undefined {
+export function findRepository(folder: string): string | undefined {
   if (existsSync(join(folder, ".git"))) return folder;
   return dirname(folder) === folder ? undefined : findRepository(dirname(folder));
 }

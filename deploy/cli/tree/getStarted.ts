@@ -39,6 +39,10 @@ const init: CommandDefinition = {
       "add missing GitHub workflows to an existing project, and list those that differ from the current version",
     ),
     new Option("--no-workflows", "create the project without GitHub workflows"),
+    new Option(
+      "--gitops",
+      "add the files with which the Pulumi Kubernetes Operator deploys every commit, for a new or an existing stack file",
+    ).conflicts("context"),
     JSON_OPTION,
   ],
   examples: [
@@ -46,6 +50,7 @@ const init: CommandDefinition = {
     "init prod --preset amazon-api",
     "init shop --environment prod --context eks-prod",
     "init shop --workflows",
+    "init prod --gitops",
   ],
   page: "stack-files.md",
   released: "withoutStackOperand",
