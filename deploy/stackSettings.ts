@@ -78,6 +78,7 @@ export function loadStackSettings(
       settings: loaded.settings,
       warnings: loaded.warnings.map(inStackFile(location)),
       chosenPaths,
+      checkVariant: loaded.checkVariant,
       get provenance() {
         return loaded.provenance;
       },

@@ -15,6 +15,7 @@ export const RENEWAL_WINDOW_RULES: readonly SettingsRule[] = [
   {
     id: "maintenance-window-too-rare",
     severity: ALWAYS_ERROR,
+    overridable: true,
     summary:
       "If nodes restart after a certificate renewal, a maintenance window must open well before the old certificate expires. Otherwise they restart outside the windows.",
     check: (settings) => {
