@@ -155,6 +155,10 @@ config:
     type: object
     description: "Repair of deleted and edited Kubernetes objects between deployments: enabled, createClientSecrets"
     default: {}
+  maintenance:
+    type: object
+    description: "Times at which brokers, controllers and ZooKeeper servers may restart: timeZone, windows"
+    default: {}
   deletionProtection:
     type: string
     description: If true, Pulumi does not delete resources that hold data. If empty, the environment decides

@@ -405,7 +405,7 @@ endurance/oneBroker:
   last: {passed: 6, seconds: 100, date: 2026-12-31, commit: 3b401650}
 endurance/operatorCalls:
   class: rotation
-  folders: [deploy/gitops]
+  folders: [deploy/gitops, deploy/engine/killed]
 endurance/passwords:
   class: rotation
   folders: [components/users]

@@ -53,7 +53,10 @@ export class ProposalWorkspaces {
   }
 
   /** Credentials are read for each operation, so that a rotated Secret needs no restart. */
-  options({ id, stack }: DeployProposal): Required<Pick<deploy.EngineOptions, "workDir" | "configFile" | "env" | "create">> {
+  options({
+    id,
+    stack,
+  }: DeployProposal): Required<Pick<deploy.EngineOptions, "workDir" | "configFile" | "env" | "create">> {
     const env = parseEnv(readFileSync(join(this.#config.stacks, `${stack}.env`), "utf8")) as Record<string, string>;
     const workDir = join(this.#folder(id), "project");
     return { workDir, configFile: join(workDir, `Pulumi.${stack}.yaml`), env, create: true };

@@ -47,6 +47,7 @@ resources:
   kafka:index:KafkaAgent::agent:
     dependsOn:
       - certificates
+      - deployment
       - logins
       - namespace
       - users
@@ -709,6 +710,7 @@ resources:
     dependsOn:
       - clients
       - clients-shop
+      - deployment
       - topics
   kafka:index:KafkaBackupAhead$kubernetes:batch/v1:Job::backup-ahead-job:
     parent: backup-ahead
@@ -941,6 +943,7 @@ resources:
   kafka:index:KafkaBackupAhead::backup-ahead:
     dependsOn:
       - agent
+      - deployment
       - namespace
       - network-policies
       - preflight
@@ -1335,6 +1338,7 @@ resources:
     dependsOn:
       - clients
       - clients-shop
+      - deployment
       - topics
   kafka:index:KafkaBrokers$kubernetes:apps/v1:StatefulSet::brokers-nodes:
     parent: brokers
@@ -2392,6 +2396,7 @@ resources:
       - backup-ahead
       - certificates
       - controllers
+      - deployment
       - logins
       - namespace
       - node-metrics
@@ -2420,6 +2425,7 @@ resources:
           kafka-platform/system: kafka
   kafka:index:KafkaCatalogues::catalogues:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaCertificates$kubernetes:cert-manager.io/v1:Certificate::certificates-anchor:
     parent: certificates
@@ -2694,6 +2700,7 @@ resources:
       special: false
   kafka:index:KafkaCertificates::certificates:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaClients$kafka:index:KafkaNamespace$kubernetes:core/v1:Namespace::clients-shop-namespace:
     read: true
@@ -2783,13 +2790,16 @@ resources:
         client.properties: REDACTED
   kafka:index:KafkaClients::clients:
     dependsOn:
+      - deployment
       - topics
   kafka:index:KafkaClusterId$random:index/randomId:RandomId::cluster-id:
     parent: cluster
     provider: random
     inputs:
       byteLength: 16
-  kafka:index:KafkaClusterId::cluster: {}
+  kafka:index:KafkaClusterId::cluster:
+    dependsOn:
+      - deployment
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:apps/v1:Deployment::connect-group-workers:
     parent: connect-group
     provider: kubernetes
@@ -3113,6 +3123,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:ServiceAccount::connect-group-account:
     parent: connect-group
     provider: kubernetes
@@ -3348,6 +3359,7 @@ resources:
     dependsOn:
       - clients
       - clients-shop
+      - deployment
       - topics
   kafka:index:KafkaControllers$kubernetes:apps/v1:StatefulSet::controllers-nodes:
     parent: controllers
@@ -3973,12 +3985,36 @@ resources:
     dependsOn:
       - backup-ahead
       - certificates
+      - deployment
       - logins
       - namespace
       - node-metrics
       - preflight
       - sidecar
       - users
+  kafka:index:KafkaDeploymentMarker$kubernetes:core/v1:ConfigMap::deployment-marker:
+    parent: deployment
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: kafka-deployment
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      data:
+        revision: e13394c0
+  kafka:index:KafkaDeploymentMarker::deployment:
+    dependsOn:
+      - namespace
   kafka:index:KafkaKsqldb$kafka:index:KafkaVolumes$kubernetes:batch/v1:Job::ksqldb-volumes-grow:
     parent: ksqldb-volumes
     provider: kubernetes
@@ -4470,6 +4506,7 @@ resources:
         selector:
           app: ksqldb
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaKsqldb$kubernetes:core/v1:ServiceAccount::ksqldb-account:
     parent: ksqldb
     provider: kubernetes
@@ -4555,6 +4592,7 @@ resources:
     dependsOn:
       - clients
       - clients-shop
+      - deployment
       - topics
   kafka:index:KafkaMirrorMaker$kafka:index:KafkaConnectWorkers$kubernetes:apps/v1:Deployment::mirror-maker-connect-workers:
     parent: mirror-maker-connect
@@ -4846,6 +4884,7 @@ resources:
         selector:
           app: kafka-mirror-maker
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaMirrorMaker$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:ServiceAccount::mirror-maker-connect-account:
     parent: mirror-maker-connect
     provider: kubernetes
@@ -5490,6 +5529,7 @@ resources:
     dependsOn:
       - clients
       - clients-shop
+      - deployment
       - topics
   kafka:index:KafkaMonitoring$kubernetes:apps/v1:Deployment::monitoring-exporter:
     parent: monitoring
@@ -6610,8 +6650,19 @@ resources:
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#a-cronjob-has-failed
                   summary: The last run of CronJob {{ $labels.cronjob }} has failed
-                expr: max by (cronjob) (kube_cronjob_status_last_schedule_time{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}) - (max by (cronjob) (kube_cronjob_status_last_successful_time{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}) or max by (cronjob) (kube_cronjob_created{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"})) > 0 unless (max by (cronjob) (min_over_time(kube_cronjob_status_active{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) > 0 and max by (cronjob) (changes(kube_cronjob_status_last_schedule_time{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) == 0) unless max by (cronjob) (kube_cronjob_spec_suspend{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}) == 1
+                expr: max by (cronjob) (kube_cronjob_status_last_schedule_time{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}) - (max by (cronjob) (kube_cronjob_status_last_successful_time{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}) or max by (cronjob) (kube_cronjob_created{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"})) > 0 unless (max by (cronjob) (min_over_time(kube_cronjob_status_active{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) > 0 and max by (cronjob) (changes(kube_cronjob_status_last_schedule_time{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) == 0) unless max by (cronjob) (kube_cronjob_spec_suspend{namespace="kafka",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}) == 1
                 for: 30m
+                labels:
+                  namespace: kafka
+                  environment: dev
+                  severity: warning
+                  system: kafka
+              - alert: KafkaStackPaused
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#the-stack-is-paused
+                  summary: The stack has been paused for {{ $value | humanize }} hours
+                expr: (time() - max(kube_configmap_created{namespace="kafka",configmap="kafka-paused"})) / 3600 > 4
+                for: 1m
                 labels:
                   namespace: kafka
                   environment: dev
@@ -6621,6 +6672,7 @@ resources:
     dependsOn:
       - clients
       - clients-shop
+      - deployment
       - topics
   kafka:index:KafkaNamespace$kubernetes:core/v1:Namespace::namespace-namespace:
     parent: namespace
@@ -7072,6 +7124,7 @@ resources:
           - Ingress
   kafka:index:KafkaNetworkPolicies::network-policies:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaNodeMetrics$kubernetes:core/v1:ConfigMap::node-metrics-78caad8a:
     parent: node-metrics
@@ -7096,6 +7149,7 @@ resources:
       immutable: true
   kafka:index:KafkaNodeMetrics::node-metrics:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaPlatformLogins$kubernetes:core/v1:Secret::logins-admin:
     parent: logins
@@ -7610,6 +7664,7 @@ resources:
       special: false
   kafka:index:KafkaPlatformLogins::logins:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaPreflight$kubernetes:apps/v1:Deployment::preflight-application-images:
     parent: preflight
@@ -8521,6 +8576,7 @@ resources:
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
       - agent
+      - deployment
       - namespace
       - network-policies
   kafka:index:KafkaRenewals$kubernetes:batch/v1:CronJob::renewals-look:
@@ -8664,6 +8720,7 @@ resources:
         schedule: 43 3 * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaRenewals$kubernetes:core/v1:ServiceAccount::renewals-account:
     parent: renewals
@@ -8800,6 +8857,723 @@ resources:
     dependsOn:
       - agent
       - brokers
+      - deployment
+  kafka:index:KafkaRestoreObjects$kubernetes:batch/v1:CronJob::restore-objects-schedule:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - restore-objects-list-0
+    inputs:
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata:
+        name: kafka-restore-objects
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      spec:
+        concurrencyPolicy: Forbid
+        failedJobsHistoryLimit: 3
+        jobTemplate:
+          spec:
+            activeDeadlineSeconds: 300
+            backoffLimit: 0
+            podFailurePolicy:
+              rules:
+                - action: Ignore
+                  onPodConditions:
+                    - status: "True"
+                      type: DisruptionTarget
+            template:
+              metadata:
+                annotations:
+                  consul.hashicorp.com/connect-inject: "false"
+                  linkerd.io/inject: disabled
+                labels:
+                  app: kafka-agent
+                  app.kubernetes.io/managed-by: pulumi
+                  app.kubernetes.io/name: kafka-agent
+                  app.kubernetes.io/part-of: kafka-platform
+                  kafka-platform/environment: dev
+                  kafka-platform/system: kafka
+                  kuma.io/sidecar-injection: disabled
+                  sidecar.istio.io/inject: "false"
+              spec:
+                automountServiceAccountToken: false
+                containers:
+                  - name: restore-objects
+                    command:
+                      - node
+                      - /opt/agent/agent.mjs
+                      - restore-objects
+                      - "{}"
+                      - --timeout
+                      - 60000ms
+                    env:
+                      - name: KAFKA_BROKERS
+                        value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092
+                    image: docker.io/library/node:24.21.0-bookworm-slim
+                    resources:
+                      limits:
+                        memory: 256Mi
+                      requests:
+                        cpu: 100m
+                        ephemeral-storage: 128Mi
+                        memory: 128Mi
+                    securityContext:
+                      allowPrivilegeEscalation: false
+                      capabilities:
+                        drop:
+                          - ALL
+                      readOnlyRootFilesystem: true
+                    terminationMessagePolicy: FallbackToLogsOnError
+                    volumeMounts:
+                      - name: program
+                        mountPath: /opt/agent
+                        readOnly: true
+                      - name: api
+                        mountPath: /run/secrets/kafka-platform/api
+                        readOnly: true
+                      - name: tmp
+                        mountPath: /tmp
+                enableServiceLinks: false
+                nodeSelector:
+                  kubernetes.io/os: linux
+                restartPolicy: Never
+                securityContext:
+                  fsGroup: 1000
+                  fsGroupChangePolicy: OnRootMismatch
+                  runAsGroup: 1000
+                  runAsNonRoot: true
+                  runAsUser: 1000
+                  seccompProfile:
+                    type: RuntimeDefault
+                serviceAccountName: kafka-restore-objects
+                volumes:
+                  - name: program
+                    configMap:
+                      name: kafka-agent-00000000
+                  - name: api
+                    projected:
+                      sources:
+                        - serviceAccountToken:
+                            expirationSeconds: 3600
+                            path: token
+                        - configMap:
+                            name: kube-root-ca.crt
+                            items:
+                              - key: ca.crt
+                                path: ca.crt
+                        - downwardAPI:
+                            items:
+                              - fieldRef:
+                                  fieldPath: metadata.namespace
+                                path: namespace
+                  - name: tmp
+                    emptyDir:
+                      sizeLimit: 64Mi
+        schedule: "*/2 * * * *"
+        startingDeadlineSeconds: 3600
+        successfulJobsHistoryLimit: 1
+        suspend: false
+        timeZone: Etc/UTC
+  kafka:index:KafkaRestoreObjects$kubernetes:core/v1:Secret::restore-objects-list-0:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - backup-ahead-role
+      - backup-drill-role
+      - balance-role
+      - certificates-issued
+      - certificates-truststore-password
+      - clients-shop
+      - cluster
+      - ksqldb-volumes-role
+      - logins-admin-password
+      - logins-broker-password
+      - logins-controller-password
+      - logins-platform-archive-password
+      - logins-platform-backup-password
+      - logins-platform-connect-password
+      - logins-platform-drill-password
+      - logins-platform-exporter-password
+      - logins-platform-ksqldb-password
+      - logins-platform-mirror-maker-password
+      - logins-platform-schema-registry-password
+      - logins-platform-ui-password
+      - logins-verify-password
+      - namespace
+      - preflight-rollout-role
+      - renewals-role
+      - restore-objects-account
+      - restore-objects-binding
+      - restore-objects-role
+      - restore-objects-shop-binding
+      - restore-objects-shop-role
+      - schema-registry-password
+      - team-requests-role
+      - team-requests-shop-role
+      - users-team-key
+      - volumes-role
+    additionalSecretOutputs:
+      - data
+      - stringData
+    inputs:
+      apiVersion: v1
+      kind: Secret
+      metadata:
+        name: kafka-restore-objects-list-0
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      data:
+        objects.json.gz: REDACTED
+        parts: REDACTED
+        revision: REDACTED
+  kafka:index:KafkaRestoreObjects$kubernetes:core/v1:ServiceAccount::restore-objects-account:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-restore-objects
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      automountServiceAccountToken: false
+  kafka:index:KafkaRestoreObjects$kubernetes:rbac.authorization.k8s.io/v1:Role::restore-objects-role:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-restore-objects
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      rules:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-restore-objects-list-0
+          resources:
+            - secrets
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-paused
+          resources:
+            - configmaps
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-restore-objects
+          resources:
+            - configmaps
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-deployment
+            - kafka-trust-1
+            - kafka-users
+            - kafka-sidecar
+            - kafka-metrics-78caad8a
+            - kafka-controller-config
+            - kafka-config
+            - kafka-voters
+            - kafka-topics-init
+            - kafka-topics-init-brokers
+            - kafka-dashboard-overview
+            - kafka-dashboard-consumers
+            - kafka-dashboard-brokers
+            - kafka-dashboard-topics
+            - kafka-dashboard-runtime
+            - kafka-dashboard-connect
+            - kafka-dashboard-teams
+            - schema-registry-schemas
+            - kafka-connect
+            - kafka-connect-connectors
+            - kafka-mirror-maker
+            - kafka-mirror-maker-connectors
+            - kafka-mirror-maker-back
+            - ksqldb
+            - kafka-requests
+            - kafka-verify
+          resources:
+            - configmaps
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - networking.k8s.io
+          resourceNames:
+            - kafka-platform-access
+            - kafka-client-access
+            - kafka-external-access
+            - kafka-controller-access
+            - kafka-metrics-access
+            - kafka-exporter-access
+            - schema-registry-access
+            - kafka-connect-access
+            - kafka-mirror-maker-access
+            - default-deny-ingress
+            - kafka-connect-rest
+            - kafka-mirror-maker-rest
+            - ksqldb-http
+            - kafka-ui-http
+          resources:
+            - networkpolicies
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - cert-manager.io
+          resourceNames:
+            - kafka-root
+            - kafka-ca
+          resources:
+            - issuers
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - cert-manager.io
+          resourceNames:
+            - kafka-ca
+          resources:
+            - certificates
+          verbs:
+            - get
+        - apiGroups:
+            - cert-manager.io
+          resourceNames:
+            - kafka-ca-anchor
+            - kafka-certificate
+            - kafka-controller-certificate
+          resources:
+            - certificates
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-nodes
+            - kafka-admin
+            - kafka-verify
+            - kafka-platform-exporter-login
+            - kafka-platform-schema-registry-login
+            - kafka-platform-connect-login
+            - kafka-platform-mirror-maker-login
+            - kafka-platform-ksqldb-login
+            - kafka-platform-ui-login
+            - kafka-platform-backup-login
+            - kafka-platform-archive-login
+            - kafka-platform-drill-login
+            - kafka-team-key
+            - kafka-user-passwords
+            - schema-registry-key
+          resources:
+            - secrets
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-agent-00000000
+            - kafka-catalogue-shop
+            - kafka-drill
+          resources:
+            - configmaps
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-agent
+            - kafka-rollout
+            - kafka-backup
+            - kafka-controller
+            - kafka-volumes
+            - kafka
+            - kafka-renewals
+            - kafka-exporter
+            - schema-registry
+            - kafka-connect
+            - kafka-mirror-maker
+            - ksqldb
+            - ksqldb-volumes
+            - kafka-ui
+            - kafka-requests
+            - kafka-balance
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - rbac.authorization.k8s.io
+          resourceNames:
+            - kafka-rollout
+            - kafka-backup
+            - kafka-volumes
+            - kafka-renewals
+            - ksqldb-volumes
+            - kafka-drill
+            - kafka-requests
+            - kafka-balance
+          resources:
+            - roles
+          verbs:
+            - get
+        - apiGroups:
+            - rbac.authorization.k8s.io
+          resourceNames:
+            - kafka-rollout
+            - kafka-backup
+            - kafka-volumes
+            - kafka-renewals
+            - ksqldb-volumes
+            - kafka-drill
+            - kafka-requests
+            - kafka-balance
+          resources:
+            - rolebindings
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-controller-headless
+            - kafka-headless
+            - kafka
+            - kafka-0
+            - kafka-1
+            - kafka-2
+            - kafka-external
+            - kafka-0-external
+            - kafka-1-external
+            - kafka-2-external
+            - kafka-exporter
+            - schema-registry
+            - kafka-connect
+            - kafka-mirror-maker
+            - ksqldb
+            - ksqldb-nodes
+            - kafka-ui
+          resources:
+            - services
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - policy
+          resourceNames:
+            - kafka-controller
+            - kafka
+            - schema-registry
+            - kafka-connect
+            - kafka-mirror-maker
+            - ksqldb
+          resources:
+            - poddisruptionbudgets
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+            - ksqldb
+          resources:
+            - statefulsets
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - batch
+          resourceNames:
+            - kafka-renewals
+            - kafka-topics-init-drift
+            - schema-registry-schemas-drift
+            - kafka-mirror-maker-status
+            - kafka-mirror-maker-switch
+            - kafka-backup
+            - kafka-archive
+            - kafka-drill
+            - kafka-restore
+            - kafka-balance
+          resources:
+            - cronjobs
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-exporter
+            - schema-registry
+            - kafka-connect
+            - kafka-mirror-maker
+            - kafka-ui
+            - kafka-requests
+            - kafka-disk-guard
+          resources:
+            - deployments
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - monitoring.coreos.com
+          resourceNames:
+            - kafka
+            - kafka-controller
+            - kafka-exporter
+            - schema-registry
+            - kafka-connect
+            - kafka-mirror-maker
+          resources:
+            - podmonitors
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - monitoring.coreos.com
+          resourceNames:
+            - kafka-rules
+          resources:
+            - prometheusrules
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - data-kafka-controller-0
+            - data-kafka-controller-1
+            - data-kafka-controller-2
+            - data-kafka-0
+            - data-kafka-1
+            - data-kafka-2
+            - data-ksqldb-0
+          resources:
+            - persistentvolumeclaims
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resources:
+            - events
+          verbs:
+            - create
+  kafka:index:KafkaRestoreObjects$kubernetes:rbac.authorization.k8s.io/v1:Role::restore-objects-shop-role:
+    parent: restore-objects
+    provider: kubernetes
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-client-restorer
+        namespace: shop
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      rules:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-client
+            - kafka-answer
+          resources:
+            - configmaps
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-client
+          resources:
+            - secrets
+          verbs:
+            - get
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-logins
+          resources:
+            - secrets
+          verbs:
+            - get
+        - apiGroups:
+            - rbac.authorization.k8s.io
+          resourceNames:
+            - kafka-requests
+          resources:
+            - roles
+          verbs:
+            - get
+        - apiGroups:
+            - rbac.authorization.k8s.io
+          resourceNames:
+            - kafka-requests
+          resources:
+            - rolebindings
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resources:
+            - events
+          verbs:
+            - create
+  kafka:index:KafkaRestoreObjects$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::restore-objects-binding:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - restore-objects-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-restore-objects
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      roleRef:
+        kind: Role
+        name: kafka-restore-objects
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-restore-objects
+          namespace: kafka
+  kafka:index:KafkaRestoreObjects$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::restore-objects-shop-binding:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - restore-objects-shop-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-client-restorer
+        namespace: shop
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: dev
+          kafka-platform/system: kafka
+      roleRef:
+        kind: Role
+        name: kafka-client-restorer
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-restore-objects
+          namespace: kafka
+  kafka:index:KafkaRestoreObjects::restore-objects:
+    dependsOn:
+      - agent
+      - backup
+      - backup-ahead
+      - balance
+      - brokers
+      - catalogues
+      - certificates
+      - clients
+      - clients-shop
+      - cluster
+      - connect
+      - connect-group
+      - controllers
+      - deployment
+      - ksqldb
+      - ksqldb-volumes
+      - logins
+      - mirror-maker
+      - mirror-maker-connect
+      - monitoring
+      - namespace
+      - network-policies
+      - node-metrics
+      - preflight
+      - renewals
+      - schema-registry
+      - schema-registry-schemas
+      - settle
+      - sidecar
+      - team-requests
+      - topics
+      - ui
+      - users
+      - verify
+      - volumes
+      - voters
   kafka:index:KafkaSchemaRegistry$kafka:index:KafkaSchemas$kubernetes:batch/v1:CronJob::schema-registry-schemas-drift:
     parent: schema-registry-schemas
     provider: kubernetes
@@ -8918,6 +9692,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaSchemaRegistry$kafka:index:KafkaSchemas$kubernetes:batch/v1:Job::schema-registry-schemas-register:
     parent: schema-registry-schemas
@@ -9380,6 +10155,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:ServiceAccount::schema-registry-account:
     parent: schema-registry
     provider: kubernetes
@@ -9437,6 +10213,7 @@ resources:
     dependsOn:
       - clients
       - clients-shop
+      - deployment
       - topics
   kafka:index:KafkaSettle$kubernetes:batch/v1:Job::settle-run:
     parent: settle
@@ -9578,6 +10355,7 @@ resources:
     dependsOn:
       - agent
       - brokers
+      - deployment
   kafka:index:KafkaSidecar$kubernetes:core/v1:ConfigMap::sidecar-program:
     parent: sidecar
     provider: kubernetes
@@ -9600,6 +10378,7 @@ resources:
         sidecar.mjs: // the sidecar's program
   kafka:index:KafkaSidecar::sidecar:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaTeamRequests$kubernetes:apps/v1:Deployment::team-requests-server:
     parent: team-requests
@@ -9931,6 +10710,7 @@ resources:
     dependsOn:
       - clients
       - clients-shop
+      - deployment
       - topics
   kafka:index:KafkaTopics$kubernetes:batch/v1:CronJob::topics-drift:
     parent: topics
@@ -10075,6 +10855,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaTopics$kubernetes:batch/v1:Job::topics-reconcile:
     parent: topics
@@ -10343,6 +11124,7 @@ resources:
     dependsOn:
       - agent
       - brokers
+      - deployment
   kafka:index:KafkaUi$kubernetes:apps/v1:Deployment::ui-pod:
     parent: ui
     provider: kubernetes
@@ -10529,6 +11311,7 @@ resources:
         selector:
           app: kafka-ui
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaUi$kubernetes:core/v1:ServiceAccount::ui-account:
     parent: ui
     provider: kubernetes
@@ -10578,6 +11361,7 @@ resources:
     dependsOn:
       - clients
       - clients-shop
+      - deployment
       - topics
   kafka:index:KafkaUsers$kubernetes:core/v1:ConfigMap::users-files:
     parent: users
@@ -10788,6 +11572,7 @@ resources:
       special: false
   kafka:index:KafkaUsers::users:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaVerify$kubernetes:batch/v1:Job::verify-check:
     parent: verify
@@ -10969,6 +11754,7 @@ resources:
     dependsOn:
       - connect
       - connect-group
+      - deployment
       - schema-registry-schemas-register
       - settle
       - topics
@@ -11187,6 +11973,7 @@ resources:
   kafka:index:KafkaVolumes::volumes:
     dependsOn:
       - agent
+      - deployment
       - namespace
       - preflight
   kafka:index:KafkaVoters$kubernetes:core/v1:ConfigMap::voters-voted:
@@ -11216,6 +12003,7 @@ resources:
           kafka-controller-2
   kafka:index:KafkaVoters::voters:
     dependsOn:
+      - deployment
       - settle
   pulumi:index:Stash::applied:
     dependsOn:

@@ -4445,6 +4445,7 @@ resources:
         schedule: 43 3 * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaRenewals$kubernetes:core/v1:ServiceAccount::renewals-account:
     parent: renewals
@@ -4893,6 +4894,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaTopics$kubernetes:batch/v1:Job::topics-reconcile:
     parent: topics

@@ -1478,6 +1478,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:Service::connect-group-service:
     parent: connect-group
     provider: kubernetes
@@ -1506,6 +1507,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:ServiceAccount::connect-group-account:
     parent: connect-group
     provider: kubernetes
@@ -2188,6 +2190,7 @@ resources:
         selector:
           app: ksqldb
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaKsqldb$kubernetes:core/v1:ServiceAccount::ksqldb-account:
     parent: ksqldb
     provider: kubernetes
@@ -3265,6 +3268,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaSchemaRegistry$kafka:index:KafkaSchemas$kubernetes:batch/v1:Job::schema-registry-schemas-register:
     parent: schema-registry-schemas
@@ -3683,6 +3687,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:Service::schema-registry-service:
     parent: schema-registry
     provider: kubernetes
@@ -3711,6 +3716,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:ServiceAccount::schema-registry-account:
     parent: schema-registry
     provider: kubernetes
@@ -4018,6 +4024,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaTopics$kubernetes:batch/v1:Job::topics-reconcile:
     parent: topics
@@ -4479,6 +4486,7 @@ resources:
         selector:
           app: kafka-ui
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaUi$kubernetes:core/v1:Service::ui-service:
     parent: ui
     provider: kubernetes
@@ -4507,6 +4515,7 @@ resources:
         selector:
           app: kafka-ui
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaUi$kubernetes:core/v1:ServiceAccount::ui-account:
     parent: ui
     provider: kubernetes

@@ -2809,8 +2809,19 @@ resources:
                 annotations:
                   runbook_url: docs/runbooks/alerts.md#a-cronjob-has-failed
                   summary: The last run of CronJob {{ $labels.cronjob }} has failed
-                expr: max by (cronjob) (kube_cronjob_status_last_schedule_time{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}) - (max by (cronjob) (kube_cronjob_status_last_successful_time{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}) or max by (cronjob) (kube_cronjob_created{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"})) > 0 unless (max by (cronjob) (min_over_time(kube_cronjob_status_active{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) > 0 and max by (cronjob) (changes(kube_cronjob_status_last_schedule_time{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) == 0) unless max by (cronjob) (kube_cronjob_spec_suspend{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|schema-registry-schemas-drift|kafka-mirror-maker-status"}) == 1
+                expr: max by (cronjob) (kube_cronjob_status_last_schedule_time{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}) - (max by (cronjob) (kube_cronjob_status_last_successful_time{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}) or max by (cronjob) (kube_cronjob_created{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"})) > 0 unless (max by (cronjob) (min_over_time(kube_cronjob_status_active{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) > 0 and max by (cronjob) (changes(kube_cronjob_status_last_schedule_time{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}[15m])) == 0) unless max by (cronjob) (kube_cronjob_spec_suspend{namespace="llm-analytics-hub",cronjob=~"kafka-renewals|kafka-balance|kafka-restore-objects|schema-registry-schemas-drift|kafka-mirror-maker-status"}) == 1
                 for: 30m
+                labels:
+                  namespace: llm-analytics-hub
+                  environment: prod
+                  severity: warning
+                  system: llm-analytics-hub
+              - alert: KafkaStackPaused
+                annotations:
+                  runbook_url: docs/runbooks/alerts.md#the-stack-is-paused
+                  summary: The stack has been paused for {{ $value | humanize }} hours
+                expr: (time() - max(kube_configmap_created{namespace="llm-analytics-hub",configmap="kafka-paused"})) / 3600 > 4
+                for: 1m
                 labels:
                   namespace: llm-analytics-hub
                   environment: prod
@@ -4045,6 +4056,7 @@ resources:
         schedule: 43 3 * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaRenewals$kubernetes:core/v1:ServiceAccount::renewals-account:
     parent: renewals
@@ -4481,6 +4493,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaTopics$kubernetes:batch/v1:Job::topics-reconcile:
     parent: topics

@@ -47,6 +47,7 @@ resources:
   kafka:index:KafkaAgent::agent:
     dependsOn:
       - certificates
+      - deployment
       - logins
       - namespace
       - users
@@ -418,6 +419,7 @@ resources:
           namespace: kafka
   kafka:index:KafkaBalance::balance:
     dependsOn:
+      - deployment
       - topics
   kafka:index:KafkaBrokers$kubernetes:apps/v1:StatefulSet::brokers-nodes:
     parent: brokers
@@ -1264,6 +1266,7 @@ resources:
     dependsOn:
       - certificates
       - controllers
+      - deployment
       - logins
       - namespace
       - node-metrics
@@ -1551,6 +1554,7 @@ resources:
       special: false
   kafka:index:KafkaCertificates::certificates:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaClients$kafka:index:KafkaNamespace$kubernetes:core/v1:Namespace::clients-selfmonitor-namespace:
     parent: clients-selfmonitor
@@ -1748,6 +1752,7 @@ resources:
           namespace: selfmonitor
   kafka:index:KafkaClients::clients:
     dependsOn:
+      - deployment
       - topics
   kafka:index:KafkaClusterId$random:index/randomId:RandomId::cluster-id:
     parent: cluster
@@ -1755,7 +1760,9 @@ resources:
     protect: true
     inputs:
       byteLength: 16
-  kafka:index:KafkaClusterId::cluster: {}
+  kafka:index:KafkaClusterId::cluster:
+    dependsOn:
+      - deployment
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:apps/v1:Deployment::connect-group-workers:
     parent: connect-group
     provider: kubernetes
@@ -2060,6 +2067,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:Service::connect-group-service:
     parent: connect-group
     provider: kubernetes
@@ -2088,6 +2096,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:ServiceAccount::connect-group-account:
     parent: connect-group
     provider: kubernetes
@@ -2308,6 +2317,7 @@ resources:
       data: {}
   kafka:index:KafkaConnect::connect:
     dependsOn:
+      - deployment
       - topics
   kafka:index:KafkaControllers$kubernetes:apps/v1:StatefulSet::controllers-nodes:
     parent: controllers
@@ -2932,12 +2942,36 @@ resources:
   kafka:index:KafkaControllers::controllers:
     dependsOn:
       - certificates
+      - deployment
       - logins
       - namespace
       - node-metrics
       - preflight
       - sidecar
       - users
+  kafka:index:KafkaDeploymentMarker$kubernetes:core/v1:ConfigMap::deployment-marker:
+    parent: deployment
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ConfigMap
+      metadata:
+        name: kafka-deployment
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      data:
+        revision: 9d542baa
+  kafka:index:KafkaDeploymentMarker::deployment:
+    dependsOn:
+      - namespace
   kafka:index:KafkaKsqldb$kafka:index:KafkaVolumes$kubernetes:batch/v1:Job::ksqldb-volumes-grow:
     parent: ksqldb-volumes
     provider: kubernetes
@@ -3432,6 +3466,7 @@ resources:
         selector:
           app: ksqldb
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaKsqldb$kubernetes:core/v1:ServiceAccount::ksqldb-account:
     parent: ksqldb
     provider: kubernetes
@@ -3515,6 +3550,7 @@ resources:
             app.kubernetes.io/part-of: kafka-platform
   kafka:index:KafkaKsqldb::ksqldb:
     dependsOn:
+      - deployment
       - topics
   kafka:index:KafkaMonitoring$kubernetes:apps/v1:Deployment::monitoring-exporter:
     parent: monitoring
@@ -4040,6 +4076,7 @@ resources:
                   system: selfmonitor
   kafka:index:KafkaMonitoring::monitoring:
     dependsOn:
+      - deployment
       - topics
   kafka:index:KafkaNamespace$kubernetes:core/v1:Namespace::namespace-namespace:
     parent: namespace
@@ -4414,6 +4451,7 @@ resources:
           - Ingress
   kafka:index:KafkaNetworkPolicies::network-policies:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaNodeMetrics$kubernetes:core/v1:ConfigMap::node-metrics-78caad8a:
     parent: node-metrics
@@ -4438,6 +4476,7 @@ resources:
       immutable: true
   kafka:index:KafkaNodeMetrics::node-metrics:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaPlatformLogins$kubernetes:core/v1:Secret::logins-admin:
     parent: logins
@@ -4780,6 +4819,7 @@ resources:
       special: false
   kafka:index:KafkaPlatformLogins::logins:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaPreflight$kubernetes:apps/v1:Deployment::preflight-application-images:
     parent: preflight
@@ -5642,6 +5682,7 @@ resources:
   kafka:index:KafkaPreflight::preflight:
     dependsOn:
       - agent
+      - deployment
       - namespace
       - network-policies
   kafka:index:KafkaRenewals$kubernetes:batch/v1:CronJob::renewals-look:
@@ -5782,6 +5823,7 @@ resources:
         schedule: 43 3 * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaRenewals$kubernetes:core/v1:ServiceAccount::renewals-account:
     parent: renewals
@@ -5922,6 +5964,662 @@ resources:
     dependsOn:
       - agent
       - brokers
+      - deployment
+  kafka:index:KafkaRestoreObjects$kubernetes:batch/v1:CronJob::restore-objects-schedule:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - restore-objects-list-0
+    inputs:
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata:
+        name: kafka-restore-objects
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      spec:
+        concurrencyPolicy: Forbid
+        failedJobsHistoryLimit: 3
+        jobTemplate:
+          spec:
+            activeDeadlineSeconds: 300
+            backoffLimit: 0
+            podFailurePolicy:
+              rules:
+                - action: Ignore
+                  onPodConditions:
+                    - status: "True"
+                      type: DisruptionTarget
+            template:
+              metadata:
+                annotations:
+                  consul.hashicorp.com/connect-inject: "false"
+                  linkerd.io/inject: disabled
+                labels:
+                  app: kafka-agent
+                  app.kubernetes.io/managed-by: pulumi
+                  app.kubernetes.io/name: kafka-agent
+                  app.kubernetes.io/part-of: kafka-platform
+                  kafka-platform/environment: prod
+                  kafka-platform/system: selfmonitor
+                  kuma.io/sidecar-injection: disabled
+                  sidecar.istio.io/inject: "false"
+              spec:
+                automountServiceAccountToken: false
+                containers:
+                  - name: restore-objects
+                    command:
+                      - node
+                      - /opt/agent/agent.mjs
+                      - restore-objects
+                      - "{}"
+                      - --timeout
+                      - 60000ms
+                    env:
+                      - name: KAFKA_BROKERS
+                        value: kafka-0.kafka-headless.kafka.svc.cluster.local:9092,kafka-1.kafka-headless.kafka.svc.cluster.local:9092,kafka-2.kafka-headless.kafka.svc.cluster.local:9092,kafka-3.kafka-headless.kafka.svc.cluster.local:9092,kafka-4.kafka-headless.kafka.svc.cluster.local:9092
+                    image: docker.io/library/node:24.21.0-bookworm-slim
+                    resources:
+                      limits:
+                        memory: 256Mi
+                      requests:
+                        cpu: 100m
+                        ephemeral-storage: 192Mi
+                        memory: 128Mi
+                    securityContext:
+                      allowPrivilegeEscalation: false
+                      capabilities:
+                        drop:
+                          - ALL
+                      readOnlyRootFilesystem: true
+                    terminationMessagePolicy: FallbackToLogsOnError
+                    volumeMounts:
+                      - name: program
+                        mountPath: /opt/agent
+                        readOnly: true
+                      - name: api
+                        mountPath: /run/secrets/kafka-platform/api
+                        readOnly: true
+                      - name: tmp
+                        mountPath: /tmp
+                enableServiceLinks: false
+                nodeSelector:
+                  kubernetes.io/os: linux
+                restartPolicy: Never
+                securityContext:
+                  fsGroupChangePolicy: OnRootMismatch
+                  runAsNonRoot: true
+                  seccompProfile:
+                    type: RuntimeDefault
+                serviceAccountName: kafka-restore-objects
+                volumes:
+                  - name: program
+                    configMap:
+                      name: kafka-agent-00000000
+                  - name: api
+                    projected:
+                      sources:
+                        - serviceAccountToken:
+                            expirationSeconds: 3600
+                            path: token
+                        - configMap:
+                            name: kube-root-ca.crt
+                            items:
+                              - key: ca.crt
+                                path: ca.crt
+                        - downwardAPI:
+                            items:
+                              - fieldRef:
+                                  fieldPath: metadata.namespace
+                                path: namespace
+                  - name: tmp
+                    emptyDir:
+                      sizeLimit: 64Mi
+        schedule: "*/2 * * * *"
+        startingDeadlineSeconds: 3600
+        successfulJobsHistoryLimit: 1
+        suspend: false
+        timeZone: Etc/UTC
+  kafka:index:KafkaRestoreObjects$kubernetes:core/v1:Secret::restore-objects-list-0:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - balance-role
+      - certificates-issued
+      - certificates-truststore-password
+      - clients-role
+      - clients-selfmonitor
+      - cluster
+      - ksqldb-volumes-role
+      - logins-admin-password
+      - logins-broker-password
+      - logins-controller-password
+      - logins-platform-connect-password
+      - logins-platform-exporter-password
+      - logins-platform-ksqldb-password
+      - logins-platform-schema-registry-password
+      - logins-platform-ui-password
+      - logins-verify-password
+      - namespace
+      - preflight-rollout-role
+      - renewals-role
+      - restore-objects-account
+      - restore-objects-binding
+      - restore-objects-role
+      - restore-objects-selfmonitor-binding
+      - restore-objects-selfmonitor-role
+      - schema-registry-password
+      - users-kafka-user-1
+      - volumes-role
+    additionalSecretOutputs:
+      - data
+      - stringData
+    inputs:
+      apiVersion: v1
+      kind: Secret
+      metadata:
+        name: kafka-restore-objects-list-0
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      data:
+        objects.json.gz: REDACTED
+        parts: REDACTED
+        revision: REDACTED
+  kafka:index:KafkaRestoreObjects$kubernetes:core/v1:ServiceAccount::restore-objects-account:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: v1
+      kind: ServiceAccount
+      metadata:
+        name: kafka-restore-objects
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      automountServiceAccountToken: false
+  kafka:index:KafkaRestoreObjects$kubernetes:rbac.authorization.k8s.io/v1:Role::restore-objects-role:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - namespace
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-restore-objects
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      rules:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-restore-objects-list-0
+          resources:
+            - secrets
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-paused
+          resources:
+            - configmaps
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-restore-objects
+          resources:
+            - configmaps
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-deployment
+            - kafka-trust-1
+            - kafka-users
+            - kafka-sidecar
+            - kafka-metrics-78caad8a
+            - kafka-controller-config
+            - kafka-config
+            - kafka-voters
+            - kafka-topics-init
+            - kafka-topics-init-brokers
+            - kafka-dashboard-overview
+            - kafka-dashboard-consumers
+            - kafka-dashboard-brokers
+            - kafka-dashboard-topics
+            - kafka-dashboard-connect
+            - schema-registry-schemas
+            - kafka-connect
+            - kafka-connect-connectors
+            - ksqldb
+            - kafka-verify
+          resources:
+            - configmaps
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - networking.k8s.io
+          resourceNames:
+            - kafka-platform-access
+            - kafka-client-access
+            - kafka-controller-access
+            - kafka-metrics-access
+            - kafka-exporter-access
+            - schema-registry-access
+            - kafka-connect-access
+            - default-deny-ingress
+            - kafka-connect-rest
+            - ksqldb-http
+            - kafka-ui-http
+          resources:
+            - networkpolicies
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - cert-manager.io
+          resourceNames:
+            - kafka-root
+            - kafka-ca
+          resources:
+            - issuers
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - cert-manager.io
+          resourceNames:
+            - kafka-ca
+          resources:
+            - certificates
+          verbs:
+            - get
+        - apiGroups:
+            - cert-manager.io
+          resourceNames:
+            - kafka-ca-anchor
+            - kafka-certificate
+            - kafka-controller-certificate
+          resources:
+            - certificates
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-nodes
+            - kafka-admin
+            - kafka-verify
+            - kafka-platform-exporter-login
+            - kafka-platform-schema-registry-login
+            - kafka-platform-connect-login
+            - kafka-platform-ksqldb-login
+            - kafka-platform-ui-login
+            - kafka-user-passwords
+            - schema-registry-key
+          resources:
+            - secrets
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-agent-00000000
+          resources:
+            - configmaps
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-agent
+            - kafka-rollout
+            - kafka-controller
+            - kafka-volumes
+            - kafka
+            - kafka-renewals
+            - kafka-exporter
+            - schema-registry
+            - kafka-connect
+            - ksqldb
+            - ksqldb-volumes
+            - kafka-ui
+            - kafka-balance
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - rbac.authorization.k8s.io
+          resourceNames:
+            - kafka-rollout
+            - kafka-volumes
+            - kafka-renewals
+            - kafka-client
+            - ksqldb-volumes
+            - kafka-balance
+          resources:
+            - roles
+          verbs:
+            - get
+        - apiGroups:
+            - rbac.authorization.k8s.io
+          resourceNames:
+            - kafka-rollout
+            - kafka-volumes
+            - kafka-renewals
+            - kafka-user-binding
+            - ksqldb-volumes
+            - kafka-balance
+          resources:
+            - rolebindings
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-controller-headless
+            - kafka-headless
+            - kafka
+            - kafka-0
+            - kafka-1
+            - kafka-2
+            - kafka-3
+            - kafka-4
+            - kafka-exporter
+            - schema-registry
+            - schema-registry-service
+            - kafka-connect
+            - kafka-connect-service
+            - ksqldb
+            - ksqldb-nodes
+            - kafka-ui
+            - kafka-ui-service
+          resources:
+            - services
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - policy
+          resourceNames:
+            - kafka-controller
+            - kafka
+            - schema-registry
+            - kafka-connect
+            - ksqldb
+          resources:
+            - poddisruptionbudgets
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-controller
+            - kafka
+            - ksqldb
+          resources:
+            - statefulsets
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - batch
+          resourceNames:
+            - kafka-renewals
+            - kafka-topics-init-drift
+            - schema-registry-schemas-drift
+            - kafka-balance
+          resources:
+            - cronjobs
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - apps
+          resourceNames:
+            - kafka-exporter
+            - schema-registry
+            - kafka-connect
+            - kafka-ui
+            - kafka-disk-guard
+          resources:
+            - deployments
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - monitoring.coreos.com
+          resourceNames:
+            - kafka
+            - kafka-controller
+            - kafka-exporter
+            - schema-registry
+            - kafka-connect
+          resources:
+            - podmonitors
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - monitoring.coreos.com
+          resourceNames:
+            - kafka-rules
+          resources:
+            - prometheusrules
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - data-kafka-controller-0
+            - data-kafka-controller-1
+            - data-kafka-controller-2
+            - data-kafka-0
+            - data-kafka-1
+            - data-kafka-2
+            - data-kafka-3
+            - data-kafka-4
+            - data-ksqldb-0
+          resources:
+            - persistentvolumeclaims
+          verbs:
+            - get
+        - apiGroups:
+            - ""
+          resources:
+            - events
+          verbs:
+            - create
+  kafka:index:KafkaRestoreObjects$kubernetes:rbac.authorization.k8s.io/v1:Role::restore-objects-selfmonitor-role:
+    parent: restore-objects
+    provider: kubernetes
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: Role
+      metadata:
+        name: kafka-client-restorer
+        namespace: selfmonitor
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      rules:
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-client
+          resources:
+            - configmaps
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-client
+            - kafka-client-kafka-user
+          resources:
+            - secrets
+          verbs:
+            - get
+            - patch
+        - apiGroups:
+            - ""
+          resourceNames:
+            - kafka-user
+          resources:
+            - serviceaccounts
+          verbs:
+            - get
+            - create
+            - patch
+        - apiGroups:
+            - ""
+          resources:
+            - events
+          verbs:
+            - create
+  kafka:index:KafkaRestoreObjects$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::restore-objects-binding:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - namespace
+      - restore-objects-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-restore-objects
+        namespace: kafka
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      roleRef:
+        kind: Role
+        name: kafka-restore-objects
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-restore-objects
+          namespace: kafka
+  kafka:index:KafkaRestoreObjects$kubernetes:rbac.authorization.k8s.io/v1:RoleBinding::restore-objects-selfmonitor-binding:
+    parent: restore-objects
+    provider: kubernetes
+    dependsOn:
+      - restore-objects-selfmonitor-role
+    inputs:
+      apiVersion: rbac.authorization.k8s.io/v1
+      kind: RoleBinding
+      metadata:
+        name: kafka-client-restorer
+        namespace: selfmonitor
+        labels:
+          app: kafka-agent
+          app.kubernetes.io/managed-by: pulumi
+          app.kubernetes.io/name: kafka-agent
+          app.kubernetes.io/part-of: kafka-platform
+          kafka-platform/environment: prod
+          kafka-platform/system: selfmonitor
+      roleRef:
+        kind: Role
+        name: kafka-client-restorer
+        apiGroup: rbac.authorization.k8s.io
+      subjects:
+        - kind: ServiceAccount
+          name: kafka-restore-objects
+          namespace: kafka
+  kafka:index:KafkaRestoreObjects::restore-objects:
+    dependsOn:
+      - agent
+      - balance
+      - brokers
+      - certificates
+      - clients
+      - clients-selfmonitor
+      - cluster
+      - connect
+      - connect-group
+      - controllers
+      - deployment
+      - ksqldb
+      - ksqldb-volumes
+      - logins
+      - monitoring
+      - namespace
+      - network-policies
+      - node-metrics
+      - preflight
+      - renewals
+      - schema-registry
+      - schema-registry-schemas
+      - settle
+      - sidecar
+      - topics
+      - ui
+      - users
+      - verify
+      - volumes
+      - voters
   kafka:index:KafkaSchemaRegistry$kafka:index:KafkaSchemas$kubernetes:batch/v1:CronJob::schema-registry-schemas-drift:
     parent: schema-registry-schemas
     provider: kubernetes
@@ -6037,6 +6735,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaSchemaRegistry$kafka:index:KafkaSchemas$kubernetes:batch/v1:Job::schema-registry-schemas-register:
     parent: schema-registry-schemas
@@ -6478,6 +7177,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:Service::schema-registry-service:
     parent: schema-registry
     provider: kubernetes
@@ -6506,6 +7206,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:ServiceAccount::schema-registry-account:
     parent: schema-registry
     provider: kubernetes
@@ -6561,6 +7262,7 @@ resources:
       special: false
   kafka:index:KafkaSchemaRegistry::schema-registry:
     dependsOn:
+      - deployment
       - topics
   kafka:index:KafkaSettle$kubernetes:batch/v1:Job::settle-run:
     parent: settle
@@ -6699,6 +7401,7 @@ resources:
     dependsOn:
       - agent
       - brokers
+      - deployment
   kafka:index:KafkaSidecar$kubernetes:core/v1:ConfigMap::sidecar-program:
     parent: sidecar
     provider: kubernetes
@@ -6721,6 +7424,7 @@ resources:
         sidecar.mjs: // the sidecar's program
   kafka:index:KafkaSidecar::sidecar:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaTopics$kubernetes:batch/v1:CronJob::topics-drift:
     parent: topics
@@ -6862,6 +7566,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaTopics$kubernetes:batch/v1:Job::topics-reconcile:
     parent: topics
@@ -7177,6 +7882,7 @@ resources:
     dependsOn:
       - agent
       - brokers
+      - deployment
   kafka:index:KafkaUi$kubernetes:apps/v1:Deployment::ui-pod:
     parent: ui
     provider: kubernetes
@@ -7346,6 +8052,7 @@ resources:
         selector:
           app: kafka-ui
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaUi$kubernetes:core/v1:Service::ui-service:
     parent: ui
     provider: kubernetes
@@ -7374,6 +8081,7 @@ resources:
         selector:
           app: kafka-ui
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaUi$kubernetes:core/v1:ServiceAccount::ui-account:
     parent: ui
     provider: kubernetes
@@ -7421,6 +8129,7 @@ resources:
           - Ingress
   kafka:index:KafkaUi::ui:
     dependsOn:
+      - deployment
       - topics
   kafka:index:KafkaUsers$kubernetes:core/v1:ConfigMap::users-files:
     parent: users
@@ -7591,6 +8300,7 @@ resources:
       special: false
   kafka:index:KafkaUsers::users:
     dependsOn:
+      - deployment
       - namespace
   kafka:index:KafkaVerify$kubernetes:batch/v1:Job::verify-check:
     parent: verify
@@ -7769,6 +8479,7 @@ resources:
     dependsOn:
       - connect
       - connect-group
+      - deployment
       - schema-registry-schemas-register
       - settle
       - topics
@@ -7986,6 +8697,7 @@ resources:
   kafka:index:KafkaVolumes::volumes:
     dependsOn:
       - agent
+      - deployment
       - namespace
       - preflight
   kafka:index:KafkaVoters$kubernetes:core/v1:ConfigMap::voters-voted:
@@ -8015,6 +8727,7 @@ resources:
           kafka-controller-2
   kafka:index:KafkaVoters::voters:
     dependsOn:
+      - deployment
       - settle
   pulumi:index:Stash::applied:
     dependsOn:

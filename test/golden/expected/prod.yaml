@@ -2072,6 +2072,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:Service::connect-group-service:
     parent: connect-group
     provider: kubernetes
@@ -2100,6 +2101,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:ServiceAccount::connect-group-account:
     parent: connect-group
     provider: kubernetes
@@ -3443,6 +3445,7 @@ resources:
         selector:
           app: ksqldb
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaKsqldb$kubernetes:core/v1:ServiceAccount::ksqldb-account:
     parent: ksqldb
     provider: kubernetes
@@ -5814,6 +5817,7 @@ resources:
         schedule: 43 3 * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaRenewals$kubernetes:core/v1:ServiceAccount::renewals-account:
     parent: renewals
@@ -6072,6 +6076,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaSchemaRegistry$kafka:index:KafkaSchemas$kubernetes:batch/v1:Job::schema-registry-schemas-register:
     parent: schema-registry-schemas
@@ -6509,6 +6514,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:Service::schema-registry-service:
     parent: schema-registry
     provider: kubernetes
@@ -6537,6 +6543,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:ServiceAccount::schema-registry-account:
     parent: schema-registry
     provider: kubernetes
@@ -6899,6 +6906,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaTopics$kubernetes:batch/v1:Job::topics-reconcile:
     parent: topics
@@ -7403,6 +7411,7 @@ resources:
         selector:
           app: kafka-ui
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaUi$kubernetes:core/v1:Service::ui-service:
     parent: ui
     provider: kubernetes
@@ -7431,6 +7440,7 @@ resources:
         selector:
           app: kafka-ui
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaUi$kubernetes:core/v1:ServiceAccount::ui-account:
     parent: ui
     provider: kubernetes

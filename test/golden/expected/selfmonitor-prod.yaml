@@ -1732,6 +1732,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:Service::connect-group-service:
     parent: connect-group
     provider: kubernetes
@@ -1760,6 +1761,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:ServiceAccount::connect-group-account:
     parent: connect-group
     provider: kubernetes
@@ -2473,6 +2475,7 @@ resources:
         selector:
           app: ksqldb
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaKsqldb$kubernetes:core/v1:ServiceAccount::ksqldb-account:
     parent: ksqldb
     provider: kubernetes
@@ -4829,6 +4832,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaSchemaRegistry$kafka:index:KafkaSchemas$kubernetes:batch/v1:Job::schema-registry-schemas-register:
     parent: schema-registry-schemas
@@ -5254,6 +5258,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:Service::schema-registry-service:
     parent: schema-registry
     provider: kubernetes
@@ -5282,6 +5287,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:ServiceAccount::schema-registry-account:
     parent: schema-registry
     provider: kubernetes
@@ -5644,6 +5650,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaTopics$kubernetes:batch/v1:Job::topics-reconcile:
     parent: topics
@@ -6142,6 +6149,7 @@ resources:
         selector:
           app: kafka-ui
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaUi$kubernetes:core/v1:Service::ui-service:
     parent: ui
     provider: kubernetes
@@ -6170,6 +6178,7 @@ resources:
         selector:
           app: kafka-ui
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaUi$kubernetes:core/v1:ServiceAccount::ui-account:
     parent: ui
     provider: kubernetes

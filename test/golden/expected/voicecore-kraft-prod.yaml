@@ -1415,6 +1415,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:ServiceAccount::connect-group-account:
     parent: connect-group
     provider: kubernetes
@@ -3003,6 +3004,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaSchemaRegistry$kafka:index:KafkaSchemas$kubernetes:batch/v1:Job::schema-registry-schemas-register:
     parent: schema-registry-schemas
@@ -3429,6 +3431,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:ServiceAccount::schema-registry-account:
     parent: schema-registry
     provider: kubernetes
@@ -3761,6 +3764,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaTopics$kubernetes:batch/v1:Job::topics-reconcile:
     parent: topics

@@ -1388,6 +1388,7 @@ resources:
         selector:
           app: kafka-connect
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaConnect$kafka:index:KafkaConnectWorkers$kubernetes:core/v1:ServiceAccount::connect-group-account:
     parent: connect-group
     provider: kubernetes
@@ -3048,6 +3049,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaSchemaRegistry$kafka:index:KafkaSchemas$kubernetes:batch/v1:Job::schema-registry-schemas-register:
     parent: schema-registry-schemas
@@ -3474,6 +3476,7 @@ resources:
         selector:
           app: schema-registry
           app.kubernetes.io/part-of: kafka-platform
+        type: ClusterIP
   kafka:index:KafkaSchemaRegistry$kubernetes:core/v1:ServiceAccount::schema-registry-account:
     parent: schema-registry
     provider: kubernetes
@@ -3806,6 +3809,7 @@ resources:
         schedule: 23 * * * *
         startingDeadlineSeconds: 3600
         successfulJobsHistoryLimit: 1
+        suspend: false
         timeZone: Etc/UTC
   kafka:index:KafkaTopics$kubernetes:batch/v1:Job::topics-reconcile:
     parent: topics
