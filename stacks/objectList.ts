@@ -110,7 +110,7 @@ function resolveOutputs(value: unknown): pulumi.Output<string> {
     const substitute = (node: unknown): unknown => {
       const plain = pulumi.Output.isInstance(node) ? resolved.get(node) : node;
       if (Array.isArray(plain)) return plain.map(substitute);
-      if (typeof plain !== "object" || plain === null) return plain ?? undefined;
+      if (typeof plain !== "object" || plain === null) return plain === null ? undefined : plain;
       return Object.fromEntries(Object.entries(plain).map(([key, child]) => [key, substitute(child)]));
     };
     return JSON.stringify(substitute(value));

@@ -10,11 +10,10 @@ import { componentSpecsForSettings } from "../../stacks/contents.ts";
 export const CLUSTER_SCOPE = "";
 
 const MANAGE = ["get", "list", "watch", "create", "patch", "delete"];
-const rule = (group: string, resources: string[], verbs: string[] = MANAGE): V1PolicyRule => ({
-  apiGroups: [group],
-  resources,
-  verbs,
-});
+const rule = (group: string, resources: string[], verbs: string[] = MANAGE): V1PolicyRule => {
+  const plain: unknown = { apiGroups: [group], resources, verbs };
+  return plain as V1PolicyRule;
+};
 
 /** The role of docs/platforms/permissions.md. It covers every component, because any commit may enable another one. */
 export const PLATFORM_NAMESPACE_RULES: readonly V1PolicyRule[] = [

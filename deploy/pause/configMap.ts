@@ -1,5 +1,5 @@
 /** Reads and writes the ConfigMap that marks a stack as paused. */
-import type { CoreV1Api, V1ConfigMap } from "@kubernetes/client-node";
+import type { CoreV1Api, V1ConfigMap, V1DeleteOptions } from "@kubernetes/client-node";
 import { PAUSE_CONFIG_MAP_NAME, PAUSE_REASON_KEY } from "../../components/repair/names.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import { explainForbidden } from "../cluster/direct/permissions.ts";
@@ -39,7 +39,7 @@ export async function writePause(location: PauseLocation, { reason, command }: P
   for (;;) {
     const found = await readConfigMap(location);
     if (found && (command !== undefined || toPause(found).command === undefined)) return toPause(found);
-    const plain: unknown = { metadata: found?.metadata ?? { name }, data };
+    const plain: unknown = { metadata: found ? found.metadata : { name }, data };
     const body = plain as V1ConfigMap;
     const request = found
       ? core.replaceNamespacedConfigMap({ namespace, name, body }).catch(ignoreStatus(404))
@@ -61,8 +61,10 @@ export async function deletePause(location: PauseLocation, command?: string): Pr
   for (;;) {
     const found = await readConfigMap(location);
     if (!found || (command !== undefined && toPause(found).command !== command)) return undefined;
-    const { uid = "", resourceVersion = "" } = found.metadata ?? {};
-    const body = { preconditions: { uid, resourceVersion } };
+    const plain: unknown = {
+      preconditions: { uid: found.metadata?.uid, resourceVersion: found.metadata?.resourceVersion },
+    };
+    const body = plain as V1DeleteOptions;
     const isGone = await core
       .deleteNamespacedConfigMap({ namespace, name: PAUSE_CONFIG_MAP_NAME, body })
       .catch(ignoreStatus(404))

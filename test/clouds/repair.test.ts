@@ -53,9 +53,12 @@ describe("the repair of a production preset", function () {
 
   before(async () => {
     cloud = await sharedCloud("plain");
-    stack = await CloudStack.open(cloud, "repair", { preset: "selfmonitor", environment: "prod" });
+    stack = await CloudStack.open(cloud, "repair", {
+      preset: "selfmonitor",
+      environment: "prod",
+      monitoring: { operator: false },
+    });
     core = `/api/v1/namespaces/${stack.namespace}`;
-    await cloud.createNamespace("selfmonitor", "admin");
     await stack.up();
   });
   after(async () => {

@@ -1,5 +1,6 @@
 /** Checks on three brokers under load that a restart waits for its maintenance window, while a new topic does not. */
 import assert from "node:assert/strict";
+import type { V1ConfigMap } from "@kubernetes/client-node";
 import { WEEKDAYS } from "../../components/maintenance/windows.ts";
 import { PAUSE_CONFIG_MAP_NAME, PAUSE_REASON_KEY } from "../../components/repair/names.ts";
 import { restartJobName } from "../../components/rollout/names.ts";
@@ -58,8 +59,11 @@ describe("maintenance windows", function () {
     assert.equal(plan.pending, undefined);
     assert.match(plan.restartPlan.join("\n"), /kafka\.heap/);
 
-    const body = { metadata: { name: PAUSE_CONFIG_MAP_NAME }, data: { [PAUSE_REASON_KEY]: "a test" } };
-    await platform.pods.core.createNamespacedConfigMap({ namespace: platform.stack.namespace, body });
+    const body: unknown = { metadata: { name: PAUSE_CONFIG_MAP_NAME }, data: { [PAUSE_REASON_KEY]: "a test" } };
+    await platform.pods.core.createNamespacedConfigMap({
+      namespace: platform.stack.namespace,
+      body: body as V1ConfigMap,
+    });
     await assert.rejects(
       platform.up({ ...CHANGE, unattended: true, deletionProtection: true }, { dataLoss: "allow" }),
       (error) => error instanceof RefusedByRuleError && error.problems.some(({ rule }) => rule === "paused"),

@@ -83,7 +83,9 @@ describe("the repair between deployments", function () {
     assert.ok(succeeded, log);
     return log;
   }
-  const assertRepairsNothing = async () => assert.match(await repair(), /^Checked \d+ objects in [01]\.\d+ s[^\n]*\n$/);
+  const assertRepairsNothing = async () => {
+    assert.match(await repair(), /^Checked \d+ objects in [01]\.\d+ s[^\n]*\n$/);
+  };
   const listDeploymentJobs = async () =>
     (await platform.stack.kubeconfig.makeApiClient(BatchV1Api).listNamespacedJob({ namespace: NAMESPACE })).items
       .filter(({ metadata }) => metadata?.annotations?.["pulumi.com/replaceUnready"])

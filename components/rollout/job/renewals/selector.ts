@@ -81,7 +81,7 @@ export class StaleCertificateSelector {
       const started = serverStartTime(pod);
       if (started !== undefined) this.#started.set(name, started);
       const selected = this.#firstDue.get(name);
-      const isStopped = pod?.metadata?.uid !== selected || pod?.metadata?.deletionTimestamp !== undefined;
+      const isStopped = pod?.metadata.uid !== selected || pod?.metadata.deletionTimestamp !== undefined;
       if (selected !== undefined && isStopped) this.#hasStoppedPod = true;
     }
   }

@@ -53,7 +53,7 @@ describe("init --gitops", () => {
           listRequiredRights(settings).filter((right) => !allowsAccess(rulesIn(right.namespace), right)),
           [],
         );
-        const { metadata } = read(`${stack}/stack.yaml`)[0] ?? {};
+        const metadata = read(`${stack}/stack.yaml`)[0]?.metadata;
         assert.deepEqual(metadata, { name: stack, namespace: `${settings.namespace.name}-deploy` });
       });
 
@@ -84,7 +84,7 @@ describe("init --gitops", () => {
     );
     assert.equal(readFileSync(join(folder, "Pulumi.shop.yaml"), "utf8"), before);
     assert.equal(read("shop/namespaces.yaml").length, 1);
-    const { spec = {} } = read("shop/stack.yaml")[0] ?? {};
+    const spec = read("shop/stack.yaml")[0]?.spec ?? {};
     assert.deepEqual([spec["continueResyncOnCommitMatch"], spec["resyncFrequencySeconds"]], [true, 600]);
   });
 

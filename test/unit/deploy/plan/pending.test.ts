@@ -36,7 +36,9 @@ describe("a change that waits for a maintenance window", () => {
 
   it("keeps a step command from taking a further step", () => {
     assertNothingPending("shop", undefined);
-    assert.throws(() => assertNothingPending("shop", PLAN.pending), /up shop --now/);
+    assert.throws(() => {
+      assertNothingPending("shop", PLAN.pending);
+    }, /up shop --now/);
   });
 
   it("is deployed by the option now, which reaches the program like whilePaused", () => {

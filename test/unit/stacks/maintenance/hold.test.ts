@@ -116,7 +116,9 @@ describe("a deployment outside the maintenance windows", function () {
     assert.equal(await hold(running, stack(TOPIC)), undefined);
     assert.equal(await hold(running, stack(HEAP, { maintenance: { windows: [] } })), undefined);
     assert.equal(await hold(running, stack(HEAP), OPEN), undefined);
-    await withVariable(NOW_ENV, async () => assert.equal(await hold(running, stack(HEAP)), undefined));
+    await withVariable(NOW_ENV, async () => {
+      assert.equal(await hold(running, stack(HEAP)), undefined);
+    });
   });
 
   it("keeps to its plan if the window opens after the preview", () =>
@@ -198,9 +200,9 @@ describe("the rule paused", () => {
     assert.deepEqual(await severities(unattended, false, paused), ["error"]);
     assert.deepEqual(await severities(unattended, true, paused), ["warning"]);
     assert.deepEqual(await severities(settings({}), false, paused), ["warning"]);
-    await withVariable(WHILE_PAUSED_ENV, async () =>
-      assert.deepEqual(await severities(unattended, false, paused), ["warning"]),
-    );
+    await withVariable(WHILE_PAUSED_ENV, async () => {
+      assert.deepEqual(await severities(unattended, false, paused), ["warning"]);
+    });
   });
 
   it("refuses an unattended deployment that cannot find out", async () => {
