@@ -18,7 +18,7 @@ import { assertOptionsMatchSettings, type ResolvedOptions } from "./embedding/op
 import { toPlainSettings } from "./embedding/plainSettings.ts";
 import { assertNoPlatformCollision, awaitAllPlatformChecks } from "./embedding/siblingPlatforms.ts";
 import { createFieldManagerLookup, type FieldManagerLookup } from "./fieldManagers.ts";
-import { holdRestarts } from "./maintenance/hold.ts";
+import { findExpiringOverrides, holdRestarts } from "./maintenance/hold.ts";
 import { findPauseProblems } from "./maintenance/paused.ts";
 import { assertOwnCluster } from "./ownership/deployment.ts";
 import { findContextWarnings } from "./ownership/fixedContext.ts";
@@ -157,7 +157,10 @@ async function runChecks(
     ...(queriesCluster ? [findClusterProblems(previous, next, checkOptions)] : []),
   ];
   // A change that the cluster cannot run is refused now, and not in the window, when nobody may be watching.
-  if (held) await assertNoErrors(checkCluster(wanted));
+  if (held) {
+    const expiring = findExpiringOverrides(wanted, await assertNoErrors(checkCluster(wanted)), held.startDay);
+    if (expiring.length > 0) throw new SettingsError(expiring, "with the change");
+  }
   const mayBePaused = previous.applied !== undefined && (queriesCluster || overrides.findPause !== undefined);
   const clusterWarnings = await assertNoErrors([
     Promise.resolve(losses.problems),

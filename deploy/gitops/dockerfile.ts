@@ -18,6 +18,9 @@ export const IMAGE_ENVIRONMENT: Readonly<Record<string, string>> = {
   PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER: "true",
 };
 
+/** The version of `@pulumi/aws`. The published package has that SDK inlined, so the image cannot look the version up. */
+const AWS_PLUGIN_VERSION = "7.48.0";
+
 const readVersion = (file: string): string => readFileSync(join(PACKAGE_ROOT, file), "utf8").trim();
 
 export function renderDockerfile(): string {
@@ -40,10 +43,12 @@ RUN npm ci && npm cache clean --force \\
 # The wrapper for pulumi releases the lock of a killed pod, and the wrapper for npm compares a commit's packages with the image's.
 ${environment.join("\n")}
 
-# The operator runs its pod as this user. Add aws to the list if a stack creates its backup bucket.
+# The operator runs its pod as this user.
 USER 1000:1000
 RUN for name in kubernetes random; do \\
       pulumi plugin install resource "$name" "$(node -p "require('./node_modules/@pulumi/$name/package.json').version")" || exit 1; \\
     done
+# Uncomment this line if a stack creates its backup bucket.
+# RUN pulumi plugin install resource aws ${AWS_PLUGIN_VERSION}
 `;
 }

@@ -71,6 +71,8 @@ export function deployerRulesByNamespace(settings: Settings): Map<string, V1Poli
     const { namespace, group, resource, verb, name, isForCertManager } = right;
     const granted = rules.get(namespace) ?? [];
     if (isForCertManager || allowsAccess(granted, right)) continue;
+    // No commit should be able to delete the namespace of an application.
+    if (resource === "namespaces" && verb === "delete") continue;
     // Without the names, the account could delete any ClusterRoleBinding of the cluster.
     const isLimited = namespace === CLUSTER_SCOPE && group === RBAC_GROUP && name !== undefined;
     const key = [namespace, group, resource, isLimited].join(" ");

@@ -33,3 +33,9 @@ export function hasRestartBegun(
     )
   );
 }
+
+/** Whether the pods of each StatefulSet are Ready and have the same template, so that no restart is left to finish. */
+export function hasSettled(live: readonly LiveKubernetesObject[]): boolean {
+  const templates = readRolledOutTemplates(live, live);
+  return listLiveStatefulSets(live).every(({ name }) => name in templates && templates[name]?.hasUnreadyPods !== true);
+}

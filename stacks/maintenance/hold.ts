@@ -7,6 +7,7 @@ import type { Settings } from "../../components/settings.ts";
 import { SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { planLosses } from "../approvals/plannedLosses.ts";
 import type { LoadedSettings } from "../settings/load.ts";
+import { PREFLIGHT_RULE } from "../settings/rules/inCluster.ts";
 import { flattenAppliedSettings } from "../state/appliedSettings.ts";
 import { isUnfinished, unfinishedNodeSettings } from "../state/interrupted.ts";
 import { planPodChangesIfKnown } from "../state/interruptedPods.ts";
@@ -17,7 +18,7 @@ import type { PreviousUpdate } from "../state/read.ts";
 import { planPodChanges } from "../state/restartPlan.ts";
 import { enforceChangeRules } from "../state/rules/check.ts";
 import type { UsedIdentities } from "../state/usedIdentities/format.ts";
-import { hasRestartBegun } from "./begunRestart.ts";
+import { hasRestartBegun, hasSettled } from "./begunRestart.ts";
 import { withoutHeldApprovals } from "./heldApprovals.ts";
 import { holdEverything, takeSafeSections } from "./mixedSettings.ts";
 import { formatPending } from "./pending.ts";
@@ -30,6 +31,8 @@ export interface HeldDeployment {
   readonly pending: readonly string[];
   /** The warnings of the change rules about the whole change. */
   readonly warnings: readonly SettingsProblem[];
+  /** The day on which the next window opens, as YYYY-MM-DD. */
+  readonly startDay: string;
 }
 
 export interface HoldContext {
@@ -74,8 +77,10 @@ export async function holdRestarts(
   const listRestarts = (settings: Settings) =>
     (planPodChangesIfKnown(previous, settings, rolledOut) ?? []).filter(({ restart }) => restart);
   const held = holdEverything(applied, wanted);
-  if (held !== undefined && (listRestarts(wanted).length === 0 || hasRestartBegun(previous, held, wanted, live)))
-    return undefined;
+  if (held !== undefined && listRestarts(wanted).length === 0) return undefined;
+  const hasBegun = held !== undefined && hasRestartBegun(previous, held, wanted, live);
+  const isContinued = listRestarts(wanted).some(({ interruption }) => interruption === "continued");
+  if (hasBegun && (isContinued || !hasSettled(live))) return undefined;
 
   const start = (isOpen ? undefined : nextWindowStart(maintenance, now)) ?? now;
   const until = isOpen
@@ -93,6 +98,7 @@ export async function holdRestarts(
 
   const refusal = (cause: string): SettingsError => new SettingsError([cannotWait(cause, until)], "with the change");
   if (held === undefined) throw refusal("the settings of the previous deployment are unreadable");
+  if (hasBegun) throw refusal("the previous deployment restarted the pods with other settings, and did not finish");
   const [unavoidable] = listRestarts(held);
   if (unavoidable !== undefined)
     throw refusal(
@@ -103,13 +109,22 @@ export async function holdRestarts(
 
   const lossesOf = (from: PreviousUpdate, to: Settings) => findDataAndAccessLosses(from, to).lostData;
   const wantedLosses = new Set(lossesOf(previous, wanted));
+  const listErrors = (settings: Settings): string[] =>
+    loaded
+      .checkVariant(settings)
+      .flatMap((problem) => (isError(problem) ? [[problem.rule, problem.path, problem.found].join()] : []));
+  // The running settings may break a newer rule, or one whose override this commit removes.
+  const existingErrors = new Set(listErrors(held));
   const isSafe = (candidate: Settings): boolean => {
     const values = flattenAppliedSettings(candidate);
     checkChange(candidate);
     enforceChangeRules(values, wanted);
     // A detour must not delete anything, or turn an approved loss into two losses that nobody has approved.
     const losses = [...lossesOf(previous, candidate), ...lossesOf({ applied: values }, wanted)];
-    return losses.every((line) => wantedLosses.has(line)) && !loaded.checkVariant(candidate).some(isError);
+    return (
+      losses.every((line) => wantedLosses.has(line)) &&
+      listErrors(candidate).every((error) => existingErrors.has(error))
+    );
   };
   const keepsPods = (candidate: Settings): boolean =>
     !planPodChanges(applied, candidate, previous.podTemplates).some(({ restart }) => restart);
@@ -124,7 +139,7 @@ export async function holdRestarts(
       "the previous deployment did not finish, and the rules do not allow going back to the applied settings",
     );
   const settings = withoutHeldApprovals(previous, mixed, wanted);
-  return { settings, pending: formatPending(until, settings, wanted), warnings };
+  return { settings, pending: formatPending(until, settings, wanted), warnings, startDay };
 }
 
 const cannotWait = (cause: string, until: string): SettingsProblem => ({
@@ -138,13 +153,14 @@ const cannotWait = (cause: string, until: string): SettingsProblem => ({
 });
 
 /** @param warnings include the errors that an override has turned into warnings */
-function findExpiringOverrides(
+export function findExpiringOverrides(
   { allowUnsafe }: Settings,
   warnings: readonly SettingsProblem[],
   day: string,
 ): SettingsProblem[] {
-  return allowUnsafe.flatMap(({ rule, until }, index): SettingsProblem[] => {
-    const isNeeded = warnings.some((warning) => warning.rule === rule);
+  return allowUnsafe.flatMap(({ rule, until }): SettingsProblem[] => {
+    // Only the Jobs in the window can tell whether they need the override of their checks.
+    const isNeeded = rule === PREFLIGHT_RULE.id || warnings.some((warning) => warning.rule === rule);
     const lasts = allowUnsafe.some((entry) => entry.rule === rule && (entry.until ?? day) >= day);
     if (lasts || !isNeeded) return [];
     return [
@@ -152,7 +168,7 @@ function findExpiringOverrides(
         rule: "allow-unsafe-ends-before-window",
         severity: "error",
         message: `The override of ${rule} expires before the next maintenance window, in which the deployment would be refused.`,
-        path: `allowUnsafe[${index}].until`,
+        path: "allowUnsafe",
         found: String(until),
         expected: `${day} or later`,
         remedy: `change the date to "${day}", or add --now`,

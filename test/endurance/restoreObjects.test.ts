@@ -1,6 +1,6 @@
 /** Deletes and edits the objects of a new stack with three brokers under load, and lets the CronJob repair them. */
 import assert from "node:assert/strict";
-import { BatchV1Api, KubernetesObjectApi, PatchStrategy } from "@kubernetes/client-node";
+import { BatchV1Api, KubernetesObjectApi } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
 import { RefusedByRuleError } from "../../deploy/index.ts";
@@ -46,7 +46,7 @@ const EDITS: readonly (readonly [Ref, string, unknown])[] = [
   [CLIENT_CONFIG, "data/KAFKA_BOOTSTRAP_SERVERS", "elsewhere:9092"],
   [ref("v1", "Secret", "kafka-admin"), "data/password", btoa("wrong")],
   [ref("v1", "ServiceAccount", "kafka-agent"), "automountServiceAccountToken", true],
-  [ref("networking.k8s.io/v1", "NetworkPolicy", "kafka"), "spec/ingress", [{}]],
+  [ref("networking.k8s.io/v1", "NetworkPolicy", "kafka-client-access"), "spec/ingress", [{}]],
   [ref("cert-manager.io/v1", "Certificate", "kafka-certificate"), "spec/renewBefore", "100h"],
   [ref("apps/v1", "Deployment", "kafka-disk-guard"), "spec/replicas", 0],
   [ref("batch/v1", "CronJob", "kafka-topics-init-drift"), "spec/suspend", true],
@@ -74,9 +74,15 @@ describe("the repair between deployments", function () {
     await pollUntil("the object is deleted", 30, async () => (await valueAt(object, "metadata/uid")) !== uid);
   }
   async function edit(object: Ref, path: string, value: unknown): Promise<void> {
-    // The client takes the address from the patch, and sends an array without its other properties.
-    const patch = Object.assign([{ op: "replace", path: `/${path}`, value }], object);
-    await api.patch(patch, undefined, undefined, "kubectl-edit", undefined, PatchStrategy.JsonPatch);
+    const keys = path.split("/");
+    const replace = async () => {
+      const body = await api.read(object);
+      const parent = keys.slice(0, -1).reduce<object>((node, key) => Reflect.get(node, key) as object, body);
+      Reflect.set(parent, keys.at(-1) ?? "", value);
+      return api.replace(body, undefined, undefined, "kubectl-edit");
+    };
+    // A controller may update the status between the two requests.
+    await pollUntil(`${object.kind} ${object.metadata.name} is edited`, 5, replace);
   }
   async function repair(): Promise<string> {
     const { succeeded, log } = await runRepair(platform);
@@ -184,7 +190,7 @@ describe("the repair between deployments", function () {
     underLoad(async () => {
       // Pulumi forgets the Service, the repair creates it, and the deployment below creates it once more.
       await remove(BOOTSTRAP);
-      assert.equal((await platform.stack.run("refresh", "--yes")).code, 0);
+      assert.equal((await platform.stack.run("refresh")).code, 0);
       await repair();
       const ports = async () =>
         ((await valueAt(BOOTSTRAP, "spec/ports")) as { port: number }[]).map(({ port }) => port);

@@ -97,6 +97,16 @@ describe("init --gitops", () => {
     assert.deepEqual(read("shop/rbac.yaml"), before);
   });
 
+  it("names the AWS plugin that the package needs", async () => {
+    await init("shop");
+    const { dependencies } = JSON.parse(readFileSync(projectPath("package.json"), "utf8")) as {
+      dependencies: Record<string, string>;
+    };
+    assert.ok(
+      readFileSync(join(folder, "gitops/Dockerfile"), "utf8").includes(`resource aws ${dependencies["@pulumi/aws"]}\n`),
+    );
+  });
+
   it("refers to the project's folder within its repository", async () => {
     for (const name of [".git", "kafka"]) mkdirSync(join(folder, name));
     await init("shop", join(folder, "kafka"));
@@ -137,6 +147,14 @@ describe("the rules of the operator's account", () => {
       (right) => rules.has(right.namespace) && !allowsAccess(rules.get(right.namespace) ?? [], right),
     );
     assert.deepEqual(missing, []);
+  });
+
+  it("cannot delete a namespace that the stack has created", () => {
+    const { settings } = loadTestSettings({ namespace: { name: "kafka", create: true } });
+    const rules = deployerRulesByNamespace(settings).get("kafka") ?? [];
+    const allows = (verb: string) =>
+      allowsAccess(rules, { verb, group: "", resource: "namespaces", namespace: "kafka" });
+    assert.deepEqual(["patch", "delete"].map(allows), [true, false]);
   });
 
   it("cannot change another ClusterRole or ClusterRoleBinding", () => {

@@ -142,6 +142,8 @@ describe("a deployment outside the maintenance windows", function () {
       });
     await assertRefused(hold(running, lowered("2026-11-22")), "allow-unsafe-ends-before-window");
     await held(running, lowered("2026-11-24"));
+    const unchecked = { allowUnsafe: [{ rule: "preflight", reason: "test", until: "2026-11-22" }] };
+    await assertRefused(hold(running, stack(HEAP, unchecked)), "allow-unsafe-ends-before-window");
   });
 
   it("refuses an unapproved loss that waits, and saves its approval for the window", async () => {
@@ -181,6 +183,38 @@ describe("a deployment outside the maintenance windows", function () {
     const failed = stored(begun(running, stack(HEAP)));
     assert.equal(await hold(failed, stack(HEAP), CLOSED, brokers(stack(HEAP), 1)), undefined);
     await assertRefused(hold(failed, stack(HEAP)), "restart-outside-window", /could not be listed/);
+  });
+
+  it("refuses a second restart after an unfinished deployment has completed the first", async () => {
+    const failed = stored(begun(running, stack(HEAP)));
+    const other = stack({ kafka: { heap: "320m" } });
+    const ready = { status: { conditions: [{ type: "Ready", status: "True" }] } };
+    const settled = brokers(stack(HEAP), 3).map((object) =>
+      object.kind === "Pod" ? { ...object, ...ready } : deepMergeSettings(object, { status: { readyReplicas: 3 } }),
+    );
+    await assertRefused(
+      hold(failed, other, CLOSED, settled),
+      "restart-outside-window",
+      /restarted the pods with other/,
+    );
+    assert.equal(await hold(failed, other, CLOSED, brokers(stack(HEAP), 3)), undefined);
+  });
+
+  it("applies a new topic although the running settings break a rule", async () => {
+    const loaded = loadTestSettings(stack(HEAP, TOPIC));
+    const error = {
+      rule: "newer",
+      severity: "error",
+      message: "",
+      path: "",
+      found: "",
+      expected: "",
+      remedy: "",
+    } as const;
+    const context = { now: CLOSED, used: undefined, listLiveObjects: () => Promise.resolve([]) };
+    const { settings: mixed } =
+      (await holdRestarts(running, { ...loaded, checkVariant: () => [error] }, context)) ?? assert.fail();
+    assert.deepEqual(topicNames(mixed), ["orders", "refunds"]);
   });
 
   it("refuses a release that changes the pod template", async () => {
