@@ -21,10 +21,13 @@ const STACK: SettingsInput = deepMergeSettings(THREE_BROKERS, {
   // Null is the default, with which a new stack gets the repair.
   repair: { enabled: null },
   security: { mode: "scram-tls", networkPolicies: true },
-  listeners: { additional: { apps: APPS_LISTENER } },
+  // The default class cannot expand volumes.
+  kafka: { storage: { class: "gp3" } },
   topics: { drift: { schedule: "0 0 29 2 *" } },
   verify: { enabled: false },
 });
+
+const LISTENER = { listeners: { additional: { apps: APPS_LISTENER } } };
 
 const ref = (apiVersion: string, kind: string, name: string, namespace = NAMESPACE) => ({
   apiVersion,
@@ -100,14 +103,14 @@ describe("the repair between deployments", function () {
   before(async () => {
     platform = await PlatformUnderTest.open("restore", STACK);
     api = KubernetesObjectApi.makeApiClient(platform.stack.kubeconfig);
-    await platform.up();
+    await platform.up(LISTENER);
   });
   after(() => platform.close());
 
   it("brings back the bootstrap Service by itself while a change is refused, so that a new client connects", () =>
     underLoad(async () => {
       await assertRepairsNothing();
-      await assert.rejects(platform.up({ kafka: { storage: { data: "512Mi" } } }), RefusedByRuleError);
+      await assert.rejects(platform.up({ ...LISTENER, kafka: { storage: { data: "512Mi" } } }), RefusedByRuleError);
       await remove(BOOTSTRAP);
       await pollUntil("the Service is back", 150, () => find(BOOTSTRAP));
       const client = { ...(await admin()), brokers: [`kafka.${NAMESPACE}.svc.cluster.local:9092`] };
@@ -122,7 +125,7 @@ describe("the repair between deployments", function () {
         items.map((event) => event.message),
         [message],
       );
-      platform.configure();
+      platform.configure(LISTENER);
       const { output } = await platform.stack.run("status");
       assert.ok(output.replace(/\s+/g, " ").includes(message), output);
     }));
@@ -147,7 +150,7 @@ describe("the repair between deployments", function () {
       assert.deepEqual(await readValues(), declared);
       await assertRepairsNothing();
       assert.deepEqual(
-        (await platform.preview({}, { refresh: true })).steps.filter(({ op }) => op !== "refresh"),
+        (await platform.preview(LISTENER, { refresh: true })).steps.filter(({ op }) => op !== "refresh"),
         [],
       );
       assert.deepEqual(await stopped(), []);
@@ -168,7 +171,7 @@ describe("the repair between deployments", function () {
       assert.match(await repair(), /^PodDisruptionBudget \S+ was edited, and the repair leaves it[^\n]*\nChecked/);
       assert.equal(await valueAt(BUDGET, "spec/maxUnavailable"), 2);
       await edit(BUDGET, "spec/maxUnavailable", 1);
-      await platform.up();
+      await platform.up(LISTENER);
       assert.equal(await valueAt(claim, "spec/resources/requests/storage"), "2Gi");
       assert.equal(await valueAt(certificate, "data/tls.crt"), renewed);
       assert.deepEqual(await listDeploymentJobs(), jobs);
@@ -176,13 +179,16 @@ describe("the repair between deployments", function () {
 
   it("does not undo an update with --target", async () => {
     const env = { clients: { namespaces: { [platform.clientNamespace]: { create: true, env: { ADDED: "yes" } } } } };
-    await platform.stack.upTarget(deepMergeSettings(STACK, env), `clients-${platform.clientNamespace}-config`);
+    await platform.stack.upTarget(
+      deepMergeSettings(STACK, { ...LISTENER, ...env }),
+      `clients-${platform.clientNamespace}-config`,
+    );
     await edit(CLIENT_CONFIG, "metadata/labels/app", "other");
     const { succeeded, log } = await runRepair(platform);
     assert.match(log, /^ConfigMap \S+ has other values from Pulumi than the last finished deployment listed/);
     assert.equal(succeeded, false);
     assert.equal(await valueAt(CLIENT_CONFIG, "data/ADDED"), "yes");
-    await platform.up();
+    await platform.up(LISTENER);
     await assertRepairsNothing();
   });
 
@@ -198,21 +204,20 @@ describe("the repair between deployments", function () {
 
       const until = new Date(Date.now() + 86_400_000).toISOString().slice(0, 10);
       const allowUnsafe = [{ rule: "external-access-removed", reason: "It has no clients.", until }];
-      await platform.up();
-      const change = { listeners: { additional: { apps: null } }, allowUnsafe };
+      await platform.up(LISTENER);
+      const change = { allowUnsafe };
       const stopped = await trackStoppedPods(platform.pods);
       await killUp(platform, change, "kafka-restart-brokers", async () => (await stopped()).length > 0);
       await edit(CLIENT_CONFIG, "metadata/labels/app", "other");
       assert.match(await repair(), /^Nothing is repaired now, because a deployment has not finished\.\n$/);
       assert.equal((await platform.stack.run("cancel", "--yes")).code, 0);
 
-      platform.keep(change);
       const deployment = { isRunning: true };
       const logs: string[] = [];
       const repairRepeatedly = async () => {
         while (deployment.isRunning) logs.push(await repair());
       };
-      await Promise.all([repairRepeatedly(), platform.up().finally(() => (deployment.isRunning = false))]);
+      await Promise.all([repairRepeatedly(), platform.up(change).finally(() => (deployment.isRunning = false))]);
       assert.deepEqual(
         logs.filter((log) => !/^(Nothing is repaired now|Checked)[^\n]*\n$/.test(log)),
         [],

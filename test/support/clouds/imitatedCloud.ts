@@ -110,7 +110,13 @@ export class ImitatedCloud {
       await this.api.send("POST", "/api/v1/nodes", {
         metadata: {
           name,
-          labels: { "kubernetes.io/hostname": name, "kubernetes.io/os": "linux", [ZONE_LABEL]: zone, ...labels },
+          labels: {
+            "kubernetes.io/hostname": name,
+            "kubernetes.io/arch": "amd64",
+            "kubernetes.io/os": "linux",
+            [ZONE_LABEL]: zone,
+            ...labels,
+          },
         },
         spec: { taints },
         status: { capacity, allocatable: capacity, conditions: [{ type: "Ready", status: "True" }] },
