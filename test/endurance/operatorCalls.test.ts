@@ -52,6 +52,7 @@ describe("the calls of the Pulumi Kubernetes Operator", function () {
     workspace = new Workspace(platform.stack.kubeconfig, platform.stack.name, namespace);
     platform.keep({
       unattended: true,
+      repair: { enabled: null },
       deletionProtection: true,
       maintenance: CLOSED,
       kafka: { storage: { data: "2Gi" } },
