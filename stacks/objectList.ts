@@ -106,9 +106,9 @@ function resolveOutputs(value: unknown): pulumi.Output<string> {
   };
   collect(value);
   return pulumi.all([...outputs]).apply((results) => {
-    const resolved = new Map([...outputs].map((output, index) => [output, results[index]]));
+    const resolved = new Map<unknown, unknown>([...outputs].map((output, index) => [output, results[index]]));
     const substitute = (node: unknown): unknown => {
-      const plain = pulumi.Output.isInstance(node) ? resolved.get(node) : node;
+      const plain = resolved.has(node) ? resolved.get(node) : node;
       if (Array.isArray(plain)) return plain.map(substitute);
       if (typeof plain !== "object" || plain === null) return plain === null ? undefined : plain;
       return Object.fromEntries(Object.entries(plain).map(([key, child]) => [key, substitute(child)]));

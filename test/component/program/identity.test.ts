@@ -43,7 +43,7 @@ const secretOf = ({ one }: MockedRun<unknown>): RecordedResource => one("SecretP
 const drawnIn = (found: MockedRun<unknown>): Record<string, string> =>
   Object.fromEntries(
     Object.entries(inputAt(secretOf(found), "data") as Record<string, string>)
-      .filter(([key]) => key !== "podDefaults")
+      .filter(([key]) => !["podDefaults", "repair.enabled"].includes(key))
       .map(([key, value]) => [key, Buffer.from(value, "base64").toString()]),
   );
 
@@ -87,6 +87,7 @@ describe("a stack's generated identity (cluster id and passwords)", function () 
     assert.deepEqual(Object.keys(drawnIn(first)).sort(), drawn.sort());
     assert.equal(drawnIn(first)["cluster-id"], first.outputs["clusterId"]);
     assert.equal(inputAt(secret, "data.podDefaults"), btoa("2"));
+    assert.equal((inputAt(secret, "data") as Record<string, string>)["repair.enabled"], btoa("true"));
   });
 
   it("is not overwritten by a first deployment that could not read the namespace, or by its retry", async () => {

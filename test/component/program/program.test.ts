@@ -92,7 +92,9 @@ describe("the program", function () {
   it("registers the resources that its stack file describes", async () => {
     const [dev] = GOLDEN_STACKS;
     assert.ok(dev);
-    const direct = await recordedStack(dev);
+    // A first deployment enables the repair.
+    const settings = { ...dev.settings(), repair: { ...dev.settings().repair, enabled: true } };
+    const direct = await recordedStack({ title: dev.title, settings: () => settings });
     const constructed: string[] = [];
     const { resources } = await runProgram(engineConfig("dev"), constructed);
     assert.ok(constructed.includes("brokers-nodes"));

@@ -4011,7 +4011,7 @@ resources:
           kafka-platform/environment: dev
           kafka-platform/system: kafka
       data:
-        revision: e13394c0
+        revision: db685f0a
   kafka:index:KafkaDeploymentMarker::deployment:
     dependsOn:
       - namespace

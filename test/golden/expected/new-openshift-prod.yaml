@@ -2968,7 +2968,7 @@ resources:
           kafka-platform/environment: prod
           kafka-platform/system: selfmonitor
       data:
-        revision: 9d542baa
+        revision: e536616c
   kafka:index:KafkaDeploymentMarker::deployment:
     dependsOn:
       - namespace

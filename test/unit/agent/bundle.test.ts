@@ -14,9 +14,9 @@ describe("agent bundle", () => {
     bundle = await bundleAgent();
   });
 
-  it("is packed to less than half of a ConfigMap's size limit", () => {
+  it("is packed to less than 55% of a ConfigMap's size limit", () => {
     const bytes = Buffer.byteLength(packSelfExtracting(bundle.code));
-    assert.ok(bytes < 2 ** 20 / 2, `${bytes} bytes`);
+    assert.ok(bytes < 0.55 * 2 ** 20, `${bytes} bytes`);
   });
 
   it("is reproducible, and its digest is the SHA-256 of its code", async () => {

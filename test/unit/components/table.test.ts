@@ -62,7 +62,7 @@ describe("the table of components", () => {
   it("has every alert in the catalogue, once", async () => {
     const tables = (
       await exportsOf(
-        "components/{*/alerts.ts,monitoring/alerts/{cluster,load,infrastructure,oldClients,workloads}.ts}",
+        "components/{*/alerts.ts,monitoring/alerts/{cluster,load,infrastructure,oldClients,pause,workloads}.ts}",
       )
     ).filter(isObject);
     const names = tables.flatMap((table) =>

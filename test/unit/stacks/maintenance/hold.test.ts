@@ -190,7 +190,9 @@ describe("a deployment outside the maintenance windows", function () {
     const other = stack({ kafka: { heap: "320m" } });
     const ready = { status: { conditions: [{ type: "Ready", status: "True" }] } };
     const settled = brokers(stack(HEAP), 3).map((object) =>
-      object.kind === "Pod" ? { ...object, ...ready } : deepMergeSettings(object, { status: { readyReplicas: 3 } }),
+      object.kind === "Pod"
+        ? { ...object, ...ready }
+        : { ...object, status: { observedGeneration: 1, replicas: 3, readyReplicas: 3, updatedReplicas: 3 } },
     );
     await assertRefused(
       hold(failed, other, CLOSED, settled),
