@@ -256,7 +256,7 @@ endurance/dataLoss:
 endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/next, components/rollout/job/restart]
-  last: {passed: 8, seconds: 256, date: 2027-01-01, commit: b192295a}
+  last: {passed: 8, seconds: 277, date: 2027-01-01, commit: fc9bf09e}
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine]
@@ -364,7 +364,7 @@ endurance/lateTopics:
 endurance/lostMajority:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 290, date: 2027-01-01, commit: b192295a}
+  last: {passed: 2, seconds: 317, date: 2027-01-01, commit: fc9bf09e}
 endurance/lostSchemas:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
@@ -372,6 +372,7 @@ endurance/lostSchemas:
 endurance/maintenanceWindow:
   class: rotation
   folders: [components/maintenance, stacks/maintenance]
+  last: {passed: 2, seconds: 254, date: 2027-01-01, commit: b7c1fbb1}
 endurance/manyTeams:
   class: rotation
   folders: [components/teams]
@@ -406,6 +407,7 @@ endurance/oneBroker:
 endurance/operatorCalls:
   class: rotation
   folders: [deploy/gitops, deploy/engine/killed]
+  last: {passed: 3, seconds: 412, date: 2027-01-01, commit: fc9bf09e}
 endurance/passwords:
   class: rotation
   folders: [components/users]
@@ -492,7 +494,7 @@ endurance/renderedVerboseLogs:
 endurance/renewals:
   class: rotation
   folders: [components/rollout/job/renewals, components/certificates, components/rollout/job/restart]
-  last: {passed: 1, seconds: 237, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 1, seconds: 247, date: 2027-01-01, commit: fc9bf09e}
 endurance/restartCommand:
   class: rotation
   folders: [deploy/cluster/restart, deploy/commands/restart]
@@ -504,6 +506,7 @@ endurance/restartOrder:
 endurance/restoreObjects:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
+  last: {passed: 8, seconds: 517, date: 2027-01-01, commit: 85ee4bec}
 endurance/revokedIdentities:
   class: rotation
   folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]
