@@ -14,6 +14,9 @@ import {
   serverStartTime,
 } from "./nodes.ts";
 
+/** The CronJob runs when a window opens, and then at least at this interval. */
+const RUN_INTERVAL_MS = 3_600_000;
+
 export const formatTime = (milliseconds: number): string =>
   new Date(milliseconds).toISOString().replace(/\.\d+Z$/, "Z");
 
@@ -89,9 +92,12 @@ export class StaleCertificateSelector {
   #findWindowToAwait({ due }: StaleCertificateNode, found: CertManagerCertificate | undefined): string | undefined {
     const [maintenance, now] = [this.#maintenance, new Date(Date.now())];
     if (maintenance === undefined || this.#hasStoppedPod || isWindowOpen(maintenance, now)) return undefined;
-    // An earlier run has begun this restart if a server started in a window after it was due. A server that started at
-    // another time has crashed or was drained, which is no reason to restart the others.
-    const hasBegun = [...this.#started.values()].some((at) => at >= due && isWindowOpen(maintenance, new Date(at)));
+    // An earlier run has begun this restart if a server started in a window, after a run that found the restart due. A server
+    // that started at another time has crashed or was drained, which is no reason to restart the others.
+    const firstRun = Math.min(nextWindowStart(maintenance, new Date(due))?.getTime() ?? due, due + RUN_INTERVAL_MS);
+    const hasBegun = [...this.#started.values()].some(
+      (at) => at >= firstRun && isWindowOpen(maintenance, new Date(at)),
+    );
     const start = hasBegun ? undefined : nextWindowStart(maintenance, now);
     return start === undefined || isRestartUrgent(found, start.getTime())
       ? undefined

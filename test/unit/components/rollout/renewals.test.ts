@@ -189,6 +189,17 @@ describe("the Job that restarts nodes for renewed certificates", () => {
       assert.deepEqual(nodes.stopped.toSorted(), ["kafka-0", "kafka-1", "kafka-2"]);
     });
 
+    it("ignores a pod that was drained in a window before any run could find the restart due", async () => {
+      const nodes = withLifetime(3);
+      const window: Maintenance = { timeZone: "UTC", windows: [{ days: ["Mon"], from: "23:50", to: "00:30" }] };
+      const { select } = new StaleCertificateSelector(nodes.api, sets, TIMING);
+      const drainFirst: typeof select = async (pods) =>
+        (await select(pods)).map((entry, index) => (index === 0 ? entry : {}));
+      assert.equal((await nodes.run({ select: drainFirst })).restarted.length, 1);
+      nodes.now += 50 * MINUTE;
+      assert.deepEqual(await restartIn(nodes, window), []);
+    });
+
     it("does not wait if the window would come too close to the expiry of the old certificate", async () => {
       const nodes = withLifetime(9);
       nodes.now += 60 * MINUTE;
