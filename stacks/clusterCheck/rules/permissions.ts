@@ -3,7 +3,7 @@ import type { Settings } from "../../../components/settings.ts";
 import { listBrokerSets } from "../../../kafka/brokers/pools.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import type { SkippedCheck } from "../facts.ts";
-import { type Access, escalationRights, type Right } from "../rights.ts";
+import { type Access, escalationRights, listRequiredRights, type Right, rightKey } from "../rights.ts";
 import { zonesOfNodes } from "./eligibleNodes.ts";
 import { type ClusterProblem, type ClusterRuleInput, namespaceSettingsPath } from "./rule.ts";
 
@@ -45,9 +45,11 @@ export function skippedPermissionChecks(input: ClusterRuleInput): SkippedCheck[]
 
 export function permissionProblems(input: ClusterRuleInput): ClusterProblem[] {
   if (isReadOnlyPreview(input)) return [];
-  const missing = (input.facts.permissions?.denied ?? [])
-    .filter((right) => !isUnnecessary(right, input) && !mayComeWithNamespace(right, input))
-    .map((right) => ({ right, ...findCause(right, input) }));
+  const denied = (input.facts.permissions?.denied ?? []).filter(
+    (right) => !isUnnecessary(right, input) && !mayComeWithNamespace(right, input),
+  );
+  const commonCause = areOnlyForRepair(denied, input.settings) ? REPAIR_CAUSE : undefined;
+  const missing = denied.map((right) => ({ right, ...(commonCause ?? findCause(right, input)) }));
   return [...groupBy(missing, ({ path }) => path)].map(([path, entries]) => {
     const rights = entries.map(({ right }) => right);
     const { subject = "", alternative } = entries[0] ?? {};
@@ -69,6 +71,19 @@ interface Cause {
   readonly subject: string;
   /** How to deploy without the right. */
   readonly alternative?: string;
+}
+
+const REPAIR_CAUSE: Cause = {
+  path: "repair.enabled",
+  subject: "the repair's objects",
+  alternative: "set repair.enabled=false",
+};
+
+function areOnlyForRepair(rights: readonly Right[], settings: Settings): boolean {
+  if (rights.length === 0 || settings.repair.enabled !== true) return false;
+  const withoutRepair = { ...settings, repair: { ...settings.repair, enabled: false } };
+  const stillNeeded = new Set(listRequiredRights(withoutRepair).map(rightKey));
+  return !rights.some((right) => stillNeeded.has(rightKey(right)));
 }
 
 function findCause(

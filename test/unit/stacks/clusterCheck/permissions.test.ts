@@ -45,6 +45,16 @@ describe("the check of permissions", () => {
     assert.equal(await check({ ...PRODUCTION, ...poolsInZones() }, facts), "");
   });
 
+  it("offers to disable the repair if nothing else needs the missing rights", async () => {
+    const facts = denying(({ namespace, resource }) => namespace === "billing" && resource.startsWith("role"));
+    const input = { ...PRODUCTION, clients: { namespaces: { billing: {} } } };
+    assert.match(
+      await check({ ...input, repair: { enabled: true } }, facts),
+      /^error .* — set repair\.enabled=false, or ask[^\n]*$/,
+    );
+    assert.equal(await check({ ...input, repair: { enabled: false } }, facts), "");
+  });
+
   it("includes the rights that the stack's Roles grant", async () => {
     const text = await check(
       PRODUCTION,
