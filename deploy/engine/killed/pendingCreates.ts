@@ -84,6 +84,26 @@ export const describeUnverifiableCreates = (state: StateWithPendingOperations): 
     )
     .map((pending) => `${pending.type} ${physicalName(pending) ?? pending.urn.split("::").at(-1)}`);
 
+/** These kinds are never secret as a whole, and their objects are not replaced by deployments. */
+const LASTING_KINDS = ["ServiceAccount", "Service", "StatefulSet"];
+
+/**
+ * Whether the state describes another Kubernetes cluster than the client reaches, because none of its objects exists there
+ * with the stored uid. A state without such objects belongs to no cluster yet.
+ */
+export async function isOfAnotherCluster(
+  { resources = [] }: StateWithPendingOperations,
+  client: PendingObjectClient,
+): Promise<boolean> {
+  const uidOf = ({ resource }: PendingObject): string | undefined =>
+    readStoredText(resource.outputs, "metadata", "uid");
+  const objects = resources
+    .flatMap((resource) => toPendingObject(resource) ?? [])
+    .filter((object) => LASTING_KINDS.includes(object.kind) && uidOf(object) !== undefined);
+  for (const object of objects) if ((await client.find(object))?.uid === uidOf(object)) return false;
+  return objects.length > 0;
+}
+
 /** Looks up the Kubernetes objects among the pending creations, and makes sure that none is forgotten. */
 export async function resolvePendingCreates(
   state: StateWithPendingOperations,

@@ -27,9 +27,9 @@ export interface ClearOptions extends WatchOptions {
   readonly keepsPlan?: boolean;
 }
 
-type Connect = (stack: Stack, options: ClearOptions) => Promise<PendingObjectClient>;
+export type ConnectToCluster = (stack: Stack, options: ClearOptions) => Promise<PendingObjectClient>;
 
-const connectToCluster: Connect = async (stack, options) => {
+export const connectToCluster: ConnectToCluster = async (stack, options) => {
   const { createPendingObjectClient } = await import("./pendingObjectClient.ts");
   const { resources = [] } = (await stack.exportStack()).deployment as StateWithPendingOperations;
   const env = { ...process.env, ...options.env, ...(await escVariables(stack.name, options)) };
@@ -40,7 +40,7 @@ const connectToCluster: Connect = async (stack, options) => {
 export async function clearPendingOperations(
   stack: string,
   options: ClearOptions,
-  connect: Connect = connectToCluster,
+  connect: ConnectToCluster = connectToCluster,
 ): Promise<void> {
   const messages = await runOperation(stack, "state", options, (opened) => rewriteState(opened, options, connect)).then(
     ({ value }) => value,
@@ -52,7 +52,7 @@ export async function clearPendingOperations(
   for (const message of messages) options.onEvent?.({ kind: "message", message });
 }
 
-async function rewriteState(stack: Stack, options: ClearOptions, connect: Connect): Promise<Message[]> {
+async function rewriteState(stack: Stack, options: ClearOptions, connect: ConnectToCluster): Promise<Message[]> {
   const exported = await runStackCommand(stack, ["stack", "export"]);
   const document = JSON.parse(exported) as { readonly deployment: StateWithPendingOperations };
   const { pending_operations: pending = [], ...state } = document.deployment;

@@ -8,7 +8,12 @@ import { join } from "node:path";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { findStateBackend } from "../../commands/target/stateBackend.ts";
 import type { EngineOptions } from "../../engine/engine.ts";
-import { clearPendingOperations } from "../../engine/killed/pendingOperations.ts";
+import { isOfAnotherCluster, type StateWithPendingOperations } from "../../engine/killed/pendingCreates.ts";
+import {
+  type ConnectToCluster,
+  clearPendingOperations,
+  connectToCluster,
+} from "../../engine/killed/pendingOperations.ts";
 import { findLockHolders, probeLock, tryExportState } from "../../engine/killed/stackLock.ts";
 import { runOperation } from "../../engine/runOperation.ts";
 
@@ -16,6 +21,7 @@ export interface RecoveryOptions extends EngineOptions {
   readonly report: (line: string) => void;
   /** The folder with the pod's processes. Defaults to /proc. */
   readonly procFolder?: string;
+  readonly connect?: ConnectToCluster;
 }
 
 /** Returns the stack that the arguments of the Pulumi CLI select. The Automation API always specifies it. */
@@ -47,18 +53,25 @@ function findHolders(stack: string, options: EngineOptions): Promise<readonly st
 /** Releases the lock if this pod's predecessor holds it, and clears pending operations. A failure is only reported. */
 export async function recoverKilledPod(
   stack: string,
-  { report, procFolder = "/proc", ...options }: RecoveryOptions,
+  { report, procFolder = "/proc", connect = connectToCluster, ...options }: RecoveryOptions,
 ): Promise<void> {
   try {
     if (isAnotherPulumiRunning(procFolder)) return;
     const holders = await findHolders(stack, options);
     // `pulumi cancel` deletes all locks, so each of them must be this pod's.
     if (!holders.every((holder) => holder.includes(`@${hostname()} (pid `))) return;
+    const state = (await tryExportState(stack, options)) as StateWithPendingOperations | undefined;
+    if (holders.length === 0 && !state?.pending_operations?.length) return;
+    if (state === undefined) throw new Error("The state could not be read.");
+    // The pod of a Stack with the same name in another cluster has the same host name, and may still be deploying.
+    const { value: client } = await runOperation(stack, "state", options, (opened) => connect(opened, options));
+    if (await isOfAnotherCluster(state, client))
+      throw new Error("The stack's objects are not in this Kubernetes cluster, so its lock and state were left alone.");
     if (holders.length > 0) {
       await runOperation(stack, "cancel", options, (opened) => opened.cancel());
       report(`Released the lock of a killed deployment (${holders.join("; ")}).`);
     }
-    if (!(await tryExportState(stack, options))?.pending_operations?.length) return;
+    if (!state.pending_operations?.length) return;
     await clearPendingOperations(stack, {
       ...options,
       onEvent: (event) => {

@@ -36,7 +36,17 @@ describe("the image for the operator", () => {
     for (const [pid, stat] of Object.entries({ ...processes, [process.ppid]: "(pulumi) S" }))
       write(`proc/${pid}/stat`, `${pid} ${stat} 1`);
     const env = { PULUMI_BACKEND_URL: "s3://a", PATH: [join(folder, "bin"), "/bin"].join(delimiter) };
-    await recoverKilledPod("prod", { workDir: folder, env, procFolder: join(folder, "proc"), report: () => undefined });
+    const client = {
+      find: () => Promise.resolve({ uid: "here", fieldManager: "pulumi-kubernetes" }),
+      expireJob: () => Promise.resolve(),
+    };
+    await recoverKilledPod("prod", {
+      workDir: folder,
+      env,
+      procFolder: join(folder, "proc"),
+      report: () => undefined,
+      connect: () => Promise.resolve(client),
+    });
     return readFileSync(join(folder, "calls"), "utf8").split("\n").filter(Boolean);
   }
   const PENDING = '{"pending_operations":[{"type":"updating","resource":{"urn":"a"}}]}';
@@ -55,6 +65,16 @@ describe("the image for the operator", () => {
 
   it("changes nothing if another host has a lock too", async () => {
     assert.deepEqual(await recover([hostname(), `${hostname()}1`], {}, PENDING), []);
+  });
+
+  it("changes nothing if the stack runs in another cluster, whose pod has the same host name", async () => {
+    const inputs = { apiVersion: "v1", kind: "Service", metadata: { name: "kafka" } };
+    const stateWith = (uid: string): string =>
+      JSON.stringify({
+        resources: [{ urn: "a", type: "kubernetes:core/v1:Service", inputs, outputs: { metadata: { uid } } }],
+      });
+    assert.deepEqual(await recover([hostname()], {}, stateWith("elsewhere")), []);
+    assert.deepEqual(await recover([hostname()], {}, stateWith("here")), ["cancel"]);
   });
 
   it("changes nothing while another pulumi runs in the pod", async () => {
