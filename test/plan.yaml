@@ -607,6 +607,8 @@ engine/namespaceAdmin:
   class: rotation
   folders: [components/namespace, stacks/clusterCheck]
   last: {passed: 3, seconds: 13, date: 2026-12-30, commit: "d7b0b6bb"}
+engine/operatorStack:
+  class: manual
 engine/othersObjects:
   class: rotation
   folders: [stacks/ownership]

@@ -1,8 +1,10 @@
 /** Updates three brokers of the last release whose StatefulSets restarted their own pods. */
 import assert from "node:assert/strict";
-import { AppsV1Api } from "@kubernetes/client-node";
+import { AppsV1Api, BatchV1Api } from "@kubernetes/client-node";
+import { REPAIR_NAME } from "../../components/repair/names.ts";
 import { EMBEDDED_VERSIONS } from "../../local/versions.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
+import { runRepair } from "../support/cluster/repair.ts";
 import { trackStoppedPods } from "../support/cluster/restarts.ts";
 import { runUnderLoad, THREE_BROKERS } from "../support/cluster/threeBrokers.ts";
 import { checkOutRelease } from "../support/engine/released.ts";
@@ -42,5 +44,25 @@ describe(`three brokers and a controller of the released commit ${RELEASE}`, fun
     });
     assert.deepEqual(await stopped(), []);
     assert.deepEqual(await describeSets(), ["kafka OnDelete 3", "kafka-controller OnDelete 1"]);
+  });
+
+  it("get the repair only when it is enabled, and then keep their pods, objects and field managers", async () => {
+    const { kubeconfig, namespace } = platform.stack;
+    const { core } = platform.pods;
+    const describeServices = async (): Promise<string[]> =>
+      (await core.listNamespacedService({ namespace })).items.map(({ metadata }) =>
+        [metadata?.name, metadata?.uid, ...(metadata?.managedFields ?? []).map(({ manager }) => manager)].join(" "),
+      );
+    const cronJob = { namespace, name: REPAIR_NAME };
+    await assert.rejects(kubeconfig.makeApiClient(BatchV1Api).readNamespacedCronJob(cronJob), { code: 404 });
+
+    const [services, stopped] = [await describeServices(), await trackStoppedPods(platform.pods)];
+    await platform.up({ repair: { enabled: true } });
+    assert.deepEqual(await describeServices(), services);
+    await core.deleteNamespacedService({ namespace, name: "kafka" });
+    const { succeeded, log } = await runRepair(platform);
+    assert.ok(succeeded, log);
+    await core.readNamespacedService({ namespace, name: "kafka" });
+    assert.deepEqual(await stopped(), []);
   });
 });
