@@ -42,8 +42,7 @@ async function findMissingInNamespace(
   ): Promise<Set<string | undefined>> => {
     const request = kubernetes.metadata[`listNamespaced${kind}`]({ namespace, ...selector });
     const { items } = await request.catch(explainForbidden(`list ${kind.toLowerCase()}s`, namespace));
-    // An empty list of metadata has null as its items.
-    return new Set((items as typeof items | null)?.map(({ metadata }) => metadata?.name));
+    return new Set(items.map(({ metadata }) => metadata?.name));
   };
   const labelled = await listNames({ labelSelector: PLATFORM_SELECTOR });
   const exists = await Promise.all(

@@ -53,6 +53,7 @@ export function createKubernetesClient(
         return retryApiRequest(() => withTimeout((options) => method(parameters, options), timeoutMs, accept), retries);
       },
     });
+  const metadataOnly = withRetries(kubeconfig.makeApiClient(CoreV1Api), METADATA_ONLY_ACCEPT);
   return {
     kubeconfig,
     core: withRetries(kubeconfig.makeApiClient(CoreV1Api)),
@@ -62,9 +63,17 @@ export function createKubernetesClient(
     policy: withRetries(kubeconfig.makeApiClient(PolicyV1Api)),
     rbac: withRetries(kubeconfig.makeApiClient(RbacAuthorizationV1Api)),
     custom: withRetries(kubeconfig.makeApiClient(CustomObjectsApi)),
-    metadata: withRetries(kubeconfig.makeApiClient(CoreV1Api), METADATA_ONLY_ACCEPT),
+    metadata: {
+      listNamespacedSecret: (query) => metadataOnly.listNamespacedSecret(query).then(withItems),
+      listNamespacedConfigMap: (query) => metadataOnly.listNamespacedConfigMap(query).then(withItems),
+      listNamespacedService: (query) => metadataOnly.listNamespacedService(query).then(withItems),
+    },
   };
 }
+
+/** In a metadata-only response, the API server writes an empty list as null. */
+const withItems = <List extends { readonly items: unknown }>(list: List): List =>
+  Object.assign(list, { items: list.items ?? [] });
 
 /**
  * Aborts a request after a timeout. The abort also closes the connection, because an open connection would keep the

@@ -32,6 +32,20 @@ describe("the client of the API server", () => {
     }
   });
 
+  it("returns no items for an empty metadata-only list, which the API server sends as null", async () => {
+    const server = createServer((_, response) => {
+      response.writeHead(200, { "content-type": "application/json" }).end('{"items":null}');
+    });
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    try {
+      const { metadata } = createKubernetesClient({ kubeconfig: kubeconfigOf((server.address() as AddressInfo).port) });
+      assert.deepEqual((await metadata.listNamespacedSecret({ namespace: "a" })).items, []);
+    } finally {
+      server.closeAllConnections();
+      server.close();
+    }
+  });
+
   it("doesn't quote a kubeconfig that was given as text", () => {
     const message = "No context y in the kubeconfig: found x.";
     assert.throws(() => createKubernetesClient({ kubeconfig: kubeconfigOf(1), context: "y" }), { message });
