@@ -204,7 +204,8 @@ async function runChecks(
   // The first deployment of an earlier release may have failed after it had created the StatefulSets.
   const listCreatedObjects = async (): Promise<readonly LiveKubernetesObject[]> =>
     previous.applied === undefined && stored.length > 0 ? lookups.listLiveObjects(settings).catch(() => []) : live;
-  const overwrite = mayOverwriteFields(problems);
+  // A provider that writes files has no cluster in which it could overwrite a field.
+  const overwrite = mayOverwriteFields(problems) || Boolean(options.kubernetes?.["renderYamlToDirectory"]);
   const rolloutBase = mustRunJobs ? markAsUnfinished(previous) : previous;
   return {
     previous,

@@ -75,7 +75,12 @@ export function createClusterLookups(
         provider?.["renderYamlToDirectory"]
           ? undefined
           : readOccupants(await loadKubernetesClient(withProviderCluster(settings).kubernetes), footprint)),
-    findTraits: overrides.findTraits ?? (async (settings) => findTraitsOfCluster(withProviderCluster(settings))),
+    findTraits:
+      overrides.findTraits ??
+      (async (settings) =>
+        provider?.["renderYamlToDirectory"]
+          ? { isRendered: true }
+          : findTraitsOfCluster(withProviderCluster(settings))),
     readFacts:
       overrides.readFacts ?? (async (settings, needs) => readFactsOfCluster(withProviderCluster(settings), needs)),
     listLiveObjects:

@@ -77,13 +77,17 @@ export const podDefaultsOverride = (stackFile: JsonObject, value: unknown): Read
   value === null || (stackFile["podDefaults"] ?? "") !== "" ? {} : { podDefaults: value };
 
 /** Chooses the values for a first deployment without existing volumes. */
-export function chooseAutomaticSettings(settings: Settings, { isOpenShift, zones }: ClusterTraits): AutomaticSettings {
+export function chooseAutomaticSettings(
+  settings: Settings,
+  { isRendered, isOpenShift, zones }: ClusterTraits,
+): AutomaticSettings {
   // A production stack stays strict with too few zones, so that the check of the cluster makes the user decide.
   const isStrict = settings.profile === "production" || zones === undefined || zones.length >= ZONES_NEEDED;
   return onlyUnset(settings, {
     ...(isOpenShift === true ? { "namespace.podUser": "assigned" } : {}),
     ...(settings.rackAwareness.enabled ? { "rackAwareness.strict": isStrict } : {}),
-    "repair.enabled": true,
+    // The tool that applies rendered manifests restores them itself.
+    ...(isRendered === true ? {} : { "repair.enabled": true }),
     ...storageClasses(settings, () => settings.kafka.storage.class),
   });
 }

@@ -4,6 +4,8 @@ import type { Settings } from "../../components/settings.ts";
 import { loadKubernetesClient } from "../apiServer/lazyClient.ts";
 
 export interface ClusterTraits {
+  /** True if the provider writes manifests to files, and therefore has no cluster. */
+  readonly isRendered?: boolean | undefined;
   readonly isOpenShift?: boolean | undefined;
   /**
    * The zones of the Kubernetes nodes that the stack selects. It is undefined if the deployer may not list nodes, or if

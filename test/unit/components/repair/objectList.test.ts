@@ -118,6 +118,7 @@ describe("the default of repair.enabled", () => {
 
   it("is true for a new stack, and stays as it was for a running stack and for existing volumes", () => {
     assert.equal(chooseAutomaticSettings(unset(), {})["repair.enabled"], true);
+    assert.equal(chooseAutomaticSettings(unset(), { isRendered: true })["repair.enabled"], undefined);
     assert.equal(restoreAutomaticSettings(unset(), {})["repair.enabled"], undefined);
     assert.equal(restoreAutomaticSettings(unset(), { "repair.enabled": "true" })["repair.enabled"], true);
     for (const enabled of [true, false, null])
