@@ -19,14 +19,12 @@ if (definitionFile !== undefined) {
     const kubeconfig = new KubeConfig();
     const definition = parse(readFileSync(definitionFile, "utf8")) as KubernetesObject;
     const validate = (text: string): Promise<unknown> =>
-      kubeconfig
-        .makeApiClient(CustomObjectsApi)
-        .createNamespacedCustomObject({
-          ...STACKS,
-          body: parse(text) as unknown,
-          dryRun: "All",
-          fieldValidation: "Strict",
-        });
+      kubeconfig.makeApiClient(CustomObjectsApi).createNamespacedCustomObject({
+        ...STACKS,
+        body: parse(text) as unknown,
+        dryRun: "All",
+        fieldValidation: "Strict",
+      });
     const plain = { stack: "prod", namespace: STACKS.namespace, repoDir: "", windows: [] };
 
     before(async () => {
