@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { assertIntactDelivery } from "../support/clients/deliveryCheck.ts";
 import { topicNames, untilInSync } from "../support/clients/kafkaAdmin.ts";
 import { startLoad } from "../support/clients/load.ts";
-import { readVoterIds, startMetadataWrites } from "../support/clients/metadataWrites.ts";
+import { readQuorumLeaderId, readVoterIds, startMetadataWrites } from "../support/clients/metadataWrites.ts";
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { runRepair } from "../support/cluster/repair.ts";
@@ -13,6 +13,7 @@ import { SELFMONITOR_STAGING, SELFMONITOR_TOPIC_NAMES } from "../support/setting
 
 const TOPIC = "user.events";
 const LATE_MS = 120_000;
+const ELECTION_MS = 4_000;
 const VOTERS = [100, 101, 102];
 
 describe("a quorum of three controllers", function () {
@@ -27,6 +28,43 @@ describe("a quorum of three controllers", function () {
     });
   });
   after(() => platform.close());
+
+  /** Freezes each other leader until the quorum has elected a new one. */
+  async function electLeader(id: number): Promise<void> {
+    for (let attempt = 0; attempt < 20; attempt++) {
+      const leader = await pollUntil("the quorum has a leader", 60, async () => {
+        const found = await readQuorumLeaderId(platform.client);
+        return VOTERS.find((voter) => voter === found);
+      });
+      if (leader === id) return;
+      const pid = await platform.pods.mainProcess(`kafka-controller-${VOTERS.indexOf(leader)}`);
+      process.kill(pid, "SIGSTOP");
+      await sleep(ELECTION_MS);
+      process.kill(pid, "SIGCONT");
+      await sleep(1_000);
+    }
+    assert.fail(`controller ${id} was never elected`);
+  }
+
+  /** Ends two controllers without a controlled shutdown, so that the survivor still takes the restored voter for the leader. */
+  async function loseLeaderAndFollower(): Promise<void> {
+    const { pods, stack } = platform;
+    const lost = ["kafka-controller-2", "kafka-controller-1"];
+    const claimOf = (pod: string) => ({ namespace: stack.namespace, name: `data-${pod}` });
+    await electLeader(101);
+    for (const pod of lost) await pods.killProcess(pod, "SIGSTOP");
+    for (const pod of lost) {
+      const pid = await pods.mainProcess(pod);
+      await pods.core.deleteNamespacedPersistentVolumeClaim(claimOf(pod));
+      await pods.kill(pod);
+      process.kill(pid, "SIGKILL");
+    }
+    for (const pod of lost)
+      await pollUntil(`${pod} has a new claim`, 90, async () => {
+        const { metadata } = await pods.core.readNamespacedPersistentVolumeClaim(claimOf(pod));
+        return metadata?.deletionTimestamp === undefined;
+      });
+  }
 
   it("R-CRD-34 starts with all voters, even if one controller cannot start for two minutes", async () => {
     const late = "kafka-controller-0";
@@ -50,11 +88,12 @@ describe("a quorum of three controllers", function () {
     await platform.preview({}, { expectNoChanges: true });
   });
 
-  it("R-CRD-34 recovers all topics and records with docs/runbooks/coordination.md after two controllers lose their volumes", async () => {
+  it("R-CRD-34 recovers all topics and records with docs/runbooks/coordination.md after the leader and another controller lose their volumes", async () => {
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const topics = await topicNames(platform.client);
     const load = await startLoad({ ...platform.client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
     await load.more(200);
+    await loseLeaderAndFollower();
     let whileStopped = { succeeded: false, log: "the runbook did not stop the controllers" };
     const results = await runRecipes("coordination", "A lost majority", platform.stack.namespace, {
       kinds: ["by-hand"],

@@ -57,11 +57,17 @@ export async function startMetadataWrites(client: KafkaTestClient): Promise<Meta
 }
 
 /** Returns the node ids of the voters, as reported by the quorum leader. */
-export async function readVoterIds({ brokers }: KafkaTestClient): Promise<number[]> {
+export async function readVoterIds(client: KafkaTestClient): Promise<number[]> {
+  const voters = (await readQuorum(client))?.currentVoters ?? [];
+  return voters.map(({ replicaId }) => replicaId).toSorted((a, b) => a - b);
+}
+
+export const readQuorumLeaderId = async (client: KafkaTestClient) => (await readQuorum(client))?.leaderId;
+
+async function readQuorum({ brokers }: KafkaTestClient) {
   const cluster = createKafkaClusterClient({ brokers, security: { protocol: "PLAINTEXT" } });
   try {
-    const { quorum } = await describeQuorum(cluster);
-    return (quorum?.currentVoters ?? []).map(({ replicaId }) => replicaId).toSorted((a, b) => a - b);
+    return (await describeQuorum(cluster)).quorum;
   } finally {
     await cluster.close();
   }
