@@ -88,7 +88,7 @@ describe("a quorum of three controllers", function () {
     await platform.preview({}, { expectNoChanges: true });
   });
 
-  it("R-CRD-34 recovers all topics and records with docs/runbooks/coordination.md after the leader and another controller lose their volumes", async () => {
+  it("R-CRD-34 recovers all topics and records with docs/runbooks/coordination.md after two controllers lose their volumes", async () => {
     await untilInSync(platform.client, SELFMONITOR_TOPIC_NAMES);
     const topics = await topicNames(platform.client);
     const load = await startLoad({ ...platform.client, topic: TOPIC, ratePerSecond: 60, maxSeconds: 1_500 });
