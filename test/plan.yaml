@@ -25,7 +25,7 @@ clouds/clusterCheck:
 clouds/forbiddenPods:
   class: rotation
   folders: [deploy/engine, deploy/progress]
-  last: {passed: 1, seconds: 17, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 1, seconds: 13, date: 2027-01-01, commit: "892bd957"}
 clouds/loadBalancers:
   class: rotation
   folders: [components/externalAccess, deploy/cluster]
@@ -44,10 +44,11 @@ clouds/poolBudget:
 clouds/productionStack:
   class: rotation
   folders: [stacks/clusterCheck, stacks/presets, components/shared]
-  last: {passed: 4, seconds: 164, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 4, seconds: 146, date: 2027-01-01, commit: "892bd957"}
 clouds/repair:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
+  last: {passed: 2, seconds: 80, date: 2027-01-01, commit: "892bd957"}
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/nodeSet.ts, components/shared/statefulSets.ts]
@@ -58,7 +59,7 @@ clouds/wrongCluster:
 clouds/zones:
   class: rotation
   folders: [components/brokers, components/shared]
-  last: {passed: 5, seconds: 24, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 5, seconds: 22, date: 2027-01-01, commit: "892bd957"}
 cluster/access:
   class: rotation
   folders: [components/users, components/topics, kafka/access, kafka/client]
@@ -196,7 +197,7 @@ endurance/authority:
 endurance/backup:
   class: rotation
   folders: [components/backup, deploy/backup]
-  last: {passed: 4, seconds: 249, date: 2027-01-01, commit: 0eb1a956}
+  last: {passed: 4, seconds: 243, date: 2027-01-01, commit: "892bd957"}
 endurance/balance:
   class: rotation
   folders: [components/balance, components/rollout/job/planner, components/shared/runtime/lease.ts]
@@ -204,7 +205,7 @@ endurance/balance:
 endurance/broughtBack:
   class: rotation
   folders: [stacks/ownership, stacks/state]
-  last: {passed: 1, seconds: 188, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 1, seconds: 143, date: 2027-01-01, commit: "892bd957"}
 endurance/certificateRefusals:
   class: rotation
   folders: [components/clientCertificates, kafka/security]
@@ -232,7 +233,7 @@ endurance/clientCertificates:
 endurance/commandLine:
   class: rotation
   folders: [deploy/cli, deploy/commands, deploy/init]
-  last: {passed: 4, seconds: 223, date: 2027-01-01, commit: ff398459}
+  last: {passed: 4, seconds: 214, date: 2027-01-01, commit: "d07564f0"}
 endurance/connect:
   class: rotation
   folders: [components/connect]
@@ -256,11 +257,11 @@ endurance/dataLoss:
 endurance/dayOne:
   class: rotation
   folders: [components/newVolumes, components/tieredStorage, components/groups, components/additions, deploy/next, components/rollout/job/restart]
-  last: {passed: 8, seconds: 277, date: 2027-01-01, commit: fc9bf09e}
+  last: {passed: 8, seconds: 269, date: 2027-01-01, commit: "916c93e9"}
 endurance/deployService:
   class: rotation
   folders: [examples/deploy-service, deploy/engine]
-  last: {passed: 12, seconds: 283, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 12, seconds: 267, date: 2027-01-01, commit: "892bd957"}
 endurance/diskGuard:
   class: rotation
   folders: [components/balance/job/guard]
@@ -291,7 +292,7 @@ endurance/failingBroker:
 endurance/firstStack:
   class: rotation
   folders: [deploy/start, deploy/init]
-  last: {passed: 6, seconds: 245, date: 2026-12-30, commit: "72040c5c"}
+  last: {passed: 6, seconds: 189, date: 2027-01-01, commit: "892bd957"}
 endurance/firstUp:
   class: rotation
   folders: [components/rollout/job/preflight, stacks/ownership]
@@ -340,7 +341,7 @@ endurance/laggingReplica:
 endurance/languages:
   class: rotation
   folders: [provider, examples]
-  last: {passed: 19, seconds: 334, date: 2026-12-30, commit: "763e9f37"}
+  last: {passed: 19, seconds: 265, date: 2027-01-01, commit: "d07564f0"}
 endurance/listenerSecret:
   class: rotation
   folders: [components/brokers/listenerSecrets.ts, components/brokers/job, components/rollout/job/restart]
@@ -364,7 +365,7 @@ endurance/lateTopics:
 endurance/lostMajority:
   class: rotation
   folders: [components/brokers/start]
-  last: {passed: 2, seconds: 317, date: 2027-01-01, commit: fc9bf09e}
+  last: {passed: 2, seconds: 285, date: 2027-01-01, commit: "ca2fc7e9"}
 endurance/lostSchemas:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
@@ -372,7 +373,7 @@ endurance/lostSchemas:
 endurance/maintenanceWindow:
   class: rotation
   folders: [components/maintenance, stacks/maintenance]
-  last: {passed: 2, seconds: 254, date: 2027-01-01, commit: b7c1fbb1}
+  last: {passed: 2, seconds: 257, date: 2027-01-01, commit: "55cb8f57"}
 endurance/manyTeams:
   class: rotation
   folders: [components/teams]
@@ -407,7 +408,7 @@ endurance/oneBroker:
 endurance/operatorCalls:
   class: rotation
   folders: [deploy/gitops, deploy/engine/killed]
-  last: {passed: 3, seconds: 412, date: 2027-01-01, commit: fc9bf09e}
+  last: {passed: 3, seconds: 375, date: 2027-01-01, commit: "55cb8f57"}
 endurance/passwords:
   class: rotation
   folders: [components/users]
@@ -419,7 +420,7 @@ endurance/pendingBroker:
 endurance/planContract:
   class: rotation
   folders: [components/topics, stacks/approvals, deploy/plan]
-  last: {passed: 5, seconds: 221, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 5, seconds: 194, date: 2027-01-01, commit: "892bd957"}
 endurance/poolDiskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/brokers]
@@ -454,11 +455,11 @@ endurance/quorum:
 endurance/recovery:
   class: rotation
   folders: [components/backup, deploy/backup]
-  last: {passed: 1, seconds: 221, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 1, seconds: 250, date: 2027-01-01, commit: "892bd957"}
 endurance/releasedBrokers:
   class: rotation
   folders: [components/brokers, components/shared/statefulSets.ts, components/restartJobs.ts]
-  last: {passed: 1, seconds: 180, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 2, seconds: 137, date: 2027-01-01, commit: "892bd957"}
 endurance/releasedCommands:
   class: rotation
   folders: [deploy/cli, deploy/commands]
@@ -466,7 +467,7 @@ endurance/releasedCommands:
 endurance/releasedStacks:
   class: rotation
   folders: [stacks/state, stacks/settings, components/shared/register.ts, components/shared/statefulSets.ts]
-  last: {passed: 8, seconds: 559, date: 2026-12-31, commit: 1a194681}
+  last: {passed: 8, seconds: 379, date: 2027-01-01, commit: "892bd957"}
 endurance/rendered:
   class: rotation
   folders: [components/zookeeper, components/brokers/config]
@@ -494,7 +495,7 @@ endurance/renderedVerboseLogs:
 endurance/renewals:
   class: rotation
   folders: [components/rollout/job/renewals, components/certificates, components/rollout/job/restart]
-  last: {passed: 1, seconds: 247, date: 2027-01-01, commit: fc9bf09e}
+  last: {passed: 1, seconds: 219, date: 2027-01-01, commit: "892bd957"}
 endurance/restartCommand:
   class: rotation
   folders: [deploy/cluster/restart, deploy/commands/restart]
@@ -506,11 +507,11 @@ endurance/restartOrder:
 endurance/restoreObjects:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
-  last: {passed: 8, seconds: 517, date: 2027-01-01, commit: 85ee4bec}
+  last: {passed: 8, seconds: 418, date: 2027-01-01, commit: "ca2fc7e9"}
 endurance/revokedIdentities:
   class: rotation
   folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]
-  last: {passed: 4, seconds: 420, date: 2027-01-01, commit: d0a26056}
+  last: {passed: 4, seconds: 311, date: 2027-01-01, commit: "892bd957"}
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -542,7 +543,7 @@ endurance/tokens:
 endurance/twoPlatforms:
   class: rotation
   folders: [stacks/embedding]
-  last: {passed: 5, seconds: 615, date: 2026-12-29, commit: "e53702af"}
+  last: {passed: 5, seconds: 320, date: 2027-01-01, commit: "892bd957"}
 endurance/upgrade:
   class: release
   last: {passed: 10, seconds: 1556, date: 2027-01-01, commit: acd08f9b}
@@ -616,7 +617,7 @@ engine/othersObjects:
 engine/package:
   class: rotation
   folders: [package.json, tools/release, compat, provider, deploy/render]
-  last: {passed: 4, seconds: 128, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 4, seconds: 96, date: 2027-01-01, commit: "892bd957"}
 engine/podSecurity:
   class: rotation
   folders: [components]
