@@ -29,7 +29,7 @@ describe("a quorum of three controllers", function () {
   });
   after(() => platform.close());
 
-  /** Freezes each other leader until the quorum has elected a new one. */
+  /** Freezes one leader after another, until the quorum elects the controller with this id. */
   async function electLeader(id: number): Promise<void> {
     for (let attempt = 0; attempt < 20; attempt++) {
       const leader = await pollUntil("the quorum has a leader", 60, async () => {
