@@ -511,7 +511,7 @@ endurance/restoreObjects:
 endurance/revokedIdentities:
   class: rotation
   folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]
-  last: {passed: 4, seconds: 311, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 4, seconds: 349, date: 2027-01-01, commit: "08eb27b7"}
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -629,7 +629,7 @@ engine/shell:
 engine/status:
   class: rotation
   folders: [deploy/status]
-  last: {passed: 7, seconds: 23, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 7, seconds: 23, date: 2027-01-01, commit: "08eb27b7"}
 engine/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
