@@ -1,5 +1,6 @@
 /** Settings of access from outside the Kubernetes cluster. */
 import * as z from "zod";
+import { LISTENER_OPTION_KEYS } from "../shared/settings/listenerOptions.ts";
 import { defineSettingsSection, schemaWithEnabledFlag } from "../shared/settings/section.ts";
 import {
   DNS_SUBDOMAIN_PATTERN,
@@ -185,6 +186,7 @@ export const externalAccessSettings = defineSettingsSection({
       }),
     }),
     trafficPolicy,
+    ...LISTENER_OPTION_KEYS,
   }),
   defaults: {
     enabled: false,
