@@ -3,7 +3,7 @@
  * access to Maven Central on the first run. The output is committed, so deployments do not need this script.
  */
 import { execFileSync } from "node:child_process";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { finalisedFeatureLevels, metadataVersionLevel } from "../features.ts";
@@ -13,6 +13,7 @@ import {
   type KafkaVersionLine,
   requireKafkaVersionInfo,
 } from "../versions.ts";
+import { findWrongLoggerMoves } from "./checkLoggerMoves.ts";
 
 /** The level of metadata version 3.9-IV0. */
 const LOWEST_METADATA_LEVEL = 21;
@@ -46,6 +47,24 @@ function readJarFacts(version: string): string[][] {
     .trim()
     .split("\n")
     .map((line) => line.split(" "));
+}
+
+/** Lists the classes in the jars that {@link downloadJars} has downloaded. */
+function listClasses(version: string): string[] {
+  const libs = join(workDir, version);
+  return readdirSync(libs)
+    .flatMap((jar) =>
+      execFileSync("jar", ["tf", join(libs, jar)], { encoding: "utf8", maxBuffer: 2 ** 26 }).split("\n"),
+    )
+    .filter((entry) => entry.endsWith(".class"))
+    .map((entry) => entry.replace(/\.class$/, "").replaceAll("/", "."));
+}
+
+function checkLoggerMoves(): void {
+  const wrong = findWrongLoggerMoves(
+    new Map(KAFKA_VERSION_LINES.map((line) => [line, listClasses(requireKafkaVersionInfo(`${line}.0`).newest)])),
+  );
+  if (wrong.length > 0) throw new Error(`kafka/loggerMoves.ts: ${wrong.join("; ")}`);
 }
 
 function recordEntry(table: KeyTable, key: string, line: KafkaVersionLine, mode: string): void {
@@ -131,6 +150,7 @@ try {
       else recordEntry(kind === "broker" ? broker : topic, key, line, mode);
     }
   }
+  checkLoggerMoves();
   writeCatalogueFile(
     "brokerKeys",
     "BROKER_CONFIG_CATALOGUE",

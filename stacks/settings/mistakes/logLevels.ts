@@ -1,27 +1,44 @@
 /** Translates the ways in which other tools set log levels into `logLevels`. */
+import type { Settings } from "../../../components/settings.ts";
 import { isJsonObject, listLeafValues } from "../../../components/shared/settings/path.ts";
 import { formatInlineYaml } from "../../../components/shared/settings/problem.ts";
+import { findRetiredLogger } from "../../../kafka/loggerMoves.ts";
 import { type LogLevels, PROTECTED_LOGGERS, ROOT_LOGGER } from "../../../kafka/logLevels.ts";
 import { findLeakingLoggers, findVerboseNamesOutsideKafka } from "../../../kafka/security/verboseLoggers.ts";
 import { parseLog4jLevel } from "../../../kafka/values/log4jLevels.ts";
+import { defaultKafkaVersion } from "../../../kafka/versions.ts";
 import { isSettingPath, settingAcceptsValue } from "../schemaKeys.ts";
 
 /**
  * Returns the advice for a variable or a chart key that sets log levels.
  * @param section the section whose pods the variable or key is about
  * @param value a level for `root`, a list such as `kafka=WARN,kafka.log=DEBUG`, or anything else
+ * @param settings is undefined while the stack file cannot be parsed, and the advice is then for the default version
  */
-export function remedyForLogLevels(section: string, value: unknown): string {
+export function remedyForLogLevels(section: string, value: unknown, settings?: Settings): string {
   const owner = section === "controllers" ? "kafka" : section;
   if (!isSettingPath([owner, "logLevels"]))
     return "remove it, because only Kafka, Connect and MirrorMaker 2 have a setting for log levels";
-  const levels = typeof value === "string" ? parseLevelList(value) : {};
+  const written = typeof value === "string" ? parseLevelList(value) : {};
+  const levels = owner === "kafka" ? withCurrentNames(written, settings) : written;
   const [first, second] = Object.entries(levels);
   if (first === undefined || !areAccepted(owner, levels))
     return `remove it, and write the levels in ${owner}.logLevels, as in { root: warn, org.apache.kafka.clients: debug }`;
   return second === undefined
     ? `remove it, and set ${owner}.logLevels.${first[0]}=${first[1]}`
     : `remove it, and write ${formatInlineYaml({ logLevels: levels })} under ${owner}`;
+}
+
+/** Renames the loggers that have moved, and leaves out those that are gone, because a rule would warn about them next. */
+function withCurrentNames(levels: Record<string, string>, settings: Settings | undefined): Record<string, string> {
+  const version = settings?.kafka.version ?? defaultKafkaVersion("kraft");
+  const mode = (settings?.coordination.phase ?? "kraft") === "kraft" ? "kraft" : "zookeeper";
+  return Object.fromEntries(
+    Object.entries(levels).flatMap(([logger, level]) => {
+      const { replacement } = findRetiredLogger(logger, version, mode) ?? { replacement: logger };
+      return replacement === undefined ? [] : [[replacement, level] as const];
+    }),
+  );
 }
 
 /** Returns whether the schema and the rules accept the levels, so that a hint does not lead to the next error. */

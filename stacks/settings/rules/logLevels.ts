@@ -1,8 +1,9 @@
 /** Rules for `logLevels`, which keep credentials out of the logs and the audit log complete. */
-import { ALWAYS_ERROR, type SettingsRule } from "../../../components/rule.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
+import { findRetiredLogger, type RetiredLogger } from "../../../kafka/loggerMoves.ts";
 import { AUDIT_LOGGER, type LogLevels, PROTECTED_LOGGERS, ROOT_LOGGER } from "../../../kafka/logLevels.ts";
 import { findLeakingLoggers, findVerboseNamesOutsideKafka } from "../../../kafka/security/verboseLoggers.ts";
 
@@ -63,7 +64,43 @@ const LOGGER_KEY = /^log4j\.logger\.(?<name>.+)$|^logger\.\w+\.level$/;
 const isLog4jKey = (name: string): boolean =>
   name !== ROOT_LOGGER && (ROOT_SYNONYM.test(name) || LOGGER_KEY.test(name));
 
-function findLog4jKeys(section: Section, levels: LogLevels): RuleFinding[] {
+/** Returns why nothing logs under a name. Outside Kafka's own packages, a worker's plugins may bring any class. */
+function findRetired(section: Section, logger: string, { kafka, coordination }: Settings): RetiredLogger | undefined {
+  if (section !== "kafka" && !logger.startsWith("org.apache.kafka.")) return undefined;
+  return findRetiredLogger(logger, kafka.version, coordination.phase === "kraft" ? "kraft" : "zookeeper");
+}
+
+/** A mapping cannot have a key twice. */
+const renameRemedy = (name: string, levels: LogLevels): string =>
+  Object.hasOwn(levels, name) ? `remove it, because ${name} already has a level` : `rename it to ${name}`;
+
+function findRetiredLoggers(section: Section, levels: LogLevels, settings: Settings): RuleFinding[] {
+  return Object.keys(levels).flatMap((logger) => {
+    const retired = findRetired(section, logger, settings);
+    if (retired === undefined) return [];
+    const { reason, replacement } = retired;
+    return {
+      message: `The level of ${logger} has no effect, because ${reason}.`,
+      path: levelPath(section, logger),
+      found: logger,
+      expected: `a logger that Kafka ${settings.kafka.version} uses`,
+      remedy: replacement === undefined ? "remove it" : renameRemedy(replacement, levels),
+    };
+  });
+}
+
+function log4jKeyRemedy(section: Section, key: string, levels: LogLevels, settings: Settings): string {
+  const name = ROOT_SYNONYM.test(key) ? ROOT_LOGGER : LOGGER_KEY.exec(key)?.groups?.["name"];
+  if (name === undefined) return "rename it to the name of the class or package";
+  if (section === "kafka" && PROTECTED_LOGGERS.includes(name)) return `remove it, because ${name} must keep its level`;
+  const retired = findRetired(section, name, settings);
+  if (retired === undefined) return renameRemedy(name, levels);
+  return retired.replacement === undefined
+    ? `remove it, because ${retired.reason}`
+    : renameRemedy(retired.replacement, levels);
+}
+
+function findLog4jKeys(section: Section, levels: LogLevels, settings: Settings): RuleFinding[] {
   return Object.keys(levels)
     .filter(isLog4jKey)
     .map((key) => ({
@@ -71,7 +108,7 @@ function findLog4jKeys(section: Section, levels: LogLevels): RuleFinding[] {
       path: levelPath(section, key),
       found: key,
       expected: "root, or a Java class or package",
-      remedy: `rename it to ${ROOT_SYNONYM.test(key) ? ROOT_LOGGER : (LOGGER_KEY.exec(key)?.groups?.["name"] ?? "the name of the class or package")}`,
+      remedy: log4jKeyRemedy(section, key, levels, settings),
     }));
 }
 
@@ -122,8 +159,16 @@ export const LOG_LEVEL_RULES: readonly SettingsRule[] = [
     summary:
       "Each key of `logLevels` must be the name of a logger, and no JVM flag may replace the logging configuration file. Otherwise the levels have no effect.",
     check: forEachSection((section, levels, settings) => [
-      ...findLog4jKeys(section, levels),
+      ...findLog4jKeys(section, levels, settings),
       ...findReplacedWorkerLogging(section, settings),
     ]),
+  },
+  {
+    id: "logger-retired",
+    severity: ALWAYS_WARNING,
+    overridable: true,
+    summary:
+      "A key of `logLevels` should not be a logger that has moved or disappeared in the stack's Kafka version, because its level has no effect.",
+    check: forEachSection(findRetiredLoggers),
   },
 ];

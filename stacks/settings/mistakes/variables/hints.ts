@@ -22,7 +22,8 @@ const LEVEL_LIST_VARIABLE = /^(?!.*_TOOLS_).*(?:LOG_?LEVEL|LOGGERS|ROOT_?LOGGER)
 
 export const logLevelHint = (section: string): VariableHint => [
   LOG_LEVEL_VARIABLE,
-  ({ name, value }) => remedyForLogLevels(section, LEVEL_LIST_VARIABLE.test(name) ? value : undefined),
+  ({ name, value }, settings) =>
+    remedyForLogLevels(section, LEVEL_LIST_VARIABLE.test(name) ? value : undefined, settings),
 ];
 
 /** Reverses the images' escapes, in which `_` stands for a dot, `__` for an underscore and `___` for a dash. */

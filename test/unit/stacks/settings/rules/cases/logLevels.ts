@@ -7,6 +7,7 @@ const nodes = (logLevels: Levels) => ({ kafka: { logLevels } });
 const workers = (logLevels: Levels, others = {}) => ({ connect: { enabled: true, logLevels, ...others } });
 
 const REST = "org.apache.kafka.connect.runtime.rest";
+const CONTROLLER = "org.apache.kafka.controller";
 const TOKEN_LOGGER = "org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler";
 
 /** Returns a case in which one logger of the nodes has a bad level, and the good input replaces or adds levels. */
@@ -52,12 +53,33 @@ export const LOG_LEVELS: CasesByRule = {
     onNodes("ROOT", "warn", { root: "warn" }, "rename it to root"),
     onNodes("kafka.root.logger.level", "debug", { root: "warn" }, "rename it to root"),
     onNodes("log4j.logger.kafka.log", "debug", { "kafka.log": "debug" }, "rename it to kafka.log"),
+    onNodes("log4j.logger.kafka.controller", "debug", { [CONTROLLER]: "debug" }, `rename it to ${CONTROLLER}`),
+    onNodes("log4j.logger.org.apache.zookeeper", "warn", {}, "remove it, because Kafka 4"),
+    onNodes("log4j.logger.kafka.authorizer.logger", "warn", {}, "must keep its level"),
     {
       what: "log levels for workers that use a custom log4j file",
       bad: workers({ root: "warn" }, { jvmOptions: ["-Dlog4j2.configurationFile=classpath:own.yaml"] }),
       good: workers({}, { jvmOptions: ["-Dlog4j2.configurationFile=classpath:own.yaml"] }),
       at: "connect.jvmOptions",
       says: "remove the flag",
+    },
+  ],
+  "logger-retired": [
+    onNodes("kafka.controller", "debug", { [CONTROLLER]: "debug" }, `rename it to ${CONTROLLER}`),
+    onNodes("kafka.zk.KafkaZkClient", "warn", {}, "no longer has this logger"),
+    {
+      what: "a logger's old name in addition to its new name",
+      bad: nodes({ "kafka.controller": "warn", [CONTROLLER]: "debug" }),
+      good: nodes({ [CONTROLLER]: "debug" }),
+      at: 'kafka.logLevels["kafka.controller"]',
+      says: "already has a level",
+    },
+    {
+      what: "a logger of the workers that has moved, but not a library that a plugin may contain",
+      bad: workers({ "org.apache.kafka.common.record.MultiRecordsSend": "warn" }),
+      good: workers({ "org.apache.zookeeper": "warn" }),
+      at: 'connect.logLevels["org.apache.kafka.common.record.MultiRecordsSend"]',
+      says: "rename it to org.apache.kafka.common.record.internal.MultiRecordsSend",
     },
   ],
 };
