@@ -168,11 +168,12 @@ function findNewValues(
 }
 
 /**
- * Returns the empty value of a setting that only users fill. Pods ran without such a setting before it existed, so
- * whatever `next` contains is a change.
+ * Returns the neutral value of a setting that only users change. Pods ran with that value before the setting existed,
+ * so any other value in `next` is a change.
  */
-function valueBeforeIntroduction(path: readonly string[]): object | undefined {
+function valueBeforeIntroduction(path: readonly string[]): object | string | undefined {
   if (path.at(-1) === "jvmOptions") return [];
+  if (formatSettingPath(path) === "logging.format") return "text";
   return formatSettingPath(path) === "additions" ? {} : undefined;
 }
 
