@@ -81,7 +81,7 @@ config:
     default: {}
   externalAccess:
     type: object
-    description: "Access from outside the Kubernetes cluster: enabled, type, gateway, port, advertisedPort, hostTemplate, bootstrapHost, sharedHost, mirrorPort, closed, certificate, loadBalancerClass, annotations, bootstrapAnnotations, brokerAnnotations, sourceRanges, addresses, addressTimeout, nodePorts, trafficPolicy"
+    description: "Access from outside the Kubernetes cluster: enabled, type, gateway, port, advertisedPort, hostTemplate, bootstrapHost, sharedHost, mirrorPort, closed, certificate, loadBalancerClass, annotations, bootstrapAnnotations, brokerAnnotations, sourceRanges, addresses, addressTimeout, nodePorts, trafficPolicy, tlsVersions, cipherSuites, maxConnections, maxConnectionCreationRate"
     default: {}
   rackAwareness:
     type: object
@@ -90,6 +90,10 @@ config:
   monitoring:
     type: object
     description: "Metrics, alerts and dashboards: enabled, prometheus, operator, labels, interval, nodes, exporter, allAlerts, alerts, dashboards, notify, runbooks"
+    default: {}
+  logging:
+    type: object
+    description: "Format of the pods' logs: format"
     default: {}
   schemaRegistry:
     type: object

@@ -25,6 +25,7 @@ import { clientsSettings } from "./clients/settings.ts";
 import { connectSettings } from "./connect/settings.ts";
 import { externalAccessSettings } from "./externalAccess/settings.ts";
 import { ksqldbSettings } from "./ksqldb/settings.ts";
+import { loggingSettings } from "./logging/settings.ts";
 import { maintenanceSettings } from "./maintenance/settings.ts";
 import { mirrorMakerSettings } from "./mirrorMaker/settings.ts";
 import { monitoringSettings } from "./monitoring/settings.ts";
@@ -268,6 +269,7 @@ const TYPED_SECTIONS = [
   externalAccessSettings,
   rackAwarenessSettings,
   monitoringSettings,
+  loggingSettings,
   schemaRegistrySettings,
   connectSettings,
   mirrorMakerSettings,
