@@ -52,7 +52,10 @@ export async function runAgentCli(
   const program = new Command("agent")
     .description("Runs the platform's Jobs, which configure and check a Kafka cluster")
     .exitOverride()
-    .configureOutput({ writeOut: (text) => streams.out.write(text), writeErr: (text) => streams.err.write(text) })
+    .configureOutput({
+      writeOut: (text) => streams.out.write(text),
+      writeErr: (text) => (streams.failures ?? streams.err).write(text),
+    })
     .showHelpAfterError();
 
   for (const agentCommand of agentCommands ?? (await loadAgentCommands())) {

@@ -31,4 +31,5 @@ export const agentArguments = (
   resources: containerResources(stack.agent.resources, stack.namespace.limitRange?.max),
   nodes: stack.scheduling,
   login,
+  logFormat: stack.logging.format,
 });

@@ -6,6 +6,7 @@
 import { serviceAccountObject } from "../shared/commonObjects.ts";
 import type { AgentRuntime } from "../shared/jobs/agentPod.ts";
 import { AGENT_SERVICE_ACCOUNT } from "../shared/labels.ts";
+import type { LogFormat } from "../shared/logs/format.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { ContainerResources, NodeSelection } from "../shared/pod.ts";
 import type { PodNamespaceArgs } from "../shared/podAccount.ts";
@@ -23,6 +24,8 @@ export interface KafkaAgentArgs extends PodNamespaceArgs {
   readonly nodes: NodeSelection;
   /** The Secret with the agent's `client.properties`. If unset, authentication is disabled. */
   readonly login?: string | undefined;
+  /** Defaults to `text`. */
+  readonly logFormat?: LogFormat | undefined;
 }
 
 export const agentRuntime = ({
@@ -31,6 +34,7 @@ export const agentRuntime = ({
   resources,
   nodes,
   login,
+  logFormat,
 }: Omit<KafkaAgentArgs, "namespace">): AgentRuntime => ({
   configMap: `kafka-agent-${digest.slice(0, 8)}`,
   serviceAccount: AGENT_SERVICE_ACCOUNT,
@@ -38,6 +42,7 @@ export const agentRuntime = ({
   resources,
   nodes,
   login,
+  ...(logFormat === "json" && { logFormat }),
 });
 
 /** @param component the component's name, which is the prefix of the ConfigMap's old resource name */

@@ -7,6 +7,7 @@ import type { KafkaDistribution } from "../../kafka/versions.ts";
 import type { ClientCertificatesSection } from "../certificates/clientSettings.ts";
 import type { IssuerSettings } from "../certificates/objects.ts";
 import type { ExternalAccessConfig } from "../externalAccess/objects.ts";
+import type { LoggingSettingsView } from "../shared/logs/format.ts";
 import type { SchedulingSettings } from "../shared/pod.ts";
 import type { NodeStorageSettings } from "../shared/statefulSets.ts";
 import type { TieredStorageSettings } from "../tieredStorage/settings.ts";
@@ -16,7 +17,7 @@ import type { ServerPropertiesInput } from "./config/serverProperties.ts";
  * Describes a Kafka cluster. It contains plain values rather than Pulumi outputs, because they decide how many
  * resources exist. Durations are in milliseconds.
  */
-export interface KafkaClusterSpec extends ServerPropertiesInput {
+export interface KafkaClusterSpec extends ServerPropertiesInput, LoggingSettingsView {
   readonly kafka: ServerPropertiesInput["kafka"] & {
     readonly distribution: KafkaDistribution;
     /** Level of `metadata.version`, e.g. `4.3-IV0`. */

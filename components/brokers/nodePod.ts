@@ -11,6 +11,8 @@ import { certificateVolume } from "../certificates/volume.ts";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
 import { CLUSTER_ID_DEFERRED_KEY, deferred } from "../shared/deferred.ts";
 import { initContainerEnvironment, kafkaServerEnvironment } from "../shared/jvm.ts";
+import { logFormatEnv } from "../shared/logs/format.ts";
+import { withLogWrapper } from "../shared/logs/wrapper.ts";
 import { emptyDirVolume, HARDENED_CONTAINER_SPEC, HARDENED_POD_SPEC, podPlacement } from "../shared/pod.ts";
 import { ignoringPodsWithLabel, zoneLimitPlacement } from "../shared/scheduling/zoneLimit.ts";
 import { nodeConfigVolume, nodeSetConfigMapName } from "../shared/statefulSets.ts";
@@ -53,7 +55,7 @@ export function kafkaPodSpec(args: KafkaNodeSetArgs): types.input.core.v1.PodSpe
     serviceAccountName: args.serviceAccount ?? args.name,
     terminationGracePeriodSeconds: toSecondsRoundedUp(args.terminationGrace),
     initContainers: [
-      ...(zoneReader ? [zoneInitContainer(zoneReader)] : []),
+      ...(zoneReader ? [zoneInitContainer(zoneReader, args.logFormat)] : []),
       ...metrics.initContainers,
       ...(tiered?.initContainers ?? []),
     ],
@@ -65,12 +67,15 @@ export function kafkaPodSpec(args: KafkaNodeSetArgs): types.input.core.v1.PodSpe
         resources: tiered?.resources ?? args.resources,
         volumeMounts: mounts,
         // The init script runs in this container, because each init container adds at least a second to every restart.
-        command: [
-          ...initScriptEnvPrefix(args),
-          ...kafkaInitCommand(),
-          ...serverEnvPrefix(args),
-          ...kafkaStartCommand(args.distribution),
-        ],
+        command: withLogWrapper(
+          [
+            ...initScriptEnvPrefix(args),
+            ...kafkaInitCommand(),
+            ...serverEnvPrefix(args),
+            ...kafkaStartCommand(args.distribution),
+          ],
+          args.logFormat,
+        ),
         lifecycle: stopGateLifecycle(args.terminationGrace),
         env: [
           { name: "CLUSTER_ID", value: deferred(CLUSTER_ID_DEFERRED_KEY) },
@@ -96,7 +101,7 @@ export function kafkaPodSpec(args: KafkaNodeSetArgs): types.input.core.v1.PodSpe
           ...listenerSecrets.sidecar.mounts,
           ...clientTrustStores.mounts,
         ],
-        [...tokens.sidecar.env, ...listenerSecrets.sidecar.env],
+        [...tokens.sidecar.env, ...listenerSecrets.sidecar.env, ...logFormatEnv(args.logFormat)],
       ),
     ],
     volumes: [
@@ -149,6 +154,7 @@ export const nodeLoggingOptions = ({
   secret,
   tokens,
   subjectPrincipals = false,
+  logFormat,
 }: KafkaNodeSetArgs) => ({
   version,
   logVolume: Boolean(storage.logs),
@@ -156,6 +162,7 @@ export const nodeLoggingOptions = ({
   audit: secret !== undefined,
   tokens: tokens !== undefined,
   subjectPrincipals,
+  logFormat,
 });
 
 /**

@@ -13,6 +13,7 @@ import type { ClientTrustStore } from "../certificates/clientCas.ts";
 import type { NodeCertificateRefs } from "../certificates/objects.ts";
 import type { NodeSetKind } from "../shared/availability.ts";
 import type { Labels } from "../shared/labels.ts";
+import type { LogFormat } from "../shared/logs/format.ts";
 import type { ContainerResources, SchedulingSettings } from "../shared/pod.ts";
 import type { ZoneLimit } from "../shared/scheduling/zoneLimit.ts";
 import type { NodeStorageSettings } from "../shared/statefulSets.ts";
@@ -69,6 +70,8 @@ export interface KafkaNodeSetArgs {
   readonly jvmOptions: readonly string[];
   /** The log levels that the server starts with. They are not part of the pod template. */
   readonly logLevels?: LogLevels | undefined;
+  /** Defaults to `text`. */
+  readonly logFormat?: LogFormat | undefined;
   readonly resources: ContainerResources;
   readonly storage: NodeStorageSettings;
   /** The setting that enlarges the data volume. Defaults to the setting of the default pool or of the controllers. */

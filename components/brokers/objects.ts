@@ -12,6 +12,7 @@ import { externalAccessObjects } from "../externalAccess/objects.ts";
 import { minAvailablePods, unhealthyPodEvictionPolicy } from "../shared/availability.ts";
 import { SKIP_AWAIT_ANNOTATION, serviceAccountObject } from "../shared/commonObjects.ts";
 import { platformPodSelector } from "../shared/labels.ts";
+import { loggingJars } from "../shared/logging.ts";
 import { type KubernetesObjectSpec, objectIds, type PlatformObject } from "../shared/objects.ts";
 import { nodeSetAnnotations, nodeSetConfigMapName, statefulSetResourceOptions } from "../shared/statefulSets.ts";
 import type { KafkaBrokersArgs, KafkaControllersArgs } from "./args.ts";
@@ -105,8 +106,13 @@ const configMapObject = (args: KafkaNodeSetArgs): PlatformObject => ({
   id: objectId("config", args),
   name: nodeSetConfigMapName(args.name),
   labels: args.labels,
-  body: { data: nodeConfigFiles(args), ...tokenValidatorJarData(args) },
+  body: { data: nodeConfigFiles(args), ...jarData(args) },
 });
+
+function jarData(args: KafkaNodeSetArgs): { binaryData?: Record<string, string> } {
+  const binaryData = { ...tokenValidatorJarData(args).binaryData, ...loggingJars(args) };
+  return Object.keys(binaryData).length > 0 ? { binaryData } : {};
+}
 
 /** Returns the ServiceAccount and the headless Service, which all pools of brokers share. */
 function commonObjects(args: KafkaNodeSetArgs, { imagePullSecrets }: NodeSetOptions): PlatformObject[] {

@@ -6,6 +6,8 @@ import type { types } from "@pulumi/kubernetes";
 import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
 import { deferred, NAMESPACE_DEFERRED_KEY } from "../shared/deferred.ts";
 import type { Labels } from "../shared/labels.ts";
+import type { LogFormat } from "../shared/logs/format.ts";
+import { withLogWrapper } from "../shared/logs/wrapper.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { type ContainerResources, HARDENED_CONTAINER_SPEC } from "../shared/pod.ts";
 import { ZONE_TOKEN_DIR, zoneLookupCommand } from "./start/zone.ts";
@@ -20,12 +22,12 @@ const TOKEN_VOLUME = "node-access";
 /** The shortest token lifetime that Kubernetes allows. The container needs only seconds. */
 const TOKEN_SECONDS = 600;
 
-export function zoneInitContainer(reader: ZoneReaderOptions): types.input.core.v1.Container {
+export function zoneInitContainer(reader: ZoneReaderOptions, logFormat?: LogFormat): types.input.core.v1.Container {
   return {
     ...HARDENED_CONTAINER_SPEC,
     name: "zone",
     image: reader.image,
-    command: zoneLookupCommand(),
+    command: withLogWrapper(zoneLookupCommand(), logFormat),
     env: [{ name: "NODE_NAME", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } }],
     resources: reader.resources,
     volumeMounts: [

@@ -32,7 +32,8 @@ export function agentImageJob(agent: AgentRuntime, labels: Labels): PlatformObje
         // Pulumi's error quotes this name, and it is the only text that a pod without an image can show.
         name: "check-the-setting-agent-image",
         image: agent.image,
-        command: ["node", "--version"],
+        // The version would be a line of text in the log.
+        command: agent.logFormat === "json" ? ["node", "--eval", "0"] : ["node", "--version"],
         resources: agent.resources,
       },
     ],

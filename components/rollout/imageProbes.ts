@@ -2,9 +2,11 @@
  * Derives from finished pod templates which paths and programs each image must contain, and the commands that test for
  * them. The templates are the only source, so that the check and the pods cannot disagree.
  */
+
 import { posix } from "node:path";
 import { kafkaImagePaths } from "../../kafka/versions.ts";
 import { type Labels, requestsInjection } from "../shared/labels.ts";
+import { splitLogWrapper } from "../shared/logs/wrapper.ts";
 import { getAtPath } from "../shared/settings/path.ts";
 import { imageSettingPath } from "./job/preflight/containerState.ts";
 import { splitWords } from "./job/preflight/imageContents.ts";
@@ -125,7 +127,8 @@ function shellCommand({ needs, tools }: ImageProbe): string[] {
 
 /** The result has a command only if the container copies files out of its image. */
 function containerProbe(container: Container, { template, initScript, addedContainers }: CheckedWorkload): ImageProbe {
-  const { name, image, imagePullPolicy, command = [], volumeMounts = [] } = container;
+  const { name, image, imagePullPolicy, volumeMounts = [] } = container;
+  const { own: command, programs: wrapperPrograms } = splitLogWrapper(container.command ?? []);
   const [program = "", ...args] = command;
   const app = template.metadata?.labels?.["app"] ?? "";
   const base = { image, imagePullPolicy, tools: [], command: [], mounts: [], workingDir: "/" };
@@ -158,6 +161,7 @@ function containerProbe(container: Container, { template, initScript, addedConta
     ...base,
     setting: settings.image,
     needs: {
+      ...needsOf(wrapperPrograms, "logging.format"),
       ...needsOf(paths, settings.path),
       ...needsOf([...programs, ...paths.filter((path) => SHELLS.includes(path))], ""),
       ...needsOf(mayGetFiles ? [] : javaAgents(container), "the agent's path in jvmOptions"),

@@ -3,6 +3,7 @@ import type { TopicSpec } from "../../kafka/topicFile.ts";
 import type { KafkaDistribution } from "../../kafka/versions.ts";
 import type { AgentRuntime } from "./jobs/agentPod.ts";
 import type { Labels } from "./labels.ts";
+import type { LoggingSettingsView } from "./logs/format.ts";
 import type { ContainerResources, ResourceSettings, SchedulingSettings } from "./pod.ts";
 import type { PortsSettingsView } from "./ports.ts";
 import type { RuleDefinition } from "./rule.ts";
@@ -12,7 +13,7 @@ import type { ImageRegistrySettingsView } from "./settings/imageRegistry.ts";
  * The settings that every component can read. The full `Settings` satisfies this type. A component extends it with
  * whatever else it needs, including its own section.
  */
-export interface BaseSettings extends PortsSettingsView, ImageRegistrySettingsView {
+export interface BaseSettings extends PortsSettingsView, ImageRegistrySettingsView, LoggingSettingsView {
   /** Missing from settings that an earlier release applied. */
   readonly podDefaults?: 1 | 2 | null;
   readonly namespace: { readonly name: string; readonly clusterDomain: string };

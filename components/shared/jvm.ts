@@ -96,7 +96,8 @@ export function kafkaServerEnvironment(input: NodeJvmOptions): KafkaProperty[] {
 export function initContainerEnvironment(input: NodeLoggingOptions): KafkaProperty[] {
   return [
     ["KAFKA_HEAP_OPTS", "-Xms64m -Xmx128m"],
-    ["KAFKA_LOG4J_OPTS", nodeLoggingConfig(input).option],
+    // The script captures the output of Kafka's tools and quotes it in its errors, so the tools must keep writing text.
+    ...(input.logFormat === "json" ? [] : [["KAFKA_LOG4J_OPTS", nodeLoggingConfig(input).option] as const]),
     ["LOG_DIR", (input.paths ?? KAFKA_NODE_PATHS).logs],
   ];
 }

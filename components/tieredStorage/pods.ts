@@ -2,11 +2,14 @@
  * Builds the additions to a broker pod for tiered storage: a folder with the plugin's jars, a cache, and access to the
  * remote store.
  */
+
 import type { types } from "@pulumi/kubernetes";
 import { parseQuantityBytes } from "../../kafka/values/units.ts";
 import { DEFAULT_IMAGE_PLUGIN_FOLDER, PLUGIN_FETCHER_FILES } from "../connect/config/plugins.ts";
 import { shortDigest } from "../shared/digest.ts";
 import type { Labels } from "../shared/labels.ts";
+import type { LogFormat } from "../shared/logs/format.ts";
+import { withLogWrapper } from "../shared/logs/wrapper.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { type ContainerResources, emptyDirVolume, HARDENED_CONTAINER_SPEC } from "../shared/pod.ts";
 import { TIERED_STORAGE_PATHS } from "./properties.ts";
@@ -27,6 +30,8 @@ interface BrokerOptions {
   readonly resources: ContainerResources;
   /** The image and resources of the init containers that install the plugin. */
   readonly agent: { readonly image: string; readonly resources: ContainerResources };
+  /** Defaults to `text`. */
+  readonly logFormat?: LogFormat | undefined;
 }
 
 const fetcherName = (brokers: string): string => `${brokers}-tiered-plugin`;
@@ -49,11 +54,14 @@ export function tieredStoragePodParts(
   const fetchContainer = {
     ...common,
     name: "fetch-tiered-plugin",
-    command: [
-      "node",
-      ...Object.values(PLUGIN_FETCHER_FILES).map((file) => `${FETCHER_DIR}/${file}`),
-      TIERED_STORAGE_PATHS.plugin,
-    ],
+    command: withLogWrapper(
+      [
+        "node",
+        ...Object.values(PLUGIN_FETCHER_FILES).map((file) => `${FETCHER_DIR}/${file}`),
+        TIERED_STORAGE_PATHS.plugin,
+      ],
+      brokers.logFormat,
+    ),
     // This digest restarts the brokers when the list changes, which updating its ConfigMap would not do.
     env: [{ name: "ARCHIVES_DIGEST", value: shortDigest(plugin.archives ?? []) }],
     volumeMounts: [fetcher, jars],

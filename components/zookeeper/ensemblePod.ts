@@ -1,7 +1,9 @@
 /** Builds the pod of a ZooKeeper member. An init container writes the member's id before the server starts. */
+
 import type { types } from "@pulumi/kubernetes";
 import { certificateMount, certificateVolume } from "../certificates/volume.ts";
 import { toSecondsRoundedUp } from "../shared/availability.ts";
+import { withLogWrapper } from "../shared/logs/wrapper.ts";
 import { emptyDirVolume, HARDENED_CONTAINER_SPEC, HARDENED_POD_SPEC, podPlacement } from "../shared/pod.ts";
 import { zoneLimitPlacement } from "../shared/scheduling/zoneLimit.ts";
 import { nodeConfigVolume, nodeSetConfigMapName } from "../shared/statefulSets.ts";
@@ -53,6 +55,7 @@ const probe = (command: readonly string[], failureThreshold: number, periodSecon
 
 export function zookeeperPodSpec(args: ZooKeeperSetArgs): types.input.core.v1.PodSpec {
   const { log } = ZOOKEEPER_PATHS;
+  const logFormat = args.ensemble.logging?.format;
   const mounts = [
     { name: "data", mountPath: ZOOKEEPER_PATHS.data },
     ...(args.storage.logs ? [{ name: "logs", mountPath: log }] : []),
@@ -68,12 +71,12 @@ export function zookeeperPodSpec(args: ZooKeeperSetArgs): types.input.core.v1.Po
     ...zoneLimitPlacement(args),
     serviceAccountName: args.name,
     terminationGracePeriodSeconds: toSecondsRoundedUp(args.terminationGrace),
-    initContainers: [{ ...shared, name: "prepare", command: zookeeperInitCommand() }],
+    initContainers: [{ ...shared, name: "prepare", command: withLogWrapper(zookeeperInitCommand(), logFormat) }],
     containers: [
       {
         ...shared,
         name: "zookeeper",
-        command: ZOOKEEPER_START_COMMAND,
+        command: withLogWrapper(ZOOKEEPER_START_COMMAND, logFormat),
         lifecycle: {
           preStop: { exec: { command: zookeeperPreStopCommand(toSecondsRoundedUp(args.terminationGrace / 2)) } },
         },

@@ -64,6 +64,7 @@ function migrationJobObjects(context: PlatformContext, step: "copied" | "return"
     script: { distribution: kafka.distribution, access: zookeeperConnection(stack), controllers },
     resources: adminAgent.resources,
     nodes: scheduling,
+    logFormat: stack.logging.format,
     certificate: usesZooKeeperTls(stack) ? kafkaNodeSets(stack, rollout.firstVoters)[0]?.certificate : undefined,
   });
 }

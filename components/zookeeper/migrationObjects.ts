@@ -12,6 +12,8 @@ import { shortDigest } from "../shared/digest.ts";
 import { oneShotJobObject, oneShotJobSpec } from "../shared/jobs/contentJob.ts";
 import { initContainerEnvironment } from "../shared/jvm.ts";
 import type { Labels } from "../shared/labels.ts";
+import type { LogFormat } from "../shared/logs/format.ts";
+import { withLogWrapper } from "../shared/logs/wrapper.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import {
   type ContainerResources,
@@ -38,6 +40,8 @@ export interface KafkaMigrationStepArgs extends PodNamespaceArgs {
   readonly nodes: NodeSelection;
   /** The certificate with which the Job authenticates to ZooKeeper as a Kafka node, if ZooKeeper requires one. */
   readonly certificate?: NodeCertificateRefs | undefined;
+  /** Defaults to `text`. */
+  readonly logFormat?: LogFormat | undefined;
 }
 
 const DEADLINE_SECONDS = 900;
@@ -57,7 +61,7 @@ export function kraftMigrationObjects(args: Omit<KafkaMigrationStepArgs, "namesp
         ...HARDENED_CONTAINER_SPEC,
         name: args.step,
         image: args.image,
-        command: ["/bin/sh", "-c", script],
+        command: withLogWrapper(["/bin/sh", "-c", script], args.logFormat),
         env: [...(heap ? [{ name: heap[0], value: heap[1] }] : []), { name: "LOG_DIR", value: "/tmp" }],
         resources: args.resources,
         volumeMounts: [

@@ -5,11 +5,13 @@ import { KAFKA_NODE_PATHS } from "../../kafka/paths.ts";
 import type { SecuritySettingsView } from "../../kafka/security/modes.ts";
 import { parseHeapBytes } from "../../kafka/values/units.ts";
 import { DNS_CACHE_TTL_FLAG } from "../shared/jvm.ts";
+import type { LoggingSettingsView } from "../shared/logs/format.ts";
+import { eventPipeLookup, logbackJsonPattern } from "../shared/logs/layouts.ts";
 import { usesZooKeeperTls, ZOOKEEPER_TLS_FLAGS, type ZooKeeperTlsStage, zookeeperTlsStage } from "./ensembleTls.ts";
 import { ZOOKEEPER_TLS_CLIENT_PORT, zooCfgTlsSections } from "./zookeeperTls.ts";
 
 /** The subset of {@link Settings} that determines the ensemble. */
-export interface ZooKeeperInput extends Pick<SecuritySettingsView, "security"> {
+export interface ZooKeeperInput extends Pick<SecuritySettingsView, "security">, LoggingSettingsView {
   readonly namespace: NamespaceDnsSettings & {
     /** Whether members connect to each other through Istio proxies. Defaults to false. */
     readonly istioInjection?: boolean;
@@ -184,6 +186,21 @@ export const ZOOKEEPER_LOGBACK_XML = `<configuration>
   </appender>
   <root level="INFO">
     <appender-ref ref="console"/>
+  </root>
+</configuration>
+`;
+
+/** The text of logback.xml for JSON logs, which reach the container's log through the pipe of the log wrapper. */
+export const ZOOKEEPER_JSON_LOGBACK_XML = `<configuration>
+  <appender name="events" class="ch.qos.logback.core.FileAppender">
+    <file>${eventPipeLookup("")}</file>
+    <encoder>
+      <charset>UTF-8</charset>
+      <pattern>${logbackJsonPattern()}</pattern>
+    </encoder>
+  </appender>
+  <root level="INFO">
+    <appender-ref ref="events"/>
   </root>
 </configuration>
 `;

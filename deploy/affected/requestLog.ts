@@ -2,9 +2,11 @@
  * Identifies old clients from a broker's request log. At level INFO, Kafka 3.9.1 and later write one line for each
  * deprecated request. It is the only source that has the user, the client id and the address together.
  */
+
 import { KAFKA_4_REQUEST_LIMITS } from "../../kafka/catalogue/removedRequests.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
+import { toTextLog } from "../cluster/logs/textLog.ts";
 import { formatAge } from "./lookup.ts";
 import type { OwnerLookup } from "./owners.ts";
 import type { AffectedClient } from "./result.ts";
@@ -45,15 +47,17 @@ const LOG_LINE = /^(?:(\S+Z) )?\[[^\]]+\] (?:INFO|DEBUG) Completed request:(\{.*
 export const formatRequest = (name: string, version: number): string => `${name} v${version}`;
 
 export const parseOldRequests = (log: string): OldRequest[] =>
-  log.split("\n").flatMap((line) => {
-    const [, time = "", json] = LOG_LINE.exec(line) ?? [];
-    try {
-      return json === undefined ? [] : toOldRequest(JSON.parse(json) as LoggedRequest, Date.parse(time));
-    } catch {
-      // Another line was written into the middle of this one.
-      return [];
-    }
-  });
+  toTextLog(log)
+    .split("\n")
+    .flatMap((line) => {
+      const [, time = "", json] = LOG_LINE.exec(line) ?? [];
+      try {
+        return json === undefined ? [] : toOldRequest(JSON.parse(json) as LoggedRequest, Date.parse(time));
+      } catch {
+        // Another line was written into the middle of this one.
+        return [];
+      }
+    });
 
 function toOldRequest({ requestHeader, request, connection, principal }: LoggedRequest, at: number): OldRequest[] {
   const { requestApiKey, requestApiVersion, clientId } = requestHeader;

@@ -5,6 +5,8 @@ import type { StepEventMetadata } from "@pulumi/pulumi/automation/events.js";
 import type { EngineEvent, OpType } from "@pulumi/pulumi/automation/index.js";
 import type { OpMap } from "@pulumi/pulumi/automation/stack.js";
 import { PLAN_OUTPUT_NAMES } from "../../stacks/state/read.ts";
+import { toTextLog } from "../cluster/logs/textLog.ts";
+import { stripColours } from "./redact.ts";
 import type { DeployEvent, Message, Outputs, Step } from "./results.ts";
 import { maskEventOutputs } from "./stackOutputs.ts";
 import { toStep } from "./steps.ts";
@@ -125,7 +127,8 @@ export function createEngineEventCollector(
       if (severity === undefined || NOISE.some((pattern) => pattern.test(text))) return;
       const message: Message = {
         severity,
-        text: clean(text).trimEnd(),
+        // The provider quotes the end of a failed container's log.
+        text: clean(toTextLog(stripColours(text))).trimEnd(),
         ...(urn ? { urn } : {}),
         ...(ephemeral ? { transient: true } : {}),
       };

@@ -1,7 +1,9 @@
 /** Asks the API server what the Job or workload of a running step is doing. */
+
 import type { V1Pod } from "@kubernetes/client-node";
 import { platformPodSelector } from "../../components/shared/labels.ts";
 import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
+import { toTextLog } from "../cluster/logs/textLog.ts";
 import type { Activity } from "../engine/results.ts";
 import { describeDeploymentRollout, describeStatefulSetRollout, parseJobActivity } from "./activity.ts";
 import type { WatchedWorkload } from "./activityWatch.ts";
@@ -31,12 +33,12 @@ export async function readWorkloadActivity(
   const pod = (await listPods({ "job-name": name })).find(({ status }) => status?.phase === "Running");
   const [podName, container] = [pod?.metadata?.name, pod?.spec?.containers[0]?.name];
   if (podName === undefined || container === undefined) return {};
-  const logRequest = { namespace, name: podName, container };
+  const readLog = async (range: { readonly tailLines?: number } = {}): Promise<string> =>
+    clean(toTextLog(await core.readNamespacedPodLog({ namespace, name: podName, container, ...range })));
   const sets = readRestartJobSets(pod?.spec);
-  if (sets.length === 0)
-    return parseJobActivity(clean(await core.readNamespacedPodLog({ ...logRequest, tailLines: 1 })));
+  if (sets.length === 0) return parseJobActivity(await readLog({ tailLines: 1 }));
   const [log, { items: statefulSets }, pods] = await Promise.all([
-    core.readNamespacedPodLog(logRequest).then(clean, () => undefined),
+    readLog().catch(() => undefined),
     apps.listNamespacedStatefulSet(query({})),
     listPods({}),
   ]);

@@ -2,6 +2,7 @@
  * Finds the Jobs and CronJobs whose last run failed. The one-off Jobs of commands such as `verify` lack the platform's
  * labels and are not considered, because the command has reported their result.
  */
+
 import { stripVTControlCharacters } from "node:util";
 import type { V1CronJob, V1Job, V1JobCondition, V1Pod } from "@kubernetes/client-node";
 import { CERTIFICATE_DELIVERY_NAME } from "../../components/clientCertificates/deliveries.ts";
@@ -9,6 +10,7 @@ import { driftCronJobName } from "../../components/topics/names.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { redactLikelySecrets } from "../../kafka/values/redaction.ts";
 import { describeExit, lastExitOf } from "../cluster/logs/containerExit.ts";
+import { toTextLog } from "../cluster/logs/textLog.ts";
 import type { StatusContext } from "./context.ts";
 import type { Deployment } from "./deployed.ts";
 import { formatInterval } from "./format.ts";
@@ -142,7 +144,7 @@ function readFailureMessage(job: V1Job, pods: readonly V1Pod[], { kubectl }: Sta
     .sort((a, b) => (b.finishedAt?.getTime() ?? 0) - (a.finishedAt?.getTime() ?? 0));
   // Kubernetes deletes the pod of a Job that exceeds its deadline.
   if (!exit) return [`Its pod left no message. Kubernetes reports: ${findCondition(job, FAILED)?.message ?? "failed"}`];
-  const lines = redactLikelySecrets(stripVTControlCharacters(exit.message ?? ""))
+  const lines = redactLikelySecrets(stripVTControlCharacters(toTextLog(exit.message ?? "")))
     .split(/[\r\n]+/)
     .filter((line) => line.trim() !== "");
   if (lines.length === 0 || exit.reason === "OOMKilled") return [`Its container ${describeExit(exit)}.`];

@@ -4,6 +4,7 @@ import type { types } from "@pulumi/kubernetes";
 import type * as pulumi from "@pulumi/pulumi";
 import { API_TOKEN_DIR } from "../../../kafka/paths.ts";
 import { CLUSTER_ID_DEFERRED_KEY, deferred } from "../deferred.ts";
+import { type LogFormat, logFormatEnv } from "../logs/format.ts";
 import {
   type ContainerResources,
   emptyDirVolume,
@@ -24,6 +25,8 @@ export interface AgentRuntime {
   readonly nodes: NodeSelection;
   /** The Secret with the `client.properties` that the agent authenticates with. By default it does not authenticate. */
   readonly login?: string | undefined;
+  /** Defaults to `text`. */
+  readonly logFormat?: LogFormat | undefined;
 }
 
 export interface AgentInvocation {
@@ -101,6 +104,7 @@ export function agentPodSpec(runtime: AgentRuntime, run: AgentInvocation): types
         env: [
           ...Object.entries({ KAFKA_BROKERS: run.brokers, ...run.variables }).map(([name, value]) => ({ name, value })),
           ...(run.usesLease ? LEASE_HOLDER_ENV : []),
+          ...logFormatEnv(runtime.logFormat),
         ],
         resources: runtime.resources,
         ...(run.ports && { ports: [...run.ports] }),

@@ -28,7 +28,8 @@ export function createReporter(
     progress: print,
     error: (text) => {
       terminationMessage.push(text);
-      print(text);
+      if (streams.failures) streams.failures.write(`${text}\n`);
+      else print(text);
     },
     document: (value) => {
       if (json) streams.out.write(`${JSON.stringify(value, null, 2)}\n`);
@@ -41,4 +42,6 @@ export function createReporter(
 export interface OutputStreams {
   readonly out: { write(text: string): unknown };
   readonly err: { write(text: string): unknown };
+  /** Where errors go in a log that has levels. By default they are printed like other text. */
+  readonly failures?: { write(text: string): unknown };
 }

@@ -1,8 +1,10 @@
 /** Describes why a container stopped, from its exit code and the end of its log. */
+
 import { stripVTControlCharacters } from "node:util";
 import type { CoreV1Api, V1ContainerStateTerminated, V1ContainerStatus } from "@kubernetes/client-node";
 import { redactSecretsInText } from "../../../kafka/values/redaction.ts";
 import { readContainerLog } from "./containerLog.ts";
+import { toTextLog } from "./textLog.ts";
 import { withoutPluginText } from "./workerLog.ts";
 
 /** A shell reports a process that received SIGKILL with this code. Such a process cannot log a reason. */
@@ -55,5 +57,5 @@ export async function readCrashCause(
   if ([0, KILLED_EXIT_CODE, TERMINATED_EXIT_CODE].includes(exitCode)) return {};
   const request = { namespace, pod, container: container.name, previous: !container.state?.terminated };
   const { text, problem } = await readContainerLog(core, { ...request, tailLines: CRASH_LOG_LINES });
-  return { cause: findCauseInLog(withoutPluginText(text === "" ? message : text, request)), problem };
+  return { cause: findCauseInLog(withoutPluginText(text === "" ? toTextLog(message) : text, request)), problem };
 }

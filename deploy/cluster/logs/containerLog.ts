@@ -1,6 +1,8 @@
 /** Reads the log of one container, or finds out why the log cannot be read. */
+
 import type { CoreV1Api, V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
 import { describeApiError } from "../../../stacks/apiServer/retry.ts";
+import { toTextLog } from "./textLog.ts";
 
 export interface ContainerLogRequest {
   readonly namespace: string;
@@ -12,7 +14,7 @@ export interface ContainerLogRequest {
 }
 
 export interface ContainerLog {
-  /** The log as the container wrote it, including any secrets. It is empty if the log could not be read. */
+  /** The log as text, whatever its format, including any secrets. It is empty if the log could not be read. */
   readonly text: string;
   /** A sentence that explains why the log could not be read. */
   readonly problem?: string;
@@ -32,7 +34,7 @@ export async function readContainerLog(
     // The kubelet responds with this text and status 200 once it has removed the container.
     return text.startsWith("unable to retrieve container logs")
       ? unreadable("Kubernetes has removed the container")
-      : { text: text.trimEnd() };
+      : { text: toTextLog(text).trimEnd() };
   } catch (error) {
     return unreadable(describeApiError(error));
   }

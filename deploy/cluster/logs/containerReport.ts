@@ -1,9 +1,11 @@
 /** Describes a container that is not ready, with the end of its log. */
+
 import type { CoreV1Api, V1ContainerStateTerminated, V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
 import { printable } from "../../../kafka/values/messageText.ts";
 import { redactSecretsInText } from "../../../kafka/values/redaction.ts";
 import { CRASH_LOG_LINES, describeExit, findCauseInLog, toSafeLogLines } from "./containerExit.ts";
 import { readContainerLog } from "./containerLog.ts";
+import { toTextLog } from "./textLog.ts";
 import { withoutPluginText } from "./workerLog.ts";
 
 const SHOWN_LINES = 20;
@@ -28,7 +30,7 @@ export async function readContainerLogLines(
   const request = { namespace: metadata?.namespace ?? "", pod: metadata?.name ?? "", container };
   const readRun = async (title: string, previous: boolean, exit?: V1ContainerStateTerminated): Promise<string[]> => {
     const { text, problem } = await readContainerLog(core, { ...request, previous, tailLines: CRASH_LOG_LINES });
-    const log = withoutPluginText(text === "" ? (exit?.message ?? "") : text, { ...request, previous });
+    const log = withoutPluginText(text === "" ? toTextLog(exit?.message ?? "") : text, { ...request, previous });
     const shown = toSafeLogLines(log).slice(-SHOWN_LINES);
     const cause = exit && findCauseInLog(log);
     const isCauseHidden = cause !== undefined && !shown.some((line) => line.includes(cause.replace(/…$/, "")));

@@ -7,6 +7,7 @@ import type { KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
 import { describeApiError } from "../../../stacks/apiServer/retry.ts";
 import type { EngineOptions } from "../../engine/engine.ts";
 import type { OperationResult } from "../../engine/results.ts";
+import { toTextLog } from "../logs/textLog.ts";
 import { resolveStackAccess } from "../stackAccess.ts";
 import { describeRejectedLoadBalancers, listLoadBalancerListeners, waitForLoadBalancers } from "./loadBalancers.ts";
 
@@ -53,5 +54,5 @@ async function readPolicyWarnings({ core }: KubernetesClient, settings: Settings
     .toSorted((a, b) => Number(b.creationTimestamp) - Number(a.creationTimestamp));
   if (newest?.name === undefined) return [];
   const log = await core.readNamespacedPodLog({ namespace, name: newest.name, container: "verify" });
-  return log.split("\n").filter(isUnenforcedPoliciesWarning);
+  return toTextLog(log).split("\n").filter(isUnenforcedPoliciesWarning);
 }

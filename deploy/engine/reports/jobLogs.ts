@@ -3,6 +3,7 @@
 import { completeCommands } from "../../../kafka/values/commandLine.ts";
 import type { KubernetesClient } from "../../../stacks/apiServer/client.ts";
 import type { ContainerLog } from "../../cluster/logs/containerLog.ts";
+import { toTextLog } from "../../cluster/logs/textLog.ts";
 import { isApplyingStep, isReconcileJob } from "../../progress/stepWords.ts";
 import type { EngineOptions } from "../engine.ts";
 import { redactEngineOutput } from "../redact.ts";
@@ -45,7 +46,8 @@ async function readSuccessfulLog({ core }: KubernetesClient, namespace: string, 
   // A Job has several pods if one was evicted.
   const pod = items.find(({ status }) => status?.phase === "Succeeded");
   const [name, container] = [pod?.metadata?.name, pod?.spec?.containers[0]?.name];
-  return name === undefined ? "" : core.readNamespacedPodLog({ namespace, name, ...(container ? { container } : {}) });
+  if (name === undefined) return "";
+  return toTextLog(await core.readNamespacedPodLog({ namespace, name, ...(container ? { container } : {}) }));
 }
 
 /** Returns the warnings of the reconcile Job, if that Job is among the steps of a successful deployment. */

@@ -2,10 +2,12 @@
  * The entry point of the sidecar. Its argument is the path of the Kafka node's server.properties, which may not exist
  * yet.
  */
+
 import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { KAFKA_NODE_PATHS, NODE_CONFIG_FILES } from "../../../../kafka/paths.ts";
 import type { TokenKeySources } from "../../../../kafka/security/tokens.ts";
+import { startJsonLogging } from "../../../shared/runtime/jsonLogging.ts";
 import { type ListenerSecretFiles, SIDECAR_CONTRACT } from "../../sidecarContract.ts";
 import { createSidecarClusterReader } from "./clusterView.ts";
 import { createSafeShutdownGate } from "./gate.ts";
@@ -25,6 +27,7 @@ import { watchTokenKeys } from "./tokenKeys.ts";
 
 const FILE_POLL_MS = 100;
 
+const writesJson = startJsonLogging("sidecar") !== undefined;
 const [file = "server.properties"] = process.argv.slice(2);
 const seconds = Number(process.env[SIDECAR_CONTRACT.gateSeconds]);
 if (!(seconds > 0)) {
@@ -33,7 +36,7 @@ if (!(seconds > 0)) {
   );
 }
 const log = (line: string) => {
-  console.log(`${new Date().toISOString()} ${line}`);
+  console.log(writesJson ? line : `${new Date().toISOString()} ${line}`);
 };
 const node: { sidecar?: SidecarState } = {};
 let isLeaving = false;

@@ -1,0 +1,82 @@
+# shellcheck shell=bash
+## Runs the command in its arguments, and turns everything that the command prints into JSON events on standard error: the
+## messages of scripts, of the JVM itself and of libraries that bypass the logger.
+##
+## A logging library writes its finished events to a separate pipe, which `cat` copies to standard output. With a single
+## pipe, a line from the JVM could land inside a long event, and bash would be too slow for the debug level.
+##
+## This shell stays process 1, because the container ends with that process, and the last lines explain a crash.
+## Kubernetes rewrites two dollar signs in a command, so the script must not contain them. Any edit restarts the pods.
+escape() {
+  escaped=${1//\\/\\\\}
+  escaped=${escaped//\"/\\\"}
+  escaped=${escaped//$'\n'/\\n}
+  escaped=${escaped//$'\r'/\\r}
+  escaped=${escaped//$'\t'/\\t}
+  escaped=${escaped//[[:cntrl:]]/\\ufffd}
+}
+## print_event <message> <the lines of its stack trace, each after a line break>
+print_event() {
+  local level=INFO fields now=${EPOCHREALTIME:-}
+  if [[ $1 =~ $failure || $1 =~ $exception ]]; then level=ERROR; elif [[ $1 =~ $warning ]]; then level=WARN; fi
+  escape "$1"
+  fields="\"message\":\"$escaped\""
+  [ -z "$2" ] || { escape "$1$2"; fields+=",\"error.stack_trace\":\"$escaped\""; }
+  ## Before version 5, bash only knows whole seconds.
+  [ -n "$now" ] || now=-1.000
+  printf '{"@timestamp":"%(%FT%T)T.%.3sZ","log.level":"%s",%s,"log.logger":"%s","ecs.version":"__ECS_VERSION__"}\n' \
+    "${now%.*}" "${now#*.}" "$level" "$fields" "$logger"
+}
+next_line() {
+  IFS= read -r -n "$limit" line || [ -n "$line" ]
+}
+wrap_lines() {
+  local -x LC_ALL=C TZ=UTC0
+  local limit=32768 logger=console line message trace pending=''
+  local failure='^(refused: |Error |Error: |Unrecognized |Terminating due to |# A fatal error)|(^| )(ERROR|FATAL|SEVERE)[ :]'
+  local warning='(^|[ [])([Ww]arning|WARN|WARNING)[] :]'
+  local exception='^(Exception in thread |([a-z][a-z0-9_]*\.)+[A-Za-z0-9_$]*(Exception|Error)(:|$))'
+  local frame='^[[:blank:]]+(at |- |\.\.\. [0-9]|Suppressed: |Caused by: )|^Caused by: '
+  ## java.util.logging prints the time and the class on a line before the message.
+  local heading='^[A-Z][a-z]{2} [0-9]+, [0-9]{4} [0-9:]+[^0-9]+[AP]M ([A-Za-z0-9_.$]+)( [^ ]+)?$'
+  while [ -n "$pending" ] || next_line; do
+    message=$line trace='' pending=''
+    if [[ $message =~ $heading ]]; then logger=${BASH_REMATCH[1]}; continue; fi
+    ## A JVM prints a stack trace line by line, so wait a moment for the rest of it.
+    while read -r -t 0 || { [[ -n $trace || $message =~ $exception ]] && sleep 0.2 && read -r -t 0; }; do
+      next_line || break
+      [[ ${#trace} -lt $limit && $line =~ $frame ]] || { pending=1; break; }
+      trace+=$'\n'$line
+    done
+    [ -z "$message$trace" ] || print_event "$message" "$trace"
+    logger=console
+  done
+}
+trap 'exit 143' TERM
+exec {events}> >(exec cat)
+copier=$!
+exec > >(wrap_lines >&2) 2>&1
+wrapper=$!
+export __PIPE_VARIABLE__=/dev/fd/$events
+## With job control, the command gets its own process group, and does not ignore QUIT, which asks a JVM for a thread dump.
+set -m
+"$@" &
+child=$!
+set +m
+trap 'again=1; kill -TERM "$child"' TERM
+trap 'again=1; kill -QUIT "$child"' QUIT
+exec >/dev/null 2>&1 {events}>&-
+## A signal ends `wait` at once.
+again=1
+while [ -n "$again" ]; do
+  again=''
+  wait "$child"
+  status=$?
+done
+## Processes that the command has left behind would keep the pipes open.
+kill -KILL -- "-$child"
+for _ in {1..250}; do
+  kill -0 "$copier" || kill -0 "$wrapper" || break
+  sleep 0.02
+done
+exit "$status"
