@@ -13,7 +13,8 @@ import type { BaseSettings, ComponentClassArgs, ComponentContext } from "../shar
 import { shortDigest } from "../shared/digest.ts";
 import { jvmHeapFlags, workerJvmFlags } from "../shared/jvm.ts";
 import { appSelector, platformPodSelector } from "../shared/labels.ts";
-import { nodeLoggingConfig } from "../shared/logging.ts";
+import { loggingJars, nodeLoggingConfig } from "../shared/logging.ts";
+import { withLogWrapper } from "../shared/logs/wrapper.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import {
   type ContainerResources,
@@ -82,10 +83,13 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
   const labels = context.labels(name);
   const selected = appSelector(name);
   const podSelector = platformPodSelector(selected);
+  const logFormat = stack.logging?.format;
+  const jars = loggingJars({ version: stack.kafka.version, logFormat });
   const logging = nodeLoggingConfig({
     version: stack.kafka.version,
     logVolume: false,
     levels: args.logLevels,
+    logFormat,
     paths: { ...KAFKA_NODE_PATHS, rendered: CONNECT_WORKER_PATHS.config },
   });
   const plugins = buildPluginPodParts(args.plugins ?? {}, context);
@@ -115,7 +119,13 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
   const logins = Object.entries(args.logins);
   const probe = (path: string) => ({ httpGet: { path, port: CONNECT_REST_PORT }, timeoutSeconds: 10 });
   return [
-    { kind: "ConfigMap", id: "config", name, labels, body: { data: files } },
+    {
+      kind: "ConfigMap",
+      id: "config",
+      name,
+      labels,
+      body: { data: files, ...(Object.keys(jars).length > 0 && { binaryData: jars }) },
+    },
     serviceAccountObject(name, labels, { imagePullSecrets, annotations }),
     {
       kind: "NetworkPolicy",
@@ -178,7 +188,10 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
                   terminationMessagePolicy: "File",
                   image: stack.kafka.image,
                   resources: args.resources,
-                  command: stack.podDefaults === 2 ? withBracketedAddress("POD_IP", program) : [program],
+                  command: withLogWrapper(
+                    stack.podDefaults === 2 ? withBracketedAddress("POD_IP", program) : [program],
+                    logFormat,
+                  ),
                   args: [`${CONNECT_WORKER_PATHS.config}/${CONNECT_WORKER_PATHS.properties}`],
                   env: [
                     { name: "POD_IP", valueFrom: { fieldRef: { fieldPath: "status.podIP" } } },

@@ -11,6 +11,7 @@ import { TLS_FILES } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
 import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { compactedStateTopicSpec } from "../connect/config/workers.ts";
+import type { LogFormat } from "../shared/logs/format.ts";
 import type { SchemaRegistryKind } from "../shared/services.ts";
 
 export const COMPATIBILITY_LEVELS = [
@@ -92,6 +93,8 @@ export interface RegistryEnvInput {
   readonly compatibility: CompatibilityLevel;
   /** The folder with the CA certificate, if connections are encrypted with the stack's CA. */
   readonly trusted: string | undefined;
+  /** Defaults to `text`. Only Apicurio can write JSON. */
+  readonly logFormat?: LogFormat | undefined;
 }
 
 /** Returns the standard Kafka client settings for the connection. */
@@ -142,6 +145,10 @@ export function registryEnvVariables(kind: SchemaRegistryKind, input: RegistryEn
       // Otherwise every Kafka client logs all of its settings at each start.
       QUARKUS_LOG_CATEGORY__ORG_APACHE_KAFKA__LEVEL: "WARN",
       QUARKUS_MANAGEMENT_PORT: String(SCHEMA_REGISTRY_PORTS.management),
+      ...(input.logFormat === "json" && {
+        QUARKUS_LOG_CONSOLE_JSON_ENABLED: "true",
+        QUARKUS_LOG_CONSOLE_JSON_LOG_FORMAT: "ecs",
+      }),
     };
   }
   // Confluent's registry only uses the brokers whose protocol matches the configured one.
