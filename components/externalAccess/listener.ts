@@ -11,6 +11,9 @@ export type { ExternalAccessSettings };
 
 const ID_PLACEHOLDER = "{id}";
 
+/** The port on which OpenShift's routers accept TLS, unless an administrator has published them on another port. */
+const ROUTER_TLS_PORT = 443;
+
 /** Returns whether the template gives each broker a different host. */
 export const hasBrokerIdPlaceholder = (template: string): boolean => template.includes(ID_PLACEHOLDER);
 
@@ -42,7 +45,8 @@ export const externalHostPlaceholder = ({ hostTemplate }: ExternalAccessSettings
 
 /** Returns the port that a broker advertises to external clients. */
 export function externalBrokerPort(access: ExternalAccessSettings, id: number): number {
-  return access.type === "nodePort" ? (access.nodePorts.first ?? 0) + id : (access.advertisedPort ?? access.port);
+  if (access.type === "nodePort") return (access.nodePorts.first ?? 0) + id;
+  return access.advertisedPort ?? (access.type === "route" ? ROUTER_TLS_PORT : access.port);
 }
 
 /** Returns the comma-separated external `host:port` addresses of the brokers. */
@@ -59,6 +63,18 @@ export const usesGateway = ({
   gateway,
 }: ExternalAccessSettings & { readonly gateway: object | null }): boolean =>
   enabled && (type === "gateway" || gateway !== null);
+
+export const usesOpenShiftRoutes = ({ enabled, type }: ExternalAccessSettings): boolean => enabled && type === "route";
+
+/** Returns whether all clients connect to one proxy, which selects a broker by the host name in the TLS handshake. */
+export const isRoutedByHost = ({ type }: Pick<ExternalAccessSettings, "type">): boolean =>
+  type === "gateway" || type === "route";
+
+/** Returns the hosts that have an OpenShift Route, in the Routes' spelling. */
+export const listOpenShiftRouteHosts = (
+  access: Parameters<typeof allExternalHosts>[0],
+  brokers: BrokerIdsOrCount,
+): string[] => (usesOpenShiftRoutes(access) ? allExternalHosts(access, brokers).map((host) => host.toLowerCase()) : []);
 
 /** Returns the name of the external Service for the bootstrap Service or for a broker pod. */
 export const externalServiceName = (baseName: string): string => `${baseName}-external`;

@@ -1,6 +1,6 @@
 /**
- * Builds the objects for external access: a bootstrap Service, a Service for each broker, and optional gateway routes
- * to them.
+ * Builds the objects for external access: a bootstrap Service, a Service for each broker, and optional routes of a
+ * gateway or of OpenShift to them.
  */
 
 import type { types } from "@pulumi/kubernetes";
@@ -13,8 +13,10 @@ import {
   type ExternalAccessSettings,
   externalBrokerHost,
   externalBrokerPort,
+  isRoutedByHost,
   listenerServiceName,
 } from "./listener.ts";
+import { openShiftRouteObject } from "./openshiftRoutes.ts";
 import { type GatewayRef, SKIP_EXTERNAL_DNS_ANNOTATIONS, type TlsRouteArgs, tlsRouteObject } from "./routes.ts";
 
 export interface ExternalAccessConfig extends ExternalAccessSettings {
@@ -26,20 +28,22 @@ export interface ExternalAccessConfig extends ExternalAccessSettings {
   readonly sharedHost?: string | null;
   /** An optional Gateway that gets a route for each host. */
   readonly gateway?: GatewayRef | null;
+  /** Additional labels for the OpenShift Routes, by which a router selects them. */
+  readonly routeLabels?: Labels | undefined;
   /** The external listener's certificate. Defaults to the nodes' certificate. */
   readonly certificate?: ListenerCertificateSettings | null;
   /** The controller that provides the load balancers. Defaults to that of the Kubernetes cluster. */
   readonly loadBalancerClass?: string | undefined;
   /**
-   * The annotations for every Service, or for every route if the type is `gateway`. `{host}` and `{id}` are
-   * replaced with the object's host and its broker's id.
+   * The annotations for every Service, or for every route if the type is `gateway` or `route`. `{host}` and `{id}`
+   * are replaced with the object's host and its broker's id.
    */
   readonly annotations: Readonly<Record<string, string>>;
   /** Additional annotations for the bootstrap Service or route. They take precedence over `annotations`. */
   readonly bootstrapAnnotations?: Readonly<Record<string, string>>;
   /** Additional annotations for each broker's Service or route, by broker id. They take precedence over `annotations`. */
   readonly brokerAnnotations?: readonly Readonly<Record<string, string>>[];
-  /** The CIDR ranges that load balancers admit. An empty list admits all addresses. */
+  /** The CIDR ranges that load balancers or OpenShift's routers admit. An empty list admits all addresses. */
   readonly sourceRanges: readonly string[];
   /** The addresses to request from the load balancer provider. Broker addresses are listed by broker id. */
   readonly addresses: { readonly bootstrap: string | null; readonly brokers: readonly string[] };
@@ -110,12 +114,14 @@ export function externalAccessObjects(access: ExternalAccessConfig, args: Extern
       name: target.service,
       labels: args.labels,
       annotations: {
-        ...(access.type === "gateway" ? {} : target.annotations),
+        ...(isRoutedByHost(access) ? {} : target.annotations),
         ...SKIP_AWAIT_ANNOTATION,
       },
       body: { spec: serviceSpec(access, target) },
     }),
   );
+  if (access.type === "route")
+    return [...services, ...openShiftRoutes(access, [...targets, sharedTarget(access, bootstrap)], args.labels)];
   if (!gateway) return services;
   const routes = [...targets.flatMap((target) => targetRoutes(access, target)), ...sharedRoute(access, bootstrap)];
   return [...services, ...routes.map((route) => tlsRouteObject(gateway, route, args.labels))];
@@ -160,21 +166,55 @@ function sharedRoute(access: ExternalAccessConfig, bootstrap: ServiceTarget): Tl
   ];
 }
 
-const SERVICE_TYPES = { loadBalancer: "LoadBalancer", nodePort: "NodePort", gateway: "ClusterIP" } as const;
+/** Clients of the shared host must get the router's limits too, but external-dns must not create a record for it. */
+function sharedTarget(access: ExternalAccessConfig, bootstrap: ServiceTarget): ServiceTarget {
+  const host = access.sharedHost ?? null;
+  const annotations = { ...bootstrapAnnotationValues(access, host), ...SKIP_EXTERNAL_DNS_ANNOTATIONS };
+  return { ...bootstrap, host, annotations };
+}
+
+function openShiftRoutes(
+  access: ExternalAccessConfig,
+  targets: readonly ServiceTarget[],
+  labels: Labels,
+): PlatformObject[] {
+  const routes = targets.flatMap(({ suffix, service, host, annotations }) =>
+    host
+      ? openShiftRouteObject({
+          host,
+          labels: { ...labels, ...access.routeLabels },
+          annotations,
+          sourceRanges: access.sourceRanges,
+          service: { id: suffix, name: service, portName: clientPortName(access) },
+        })
+      : [],
+  );
+  // The rules for hosts report a repeated host more clearly than the rule for names would.
+  return [...new Map(routes.map((route) => [route.id, route])).values()];
+}
+
+const clientPortName = ({ name }: ExternalAccessConfig): string =>
+  name === undefined ? "tcp-external" : additionalListenerPortName(name);
+
+const SERVICE_TYPES = {
+  loadBalancer: "LoadBalancer",
+  nodePort: "NodePort",
+  gateway: "ClusterIP",
+  route: "ClusterIP",
+} as const;
 
 function serviceSpec(access: ExternalAccessConfig, target: ServiceTarget): types.input.core.v1.ServiceSpec {
   const { type, mirrorPort, sourceRanges, loadBalancerClass } = access;
-  const portName = access.name === undefined ? "tcp-external" : additionalListenerPortName(access.name);
   const balanced = type === "loadBalancer";
   const portOf = (name: string, port: number) => ({ name, port, targetPort: name, protocol: "TCP" });
   return {
     type: SERVICE_TYPES[type],
-    ...(type === "gateway" ? {} : { externalTrafficPolicy: access.trafficPolicy }),
+    ...(isRoutedByHost(access) ? {} : { externalTrafficPolicy: access.trafficPolicy }),
     publishNotReadyAddresses: !target.whenReadyOnly,
     selector: target.selector,
     ports: [
       {
-        ...portOf(portName, type === "nodePort" ? access.port : externalBrokerPort(access, 0)),
+        ...portOf(clientPortName(access), type === "nodePort" ? access.port : externalBrokerPort(access, 0)),
         ...(type === "nodePort" && target.nodePort !== null ? { nodePort: target.nodePort } : {}),
       },
       ...(mirrorPort ? [portOf("tcp-mirror", mirrorPort)] : []),

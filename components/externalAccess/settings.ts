@@ -6,6 +6,7 @@ import {
   DNS_SUBDOMAIN_PATTERN,
   durationSchema,
   isQualifiedName,
+  labelsSchema,
   unprivilegedPortSchema,
 } from "../shared/settings/values.ts";
 
@@ -90,7 +91,7 @@ const loadBalancerClass = z
 export const LOAD_BALANCER_KEYS = {
   advertisedPort: z.int().min(1).max(65_535).nullable().meta({
     description:
-      "Port on which clients connect to the load balancers or the Gateway, for example 443. Default: `externalAccess.port`",
+      "Port on which clients connect to the load balancers, the Gateway or the router. Default: 443 for the type `route`, otherwise `externalAccess.port`",
   }),
   loadBalancerClass: loadBalancerClass.optional().meta({
     description:
@@ -98,7 +99,7 @@ export const LOAD_BALANCER_KEYS = {
   }),
   annotations: z.record(z.string(), z.string()).meta({
     description:
-      "Annotations for each Service, or for each route of a gateway. `{host}` is replaced with the host name, and `{id}` with the broker id",
+      "Annotations for each Service, or for each route if the type is `gateway` or `route`. `{host}` is replaced with the host name, and `{id}` with the broker id",
   }),
   bootstrapAnnotations: z.record(z.string(), z.string()).meta({
     description: "Annotations for the bootstrap Service or route only. They take precedence over `annotations`",
@@ -137,13 +138,17 @@ export const externalAccessSettings = defineSettingsSection({
     enabled: z
       .boolean()
       .meta({ description: "Whether clients outside the Kubernetes cluster can connect to the brokers" }),
-    type: z.enum(["loadBalancer", "nodePort", "gateway"]).meta({
+    type: z.enum(["loadBalancer", "nodePort", "gateway", "route"]).meta({
       description:
-        "How external clients reach the brokers. Each broker gets a load balancer or a node port, or all brokers share one Gateway",
+        "How external clients reach the brokers. Each broker gets a load balancer or a node port, or all brokers share a Gateway or OpenShift's router",
     }),
     gateway: gateway.nullable().meta({
       description:
         "Gateway to which the platform attaches a TLSRoute for each host name. To prepare a switch to `type: gateway`, you can set it in advance",
+    }),
+    routeLabels: labelsSchema.optional().meta({
+      description:
+        "Labels for the OpenShift Routes, by which a router selects them if the cluster has several routers. Default: none",
     }),
     port: listenerPort.meta({
       minimum: FIRST_UNPRIVILEGED_PORT,

@@ -68,6 +68,11 @@ export const SHARED_HOST_RULES: readonly ComponentRule<MirrorMakerSettingsView>[
         const expected = "type loadBalancer or gateway, because this listener has no node ports";
         return [{ path, found: `${mirrorPort}, with type nodePort`, expected, remedy: `set ${path}=null` }];
       }
+      if (type === "route") {
+        const expected = "type loadBalancer or gateway, because a router has only one port for each host";
+        const remedy = `set ${path}=null, and give the standby's MirrorMaker a listener of type loadBalancer in listeners.additional`;
+        return [{ path, found: `${mirrorPort}, with type route`, expected, remedy }];
+      }
       if (mirrorPort !== access.advertisedPort) return [];
       const found = `${mirrorPort}, which is also used by externalAccess.advertisedPort`;
       return [{ path, found, expected: "a port that is not in use", remedy: `change ${path}` }];

@@ -1,7 +1,8 @@
-/** Builds the repair's account. Apart from creating Events, it has permissions only for objects with given names. */
+/** Builds the repair's account. Apart from Events and the hosts of Routes, it has permissions only for objects with given names. */
 import type { types } from "@pulumi/kubernetes";
 import { groupBy } from "../../kafka/values/lists.ts";
 import type { PlatformContext } from "../context.ts";
+import { CUSTOM_HOST_ACCESS } from "../externalAccess/openshiftRoutes.ts";
 import { rbacRoleObjects, serviceAccountWithRoleObjects } from "../shared/jobs/apiAccount.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import { PAUSE_CONFIG_MAP_NAME, REPAIR_NAME } from "./names.ts";
@@ -27,6 +28,8 @@ function rulesFor(targets: readonly RepairTarget[]): PolicyRule[] {
     const { api, plural } = target.address;
     return [api === "api/v1" ? "" : api.split("/")[1], plural, ...verbsOf(target)].join(" ");
   });
+  const { group: routeGroup, resource: customHost, verb } = CUSTOM_HOST_ACCESS;
+  const createsRoutes = targets.some(({ address }) => address.kind === "Route");
   const claims = targets.flatMap(({ policy }) => policy.claims ?? []);
   return [
     ...[...groups].map(([key, alike]) => {
@@ -38,6 +41,7 @@ function rulesFor(targets: readonly RepairTarget[]): PolicyRule[] {
         verbs,
       };
     }),
+    ...(createsRoutes ? [{ apiGroups: [routeGroup], resources: [customHost], verbs: [verb] }] : []),
     ...coreRule("persistentvolumeclaims", claims, ["get"]),
     { apiGroups: [""], resources: ["events"], verbs: ["create"] },
   ];

@@ -4,7 +4,7 @@ import type { MetricsSettingsView } from "../../kafka/metrics.ts";
 import type { QuorumSettingsView } from "../../kafka/quorum.ts";
 import type { SecuritySettingsView } from "../../kafka/security/modes.ts";
 
-export type ExternalAccessType = "loadBalancer" | "nodePort" | "gateway";
+export type ExternalAccessType = "loadBalancer" | "nodePort" | "gateway" | "route";
 
 /** The `externalAccess` section of the settings. */
 export interface ExternalAccessSettings {
@@ -12,7 +12,7 @@ export interface ExternalAccessSettings {
   readonly type: ExternalAccessType;
   /** The port of the external listener in each pod. Load balancers use it too by default. */
   readonly port: number;
-  /** The port of the load balancers and of any proxy in front of them. If it is null, they use the listener's port. */
+  /** The port of the load balancers and of any proxy in front of them. If it is null, they use the listener's port, and Routes use 443. */
   readonly advertisedPort: number | null;
   /**
    * The port of a second listener on the same hosts, for the MirrorMaker of a standby cluster. By default there is

@@ -169,11 +169,9 @@ export async function findFailingComponents(
   );
   // A deployment waits only for new routes, because a changed route still has its old status when the provider checks
   // it.
-  const routes = settings.externalAccess.gateway
-    ? describeRejectedRoutes(access, [namespace]).catch((error: unknown) => [
-        describeFailedProbe("whether the gateway accepts the routes", error),
-      ])
-    : [];
+  const routes = describeRejectedRoutes(access, settings).catch((error: unknown) => [
+    describeFailedProbe("whether the routes are accepted", error),
+  ]);
   const receivers = checkAlertReceiverSecrets(access, settings, hasKey);
   const restarts = checkConnectorRestarts(access, settings, listDeployments);
   return (await Promise.all([...probes, receivers, restarts, routes])).flat();

@@ -1,12 +1,17 @@
 /**
- * Explains why a gateway does not serve a route. The Kubernetes provider reports only a timeout, so the reason is read
- * from the route's status.
+ * Explains why a gateway or a router does not serve a route. The Kubernetes provider reports only a timeout, so the
+ * reason is read from the route's status.
  */
+import { listOpenShiftRouteHosts, usesGateway, usesOpenShiftRoutes } from "../../components/externalAccess/listener.ts";
+import { ROUTE_API } from "../../components/externalAccess/openshiftRoutes.ts";
 import { GATEWAY_API } from "../../components/externalAccess/routes.ts";
+import type { Settings } from "../../components/settings.ts";
 import { platformPodSelector } from "../../components/shared/labels.ts";
-import { createKubernetesClient } from "../../stacks/apiServer/client.ts";
+import { listBrokerIds } from "../../kafka/brokers/ids.ts";
+import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
+import { describeUnadmittedRoute, type OpenShiftRoute } from "./network/openshiftRoutes.ts";
 
 /** The fields of a TLSRoute that this file reads. */
 export interface TlsRoute {
@@ -54,21 +59,55 @@ export function describeRouteRejection({ metadata, spec, status }: TlsRoute): st
   return [[summary, REMEDIES[reason] ?? []].flat().join(" ")];
 }
 
+type RouteSettings = Pick<Settings, "externalAccess" | "kafka" | "namespace">;
+
+export interface RouteCheckOptions {
+  /** Whether to report OpenShift Routes that do not exist. Set it only if the settings should have been deployed. */
+  readonly reportMissing?: boolean;
+}
+
+/** Whether external clients depend on the routes of a gateway or of OpenShift. */
+const hasRoutes = ({ externalAccess }: RouteSettings): boolean =>
+  usesOpenShiftRoutes(externalAccess) || usesGateway(externalAccess);
+
 /**
- * Returns one line for each of the platform's routes that is not served. Returns no lines if the cluster has no
- * TLSRoute CRD or the account cannot list TLSRoutes.
+ * Returns one line for each of the platform's routes that is not served.
+ * @throws ApiException if the account cannot list the routes
  */
-export async function describeRejectedRoutes(
-  access: KubeconfigSource,
-  namespaces: readonly string[],
+export async function findRouteProblems(
+  { custom }: Pick<KubernetesClient, "custom">,
+  settings: RouteSettings,
+  { reportMissing = false }: RouteCheckOptions = {},
 ): Promise<string[]> {
-  const { custom } = createKubernetesClient(access);
+  if (!hasRoutes(settings)) return [];
+  const namespace = settings.namespace.name;
   const labelSelector = Object.entries(platformPodSelector({}))
     .map((label) => label.join("="))
     .join();
-  const lists = namespaces.map(async (namespace) => {
-    const list = custom.listNamespacedCustomObject({ ...GATEWAY_API, plural: "tlsroutes", namespace, labelSelector });
-    return ((await list.catch(ignoreStatus(403, 404))) as { items: TlsRoute[] } | undefined)?.items ?? [];
-  });
-  return (await Promise.all(lists)).flat().flatMap(describeRouteRejection);
+  const list = async <Route>(api: { group: string; version: string }, plural: string): Promise<Route[]> => {
+    const request = custom.listNamespacedCustomObject({ ...api, plural, namespace, labelSelector });
+    return ((await request.catch(ignoreStatus(404))) as { items: Route[] } | undefined)?.items ?? [];
+  };
+  if (!usesOpenShiftRoutes(settings.externalAccess))
+    return (await list<TlsRoute>(GATEWAY_API, "tlsroutes")).flatMap(describeRouteRejection);
+  const routes = await list<OpenShiftRoute>(ROUTE_API, "routes");
+  const existing = new Set(routes.map(({ spec }) => spec.host));
+  const expected = reportMissing ? listOpenShiftRouteHosts(settings.externalAccess, listBrokerIds(settings)) : [];
+  return [
+    ...routes.flatMap(describeUnadmittedRoute),
+    ...expected
+      .filter((host) => !existing.has(host))
+      .map((host) => `Namespace ${namespace} has no Route for ${host}. Run \`up\` with \`--refresh\`.`),
+  ];
+}
+
+/** Like {@link findRouteProblems}, but returns no lines if the account cannot list the routes. */
+export async function describeRejectedRoutes(
+  access: KubeconfigSource,
+  settings: RouteSettings,
+  options?: RouteCheckOptions,
+): Promise<string[]> {
+  // Without the API of the routes, a request would be retried for seconds, and would delay the exit of the command.
+  if (!hasRoutes(settings)) return [];
+  return (await findRouteProblems(createKubernetesClient(access), settings, options).catch(ignoreStatus(403))) ?? [];
 }

@@ -144,8 +144,8 @@ export async function verify(stack: string, options: VerifyOptions = {}): Promis
     ...clientCertificates.results,
     ...zones,
   ];
-  // Routes are checked separately, because the checks run inside the cluster and do not go through the gateway.
-  const routeProblems = settings.externalAccess.gateway ? await describeRejectedRoutes(access, [namespace]) : [];
+  // Routes are checked separately, because the checks run inside the cluster and bypass the gateway or router.
+  const routeProblems = await describeRejectedRoutes(access, settings, { reportMissing: true });
   const checks: VerificationCheck[] = [
     ...unready,
     ...(job ? parseAgentChecks(agentLines, job.succeeded) : []),

@@ -36,8 +36,7 @@ export function startPodWatcher(
       const { access, settings } = resolveStackAccess(stack, options);
       const [pods, routes, loadBalancers] = await Promise.all([
         diagnosePods(access, namespaces),
-        // Without the Gateway API, the request would be retried for seconds, and would delay the exit of the command.
-        settings.externalAccess.gateway ? describeRejectedRoutes(access, namespaces) : [],
+        describeRejectedRoutes(access, settings),
         findRejectedLoadBalancers(access, settings),
       ]);
       return { ...pods, stuck: [...pods.stuck, ...routes, ...loadBalancers] };

@@ -75,6 +75,19 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     "The cluster has no TLSRoute v1. Install the CRDs of Gateway API 1.5 or later, and a controller for them.",
   ],
   [
+    /no matches for kind "Route"/,
+    "The cluster has no OpenShift Routes. Select an OpenShift cluster, or choose another externalAccess.type.",
+  ],
+  [
+    /permission to set the host field of the route/,
+    "The account needs `create` on routes/custom-host in the API group route.openshift.io (docs/platforms/permissions.md). If somebody " +
+      "has changed the host of this Route, delete the Route, and run the same command with `--refresh`.",
+  ],
+  [
+    /-external-route-[^\s"]+".*failed to fully initialize/,
+    "No router has admitted the Route. `verify` and `status` show the reason. Fix the cause, and deploy again.",
+  ],
+  [
     /no matches for kind "PodMonitor"/,
     "Prometheus Operator is not installed. Install it (prometheus-operator.dev), or set monitoring.operator=false, which writes the scrape configuration into a ConfigMap.",
   ],

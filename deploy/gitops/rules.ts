@@ -26,6 +26,8 @@ export const PLATFORM_NAMESPACE_RULES: readonly V1PolicyRule[] = [
   rule("cert-manager.io", ["certificates", "issuers"]),
   rule("monitoring.coreos.com", ["podmonitors", "prometheusrules", "alertmanagerconfigs"]),
   rule("gateway.networking.k8s.io", ["tlsroutes"]),
+  rule("route.openshift.io", ["routes"]),
+  rule("route.openshift.io", ["routes/custom-host"], ["create"]),
   rule("", ["namespaces"], ["get"]),
   rule("", ["pods"], ["get", "list", "watch", "delete"]),
   rule("", ["persistentvolumeclaims"], ["get", "list", "watch", "patch"]),

@@ -6,6 +6,7 @@ import { brokerIdOfPod, podOfBrokerHost, poolOfPod } from "../cluster/brokerPods
 import { readCertificateCopies } from "../cluster/clientCertificates/copies.ts";
 import { describeCertificateCopies, findExpiringCompanyCas } from "../cluster/clientCertificates/findings.ts";
 import { BrokerUnreachableError, isAccessError } from "../cluster/direct/errors.ts";
+import { findRouteProblems } from "../cluster/rejectedRoutes.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { StackNotFoundError } from "../engine/errors.ts";
@@ -132,13 +133,15 @@ export async function collectStatus(
     { ...facts, certificates: workloads.certificates },
     context,
   );
+  const unservedRoutes = await findUnservedRoutes(context, deployment);
   const failedJobs = findFailedJobs(workloads, deployment, context);
   const problems =
     nodes.length === 0
-      ? [await explainAbsence(facts.deployment, context), ...failedJobs]
+      ? [await explainAbsence(facts.deployment, context), ...unservedRoutes, ...failedJobs]
       : [
           ...findProblems(facts, context),
           ...listeners.problems,
+          ...unservedRoutes,
           ...delivery.problems,
           ...explainKafkaFailures(kafka, nodes, context),
           ...missing.problems,
@@ -162,6 +165,19 @@ export async function collectStatus(
   const hasZones = nodes.some(({ zone }) => zone !== undefined);
   const unseen = context.unseen.filter(({ what }) => what !== ZONES || !hasZones);
   return { health, ...facts, problems, warnings, unseen };
+}
+
+async function findUnservedRoutes(
+  { kubernetes, settings, skip }: StatusContext,
+  deployment: Deployment | undefined,
+): Promise<StatusFinding[]> {
+  // The stack file may be ahead of the cluster, so only the deployed settings can show that a Route is missing.
+  const applied = deployment?.applied;
+  const options = { reportMissing: applied !== undefined };
+  const problems = await findRouteProblems(kubernetes, applied ?? settings, options).catch(
+    skip("whether the routes of external clients are accepted"),
+  );
+  return (problems ?? []).map((message) => ({ message }));
 }
 
 /** Stacks in different clusters often share a namespace's name, so the wrong context may well have healthy brokers. */

@@ -65,6 +65,13 @@ export interface NodePortFacts {
   readonly isOfPlatform: boolean;
 }
 
+export interface RouteFacts {
+  /** The domains whose wildcard DNS records point to OpenShift's default router, as far as the account can read them. */
+  readonly domains: readonly string[];
+  /** The Routes of others, as `namespace/name`, that have one of the hosts in `routeHosts`. */
+  readonly otherRoutes: readonly { readonly host: string; readonly route: string }[];
+}
+
 export interface NodeFacts {
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly ApiJson<V1Taint>[];
@@ -116,6 +123,7 @@ export interface ClusterFacts {
   readonly otherNodePorts?: readonly NodePortFacts[] | undefined;
   /** The Kubernetes nodes that have the labels which `scheduling.nodeSelector` and the selectors of all pools share. */
   readonly nodes?: readonly NodeFacts[] | undefined;
+  readonly routes?: RouteFacts | undefined;
   readonly permissions?: PermissionFacts | undefined;
   readonly admission?: AdmissionFacts | undefined;
   /** The tiered topics that the teams in `tieredTeams` have requested. */

@@ -20,6 +20,7 @@ import { localPortProblems } from "./rules/localPorts.ts";
 import { namespaceProblems } from "./rules/namespaces.ts";
 import { nodeProblems } from "./rules/nodes.ts";
 import { permissionProblems, skippedPermissionChecks } from "./rules/permissions.ts";
+import { routeProblems } from "./rules/routes.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rules/rule.ts";
 import { storageProblems } from "./rules/storage.ts";
 import { tieredTopicProblems } from "./rules/tieredTopics.ts";
@@ -32,6 +33,7 @@ const RULES = [
   storageProblems,
   claimProblems,
   localPortProblems,
+  routeProblems,
   nodeProblems,
   hostSpreadProblems,
   admissionProblems,

@@ -3,10 +3,12 @@
  * adds, so that a stack that runs today is never refused, and an unchanged stack causes no request.
  */
 import type { V1PersistentVolumeClaim, V1PolicyRule } from "@kubernetes/client-node";
+import { listOpenShiftRouteHosts } from "../../components/externalAccess/listener.ts";
 import type { Settings } from "../../components/settings.ts";
 import { filterByKind, listKubernetesObjects, type NamespaceSpec } from "../../components/shared/objects.ts";
 import type { ApiJson } from "../../components/shared/runtime/apiObjects.ts";
 import { listenerSettingPath } from "../../components/shared/settings/listenerPath.ts";
+import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import { listOwnCertificates } from "../../kafka/security/listenerCertificates.ts";
 import { componentSpecsForSettings } from "../contents.ts";
 import { losesRemoteRecords } from "../state/rules/tieredStorage.ts";
@@ -76,6 +78,8 @@ export interface ClusterNeeds {
   /** The pools that stay as they are while another pool changes. They keep the nodes that they have. */
   readonly otherPools: readonly Placement[];
   readonly rights: readonly Right[];
+  /** The hosts of new OpenShift Routes. */
+  readonly routeHosts: readonly string[];
   readonly workloads: readonly WorkloadChange[];
   /** The teams with requests that must not have tiered topics, because the change loses the remote records. */
   readonly tieredTeams: readonly string[];
@@ -129,6 +133,7 @@ export function listClusterNeeds(
     localPorts: added(listLocalBrokerPorts, ({ port }) => String(port)),
     ...listChangedPlacements(settings, before),
     rights: rights.filter(({ namespace }) => checkedNamespaces.has(namespace)),
+    routeHosts: added(listRouteHosts, (host) => host),
     workloads: changes.filter((change) => !change.before || !hasSameTemplate(change.before, change.workload)),
     tieredTeams: before && losesRemoteRecords(before, settings) ? listTeamsWithRequests(before) : [],
   };
@@ -158,6 +163,9 @@ const listListenerSecrets = (settings: Settings): ListenerSecret[] =>
   listOwnCertificates(settings)
     .filter(({ source }) => source === "secret")
     .map((listener) => ({ name: listener.secret, path: listenerSettingPath(listener, "certificate", "secret") }));
+
+const listRouteHosts = (settings: Settings): string[] =>
+  listOpenShiftRouteHosts(settings.externalAccess, listBrokerIds(settings));
 
 const listTeamsWithRequests = ({ teams }: Settings): string[] =>
   Object.values(teams?.items ?? {}).flatMap(({ name, requests }) => (requests ? [name] : []));

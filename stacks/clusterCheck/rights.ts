@@ -4,6 +4,7 @@
  */
 import type { V1PolicyRule } from "@kubernetes/client-node";
 import { certManager } from "../../components/certificates/index.ts";
+import { CUSTOM_HOST_ACCESS } from "../../components/externalAccess/openshiftRoutes.ts";
 import type { Settings } from "../../components/settings.ts";
 import { apiGroupOfKind, RBAC_GROUP, resourceOfKind } from "../../components/shared/api/resources.ts";
 import { plainNamespaceName } from "../../components/shared/deferred.ts";
@@ -119,9 +120,11 @@ function objectRights(object: KubernetesObjectSpec<KubernetesKind>, home: string
       : { group: apiGroupOfKind(kind), resource: resourceOfKind(kind), namespace };
   const watched = "pulumi.com/skipAwait" in annotations ? undefined : WATCHED_WITH[kind];
   const isAwaited = watched !== undefined || "pulumi.com/waitFor" in annotations;
+  const isRoute = object.kind === "CustomResource" && object.body.kind === "Route";
   const rules = object.kind === "Role" || object.kind === "ClusterRole" ? (object.body.rules as V1PolicyRule[]) : [];
   return [
     ...withVerbs(APPLY_VERBS, { ...target, name, purpose: "deploy" }),
+    ...(isRoute ? [{ ...CUSTOM_HOST_ACCESS, namespace, purpose: "deploy" } as const] : []),
     ...withVerbs(["delete"], { ...target, name, purpose: "remove" }),
     // The provider also watches an object to learn when its deletion has finished.
     ...withVerbs(WATCH_VERBS, { ...target, purpose: isAwaited ? "deploy" : "remove" }),

@@ -18,6 +18,7 @@ const FREE_FORM_MAPS: readonly { readonly path: readonly string[]; readonly entr
   { path: ["*", "logLevels"], entries: false },
   { path: ["topics", "items"], entries: true },
   { path: ["users", "items"], entries: true },
+  { path: ["externalAccess", "routeLabels"], entries: false },
   { path: ["externalAccess", "annotations"], entries: false },
   { path: ["externalAccess", "bootstrapAnnotations"], entries: false },
   { path: ["externalAccess", "brokerAnnotations", "*"], entries: false },

@@ -13,9 +13,11 @@ import { allExternalHosts, usesGateway } from "../listener.ts";
 import { accessPath } from "./helpers.ts";
 
 const withGateway = (check: (settings: Settings) => RuleFinding[]) => (settings: Settings) =>
-  usesGateway(settings.externalAccess) ? check(settings) : [];
+  // The rule `listener-setting-wrong-type` refuses a gateway together with OpenShift Routes.
+  usesGateway(settings.externalAccess) && settings.externalAccess.type !== "route" ? check(settings) : [];
 
-function hostProblems(settings: Settings): RuleFinding[] {
+/** @param proxy what selects a broker by its host, such as "a gateway" */
+export function routedHostFindings(settings: Settings, proxy: string): RuleFinding[] {
   const { externalAccess } = settings;
   const all = allExternalHosts(externalAccess, listBrokerIds(settings)).map((host) => host.toLowerCase());
   const examples = { hostTemplate: "b{id}.kafka", bootstrapHost: "bootstrap.kafka", sharedHost: "kafka" };
@@ -34,7 +36,7 @@ function hostProblems(settings: Settings): RuleFinding[] {
         { ...finding, expected: "a DNS name with a dot, because clients send only such names in the TLS handshake" },
       ];
     const isTaken = key !== "hostTemplate" && all.filter((other) => other === host.toLowerCase()).length > 1;
-    return isTaken ? [{ ...finding, expected: "a unique name, because a gateway has one route per name" }] : [];
+    return isTaken ? [{ ...finding, expected: `a unique name, because ${proxy} has one route per name` }] : [];
   });
 }
 
@@ -82,7 +84,7 @@ export const GATEWAY_RULES: readonly SettingsRule[] = [
     overridable: false,
     summary:
       "Behind a gateway, each broker and the bootstrap address must have a different DNS name, because the gateway routes connections by host name.",
-    check: withGateway(hostProblems),
+    check: withGateway((settings) => routedHostFindings(settings, "a gateway")),
   },
   {
     id: "gateway-with-node-ports",

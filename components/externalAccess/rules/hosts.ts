@@ -8,7 +8,7 @@ import { listenerPathSegments, listenerSettingPath } from "../../shared/settings
 import type { RuleFinding } from "../../shared/settings/problem.ts";
 import type { ExternalListener } from "../externalListeners.ts";
 import { extractHost, HOST_KEYS, type HostKey, isValidHost, withIdPlaceholder } from "../hosts.ts";
-import { externalBrokerPort, hasBrokerIdPlaceholder } from "../listener.ts";
+import { externalBrokerPort, hasBrokerIdPlaceholder, isRoutedByHost } from "../listener.ts";
 import { accessPath, forEachExternalListener, setTextRemedy } from "./helpers.ts";
 import { correctPlaceholders, findForeignPlaceholder } from "./placeholders.ts";
 
@@ -138,7 +138,7 @@ function missingHostFindings(listener: ExternalListener, settings: Settings): Ru
       path,
       found: canAdvertiseAddresses ? "null" : "none",
       expected: "a host with {id} for the broker's id",
-      remedy: `set ${path}=kafka-{id}.<domain>${canAdvertiseAddresses && !hasPools(settings) ? orAddresses : ""}`,
+      remedy: `set ${path}=kafka-{id}.<domain>${canAdvertiseAddresses && !hasPools(settings) && !isRoutedByHost(listener) ? orAddresses : ""}`,
     },
   ];
 }
@@ -157,7 +157,7 @@ export const EXTERNAL_HOST_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "Behind load balancers or a gateway, `hostTemplate` must contain `{id}`. All brokers advertise the same port, so each broker needs a different host.",
+      "Behind load balancers, a gateway or OpenShift Routes, `hostTemplate` must contain `{id}`. All brokers advertise the same port, so each broker needs a different host.",
     check: forEachExternalListener(sharedHostFindings),
   },
   {

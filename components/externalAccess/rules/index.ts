@@ -16,6 +16,7 @@ import { EXTERNAL_ANNOTATION_RULES } from "./annotations.ts";
 import { GATEWAY_RULES } from "./gateway.ts";
 import { accessPath, forEachExternalListener, whenEnabled } from "./helpers.ts";
 import { EXTERNAL_HOST_RULES } from "./hosts.ts";
+import { OPENSHIFT_ROUTE_RULES } from "./routes.ts";
 import { EXTERNAL_TYPE_RULES } from "./types.ts";
 
 /** Returns whether the text has the form `address/bits`, which NetworkPolicies and load balancers require. */
@@ -159,7 +160,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
       "Source ranges must be CIDR blocks. With node ports, you must also enable network policies and set `trafficPolicy: Local`, because nothing else enforces the ranges.",
     check: forEachExternalListener((listener, { security: { networkPolicies } }) => {
       const { sourceRanges, type, trafficPolicy } = listener;
-      // The rule gateway-hides-clients covers the case of a gateway.
+      // The rule gateway-hides-clients covers the case of a gateway. OpenShift's routers enforce the ranges.
       const isEnforced = type !== "nodePort" || (networkPolicies && trafficPolicy === "Local");
       return sourceRanges
         .filter((range) => !isEnforced || !isCidr(range))
@@ -213,5 +214,6 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
   ...EXTERNAL_ANNOTATION_RULES,
   ...EXTERNAL_TYPE_RULES,
   ...GATEWAY_RULES,
+  ...OPENSHIFT_ROUTE_RULES,
   ...ADDITIONAL_LISTENER_RULES,
 ];

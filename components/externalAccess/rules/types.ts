@@ -9,6 +9,7 @@ import { formatSettingPath } from "../../shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.ts";
 import { ADDITIONAL_LISTENER_KEYS_BY_TYPE } from "../additionalListenerSettings.ts";
 import { listExternalAnnotations } from "../annotations.ts";
+import { isRoutedByHost } from "../listener.ts";
 import { isLoadBalancerAnnotation } from "../providerAnnotations.ts";
 import { accessPath } from "./helpers.ts";
 
@@ -22,18 +23,22 @@ interface TypeSpecificKey {
   readonly otherwise: string;
 }
 
-/** `addresses.brokers`, `sourceRanges`, `loadBalancerClass` and `gateway` are missing, because they are errors with the wrong type. */
+/** `addresses.brokers`, `sourceRanges`, `loadBalancerClass`, `routeLabels` and `gateway` are missing, because they are errors with the wrong type. */
 const TYPE_SPECIFIC_KEYS: readonly TypeSpecificKey[] = [
   {
     key: "advertisedPort",
-    types: ["loadBalancer", "gateway"],
+    types: ["loadBalancer", "gateway", "route"],
     otherwise: `each broker advertises its node port, which counts up from ${accessPath("nodePorts.first")}`,
   },
   { key: "nodePorts.first", types: ["nodePort"], otherwise: "all brokers advertise the same port" },
   { key: "nodePorts.bootstrap", types: ["nodePort"], otherwise: "clients bootstrap from the port of the brokers" },
   { key: "addresses.bootstrap", types: ["loadBalancer"], otherwise: "the stack creates no load balancer" },
   { key: "addressTimeout", types: ["loadBalancer"], otherwise: "the stack creates no load balancer" },
-  { key: "trafficPolicy", types: ["loadBalancer", "nodePort"], otherwise: "brokers see only the gateway's address" },
+  {
+    key: "trafficPolicy",
+    types: ["loadBalancer", "nodePort"],
+    otherwise: "brokers see only the address of the gateway or router",
+  },
 ];
 
 function unusedKeyFindings(
@@ -60,16 +65,17 @@ function unusedKeyFindings(
 
 /** Node ports are exempt, because some load balancer controllers also serve Services of that type. */
 function unusedAnnotationFindings({ externalAccess }: Settings): RuleFinding[] {
-  if (externalAccess.type !== "gateway") return [];
+  const { type } = externalAccess;
+  if (!isRoutedByHost(externalAccess)) return [];
   return listExternalAnnotations(externalAccess).flatMap(({ path, annotations }) =>
     Object.keys(annotations)
       .filter(isLoadBalancerAnnotation)
       .map((key) => ({
-        message: "With type gateway, annotations apply to the routes, where no load balancer provider reads them.",
+        message: `With type ${type}, annotations apply to the routes, where no load balancer provider reads them.`,
         path: formatSettingPath([...path, key]),
-        found: "an annotation for a load balancer, with type gateway",
+        found: `an annotation for a load balancer, with type ${type}`,
         expected: "annotations for routes",
-        remedy: "remove it, and annotate the Gateway's own Service instead",
+        remedy: `remove it, and annotate the ${type === "gateway" ? "Gateway" : "router"}'s own Service instead`,
       })),
   );
 }
@@ -82,12 +88,16 @@ function listKeysOfOtherTypes({ externalAccess, listeners }: Settings) {
       .filter((key) => listener[key] !== undefined)
       .map((key) => ({ path: listenerSettingPath(listener, key), type: listener.type, other }));
   });
-  const { enabled, type, loadBalancerClass } = externalAccess;
-  const hasUnusedClass = enabled && type !== "loadBalancer" && loadBalancerClass !== undefined;
-  return [
-    ...(hasUnusedClass ? [{ path: accessPath("loadBalancerClass"), type, other: "loadBalancer" }] : []),
-    ...additional,
-  ];
+  const { enabled, type, loadBalancerClass, routeLabels = {}, gateway } = externalAccess;
+  const external = [
+    { key: "loadBalancerClass", other: "loadBalancer", isSet: loadBalancerClass !== undefined },
+    { key: "routeLabels", other: "route", isSet: Object.keys(routeLabels).length > 0 },
+    // Load balancers may have a gateway beside them, and `gateway-with-node-ports` covers node ports.
+    { key: "gateway", other: "gateway", isSet: gateway !== null && type === "route" },
+  ]
+    .filter(({ other, isSet }) => enabled && isSet && type !== other)
+    .map(({ key, other }) => ({ path: accessPath(key), type, other }));
+  return [...external, ...additional];
 }
 
 export const EXTERNAL_TYPE_RULES: readonly SettingsRule[] = [

@@ -130,7 +130,7 @@ export async function checkExternalClientReadiness({
     .map((listener) => listener.advertised)
     .filter((address) => target.some(({ advertised }) => advertised === address));
   const clash = `${names.from} and ${names.to} both advertise ${summarizeList(sharedAddresses)}; expected different broker names, because clients would confuse the clusters and writes would fail. Change externalAccess.hostTemplate of one stack`;
-  const lockedOut = `MirrorMaker uses the listener of ${names.from}'s clients, which a switchover closes; expected a separate listener. Set externalAccess.mirrorPort in that stack, and use that port in mirrorMaker.clusters.${names.from}.brokers`;
+  const lockedOut = `MirrorMaker uses the listener of ${names.from}'s clients, which a switchover closes; expected a separate listener. Set externalAccess.mirrorPort in that stack, and use that port in mirrorMaker.clusters.${names.from}.brokers. With OpenShift Routes, use a listener in listeners.additional instead`;
   return {
     problems: [
       ...(sharedAddresses.length > 0 ? [clash] : []),

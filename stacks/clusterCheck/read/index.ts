@@ -9,6 +9,7 @@ import { readOtherNodePorts } from "./nodePorts.ts";
 import { readNodes } from "./nodes.ts";
 import { isClusterAdmin, readPermissions } from "./permissions.ts";
 import { type ApiClient, isUnauthorized, mapInParallel, readApiError, withTimeLimit } from "./requests.ts";
+import { readRouteFacts } from "./routes.ts";
 import { hasSecret } from "./secrets.ts";
 import { readStorage } from "./storage.ts";
 import { readRequestedTieredTopics } from "./tieredTopics.ts";
@@ -32,7 +33,7 @@ export async function readFactsOfCluster(
     (error: unknown): undefined => {
       skipped.push({ check, reason: isUnauthorized(error) ? "no permission" : readApiError(error).message });
     };
-  const { claimSets, claimTemplates, localPorts, placements, rights, workloads } = needs;
+  const { claimSets, claimTemplates, localPorts, placements, rights, routeHosts, workloads } = needs;
   const home = settings.namespace.name;
   const pendingNamespaces = readNamespaces(
     client,
@@ -54,6 +55,7 @@ export async function readFactsOfCluster(
     claimAdmission,
     otherNodePorts,
     requestedTieredTopics,
+    routes,
   ] = await Promise.all([
     readServedKinds(
       client,
@@ -80,6 +82,7 @@ export async function readFactsOfCluster(
     pendingClaims,
     localPorts.length > 0 ? readOtherNodePorts(client, home).catch(skip("node ports")) : undefined,
     readRequestedTieredTopics(client, settings, needs.tieredTeams).catch(skip("tiered topics of teams")),
+    routeHosts.length > 0 ? readRouteFacts(client, home, routeHosts).catch(skip("hosts of Routes")) : undefined,
   ]);
   return {
     servedKinds,
@@ -92,6 +95,7 @@ export async function readFactsOfCluster(
     claimAdmission,
     otherNodePorts,
     requestedTieredTopics,
+    routes,
     skipped,
   };
 }

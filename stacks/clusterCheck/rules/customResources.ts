@@ -3,6 +3,7 @@
  * not report a kind that the cluster lacks, so the deployment would fail halfway.
  */
 import { certManager } from "../../../components/certificates/index.ts";
+import { ROUTE_API } from "../../../components/externalAccess/openshiftRoutes.ts";
 import { GATEWAY_API } from "../../../components/externalAccess/routes.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { formatCustomKind } from "../needs.ts";
@@ -38,6 +39,13 @@ const PREREQUISITES: readonly Prerequisite[] = [
     rule: "gateway-api-missing",
     path: "externalAccess.gateway",
     remedy: "install the CRDs of Gateway API 1.5 or later and a controller for them, or use load balancers",
+  },
+  {
+    group: ROUTE_API.group,
+    title: "OpenShift Route API",
+    rule: "route-api-missing",
+    path: "externalAccess.type",
+    remedy: "select an OpenShift cluster, or set externalAccess.type=loadBalancer",
   },
 ];
 

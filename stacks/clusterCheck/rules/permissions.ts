@@ -9,11 +9,12 @@ import { type ClusterProblem, type ClusterRuleInput, namespaceSettingsPath } fro
 
 const ASK_FOR_RIGHTS = "ask for these rights (docs/platforms/permissions.md)";
 
-/** The optional objects in the platform's namespace that the ClusterRole `admin` may not write, by resource or group. */
+/** The optional objects in the platform's namespace that a deployer may lack the rights for, by resource or group. */
 const OPTIONAL_OBJECTS: Readonly<Record<string, readonly [path: string, off: string]>> = {
   resourcequotas: ["namespace.quota", "null"],
   limitranges: ["namespace.limitRange", "null"],
   "monitoring.coreos.com": ["monitoring.operator", "false"],
+  "route.openshift.io": ["externalAccess.type", "loadBalancer"],
 };
 
 /** A preview with an account that may only read, as in a pull request, says nothing about the account that deploys. */

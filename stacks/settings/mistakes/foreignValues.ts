@@ -21,7 +21,8 @@ const VALUE_SYNONYMS: readonly (readonly [written: RegExp, meant: string])[] = [
   [/^hard$/, "required"],
   [/^soft$/, "preferred"],
   [/^zk$/, "zookeeper"],
-  [/^(?:ingress|route|tlsroute)$/, "gateway"],
+  [/^(?:ingress|tlsroute)$/, "gateway"],
+  [/^(?:routes|openshift)$/, "route"],
   [/^(?:stopped|suspended|disabled)$/, "paused"],
   [/^(?:stopped|suspended|disabled)$/, "locked"],
 ];

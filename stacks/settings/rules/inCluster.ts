@@ -75,6 +75,26 @@ export const CLUSTER_RULES = [
     summary: "Gateway API 1.5 or later must be installed before the stack creates its first TLSRoute.",
   },
   {
+    id: "route-api-missing",
+    severity: "error",
+    overridable: true,
+    summary: "To use `externalAccess.type: route`, the cluster must have OpenShift's Route API.",
+  },
+  {
+    id: "route-host-claimed",
+    severity: "error",
+    overridable: true,
+    summary:
+      "The host of a new OpenShift Route must not belong to another Route, because a router admits only the oldest Route for each host.",
+  },
+  {
+    id: "route-host-outside-domain",
+    severity: "warning",
+    overridable: true,
+    summary:
+      "The hosts of OpenShift Routes should be in the cluster's ingress domain. Otherwise they resolve only if you create DNS records for them.",
+  },
+  {
     id: "listener-secret-missing",
     severity: "error",
     overridable: true,

@@ -59,6 +59,7 @@ function labelMaps({
   clients,
   monitoring,
   additions,
+  externalAccess,
 }: Settings): { path: string[]; map: Readonly<Record<string, string>> }[] {
   return [
     { path: ["labels"], map: labels },
@@ -70,6 +71,7 @@ function labelMaps({
     ]),
     { path: ["monitoring", "prometheus", "labels"], map: monitoring.prometheus.labels },
     { path: ["monitoring", "labels"], map: monitoring.labels },
+    { path: ["externalAccess", "routeLabels"], map: externalAccess.routeLabels ?? {} },
     ...Object.entries(clients.namespaces).map(([name, client]) => ({
       path: ["clients", "namespaces", name, "labels"],
       map: client.labels ?? {},

@@ -1,5 +1,6 @@
 /** Finds the changes that take an address away from the clients of `externalAccess` or of an additional listener. */
 import type { ExternalListener } from "../../../components/externalAccess/externalListeners.ts";
+import { externalBrokerPort } from "../../../components/externalAccess/listener.ts";
 import {
   listOptionalListeners,
   matchListeners,
@@ -53,9 +54,10 @@ function removalFindings(listener: OptionalListener): RuleFinding[] {
 /** Returns the keys, other than `type`, from which the addresses of a listener's clients follow. */
 function addressKeys(before: ExternalListener, after: ExternalListener): string[] {
   // Node ports ignore `advertisedPort`, and spelling out its default changes nothing for clients.
+  const sharedPort = (listener: ExternalListener): number =>
+    listener.type === "nodePort" ? (listener.advertisedPort ?? listener.port) : externalBrokerPort(listener, 0);
   const keepsAdvertisedPort =
-    (before.type === "nodePort" && after.type === "nodePort") ||
-    (before.advertisedPort ?? before.port) === (after.advertisedPort ?? after.port);
+    (before.type === "nodePort" && after.type === "nodePort") || sharedPort(before) === sharedPort(after);
   return [
     "port",
     ...(keepsAdvertisedPort ? [] : ["advertisedPort"]),
@@ -88,6 +90,20 @@ function classFindings(before: ExternalListener, after: ExternalListener): RuleF
   );
 }
 
+/** A new label counts too, because a default router often selects the Routes that lack the labels of other routers. */
+function routeLabelFindings(before: ExternalListener, after: ExternalListener): RuleFinding[] {
+  if (before.type !== "route" || after.type !== "route") return [];
+  const why = "another router may then serve the Routes, while DNS still points to the current router";
+  const remedy = `undo the change, or check that the router to which DNS points selects the new labels, ${THEN_OVERRIDE}`;
+  return Object.keys({ ...before.routeLabels, ...after.routeLabels }).flatMap((key) =>
+    changedValueFindings(
+      { path: ["externalAccess", "routeLabels", key], why, remedy },
+      before.routeLabels?.[key] ?? null,
+      after.routeLabels?.[key] ?? null,
+    ),
+  );
+}
+
 /** Returns the `namespace/name` of the Gateway that serves a listener's routes. */
 const gatewayName = ({ gateway }: ExternalListener, { namespace }: AppliedSettings): string | undefined =>
   gateway ? `${gateway.namespace ?? namespace.name}/${gateway.name}` : undefined;
@@ -109,6 +125,7 @@ function externalListenerFindings(
     ...(isRouted ? [] : changedKeyFindings(before, after, "type", toGateway ? routesFirst : remedy)),
     ...addressKeys(before, after).flatMap((key) => changedKeyFindings(before, after, key)),
     ...classFindings(before, after),
+    ...routeLabelFindings(before, after),
   ];
   // Refuse to change or remove the gateway even if load balancers exist too, because DNS may already point to it.
   if (gateways.before === undefined || gateways.before === gateways.after) return found;

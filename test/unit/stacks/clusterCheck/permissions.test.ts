@@ -163,7 +163,10 @@ describe("docs/platforms/permissions.md", () => {
         monitoring: { notify: { slack: { secret: "slack", channel: "#kafka" } } },
       }),
     );
-    const required = listRequiredRights(settings).map(({ verb, group, resource }) => `${verb} ${group} ${resource}`);
+    const withRoutes = { ...settings, externalAccess: { ...settings.externalAccess, type: "route" as const } };
+    const required = [settings, withRoutes]
+      .flatMap(listRequiredRights)
+      .map(({ verb, group, resource }) => `${verb} ${group} ${resource}`);
     assert.deepEqual(new Set([...listed(inNamespace), ...listed(inCluster)]), new Set(required));
   });
 });

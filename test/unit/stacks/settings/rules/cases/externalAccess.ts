@@ -28,6 +28,9 @@ const besideRanges = (gateway: { name: string; podNamespace?: string }): Setting
   ),
   ...allowUntilTomorrow("the gateway limits clients itself", "gateway-hides-clients"),
 });
+const onOpenShift = (part: SettingsInput["externalAccess"], security?: SettingsInput["security"]): SettingsInput =>
+  routed({ type: "route", gateway: null, advertisedPort: null, ...part }, security);
+const ROUTE_TIMEOUT = "haproxy.router.openshift.io/timeout";
 const AWS_NLB = { "service.beta.kubernetes.io/aws-load-balancer-type": "nlb" };
 const HOSTNAME = { old: "external-dns.alpha.kubernetes.io/hostname", current: "external-dns.kubernetes.io/hostname" };
 
@@ -149,6 +152,64 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       says: "set externalAccess.advertisedPort=443",
     },
   ],
+  "route-without-tls": [
+    {
+      what: "Routes with authentication but without TLS",
+      bad: onOpenShift({}, { mode: "scram" }),
+      good: onOpenShift({}),
+      at: "security.mode",
+      says: "set security.mode=scram-tls",
+    },
+  ],
+  "route-host-invalid": [
+    {
+      what: "Routes without a bootstrap host",
+      bad: onOpenShift({ bootstrapHost: null }),
+      good: onOpenShift({}),
+      at: "externalAccess.bootstrapHost",
+      says: "oc get ingresses.config cluster",
+    },
+    {
+      what: "a bootstrap host that is also the host of a broker's Route",
+      bad: onOpenShift({ bootstrapHost: "Kafka-0.corp.test" }),
+      good: onOpenShift({}),
+      at: "externalAccess.bootstrapHost",
+      says: "a router has one route per name",
+    },
+    {
+      what: "a host that is too long only with an id of two digits",
+      bad: { ...onOpenShift({ hostTemplate: `${"b".repeat(62)}{id}.corp.test` }), kafka: { replicas: 11 } },
+      good: { ...onOpenShift({ hostTemplate: `${"b".repeat(61)}{id}.corp.test` }), kafka: { replicas: 11 } },
+      at: "externalAccess.hostTemplate",
+      says: "b10.corp.test",
+    },
+  ],
+  "route-metadata-reserved": [
+    {
+      what: "a label of the platform in routeLabels",
+      bad: onOpenShift({ routeLabels: { app: "shop" } }),
+      good: onOpenShift({ routeLabels: { router: "shop" } }),
+      at: "externalAccess.routeLabels.app",
+      says: "another label",
+    },
+    {
+      what: "allowed addresses in an annotation",
+      bad: onOpenShift({ annotations: { "haproxy.router.openshift.io/ip_allowlist": "10.1.0.0/16,10.2.0.0/16" } }),
+      good: onOpenShift({ sourceRanges: ["10.1.0.0/16", "10.2.0.0/16"] }),
+      at: 'externalAccess.annotations["haproxy.router.openshift.io/ip_allowlist"]',
+      says: "set externalAccess.sourceRanges=[10.1.0.0/16,10.2.0.0/16]",
+    },
+  ],
+  "route-timeout-short": [
+    ["5m", "301s", '"5m"'],
+    ["3600", "1h", "means milliseconds"],
+  ].map(([short = "", long = "", says = ""]) => ({
+    what: `a Route's timeout of ${short}`,
+    bad: onOpenShift({ annotations: { [ROUTE_TIMEOUT]: short } }),
+    good: onOpenShift({ annotations: { [ROUTE_TIMEOUT]: long } }),
+    at: `externalAccess.annotations["${ROUTE_TIMEOUT}"]`,
+    says,
+  })),
   "gateway-missing": [
     {
       what: "type gateway without a gateway",

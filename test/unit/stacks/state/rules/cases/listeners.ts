@@ -89,6 +89,22 @@ export const LISTENERS: ChangeCases = {
       says: "move the external clients",
     },
     {
+      what: "another port for Routes, but not spelling out port 443",
+      from: hosted({ type: "route" }),
+      bad: hosted({ type: "route", advertisedPort: 9094 }),
+      good: hosted({ type: "route", advertisedPort: 443 }),
+      at: "externalAccess.advertisedPort",
+      says: "move the external clients",
+    },
+    {
+      what: "a new label for Routes, but not a new annotation",
+      from: hosted({ type: "route" }),
+      bad: hosted({ type: "route", routeLabels: { router: "internal" } }),
+      good: hosted({ type: "route", annotations: { router: "internal" } }),
+      at: "externalAccess.routeLabels.router",
+      says: "another router",
+    },
+    {
       what: "other node ports, but not the removal of an advertised port that they ignore",
       from: hosted({ type: "nodePort", nodePorts: { first: 30_092 }, advertisedPort: 443 }),
       bad: hosted({ type: "nodePort", nodePorts: { first: 30_192 } }),
