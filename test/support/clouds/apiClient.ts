@@ -50,14 +50,24 @@ export async function waitUntil(what: string, isDone: () => Promise<boolean>, se
 
 export class ApiClient {
   readonly #port: number;
+  readonly #ca: string;
   readonly #token: string;
   readonly #agent: Agent;
   #isClosed = false;
 
   constructor(port: number, ca: string, token: string) {
     this.#port = port;
+    this.#ca = ca;
     this.#token = token;
     this.#agent = new Agent({ ca, keepAlive: true });
+  }
+
+  /** Returns a client with the rights of a ServiceAccount. The caller must close it. */
+  async asServiceAccount(namespace: string, name: string): Promise<ApiClient> {
+    const answer = await this.send("POST", `/api/v1/namespaces/${namespace}/serviceaccounts/${name}/token`, {
+      spec: {},
+    });
+    return new ApiClient(this.#port, this.#ca, (JSON.parse(answer) as { status: { token: string } }).status.token);
   }
 
   async get<T>(path: string): Promise<T> {
@@ -109,6 +119,8 @@ export class ApiClient {
     const follow = async (): Promise<void> => {
       const response = await this.#open("GET", `${path}?watch=true`, undefined, "application/json");
       try {
+        // The kind may be installed later.
+        if (response.statusCode === 404) return;
         for await (const line of createInterface({ input: response })) {
           const { type, object } = JSON.parse(line) as { type: string; object: T };
           // The object may have been changed or deleted since the event, and then another event follows.

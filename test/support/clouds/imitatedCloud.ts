@@ -13,6 +13,7 @@ import {
   ZONE_LABEL,
 } from "./infrastructure.ts";
 import { OPENSHIFT_SECURITY_GROUP, runOpenShiftControllers, SECURITY_CONTEXT_CONSTRAINTS_CRD } from "./openshift.ts";
+import { runRouter, serveRouteApi } from "./openshiftRoutes.ts";
 import { PLATFORMS, type PlatformName, type StorageClassSpec } from "./platforms.ts";
 
 export type Deployer = "admin" | "tenant";
@@ -45,6 +46,7 @@ export class ImitatedCloud {
     runKubelets(api);
     runProvisioner(api);
     runOpenShiftControllers(api, () => this.#platform === "openshift");
+    runRouter(api);
     api.watch("/api/v1/services", (service: ServiceJson) => assignLoadBalancer(api, service, this.#loadBalancers));
   }
 
@@ -97,6 +99,7 @@ export class ImitatedCloud {
     await this.api.delete(STORAGE_CLASSES);
     for (const storageClass of platform.storageClasses) await this.addStorageClass(storageClass);
     await this.#serveOpenShiftGroup(name === "openshift");
+    await serveRouteApi(this.api, name === "openshift");
     await this.#enforce(platform.admission);
   }
 
