@@ -8,6 +8,7 @@ import {
   type RemovedBrokers,
 } from "../../kafka/brokers/ids.ts";
 import { listExternalListeners } from "../externalAccess/externalListeners.ts";
+import { isRoutedByHost } from "../externalAccess/listener.ts";
 import { externalAccessObjects } from "../externalAccess/objects.ts";
 import { minAvailablePods, unhealthyPodEvictionPolicy } from "../shared/availability.ts";
 import { SKIP_AWAIT_ANNOTATION, serviceAccountObject } from "../shared/commonObjects.ts";
@@ -67,9 +68,9 @@ function brokerServiceObjects(
   const { names } = cluster;
   const selected = platformPodSelector(selector);
   const brokers = listBrokerPods(cluster);
-  // Keep the routes of removed brokers, because clients remember them for minutes. A gateway may answer an unrouted
-  // host with its own certificate, which is fatal for a Java client, whereas a route without a pod only closes the
-  // connection.
+  // Keep the routes of removed brokers, because clients remember them for minutes. A gateway or a router may answer
+  // an unrouted host with its own certificate, which is fatal for a Java client, whereas a route without a pod only
+  // closes the connection.
   const routed = listServingBrokers(cluster, removed);
   const service = (id: string, name: string, spec: ReturnType<typeof bootstrapServiceSpec>) =>
     ({ kind: "Service", id, name, labels, annotations: SKIP_AWAIT_ANNOTATION, body: { spec } }) as const;
@@ -81,7 +82,7 @@ function brokerServiceObjects(
       externalAccessObjects(listener, {
         labels,
         bootstrap: names.bootstrap,
-        brokers: listener.type === "gateway" ? routed : brokers,
+        brokers: isRoutedByHost(listener) ? routed : brokers,
         selector: selected,
       }),
     ),

@@ -7,6 +7,7 @@
 
 import type { AdditionalListenerSettings, AdditionalListenersSection } from "../../kafka/additionalListeners.ts";
 import type { ListenerPorts } from "../../kafka/listeners.ts";
+import { ROUTER_NAMESPACE_LABELS } from "../externalAccess/openshiftRoutes.ts";
 import type { ComponentPods } from "../shared/componentContext.ts";
 import {
   appSelector,
@@ -175,6 +176,7 @@ function externalPeers({
   sourceRanges = [],
   trafficPolicy,
 }: ListenerSources): NetworkPolicyPeer[] | "anyone" {
+  if (type === "route") return ROUTER_NAMESPACE_LABELS.map((matchLabels) => ({ namespaceSelector: { matchLabels } }));
   // Only the stack file can say where the gateway's pods are, because they may run in another namespace or on the host
   // network.
   const gatewayPeers = gateway?.podNamespace === undefined ? [] : [selectNamespace(gateway.podNamespace)];

@@ -9,7 +9,7 @@ import { formatRedacted, type RuleFinding } from "../../shared/settings/problem.
 import { listExternalAnnotations } from "../annotations.ts";
 import type { ExternalListener } from "../externalListeners.ts";
 import { isUnspecifiedAddress } from "../hosts.ts";
-import { hasBrokerIdPlaceholder } from "../listener.ts";
+import { hasBrokerIdPlaceholder, isRoutedByHost } from "../listener.ts";
 import {
   AWS_ANNOTATION_PREFIX,
   AWS_TARGET_GROUP_ATTRIBUTES,
@@ -170,7 +170,7 @@ function awsNameFindings(listener: ExternalListener, settings: Settings): RuleFi
 
 function proxyProtocolFindings(listener: ExternalListener): RuleFinding[] {
   // The rule `external-setting-unused` reports such an annotation on a route.
-  if (listener.type === "gateway") return [];
+  if (isRoutedByHost(listener)) return [];
   return listExternalAnnotations(listener).flatMap(({ path, annotations }) =>
     Object.entries(annotations)
       .filter(([key, value]) => enablesProxyProtocol(key, value))

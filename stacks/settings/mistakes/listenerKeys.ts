@@ -86,7 +86,7 @@ export const LISTENER_HINTS: readonly ForeignKeyHint[] = [
   },
   {
     at: ADDITIONAL_LISTENER,
-    key: /^(?:gateway|nodePorts|sharedHost|mirrorPort|closed)$/,
+    key: /^(?:gateway|routeLabels|nodePorts|sharedHost|mirrorPort|closed)$/,
     remedy: "remove it, because only externalAccess supports {key}",
   },
 ];
@@ -102,6 +102,6 @@ export function remedyForListenerValue(path: readonly SettingPathSegment[], valu
   if (path.at(-1) !== "type" || typeof value !== "string") return undefined;
   if (/^cluster-?ip$/i.test(value)) return `set ${parent}.type=internal`;
   return /^(?:nodeport|gateway|ingress|route|tlsroute)$/i.test(value)
-    ? "use externalAccess instead, because only that listener supports node ports and gateways"
+    ? "use externalAccess instead, because only that listener supports node ports, gateways and OpenShift Routes"
     : undefined;
 }
