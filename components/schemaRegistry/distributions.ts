@@ -148,6 +148,8 @@ export function registryEnvVariables(kind: SchemaRegistryKind, input: RegistryEn
       ...(input.logFormat === "json" && {
         QUARKUS_LOG_CONSOLE_JSON_ENABLED: "true",
         QUARKUS_LOG_CONSOLE_JSON_LOG_FORMAT: "ecs",
+        // Otherwise an exception becomes a nested object instead of `error.stack_trace`.
+        QUARKUS_LOG_CONSOLE_JSON_EXCEPTION_OUTPUT_TYPE: "formatted",
       }),
     };
   }
