@@ -41,6 +41,9 @@ const kafkaArtifacts = (version: string): MavenArtifact[] => [
   ["org.apache.kafka", "connect-runtime", version],
   ["org.apache.kafka", "connect-mirror", version],
   ...loggingJars(version),
+  // A mirror may lack the newest releases of this rarely requested jar, and an earlier one of the same major version works
+  // too. It comes last, so that its dependencies do not decide the versions of the other jars.
+  ["org.apache.kafka", "connect-basic-auth-extension", `[${version.startsWith("3.") ? "3.9.0" : "4.0.0"},${version}]`],
 ];
 
 /** Builds the counterpart of `apache/kafka`. Maven downloads the jars while the root is being built. */
