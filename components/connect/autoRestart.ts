@@ -2,7 +2,7 @@
 
 import { SHARED_SERVICES } from "../shared/services.ts";
 
-const WORKER_GROUPS = ["connect", "mirrorMaker"] as const;
+export const WORKER_GROUPS = ["connect", "mirrorMaker"] as const;
 
 /** The `connect` or `mirrorMaker` section of the settings. */
 export interface WorkerGroupSettings {
@@ -23,11 +23,14 @@ export const connectorRestartsName = (workers: string): string => `${workers}-re
 export const isConnectorRestartsName = (name: string | undefined): boolean =>
   WORKER_GROUPS.some((group) => connectorRestartsName(SHARED_SERVICES[group].app) === name);
 
+/** MirrorMaker 2 has no workers until another cluster is configured. */
+export const hasWorkers = ({ enabled, clusters }: WorkerGroupSettings): boolean =>
+  enabled && (clusters === undefined || Object.keys(clusters).length > 0);
+
 /** Returns the number of restart pods of a worker group, or undefined if the group has no Deployment for them. */
-export function connectorRestartsReplicas({ enabled, autoRestart, clusters }: WorkerGroupSettings): 0 | 1 | undefined {
-  // MirrorMaker 2 has no workers until another cluster is configured.
-  const hasWorkers = enabled && (clusters === undefined || Object.keys(clusters).length > 0);
-  if (!hasWorkers || autoRestart === undefined) return undefined;
+export function connectorRestartsReplicas(settings: WorkerGroupSettings): 0 | 1 | undefined {
+  const { autoRestart } = settings;
+  if (!hasWorkers(settings) || autoRestart === undefined) return undefined;
   // `false` scales the Deployment to zero rather than leaving it out. Pulumi deletes resources last, so the pod would
   // otherwise keep running for as long as the connectors' Job fails.
   return autoRestart ? 1 : 0;

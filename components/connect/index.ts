@@ -5,6 +5,7 @@ import type { TopicSpec } from "../../kafka/topicFile.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { applicationDependencies } from "../dependencies.ts";
 import { serviceUrl } from "../shared/services.ts";
+import { REST_AUTHENTICATION_RULES } from "./authenticationRules.ts";
 import { connectorAcls, connectorInternalTopics, exactlyOnceSourceAcls } from "./config/declared.ts";
 import { workerMetricsPorts } from "./config/workerMetrics.ts";
 import { connectWorkerAcls, connectWorkerTopicSpecs } from "./config/workers.ts";
@@ -21,7 +22,7 @@ export const connect = {
   type: "KafkaConnect",
   title: "Kafka Connect",
   isEnabled: (stack) => stack.connect.enabled,
-  rules: [...CONNECT_RULES, ...CONNECTOR_RECORD_RULES, ...CONNECT_WORKER_RULES],
+  rules: [...CONNECT_RULES, ...CONNECTOR_RECORD_RULES, ...CONNECT_WORKER_RULES, ...REST_AUTHENTICATION_RULES],
   pods: (stack) => [
     { app: CONNECT_APP, ports: workerMetricsPorts(stack.monitoring) },
     ...connectorRestartsPods(CONNECT_APP, stack.connect),

@@ -8,6 +8,7 @@ import type { PlatformObject } from "../shared/objects.ts";
 import { podPlacement, type ResourceSettings, withPreferredSpreading } from "../shared/pod.ts";
 import { connectorRestartsName, connectorRestartsReplicas, type WorkerGroupSettings } from "./autoRestart.ts";
 import { allowsAutoRestart, type ConnectorSpec } from "./config/connector.ts";
+import { type RestAuthenticationSettings, requiresRestLogin, restLoginMounts } from "./config/restLogin.ts";
 import { CONNECTORS_FOLDER, connectorsConfigMapName } from "./connectorsJob.ts";
 import { restartConnectorsCommand } from "./job/index.ts";
 import { connectWorkersUrl } from "./workersObjects.ts";
@@ -39,7 +40,7 @@ export function connectorRestartsObjects(
   workers: string,
   workersId: string,
   connectors: readonly ConnectorSpec[],
-  settings: WorkerGroupSettings,
+  settings: WorkerGroupSettings & RestAuthenticationSettings,
 ): PlatformObject[] {
   const replicas = connectorRestartsReplicas(settings);
   if (replicas === undefined) return [];
@@ -54,6 +55,7 @@ export function connectorRestartsObjects(
       ...restartConnectorsCommand.withInput({ connectors: CONNECTORS_FOLDER, url, port: READINESS_PORT }),
       brokers,
       inputs: { [CONNECTORS_FOLDER]: [connectorsConfigMapName(workers)] },
+      secrets: restLoginMounts(workers, requiresRestLogin(settings)),
       variables: { NODE_OPTIONS: "--max-semi-space-size=1" },
       probes: { readinessProbe: { httpGet: { path: "/", port: READINESS_PORT }, periodSeconds: 5, timeoutSeconds: 3 } },
       restartPolicy: "Always",

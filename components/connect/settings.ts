@@ -110,6 +110,10 @@ export const connectSettings = defineSettingsSection({
       description:
         "Whether to restart failed connectors and tasks automatically. The delay between attempts grows from 1 to 60 minutes. Default: false",
     }),
+    authentication: z.boolean().optional().meta({
+      description:
+        "Whether the workers' REST API requires the generated login in the Secret `kafka-connect-rest-login`. A change restarts the workers one at a time. Default: false",
+    }),
     resources: resourcesSchema.meta({ description: "CPU and memory of each worker" }),
     aliases: z
       .array(z.string().max(63).regex(DNS_SUBDOMAIN_PATTERN, { error: "expected the name of a Service" }))

@@ -25,6 +25,7 @@ import {
   withBracketedAddress,
   withPreferredSpreading,
 } from "../shared/pod.ts";
+import { REST_LOGIN_ID, WITHOUT_AUTHENTICATION, workerAuthenticationParts } from "./authentication.ts";
 import type { ConnectPlugin } from "./config/plugins.ts";
 import {
   type ClusterConnection,
@@ -62,6 +63,8 @@ export interface ConnectWorkersArgs<Context extends ComponentContext = Component
   readonly revision: unknown;
   /** The `app` labels of the pods that may use the REST API, in addition to the workers themselves. */
   readonly restFrom: readonly string[];
+  /** Whether the REST API requires a generated login. The default is false. */
+  readonly authentication?: boolean | undefined;
   /** Additional names for the Service. The default is none. */
   readonly aliases?: readonly string[];
   /** The ServiceAccount annotations that give the workers a cloud role. The default is none. */
@@ -94,7 +97,12 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
   });
   const plugins = buildPluginPodParts(args.plugins ?? {}, context);
   const metrics = workerMetricsPodParts(stack);
-  const common = [...commonWorkerProperties(name, args.own, stack.kafka), ...metrics.properties];
+  const authentication = args.authentication ? workerAuthenticationParts(name, labels, stack) : WITHOUT_AUTHENTICATION;
+  const common = [
+    ...commonWorkerProperties(name, args.own, stack.kafka),
+    ...authentication.properties,
+    ...metrics.properties,
+  ];
   const files = {
     [CONNECT_WORKER_PATHS.properties]: renderProperties(settings(common)),
     [logging.file]: logging.text,
@@ -117,8 +125,10 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
   });
   const program = kafkaImagePaths(args.distribution).connectDistributed;
   const logins = Object.entries(args.logins);
-  const probe = (path: string) => ({ httpGet: { path, port: CONNECT_REST_PORT }, timeoutSeconds: 10 });
+  const probe = (path: string) => ({ ...authentication.probe(path), timeoutSeconds: 10 });
+  const revision = shortDigest([files, args.revision, ...authentication.revision]);
   return [
+    ...authentication.objects,
     {
       kind: "ConfigMap",
       id: "config",
@@ -166,14 +176,14 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
       id: "workers",
       name,
       labels,
-      after: ["config", "account", "rest"],
+      after: ["config", "account", "rest", ...(args.authentication ? [REST_LOGIN_ID] : [])],
       body: {
         spec: {
           replicas,
           selector: { matchLabels: selected },
           strategy: { type: "RollingUpdate", rollingUpdate: { maxUnavailable: 1, maxSurge: 0 } },
           template: {
-            metadata: { labels, annotations: { "kafka-platform/config": shortDigest([files, args.revision]) } },
+            metadata: { labels, annotations: { "kafka-platform/config": revision } },
             spec: {
               ...HARDENED_POD_SPEC,
               ...podPlacement(withPreferredSpreading(stack.scheduling), selected),
@@ -189,7 +199,10 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
                   image: stack.kafka.image,
                   resources: args.resources,
                   command: withLogWrapper(
-                    stack.podDefaults === 2 ? withBracketedAddress("POD_IP", program) : [program],
+                    [
+                      ...authentication.command,
+                      ...(stack.podDefaults === 2 ? withBracketedAddress("POD_IP", program) : [program]),
+                    ],
                     logFormat,
                   ),
                   args: [`${CONNECT_WORKER_PATHS.config}/${CONNECT_WORKER_PATHS.properties}`],
@@ -198,7 +211,10 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
                     { name: "KAFKA_HEAP_OPTS", value: jvmHeapFlags(args.heap) },
                     {
                       name: "KAFKA_OPTS",
-                      value: workerJvmFlags(metrics.options, args.jvmOptions ?? []).join(" "),
+                      value: workerJvmFlags(
+                        [...metrics.options, ...authentication.options],
+                        args.jvmOptions ?? [],
+                      ).join(" "),
                     },
                     { name: "KAFKA_LOG4J_OPTS", value: logging.option },
                     { name: "LOG_DIR", value: "/tmp" },
@@ -219,6 +235,7 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
                       mountPath: `${CONNECT_WORKER_PATHS.logins}/${folder}`,
                       readOnly: true,
                     })),
+                    ...authentication.mounts,
                     ...metrics.mounts,
                     ...plugins.mounts,
                   ],
@@ -230,6 +247,7 @@ export function connectWorkersObjects(args: ConnectWorkersArgs<ComponentContext>
                 // The folder must exist even without credentials, because Connect does not start if it is missing.
                 emptyDirVolume("logins", "1Mi"),
                 ...logins.map(([, secretName], index) => ({ name: `login-${index}`, secret: { secretName } })),
+                ...authentication.volumes,
                 ...metrics.volumes,
                 ...plugins.volumes,
               ],

@@ -2,7 +2,9 @@
  * Builds the CronJobs that move clients between this stack and a mirrored cluster. The `dr` commands use them as templates
  * for its Jobs.
  */
+
 import { platformSecretNames, userPasswordsSecretName } from "../../kafka/access/secrets.ts";
+import { requiresRestLogin, restLoginMounts } from "../connect/config/restLogin.ts";
 import { CONNECT_WORKER_PATHS } from "../connect/config/workers.ts";
 import { connectorFiles } from "../connect/connectorsJob.ts";
 import { connectWorkersUrl } from "../connect/workersObjects.ts";
@@ -50,7 +52,8 @@ export function failoverObjects({ context, own, logins }: FailoverObjectsArgs): 
   const { stack, agent, brokers } = context;
   const labels = context.labels("kafka-agent");
   const [connectors, failbackName] = [`${MIRROR_MAKER_NAME}-connectors`, `${MIRROR_MAKER_NAME}-back`];
-  const run = { brokers, secrets: credentialMounts(logins) };
+  const restLogin = restLoginMounts(MIRROR_MAKER_NAME, requiresRestLogin(stack.mirrorMaker));
+  const run = { brokers, secrets: { ...credentialMounts(logins), ...restLogin } };
   const url = connectWorkersUrl(MIRROR_MAKER_NAME, stack.namespace);
   const common = [
     "--connectors",

@@ -89,6 +89,10 @@ export const mirrorMakerSettings = defineSettingsSection({
       description:
         "Whether to restart failed connectors and tasks automatically. The delay between attempts grows from 1 to 60 minutes. Default: false",
     }),
+    authentication: z.boolean().optional().meta({
+      description:
+        "Whether the workers' REST API requires the generated login in the Secret `kafka-mirror-maker-rest-login`. A change restarts the workers one at a time. Default: false",
+    }),
     resources: resourcesSchema.meta({ description: "CPU and memory of each worker" }),
     tasks: countSchema.meta({
       description: "Number of tasks among which the partitions are divided, for each cluster and direction",

@@ -7,6 +7,7 @@ import { SCRAM_MECHANISM } from "../../kafka/access/loginProperties.ts";
 import { LOOPBACK_JMX_FLAGS } from "../../kafka/java/arguments.ts";
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { TRUST_STORE_KEY, TRUST_STORE_PASSWORD_KEY } from "../../kafka/security/tls.ts";
+import { REST_LOGIN_KEYS } from "../connect/config/restLogin.ts";
 import type { enabledServiceUrls } from "../shared/services.ts";
 import { kafbatAccessConfig, OIDC_CLIENT_SECRET_VARIABLE, type UiOidcSettings } from "./access.ts";
 
@@ -20,11 +21,11 @@ const IMAGES: Readonly<Record<UiProduct, string>> = {
 export const defaultUiImage = (product: UiProduct): string => IMAGES[product];
 
 /**
- * A key in one of the Secrets that a UI reads: its broker credentials, the login for its users, or the key that signs
- * their sessions.
+ * A key in one of the Secrets that a UI reads: its broker credentials, its login for Kafka Connect, the login for its
+ * users, or the key that signs their sessions.
  */
 export interface UiSecretKeyRef {
-  readonly of: "brokers" | "people" | "sessions";
+  readonly of: "brokers" | "connect" | "people" | "sessions";
   readonly key: string;
 }
 
@@ -37,6 +38,8 @@ export interface UiConfigInput {
   /** The folder with the broker credentials, which also contains the trust store. */
   readonly login: string;
   readonly services: ReturnType<typeof enabledServiceUrls>;
+  /** Whether the REST API of Kafka Connect requires a login. The default is false. */
+  readonly logsInToConnect?: boolean;
   /** Whether users must log in. */
   readonly asksForLogin: boolean;
   /** The path under which the whole UI is served, including its health endpoint. The default is the root. */
@@ -56,6 +59,8 @@ export interface UiProductConfig {
 
 const JAAS: UiSecretKeyRef = { of: "brokers", key: "sasl.jaas.config" };
 const STORE_PASSWORD: UiSecretKeyRef = { of: "brokers", key: TRUST_STORE_PASSWORD_KEY };
+const CONNECT_USERNAME: UiSecretKeyRef = { of: "connect", key: REST_LOGIN_KEYS.username };
+const CONNECT_PASSWORD: UiSecretKeyRef = { of: "connect", key: REST_LOGIN_KEYS.password };
 
 const omitUndefined = <T>(entries: Readonly<Record<string, T | undefined>>): Record<string, T> =>
   Object.fromEntries(Object.entries(entries).flatMap(([key, value]) => (value === undefined ? [] : [[key, value]])));
@@ -76,6 +81,8 @@ function kafbatConfig(input: UiConfigInput): UiProductConfig {
     SCHEMAREGISTRY: services.schemaRegistry,
     KAFKACONNECT_0_NAME: services.connect && "connect",
     KAFKACONNECT_0_ADDRESS: services.connect,
+    KAFKACONNECT_0_USERNAME: input.logsInToConnect ? CONNECT_USERNAME : undefined,
+    KAFKACONNECT_0_PASSWORD: input.logsInToConnect ? CONNECT_PASSWORD : undefined,
     KSQLDBSERVER: services.ksqldb,
   });
   return {
@@ -104,6 +111,8 @@ function kafbatConfig(input: UiConfigInput): UiProductConfig {
 const AKHQ_ENV = {
   jaas: "BROKER_LOGIN",
   storePassword: "TRUST_STORE_PASSWORD",
+  connectUsername: "CONNECT_LOGIN_NAME",
+  connectPassword: "CONNECT_LOGIN_PASSWORD",
   sessions: "SESSION_KEY",
   username: "LOGIN_NAME",
   /** The password's SHA-256, which the start script computes from {@link AKHQ_ENV.password}. */
@@ -152,12 +161,19 @@ function akhqConfig(input: UiConfigInput): UiProductConfig {
   const { cluster, brokers, protocol, login, services, asksForLogin, contextPath = "" } = input;
   const authenticates = protocol.startsWith("SASL_");
   const encrypted = protocol.endsWith("SSL");
-  const named = (url: string | undefined, name: string) => (url === undefined ? undefined : [{ name, url }]);
+  const named = (url: string | undefined, name: string, more: object = {}) =>
+    url === undefined ? undefined : [{ name, url, ...more }];
+  const connectLogin = {
+    "basic-auth-username": envReference(AKHQ_ENV.connectUsername),
+    "basic-auth-password": envReference(AKHQ_ENV.connectPassword),
+  };
   return {
     variables: omitUndefined<string | UiSecretKeyRef>({
       [AKHQ_ENV.sessions]: { of: "sessions", key: "key" },
       [AKHQ_ENV.jaas]: authenticates ? JAAS : undefined,
       [AKHQ_ENV.storePassword]: encrypted ? STORE_PASSWORD : undefined,
+      [AKHQ_ENV.connectUsername]: input.logsInToConnect ? CONNECT_USERNAME : undefined,
+      [AKHQ_ENV.connectPassword]: input.logsInToConnect ? CONNECT_PASSWORD : undefined,
       [AKHQ_ENV.username]: asksForLogin ? { of: "people", key: "username" } : undefined,
       [AKHQ_ENV.password]: asksForLogin ? { of: "people", key: "password" } : undefined,
     }),
@@ -182,7 +198,7 @@ function akhqConfig(input: UiConfigInput): UiProductConfig {
               "ssl.truststore.password": encrypted ? envReference(AKHQ_ENV.storePassword) : undefined,
             }),
             "schema-registry": services.schemaRegistry && { url: services.schemaRegistry },
-            connect: named(services.connect, "connect"),
+            connect: named(services.connect, "connect", input.logsInToConnect ? connectLogin : {}),
             ksqldb: named(services.ksqldb, "ksqldb"),
           }),
         },

@@ -1,6 +1,7 @@
 /** The web UI component. The ACLs of its Kafka user make it read-only. */
 
 import { ACL_CLUSTER_RESOURCE_NAME, allowAcls } from "../../kafka/access/acl.ts";
+import { connectLoginDependencies } from "../connect/authentication.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { applicationDependencies } from "../dependencies.ts";
 import { SHARED_SERVICES } from "../shared/services.ts";
@@ -25,6 +26,6 @@ export const ui = {
     ],
   }),
   outputs: (stack) => ({ ui: uiUrl(stack) }),
-  dependsOn: applicationDependencies,
+  dependsOn: (context) => [...applicationDependencies(context), ...connectLoginDependencies(context.stack)],
   objects: uiObjects,
 } satisfies ComponentDefinition;

@@ -1,6 +1,8 @@
 /** The verify component, whose Job checks the cluster at the end of a deployment and writes and reads back some records. */
 
 import { hasListenerSecrets } from "../../kafka/security/listenerCertificates.ts";
+import { requiresRestLogin, restLoginMounts } from "../connect/config/restLogin.ts";
+import { CONNECT_APP } from "../connect/connectors.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { hasSchemasJob } from "../schemaRegistry/resolve.ts";
 import { POLICY_PROBE_LABEL } from "../shared/labels.ts";
@@ -28,6 +30,7 @@ export const verify = {
       toleratesDownNodes: rollout.isRendered !== true,
       topicFiles: declared.topics,
       brokers,
+      secrets: restLoginMounts(CONNECT_APP, requiresRestLogin(stack.connect)),
       agent: { ...agent, login: access.verifyLogin },
     }),
 } satisfies ComponentDefinition;

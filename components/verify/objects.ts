@@ -35,6 +35,8 @@ export interface KafkaVerifyArgs {
   readonly subject: unknown;
   /** The addresses of all brokers, as a comma-separated list of `host:port`. */
   readonly brokers: string;
+  /** The Secrets with the logins for other services, by mount path. By default there are none. */
+  readonly secrets?: Readonly<Record<string, string>>;
   readonly agent: AgentRuntime;
 }
 
@@ -61,6 +63,7 @@ export function verifyObjects(args: Omit<KafkaVerifyArgs, "namespace">): Platfor
     ...verifyCommand.withInput(health ? { ...input, health } : input, TIMEOUT_MS),
     brokers: args.brokers,
     inputs: { [SPEC_DIR]: [name], [topics]: args.topicFiles },
+    secrets: args.secrets ?? {},
   });
   const verifyJobSpec = oneShotJobSpec(labels, pod, DEADLINE_SECONDS);
   const digest = shortDigest({ spec, jobSpec: verifyJobSpec, subject: args.subject });

@@ -5,7 +5,9 @@
 
 import { nextCaRotationStates } from "../../components/certificates/caRotation.ts";
 import { clientCertificateSettings } from "../../components/certificates/clientSettings.ts";
+import { restLoginSecretName, sectionsWithRestLogin } from "../../components/connect/config/restLogin.ts";
 import type { Settings } from "../../components/settings.ts";
+import { SHARED_SERVICES } from "../../components/shared/services.ts";
 import { nextPasswordRotationSteps } from "../../kafka/access/platformLogins.ts";
 import type { UserSettings } from "../../kafka/access/userSettings.ts";
 import {
@@ -68,7 +70,8 @@ export function listMultiStepProcedures(settings: Settings, targetMode?: Securit
     securityProcedure(settings, targetMode),
     ...(usesTls(settings) && settings.certificates.issuer === null ? [caProcedure(settings)] : []),
     ...clientCaProcedures(settings),
-    ...(usesSasl(settings) ? [passwordsProcedure(settings), ...userProcedures(settings)] : []),
+    ...(usesSasl(settings) || sectionsWithRestLogin(settings).length > 0 ? [passwordsProcedure(settings)] : []),
+    ...(usesSasl(settings) ? userProcedures(settings) : []),
     ...(settings.coordination.mode === "zookeeper"
       ? [kraftProcedure(settings)]
       : [...quorumProcedures(settings), ...controllerProcedures(settings)]),
@@ -181,6 +184,7 @@ function clientCaProcedures({ listeners, certificates }: Settings): MultiStepPro
 
 const passwordsProcedure = (settings: Settings): MultiStepProcedure => {
   const now = currentPasswordRotation(settings);
+  const secrets = sectionsWithRestLogin(settings).map((section) => restLoginSecretName(SHARED_SERVICES[section].app));
   return rotationProcedure("passwords", ["security", "platformPasswords"], {
     now,
     next: nextPasswordRotationSteps(now),
@@ -189,6 +193,8 @@ const passwordsProcedure = (settings: Settings): MultiStepProcedure => {
       use: "makes nodes and Jobs use the new passwords",
       done: "revokes the unused passwords",
     },
+    preparation:
+      secrets.length > 0 ? { done: `give your own tools the current login from ${secrets.join(" and ")}` } : {},
   });
 };
 

@@ -52,7 +52,71 @@ const history = (topic: object): SettingsInput => source(HISTORY, { topics: { it
 
 const IMAGE = { image: "registry.example.com/s3:10.5.23" };
 
+const withLogin = (connect: Connect = {}, more: SettingsInput = {}): SettingsInput => ({
+  security: { mode: "scram" },
+  ...stack({ authentication: true, ...connect }),
+  ...more,
+});
+const UNPROTECTED: SettingsInput = { environment: "prod", security: { mode: "scram", networkPolicies: false } };
+const JAAS_FLAG = "-Djava.security.auth.login.config=/etc/kerberos/jaas.conf";
+const MIRROR = { enabled: true, clusters: { dr: { brokers: "kafka.dr.example.com:9093", secret: "dr-login" } } };
+
 const RULES: CasesByRule = {
+  "connect-authentication-conflict": [
+    {
+      what: "an admin listener, which would need no login",
+      bad: withLogin({ config: { "admin.listeners": "http://0.0.0.0:8084" } }),
+      good: withLogin({ config: { "admin.listeners": "http://0.0.0.0:8084" }, authentication: false }),
+      at: 'connect.config["admin.listeners"]',
+      says: "does not apply the login",
+    },
+    {
+      what: "a protocol that does not sign the requests between workers",
+      bad: withLogin({ config: { "connect.protocol": "compatible" } }),
+      good: withLogin({ config: { "connect.protocol": "Sessioned" } }),
+      at: 'connect.config["connect.protocol"]',
+      says: "sessioned with connect.authentication",
+    },
+    {
+      what: "another JAAS file for Connect's workers",
+      bad: withLogin({ jvmOptions: [JAAS_FLAG] }),
+      good: withLogin({ jvmOptions: [JAAS_FLAG], authentication: false }),
+      at: "connect.jvmOptions",
+      says: "set connect.authentication=false",
+    },
+    {
+      what: "another JAAS file for MirrorMaker's workers",
+      bad: withLogin({}, { mirrorMaker: { ...MIRROR, jvmOptions: [JAAS_FLAG], authentication: true } }),
+      good: withLogin({}, { mirrorMaker: { ...MIRROR, jvmOptions: [JAAS_FLAG] } }),
+      at: "mirrorMaker.jvmOptions",
+      says: "set mirrorMaker.authentication=false",
+    },
+  ],
+  "connect-authentication-bypassed": [
+    {
+      what: "a login for the REST API while the brokers need none",
+      bad: withLogin({}, { security: { mode: "plaintext" } }),
+      good: withLogin({ authentication: false }, { security: { mode: "plaintext" } }),
+      at: "security.mode",
+      says: "writing to the workers' topics",
+    },
+    {
+      what: "a login for the REST API while other namespaces reach ksqlDB",
+      bad: withLogin({}, { ksqldb: { enabled: true, namespaces: ["analytics"] } }),
+      good: withLogin({ authentication: false }, { ksqldb: { enabled: true, namespaces: ["analytics"] } }),
+      at: "ksqldb.namespaces",
+      says: "set ksqldb.namespaces=[]",
+    },
+  ],
+  "prod-connect-without-authentication": [
+    {
+      what: "a production stack with neither a login for the REST API nor network policies",
+      bad: withLogin({ authentication: false }, UNPROTECTED),
+      good: withLogin({}, UNPROTECTED),
+      at: "connect.authentication",
+      says: "set connect.authentication=true",
+    },
+  ],
   "connect-plugin-waits": [
     {
       what: "a connector whose plugin has no source yet",

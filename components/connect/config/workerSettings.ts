@@ -67,6 +67,7 @@ const RESERVED_KEYS: readonly (readonly [key: RegExp, why: string])[] = [
     /^(?:group\.id|(?:config|offset|status)\.storage\..+)$/,
     "the platform sets the workers' group and creates their topics",
   ],
+  [/^rest\.extension\.classes$/, "the platform sets it if connect.authentication is true"],
   [/^(?:listeners|rest\..+)$/, "the Service and the network policy depend on it"],
   [/^config\.providers/, "connectors read Secrets through the platform's config providers"],
   [/^plugin\.path$/, "use connect.plugins"],

@@ -62,6 +62,6 @@ async function findConfigProblems(
     ...missing.map(({ key }) => `${key}: found nothing, expected a value, because the setting has no default`),
     ...(withheld.length === 0
       ? []
-      : [`the plugin rejects ${keys}, but ${WITHHELD_MESSAGE}; ${validationCommands(api.url, name, wanted)}`]),
+      : [`the plugin rejects ${keys}, but ${WITHHELD_MESSAGE}; ${validationCommands(api, name, wanted)}`]),
   ];
 }

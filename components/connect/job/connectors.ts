@@ -126,7 +126,7 @@ async function waitUntilAllRunning(
       const reason = describeFailureWithoutSecrets(connector, hasSecrets);
       const tried = restarts.get(name) ?? 0;
       if (tried === MAX_RESTARTS || Date.now() > retry.deadline) {
-        out.error(`failed: ${name}: ${reason}${hasSecrets ? `; ${statusCommands(api.url, name)}` : ""}`);
+        out.error(`failed: ${name}: ${reason}${hasSecrets ? `; ${statusCommands(api, name)}` : ""}`);
         return AGENT_EXIT_CODES.failed;
       }
       restarts.set(name, tried + 1);

@@ -1,6 +1,9 @@
 /** A client for the parts of the Kafka Connect REST API that are needed to manage connectors. */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { TransientError } from "../../../kafka/client/retry.ts";
-import { validationCommands, workerLogCommand } from "./reasonCommands.ts";
+import { REST_LOGIN_KEYS, restLoginFolder, restLoginSecretName } from "../config/restLogin.ts";
+import { parseWorkersUrl, validationCommands, workerLogCommand } from "./reasonCommands.ts";
 import { hasSecretReferences, isFixedWorkerMessage, WITHHELD_MESSAGE } from "./redact.ts";
 
 export interface ConnectorInfo {
@@ -53,10 +56,19 @@ const TIMEOUT_MS = 90_000;
 /** The errors of this client contain no secrets. The values that it returns may. */
 export class ConnectRestClient {
   readonly url: string;
+  readonly #loginFolder: string;
 
-  /** @param url the workers' URL, such as `http://kafka-mirror-maker:8083` */
-  constructor(url: string) {
+  /**
+   * @param url the workers' URL, such as `http://kafka-mirror-maker:8083`
+   * @param loginFolder the folder with the login. If the pod has not mounted one there, requests carry no login.
+   */
+  constructor(url: string, loginFolder = restLoginFolder(parseWorkersUrl(url).workers)) {
     this.url = url.replace(/\/$/, "");
+    this.#loginFolder = loginFolder;
+  }
+
+  get hasLogin(): boolean {
+    return existsSync(join(this.#loginFolder, REST_LOGIN_KEYS.password));
   }
 
   async connectors(): Promise<Map<string, ConnectorInfo>> {
@@ -152,13 +164,29 @@ export class ConnectRestClient {
     await this.#request("DELETE", connectorPath(name));
   }
 
+  /** Reads the login for each request, so that a pod that keeps running follows a rotation. */
+  #authorizationHeader(): Record<string, string> {
+    if (!this.hasLogin) return {};
+    const read = (key: string): string => readFileSync(join(this.#loginFolder, key), "utf8");
+    const login = `${read(REST_LOGIN_KEYS.username)}:${read(REST_LOGIN_KEYS.password)}`;
+    return { authorization: `Basic ${Buffer.from(login).toString("base64")}` };
+  }
+
+  #explainRejectedLogin(): string {
+    const { workers, kubectl } = parseWorkersUrl(this.url);
+    return this.hasLogin
+      ? `the workers reject the login in the Secret ${restLoginSecretName(workers)}; if it has changed since they started, run: ${kubectl} rollout restart deploy/${workers}`
+      : "the workers require a login, which this pod does not have; finish the deployment that changes their authentication";
+  }
+
   async #request<T>(method: string, requestPath: string, body?: unknown, plugin?: PluginCall): Promise<T> {
     let response: Response;
     try {
       response = await fetch(`${this.url}${requestPath}`, {
         method,
         signal: AbortSignal.timeout(TIMEOUT_MS),
-        ...(body === undefined ? {} : { body: JSON.stringify(body), headers: { "content-type": "application/json" } }),
+        headers: { ...this.#authorizationHeader(), ...(body !== undefined && { "content-type": "application/json" }) },
+        ...(body !== undefined && { body: JSON.stringify(body) }),
       });
     } catch (error) {
       const cause = error instanceof Error && error.cause instanceof Error ? error.cause : error;
@@ -166,6 +194,9 @@ export class ConnectRestClient {
     }
     const text = await response.text();
     if (response.ok) return (text === "" ? undefined : JSON.parse(text)) as T;
+    // During a rolling restart, some workers may still have the previous setting or the previous password.
+    if (response.status === 401)
+      throw new TransientError(`${method} ${requestPath}: 401 ${this.#explainRejectedLogin()}`);
     const reason = parseErrorMessage(text);
     // A worker also answers 500 if it gave up waiting, or if it could not reach the leader.
     const isException =
@@ -188,7 +219,7 @@ export class ConnectRestClient {
     const remedy =
       config === undefined || isTransient
         ? workerLogCommand(this.url)
-        : validationCommands(this.url, name, config["connector.class"] ?? "");
+        : validationCommands(this, name, config["connector.class"] ?? "");
     return `${WITHHELD_MESSAGE}; ${remedy}`;
   }
 }

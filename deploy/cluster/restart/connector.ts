@@ -1,4 +1,6 @@
 /** Runs the agent's `connector-restart` command, because the network policies admit only pods to the workers' REST API. */
+import type { V1PodSpec } from "@kubernetes/client-node";
+import { restLoginFolder, restLoginSecretName } from "../../../components/connect/config/restLogin.ts";
 import { CONNECT_APP } from "../../../components/connect/connectors.ts";
 import { requestedConnectorRestartCommand } from "../../../components/connect/job/index.ts";
 import type {
@@ -39,6 +41,18 @@ export function listWorkerGroups(settings: Settings, connector: string): WorkerG
   return names.map((name) => ({ name, url: connectWorkersUrl(name, settings.namespace) }));
 }
 
+/** The Secrets are optional, so that the pod has a login exactly if the deployed workers do, whatever the stack file says. */
+function mountRestLogins(pod: V1PodSpec, groups: readonly WorkerGroupRef[]): void {
+  for (const { name: workers } of groups) {
+    const name = restLoginSecretName(workers);
+    const mount = { name, mountPath: restLoginFolder(workers), readOnly: true };
+    for (const container of pod.containers)
+      Object.assign(container, { volumeMounts: [...(container.volumeMounts ?? []), mount] });
+    const volume = { name, secret: { secretName: name, optional: true } };
+    Object.assign(pod, { volumes: [...(pod.volumes ?? []), volume] });
+  }
+}
+
 /**
  * @throws UsageError if the workers have no such connector
  * @throws RestartRefusedError if a restart would not make the connector run
@@ -48,6 +62,7 @@ export async function runConnectorJob(
   input: ConnectorRestartInput,
 ): Promise<FoundConnectorReport> {
   const pod = await buildAdminPodSpec(stack, requestedConnectorRestartCommand.withInput(input, AGENT_TIMEOUT_MS));
+  mountRestLogins(pod, input.workers);
   const run = {
     namespace: stack.settings.namespace.name,
     name: "kafka-connector-restart",

@@ -5,6 +5,7 @@
 
 import { type CaRotation, nextCaRotationStates } from "../../../components/certificates/caRotation.ts";
 import { clientCertificateSettings } from "../../../components/certificates/clientSettings.ts";
+import { sectionsWithRestLogin } from "../../../components/connect/config/restLogin.ts";
 import {
   listOptionalListeners,
   matchListeners,
@@ -122,7 +123,10 @@ export const SECURITY_CHANGE_RULES: readonly ChangeRule[] = [
     summary:
       "Replacing the platform's passwords must take three deployments: one to add the new passwords, one to use them, and one to remove the old passwords.",
     check: (previous, next) => {
-      if (!usesSasl(previous) || !usesSasl(next)) return [];
+      const keepsRestLogin = sectionsWithRestLogin(previous).some((group) =>
+        sectionsWithRestLogin(next).includes(group),
+      );
+      if (!keepsRestLogin && !(usesSasl(previous) && usesSasl(next))) return [];
       const [before, after] = [currentPasswordRotation(previous), currentPasswordRotation(next)];
       const remedy = `undo the change, and run \`${commandLine("rotate <stack> passwords")}\` once for each step`;
       return rotationOrderFindings("security.platformPasswords", remedy, {

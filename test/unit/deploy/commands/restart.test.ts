@@ -254,9 +254,17 @@ describe("the commands that restart pods and connectors", () => {
       answerRestartWith({ outcome: "restarted" });
     });
 
-    it("shows the plan and restarts the failed tasks, in a pod without a token", async () => {
+    it("shows the plan and restarts the failed tasks, in a pod with the workers' login but no token", async () => {
+      const login = {
+        name: "kafka-connect-rest-login",
+        secret: { secretName: "kafka-connect-rest-login", optional: true },
+      };
       const { status, stdout, stderr } = await run("--connector orders --failed --yes");
-      assert.deepEqual([status, actions(), startedPods()[0]?.volumes], [0, ["plan true", "restart true"], []], stderr);
+      assert.deepEqual(
+        [status, actions(), startedPods()[0]?.volumes],
+        [0, ["plan true", "restart true"], [login]],
+        stderr,
+      );
       assert.match(stdout, /task 0 +FAILED +yes\n[^]*Restarted connector orders\.\n$/);
     });
 

@@ -265,7 +265,7 @@ describe("settings presets", () => {
 const EXPECTED_WARNINGS: Readonly<Record<PresetName, readonly string[]>> = {
   none: ["prod-plaintext", "prod-without-zones"],
   "llm-analytics-hub": [],
-  voicecore: ["target-over-volumes", "prod-plaintext", "prod-without-zones"],
+  voicecore: ["prod-connect-without-authentication", "target-over-volumes", "prod-plaintext", "prod-without-zones"],
   selfmonitor: ["prod-plaintext", "prod-without-zones"],
   "amazon-api": ["prod-memory-not-guaranteed", "prod-auto-create", "prod-plaintext", "prod-without-zones"],
 };
