@@ -55,17 +55,19 @@ wrap_lines() {
 trap 'exit 143' TERM
 exec {events}> >(exec cat)
 copier=$!
-exec > >(wrap_lines >&2) 2>&1
+exec > >(wrap_lines >&2)
 wrapper=$!
+## The notices of this shell about its job do not belong in the log.
+exec 2>/dev/null
 export __PIPE_VARIABLE__=/dev/fd/$events
 ## With job control, the command gets its own process group, and does not ignore QUIT, which asks a JVM for a thread dump.
 set -m
-"$@" &
+"$@" 2>&1 &
 child=$!
 set +m
 trap 'again=1; kill -TERM "$child"' TERM
 trap 'again=1; kill -QUIT "$child"' QUIT
-exec >/dev/null 2>&1 {events}>&-
+exec >/dev/null {events}>&-
 ## A signal ends `wait` at once.
 again=1
 while [ -n "$again" ]; do

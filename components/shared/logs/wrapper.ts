@@ -12,6 +12,8 @@ const SCRIPT_NAME = "json-logs";
 /** The script is part of the command, because a pod's ConfigMap may already belong to the next pod. */
 const wrapperPrefix = (): string[] => [
   "bash",
+  // Bash would read ~/.bashrc if its standard input is a socket.
+  "--norc",
   "-c",
   renderShellTemplate("wrapper", { ECS_VERSION, PIPE_VARIABLE: EVENT_PIPE_VARIABLE }, {}, import.meta.dirname),
   SCRIPT_NAME,
@@ -25,6 +27,6 @@ export const withLogWrapper = <Word>(command: readonly Word[], format: LogFormat
 
 /** Separates a container's own command from the programs that the wrapper, if it has one, needs in the image. */
 export const splitLogWrapper = (command: readonly string[]): { own: readonly string[]; programs: string[] } =>
-  command[3] === SCRIPT_NAME
-    ? { own: command.slice(4), programs: ["bash", "cat", "sleep"] }
+  command[4] === SCRIPT_NAME
+    ? { own: command.slice(5), programs: ["bash", "cat", "sleep"] }
     : { own: command, programs: [] };
