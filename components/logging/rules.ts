@@ -8,7 +8,7 @@ function findTextLogs({ logging, schemaRegistry, ksqldb, ui }: Settings): RuleFi
   const components = [
     schemaRegistry.enabled && schemaRegistry.distribution === "confluent" && "Confluent's Schema Registry",
     ksqldb.enabled && "ksqlDB",
-    ui.enabled && "The web UI",
+    ui.enabled && ui.product === "akhq" && "AKHQ",
   ];
   return components
     .filter((name) => name !== false)
@@ -27,7 +27,7 @@ export const LOG_FORMAT_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "With `logging.format: json`, every component should be able to write JSON. Confluent's Schema Registry, ksqlDB and the web UIs keep writing text.",
+      "With `logging.format: json`, every component should be able to write JSON. Confluent's Schema Registry, ksqlDB and AKHQ keep writing text.",
     check: findTextLogs,
   },
 ];

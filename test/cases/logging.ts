@@ -8,7 +8,11 @@ export const cases: ComponentCases = {
   rules: {
     "log-format-unsupported": [
       { ...finding("ksqlDB"), bad: { logging, ksqldb: { enabled: true } }, good: { ksqldb: { enabled: true } } },
-      { ...finding("web UI"), bad: { logging, ui: { enabled: true } }, good: { logging, ui: { enabled: false } } },
+      {
+        ...finding("AKHQ"),
+        bad: { logging, ui: { enabled: true, product: "akhq" } },
+        good: { logging, ui: { enabled: true, product: "kafbat" } },
+      },
       {
         ...finding("Confluent's Schema Registry"),
         bad: { logging, schemaRegistry: { enabled: true, distribution: "confluent" } },

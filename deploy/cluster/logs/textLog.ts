@@ -2,7 +2,9 @@
  * Turns JSON log events back into the lines of a text log, so that everything that reads a log handles a single format.
  * Each line is examined separately, because pods with both formats run side by side while the format changes.
  */
+
 import { ECS_VERSION, type LogEvent } from "../../../components/shared/logs/events.ts";
+import { type JsonObject, listLeafValues } from "../../../components/shared/settings/path.ts";
 
 const EVENT_START = '{"@timestamp":"';
 const MESSAGE_KEY = 'message":"';
@@ -10,7 +12,7 @@ const EVENT_END = `"ecs.version":"${ECS_VERSION}"}`;
 
 /** Returns a log or a termination message as text. Text stays as it is, also where it precedes an event on its line. */
 export const toTextLog = (log: string): string =>
-  log.includes('"ecs.version":') ? log.split("\n").map(toTextLine).join("\n") : log;
+  log.includes(EVENT_START) || log.includes(EVENT_END) ? log.split("\n").map(toTextLine).join("\n") : log;
 
 function toTextLine(line: string): string {
   const start = line.indexOf(EVENT_START);
@@ -21,7 +23,9 @@ function toTextLine(line: string): string {
 
 function parseEvent(json: string): LogEvent | undefined {
   try {
-    const event = JSON.parse(json) as LogEvent;
+    // The web UI nests the fields, as in `{"log":{"level":"INFO"}}`.
+    const fields = listLeafValues(JSON.parse(json) as JsonObject).map(([path, value]) => [path.join("."), value]);
+    const event = Object.fromEntries(fields) as LogEvent;
     return typeof event.message === "string" ? event : undefined;
   } catch {
     return undefined;

@@ -19,6 +19,8 @@ const MIGRATING: SettingsInput = {
   connect: { enabled: true },
 };
 
+const FORMAT_VARIABLES = [LOG_FORMAT_VARIABLE, "QUARKUS_LOG_CONSOLE_JSON_ENABLED", "LOGGING_STRUCTURED_FORMAT_CONSOLE"];
+
 const settingsWith = (format: LogFormat, input: SettingsInput) =>
   loadTestSettings(deepMergeSettings(input, { logging: { format } })).settings;
 const objectsWith = (format: LogFormat, input: SettingsInput) => componentSpecsForSettings(settingsWith(format, input));
@@ -31,7 +33,7 @@ function listTextContainers(format: LogFormat, input: SettingsInput): { text: st
   const text = containers.filter(
     ({ command = [], env = [] }) =>
       splitLogWrapper(command as string[]).programs.length === 0 &&
-      !env.some(({ name }) => [LOG_FORMAT_VARIABLE, "QUARKUS_LOG_CONSOLE_JSON_ENABLED"].includes(name)),
+      !env.some(({ name }) => FORMAT_VARIABLES.includes(name)),
   );
   const printing = text.filter(({ command = [] }) => !["cp", "find"].includes(String(command[0])));
   return { text: [...new Set(printing.map(({ name }) => name))].sort(), count: containers.length - text.length };
@@ -40,7 +42,7 @@ function listTextContainers(format: LogFormat, input: SettingsInput): { text: st
 describe("logging.format", () => {
   it("switches every container that prints something, except those that a rule warns about", () => {
     const isChecked = (name: string): boolean => !/^(?:image-\d+|check-the-setting-agent-image)$/.test(name);
-    assert.deepEqual(listTextContainers("json", ALL_COMPONENTS_ENABLED).text.filter(isChecked), ["ksqldb", "ui"]);
+    assert.deepEqual(listTextContainers("json", ALL_COMPONENTS_ENABLED).text.filter(isChecked), ["ksqldb"]);
     assert.deepEqual(listTextContainers("json", MIGRATING).text.filter(isChecked), []);
   });
 

@@ -40,6 +40,12 @@ describe("a JSON log", () => {
     );
   });
 
+  it("may have nested fields", () => {
+    const nested = { log: { level: "WARN", logger: "a.B" }, process: { thread: { name: "main" } }, message: "no" };
+    const line = JSON.stringify({ "@timestamp": TIME, ...nested, error: { stack_trace: STACK_TRACE } });
+    assert.equal(toTextLog(line), `[${TIME}] WARN no (a.B)\n${STACK_TRACE}`);
+  });
+
   it("shows no JSON wherever Kubernetes has cut its first event", () => {
     for (let cut = 1; cut < CRASH.indexOf('"ecs.version"'); cut++) {
       if (/^[essag]*"?:?"Exiting|^[a-z_.",]*:?"a\.Start/.test(CRASH.slice(cut))) continue;
