@@ -121,6 +121,7 @@ export function platformAccess(
     clientPrefix: settings.names.client,
     labels: stackLabels(settings, "kafka-agent"),
     users: settings.users.items,
+    anonymous: settings.users.anonymous,
     sharesTeamKey: selfServiceTeams(settings).length > 0,
     platform: {
       users: platform.users,

@@ -3,6 +3,7 @@
  * `ComponentRule` instead, which reads only its own view of the settings.
  */
 
+import { ANONYMOUS_USER } from "../kafka/access/platformUsers.ts";
 import { migrationPhaseLayout } from "../kafka/coordination.ts";
 import { groupBy } from "../kafka/values/lists.ts";
 import { parseHeapBytes, parseQuantityBytes } from "../kafka/values/units.ts";
@@ -52,7 +53,7 @@ export interface NamedUser {
 
 /** Returns the path of a user's setting, or of a value nested in it. */
 export const userSettingPath = (name: string, ...rest: (string | number)[]): string =>
-  formatSettingPath(["users", "items", name, ...rest]);
+  formatSettingPath(name === ANONYMOUS_USER ? ["users", "anonymous", ...rest] : ["users", "items", name, ...rest]);
 
 export const listUsers = ({ users }: Settings): NamedUser[] =>
   Object.entries(users.items).map(([name, user]) => ({ name, user }));
@@ -60,6 +61,12 @@ export const listUsers = ({ users }: Settings): NamedUser[] =>
 /** Returns the users that should exist, including locked users. */
 export const listNonAbsentUsers = (settings: Settings): NamedUser[] =>
   listUsers(settings).filter(({ user }) => user.state !== "absent");
+
+/** Returns everybody whose roles become ACLs, which includes the anonymous user although it has no credentials. */
+export function listUsersWithAnonymous(settings: Settings): NamedUser[] {
+  const { anonymous } = settings.users;
+  return [...listNonAbsentUsers(settings), ...(anonymous ? [{ name: ANONYMOUS_USER, user: anonymous }] : [])];
+}
 
 /** Returns the node set that forms the metadata quorum or the ZooKeeper ensemble. */
 export function quorumNodeSet(settings: Settings): "brokers" | "controllers" | "zookeeper" {

@@ -32,6 +32,7 @@ import { monitoringSettings } from "./monitoring/settings.ts";
 import { namespaceSettings } from "./namespace/settings.ts";
 import { repairSettings } from "./repair/settings.ts";
 import { schemaRegistrySettings } from "./schemaRegistry/settings.ts";
+import { cipherSuitesSchema, tlsVersionsSchema } from "./shared/settings/listenerOptions.ts";
 import { defineSettingsSection, type SectionSettings, type SettingsSection } from "./shared/settings/section.ts";
 import { markSharedByNodes } from "./shared/settings/sharedByNodes.ts";
 import { classNameSchema, imageRegistrySchema, labelsSchema, tolerationsSchema } from "./shared/settings/values.ts";
@@ -188,6 +189,18 @@ const securitySettings = defineSettingsSection({
           description:
             "Rotates the passwords of the platform's internal users. Each step of a rotation needs a separate deployment",
         }),
+    ),
+    tlsVersions: markSharedByNodes(
+      tlsVersionsSchema.optional().meta({
+        description:
+          "TLS versions that brokers and controllers accept, unless a listener sets its own. Default: `[TLSv1.3, TLSv1.2]`",
+      }),
+    ),
+    cipherSuites: markSharedByNodes(
+      cipherSuitesSchema.optional().meta({
+        description:
+          "Cipher suites that brokers and controllers accept, most preferred first, unless a listener sets its own. Default: the suites with AES-GCM",
+      }),
     ),
     tokens: tokenAuthSchema,
     networkPolicies: z.boolean().meta({

@@ -26,7 +26,8 @@ interface CrossSectionSettings {
   >;
   security: Omit<ParsedSettings["security"], "tokens"> & { tokens?: TokenAuthSettings };
   topics: Omit<ParsedSettings["topics"], "items"> & { items: readonly TopicSettings[] };
-  users: { items: Readonly<Record<string, UserSettings>> };
+  /** `anonymous` exists exactly if the stack has a listener without authentication. */
+  users: { items: Readonly<Record<string, UserSettings>>; anonymous?: UserSettings };
   /** This section is absent if the stack has no teams. */
   teams?: ResolvedTeamsSettings;
   /** The entries that were removed from `allowUnsafe` because they have expired, if any. Only error messages use them. */

@@ -1,4 +1,5 @@
 /** The client listeners that a stack declares in `listeners.additional`, and the names that follow from them. */
+import type { ListenerOptions } from "./security/listenerOptions.ts";
 
 /** The source of a listener's own certificate, which is either an issuer or an existing Secret. */
 export interface ListenerCertificateSettings {
@@ -8,7 +9,7 @@ export interface ListenerCertificateSettings {
 }
 
 /** The fields of an additional listener that decide how brokers open it. */
-export interface AdditionalListenerSettings {
+export interface AdditionalListenerSettings extends ListenerOptions {
   /** An `internal` listener advertises pod names. A `loadBalancer` listener advertises `hostTemplate`. */
   readonly type: "internal" | "loadBalancer";
   readonly port: number;
@@ -18,6 +19,10 @@ export interface AdditionalListenerSettings {
   readonly certificate?: ListenerCertificateSettings | undefined;
   /** The CA whose certificates authenticate clients. If this is omitted, clients authenticate with SCRAM. */
   readonly clientCa?: string | undefined;
+  /** With `none`, clients do not authenticate, and act as the anonymous user. */
+  readonly authentication?: "none" | undefined;
+  /** Whether connections are encrypted. Only a listener without authentication may set it to false. */
+  readonly tls?: boolean | undefined;
 }
 
 export interface NamedAdditionalListener extends AdditionalListenerSettings {
@@ -44,6 +49,14 @@ export function listAdditionalListeners<Listener>({
     .map(([name, listener]) => ({ ...listener, name }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 }
+
+export const isAnonymousListener = ({ authentication }: Pick<AdditionalListenerSettings, "authentication">): boolean =>
+  authentication === "none";
+
+/** Returns the listeners whose clients do not authenticate. */
+export const listAnonymousListeners = <Listener extends AdditionalListenerSettings>(
+  listeners: AdditionalListenersSection<Listener>,
+): (Listener & { readonly name: string })[] => listAdditionalListeners(listeners).filter(isAnonymousListener);
 
 /** Returns the listener's name in Kafka's properties. */
 export const additionalListenerKafkaName = (name: string): string => `EXTRA_${name.toUpperCase()}`;

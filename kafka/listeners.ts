@@ -6,6 +6,7 @@
 import {
   additionalListenerKafkaName,
   additionalListenerPortName,
+  isAnonymousListener,
   type NamedAdditionalListener,
 } from "./additionalListeners.ts";
 import { type NodeCoordinationMode, usesZooKeeper } from "./coordination.ts";
@@ -127,11 +128,16 @@ export function nodeListeners(role: KafkaNodeRole, sets: ListenerSets): KafkaLis
   });
 }
 
+export function additionalListenerProtocol(listener: NamedAdditionalListener): SecurityProtocol {
+  if (isAnonymousListener(listener)) return listener.tls === false ? "PLAINTEXT" : "SSL";
+  return listener.clientCa === undefined ? "SASL_SSL" : "SSL";
+}
+
 const toKafkaListener = (additional: NamedAdditionalListener): KafkaListener => ({
   purpose: "ADDITIONAL",
   name: additionalListenerKafkaName(additional.name),
   port: additional.port,
-  protocol: additional.clientCa === undefined ? "SASL_SSL" : "SSL",
+  protocol: additionalListenerProtocol(additional),
   used: true,
   additional,
 });

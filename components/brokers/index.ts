@@ -15,6 +15,7 @@ import { brokerObjects, controllerObjects } from "./objects.ts";
 import { CONFIG_CONFLICT_RULES } from "./rules/configConflicts.ts";
 import { COORDINATION_RULES } from "./rules/coordination.ts";
 import { DISK_RULES } from "./rules/disk.ts";
+import { LISTENER_OPTION_RULES } from "./rules/listenerOptions.ts";
 import { LISTENER_RULES } from "./rules/listeners.ts";
 import { QUORUM_RULES } from "./rules/quorum.ts";
 import { REPLICATION_RULES } from "./rules/replication.ts";
@@ -98,6 +99,7 @@ export const brokers = {
     ...CONFIG_CONFLICT_RULES,
     ...SEGMENT_RULES,
     ...LISTENER_RULES,
+    ...LISTENER_OPTION_RULES,
     ...TIERED_STORAGE_RULES,
   ],
   dependsOn: ({ stack }) => {

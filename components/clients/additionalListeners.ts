@@ -1,6 +1,7 @@
 /** The addresses and properties that clients of the additional listeners need in addition to their credentials. */
-import { listAdditionalListeners } from "../../kafka/additionalListeners.ts";
+import { isAnonymousListener, listAdditionalListeners } from "../../kafka/additionalListeners.ts";
 import { listBrokerIds } from "../../kafka/brokers/ids.ts";
+import { additionalListenerProtocol, type SecurityProtocol } from "../../kafka/listeners.ts";
 import type { KafkaClusterSpec } from "../brokers/cluster.ts";
 import { brokerAddresses } from "../brokers/nodeSets.ts";
 import { type ExternalClientConfig, externalClientConfig } from "../externalAccess/clientSettings.ts";
@@ -14,15 +15,22 @@ export interface AdditionalClientConfig extends ExternalClientConfig {
   readonly brokers: string;
   /** The CA whose certificates the listener requires. If this is undefined, clients log in with a password. */
   readonly clientCa?: string;
+  /** The `security.protocol` of a listener whose clients do not log in at all. */
+  readonly anonymousProtocol?: SecurityProtocol;
 }
 
 export function additionalClientConfigs(cluster: KafkaClusterSpec): AdditionalClientConfig[] {
   const ids = listBrokerIds(cluster);
   const externalListeners = listExternalListeners(cluster);
-  return listAdditionalListeners(cluster.listeners).map(({ name, port, certificate, clientCa }) => {
+  return listAdditionalListeners(cluster.listeners).map((additional) => {
+    const { name, port, certificate, clientCa } = additional;
     const external = externalListeners.find((listener) => listener.name === name);
     const config = external && externalClientConfig(external, ids);
-    const identity = { name, ...(clientCa === undefined ? {} : { clientCa }) };
+    const identity = {
+      name,
+      ...(clientCa === undefined ? {} : { clientCa }),
+      ...(isAnonymousListener(additional) && { anonymousProtocol: additionalListenerProtocol(additional) }),
+    };
     if (config) return { ...config, ...identity, brokers: externalBrokerAddresses(external, ids) };
     const brokers = brokerAddresses(cluster, port);
     return { ...identity, brokers, bootstrap: brokers, properties: [], trustsClusterCa: certificate === undefined };

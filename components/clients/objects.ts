@@ -104,7 +104,7 @@ function listenerFiles(
   if (password === undefined || !protocol.startsWith("SASL")) return {};
   const listeners = [
     ...(external ? [{ ...external, name: "external" }] : []),
-    ...additionalListeners.filter(({ clientCa }) => clientCa === undefined),
+    ...additionalListeners.filter(({ clientCa, anonymousProtocol }) => !clientCa && !anonymousProtocol),
   ];
   const files = listeners.flatMap(({ name, bootstrap, properties, trustsClusterCa }): [string, StringInput][] => {
     const trusted = trustsClusterCa && protocol === "SASL_SSL" ? ca : undefined;

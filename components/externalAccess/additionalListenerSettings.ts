@@ -2,6 +2,7 @@
 import * as z from "zod";
 import { ADDITIONAL_LISTENER_NAME_PATTERN, RESERVED_LISTENER_NAMES } from "../../kafka/additionalListeners.ts";
 import { clientCaNameSchema } from "../certificates/clientSettings.ts";
+import { LISTENER_OPTION_KEYS } from "../shared/settings/listenerOptions.ts";
 import { namespaceNamesSchema, unprivilegedPortSchema } from "../shared/settings/values.ts";
 import { listenerCertificateSchema, LOAD_BALANCER_KEYS as shared } from "./settings.ts";
 
@@ -19,7 +20,7 @@ const addresses = z.strictObject({
 const internalKeys = z.strictObject({
   namespaces: namespaceNamesSchema.optional().meta({
     description:
-      "Namespaces from which network policies accept connections to an `internal` listener. Default: the same namespaces as for the client listener",
+      "Namespaces from which network policies accept connections to an `internal` listener. A listener without authentication must set it. Default: the same namespaces as for the client listener",
   }),
 });
 
@@ -78,6 +79,14 @@ const additionalListener = z.strictObject({
     description:
       "CA from which clients must present a certificate. Use `platform` or a name in `certificates.clients.companyCas`. If you omit it, clients use SCRAM",
   }),
+  authentication: z.enum(["none"]).optional().meta({
+    description:
+      "With `none`, clients of an `internal` listener do not log in, and have only the roles in `users.anonymous`. Default: clients use SCRAM, or `clientCa`",
+  }),
+  tls: z.boolean().optional().meta({
+    description: "Whether the listener uses TLS. It can be false only with `authentication: none`. Default: true",
+  }),
+  ...LISTENER_OPTION_KEYS,
   ...internalKeys.shape,
   ...loadBalancerKeys.shape,
 });

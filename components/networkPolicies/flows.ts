@@ -68,6 +68,9 @@ const LISTENER_NAME_PLACEHOLDER = "<name>";
 /** A policy admits its sources to all ports of a rule, so listeners with different sources cannot share one. */
 const LISTENER_ACCESS_POLICY = `kafka-listener-${LISTENER_NAME_PLACEHOLDER}-access`;
 
+export const listenerPolicyName = (listener: string): string =>
+  LISTENER_ACCESS_POLICY.replace(LISTENER_NAME_PLACEHOLDER, listener);
+
 /**
  * The allowed connections. A row applies only to pods and ports that exist, so a controller port counts only on
  * combined nodes, not on plain brokers. Everything else is denied, including all connections to the pods of agent Jobs.

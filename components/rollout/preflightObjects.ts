@@ -22,6 +22,7 @@ import {
   reassignmentTimeoutMs,
   throttleBytesPerSecond,
 } from "../shared/jobs/rebalance.ts";
+import { POLICY_PROBE_LABEL } from "../shared/labels.ts";
 import { objectIds, type PlatformObject } from "../shared/objects.ts";
 import { ZOOKEEPER_PORTS, zookeeperMembers } from "../zookeeper/zookeeper.ts";
 import type { PolicyRule } from "./accountObjects.ts";
@@ -29,6 +30,7 @@ import { agentImageJob } from "./agentImageObjects.ts";
 import { applicationImageCheckObjects, imageCheckRules, nodeImageCheck } from "./imageCheckObjects.ts";
 import type { CheckedWorkload } from "./imageProbes.ts";
 import { type PreflightInput, preflightCommand } from "./job/index.ts";
+import type { ListenerChecks } from "./job/preflight/listeners.ts";
 import { DRAIN_JOB_NAME, ROLLOUT_ACCOUNT } from "./names.ts";
 import { listRemainingBrokers } from "./remainingBrokers.ts";
 
@@ -54,6 +56,8 @@ export interface KafkaPreflightArgs {
   readonly isNew?: boolean | undefined;
   /** If false, an unhealthy cluster passes the preflight. Brokers that will be removed are still drained. */
   readonly checks: boolean;
+  /** The checks of the listeners. By default there are none. */
+  readonly listeners?: ListenerChecks | undefined;
   readonly agent: AgentRuntime;
   /** The StatefulSets of the Kafka and ZooKeeper nodes, in update order. If this is set, the preflight checks their images. */
   readonly sets?: readonly NodeSetTemplate[] | undefined;
@@ -116,6 +120,7 @@ function preflightInput(args: PreflightJobArgs): PreflightInput {
     // Only a scale-down needs this. Otherwise a change of the disk guard would have to pass the preflight.
     ...(isScalingDown && { keepFree: rebalance.keepFree }),
     checks,
+    ...(args.listeners && { listeners: args.listeners }),
     wait: 300_000,
     grace: 20_000,
     ...coordinationInput(cluster),
@@ -132,7 +137,8 @@ function preflightJob(args: PreflightJobArgs, input: PreflightInput, account?: s
     : args.rebalance;
   return agentJobObject({
     id: "check",
-    labels,
+    // The policies may admit Jobs without this label to the port that the preflight probes.
+    labels: input.listeners?.anonymous?.closed ? { ...labels, [POLICY_PROBE_LABEL]: "true" } : labels,
     name,
     agent: account === undefined ? agent : { ...agent, serviceAccount: account },
     run: {

@@ -6,6 +6,7 @@
 
 import type { ComponentDefinition } from "../definition.ts";
 import { USER_ACL_RULES } from "./rules/acls.ts";
+import { ANONYMOUS_ACCESS_RULES } from "./rules/anonymous.ts";
 import { OIDC_ISSUER_RULES } from "./rules/issuers.ts";
 import { TOKEN_AUTH_RULES } from "./rules/tokens.ts";
 import { KAFKA_USER_RULES } from "./rules/users.ts";
@@ -23,7 +24,7 @@ export const users = {
   id: "users",
   type: "KafkaUsers",
   title: "Users and ACLs",
-  rules: [...KAFKA_USER_RULES, ...TOKEN_AUTH_RULES, ...OIDC_ISSUER_RULES, ...USER_ACL_RULES],
+  rules: [...KAFKA_USER_RULES, ...TOKEN_AUTH_RULES, ...OIDC_ISSUER_RULES, ...USER_ACL_RULES, ...ANONYMOUS_ACCESS_RULES],
   dependsOn: ["namespace"],
   objects: ({ access }) => access.objects.users,
 } satisfies ComponentDefinition;

@@ -8,6 +8,7 @@ import type { Acl } from "../../kafka/access/acl.ts";
 import { type CertificateUser, certificatePrincipals } from "../../kafka/access/certificatePrincipals.ts";
 import { type CredentialSettings, usernameForGeneration, validPasswordGenerations } from "../../kafka/access/logins.ts";
 import type { PlatformPasswordRotation } from "../../kafka/access/platformLogins.ts";
+import { ANONYMOUS_USER } from "../../kafka/access/platformUsers.ts";
 import { teamSecretName, userPasswordsSecretName, userSecretName } from "../../kafka/access/secrets.ts";
 import { renderUserFile, type UserQuotas, type UserState } from "../../kafka/access/userFile.ts";
 import { tokenPrincipals } from "../../kafka/security/tokens.ts";
@@ -27,6 +28,8 @@ export interface KafkaUsersArgs {
   /** The prefix of the names of the applications' Secrets. */
   readonly clientPrefix: string;
   readonly users: Readonly<Record<string, UserArgs>>;
+  /** The access of clients that do not authenticate. By default no listener admits them. */
+  readonly anonymous?: Pick<UserArgs, "acls" | "quotas"> | undefined;
   /**
    * Whether the request server creates further team users, whose passwords it derives from the same key. Defaults to
    * false.
@@ -171,6 +174,11 @@ export function kafkaUsersObjects(args: Omit<KafkaUsersArgs, "namespace">, compo
       quotas: {},
     });
     for (const { login, password } of validLogins) passwords[login] = password;
+  }
+  if (args.anonymous) {
+    const { acls, quotas } = args.anonymous;
+    const name = ANONYMOUS_USER;
+    files[name] = renderUserFile({ name, logins: [], accounts: [name], state: "present", acls, quotas });
   }
   // A stack may declare a user with such a name itself while the component is disabled.
   const idle = (platform.idle ?? []).filter((user) => !Object.hasOwn(args.users, user));

@@ -1,10 +1,22 @@
 /** Resolves the user settings by filling in everything that follows from other settings. */
 
 import type { Acl } from "../../kafka/access/acl.ts";
+import { ANONYMOUS_USER } from "../../kafka/access/platformUsers.ts";
 import { resolveUserSettings, type UserSettings } from "../../kafka/access/userSettings.ts";
+import { listAnonymousListeners } from "../../kafka/additionalListeners.ts";
 import type { ParsedSettings } from "../schema.ts";
 
 export type { UserSettings } from "../../kafka/access/userSettings.ts";
+
+/**
+ * Returns the user as which clients act if they do not authenticate, unless no listener admits such clients. It has no
+ * password and no Secret. Unlike other consumers, it cannot write to the dead-letter topic unless a role allows that.
+ */
+export function resolveAnonymousUser({ users, listeners, kafka }: ParsedSettings): { anonymous?: UserSettings } {
+  if (listAnonymousListeners(listeners).length === 0) return {};
+  const declared = { ...users.anonymous, password: false };
+  return { anonymous: resolveUserSettings(ANONYMOUS_USER, declared, [], { ...kafka, deadLetter: null }) };
+}
 
 /**
  * Returns the resolved settings of every user, keyed by name.

@@ -142,6 +142,10 @@ export const usersSettings = defineSettingsSection({
       description:
         "Kafka users to create and manage, keyed by name. To remove a user that the preset declares, set its entry to null",
     }),
+    anonymous: user.pick({ roles: true, quotas: true }).optional().meta({
+      description:
+        "Roles and quotas that all clients of the listeners with `authentication: none` share. Default: such clients may do nothing",
+    }),
   }),
   defaults: { items: {} },
 });

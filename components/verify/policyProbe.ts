@@ -1,13 +1,15 @@
 /** What the verification Job and the CLI share about the probe that detects unenforced network policies. */
-import { listBrokers } from "../../kafka/brokers/brokers.ts";
-import { SIDECAR_CONTRACT } from "../brokers/sidecarContract.ts";
+import { listAnonymousListeners } from "../../kafka/additionalListeners.ts";
+import { closedSidecarEndpoint, requiresEnforcedPolicies } from "../networkPolicies/enforcement.ts";
 import type { Settings } from "../settings.ts";
+import type { ClosedEndpoint } from "../shared/runtime/closedPort.ts";
 
-/** An HTTP endpoint that always answers, on a port that the network policies close to the Job. */
-export interface PolicyProbeTarget {
-  readonly host: string;
-  readonly port: number;
-  readonly path: string;
+/** An endpoint on a port that the network policies close to the Job. */
+export interface PolicyProbeTarget extends ClosedEndpoint {
+  /** The listeners without authentication, which only the policies protect. By default there are none. */
+  readonly anonymousListeners?: readonly string[];
+  /** Whether the Job fails if it gets through. By default it only warns. */
+  readonly mustBeClosed?: boolean;
 }
 
 /** The start of the line in the Job's log that the CLI turns into a warning. */
@@ -17,7 +19,8 @@ export const isUnenforcedPoliciesWarning = (line: string): boolean => line.start
 
 /** Returns the sidecar of the first broker, which the verify Job may not reach, or undefined without policies. */
 export function policyProbeTarget(settings: Settings): PolicyProbeTarget | undefined {
-  const [first] = listBrokers(settings);
-  if (!settings.security.networkPolicies || first === undefined) return undefined;
-  return { host: first.host, port: SIDECAR_CONTRACT.port, path: SIDECAR_CONTRACT.paths.live };
+  const endpoint = closedSidecarEndpoint(settings);
+  const anonymousListeners = listAnonymousListeners(settings.listeners).map(({ name }) => name);
+  if (endpoint === undefined || anonymousListeners.length === 0) return endpoint;
+  return { ...endpoint, anonymousListeners, mustBeClosed: requiresEnforcedPolicies(settings) };
 }

@@ -6,7 +6,8 @@
 
 import type { KafkaNodePaths } from "../../kafka/paths.ts";
 import type { KafkaProperty } from "../../kafka/properties.ts";
-import { TLS_CIPHER_SUITES, TLS_FILES, TLS_PROTOCOL_VERSIONS } from "../../kafka/security/tls.ts";
+import { TLS_CIPHER_SUITES, TLS_PROTOCOL_VERSIONS } from "../../kafka/security/listenerOptions.ts";
+import { TLS_FILES } from "../../kafka/security/tls.ts";
 import { ZOOKEEPER_TLS_FLAGS, type ZooKeeperTlsStage } from "./ensembleTls.ts";
 
 type Certificates = Pick<KafkaNodePaths, "certificates">;

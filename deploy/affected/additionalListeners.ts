@@ -68,6 +68,7 @@ export function findAdditionalListenerEffect(
       : []),
     ...(differs(({ loadBalancerClass }) => loadBalancerClass) ? ["changes the class of its load balancers"] : []),
     ...(differs(certificateSourceOf) ? ["gets its certificate from another source"] : []),
+    ...(differs(({ authentication }) => authentication) ? ["changes its authentication"] : []),
     ...findClientCaEffects([previous, before.clientCa], [next, after.clientCa]),
     ...(ranges && admitsFewerAddresses ? [`admits only ${ranges.join(", ")}`] : []),
   ];

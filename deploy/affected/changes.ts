@@ -9,6 +9,7 @@ import type { AppliedSettings } from "../../stacks/state/appliedSettings.ts";
 import { effectiveTopicConfig } from "../../stacks/state/recordLoss.ts";
 import { findRevokedAccess } from "../../stacks/state/userPlan.ts";
 import { findAdditionalListenerEffect, type ListenerEffect } from "./additionalListeners.ts";
+import { findListenerOptionEffects } from "./listenerOptions.ts";
 import type { AffectedChange } from "./result.ts";
 
 /** The subject of a change to the retention that undeclared topics inherit from the brokers. */
@@ -101,7 +102,12 @@ function listenerChanges(previous: AppliedSettings, next: AppliedSettings): List
     if (successor.protocol !== listener.protocol) return { effect: `changes to ${successor.protocol}` };
     // An additional listener has its own Services and its own key in users' Secrets, which its successor does not keep.
     if (additionalName(successor) !== additionalName(listener)) return { effect: "is replaced by another listener" };
-    return findAdditionalListenerEffect(previous, next, listener.port);
+    const ofAdditional = findAdditionalListenerEffect(previous, next, listener.port);
+    const ofOptions = findListenerOptionEffects([previous, listener], [next, successor]);
+    // A TLS option or a limit affects clients in every namespace.
+    return ofOptions.length === 0
+      ? ofAdditional
+      : { effect: [ofAdditional?.effect ?? [], ofOptions].flat().join(" and ") };
   };
   return clientListeners(previous).flatMap((listener): ListenerChange[] => {
     const found = findEffect(listener);

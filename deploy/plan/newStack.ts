@@ -1,6 +1,8 @@
 /** Describes what a first deployment sets up, because it has no previous settings to compare with. */
+
 import { DEFAULT_SETTINGS } from "../../components/defaults.ts";
 import { getAtPath } from "../../components/shared/settings/path.ts";
+import { listAnonymousListeners } from "../../kafka/additionalListeners.ts";
 import { countBrokers, hasPools } from "../../kafka/brokers/ids.ts";
 import { type BrokerSet, listBrokerSets } from "../../kafka/brokers/pools.ts";
 import { pluralize, summarizeList } from "../../kafka/values/messageText.ts";
@@ -53,6 +55,9 @@ export function describeNewStack(values: AppliedSettingsByPath): string[] {
     ...formatNames(
       "user",
       Object.entries(users.items).flatMap(([name, { state }]) => (state === "absent" ? [] : [name])),
+    ),
+    ...listAnonymousListeners(settings.listeners).map(
+      ({ name, namespaces = [] }) => `listener ${name} without authentication, for ${namespaces.join(", ")}`,
     ),
     ...formatNames("client namespace", Object.keys(clients.namespaces)),
     ...(features.length > 0 ? [`optional components: ${features.join(", ")}`] : []),

@@ -2,7 +2,7 @@
  * Formats the closing message of `npm start`, which shows Kafka's addresses, how to connect and how to shut it down.
  */
 
-import { additionalClientConfigs } from "../../components/clients/additionalListeners.ts";
+import { type AdditionalClientConfig, additionalClientConfigs } from "../../components/clients/additionalListeners.ts";
 import { type ExternalClientConfig, externalClientConfig } from "../../components/externalAccess/clientSettings.ts";
 import { SHARED_SERVICES } from "../../components/shared/services.ts";
 import { PLATFORM_CLIENT_CA } from "../../kafka/access/certificatePrincipals.ts";
@@ -79,7 +79,7 @@ export function formatNextSteps(isExample: boolean): string[] {
 function clientConfigLines(
   whom: string,
   file: string,
-  config: (ExternalClientConfig & { readonly clientCa?: string }) | undefined,
+  config: (ExternalClientConfig & Pick<AdditionalClientConfig, "clientCa" | "anonymousProtocol">) | undefined,
   { security, names }: DeployedPlatform["settings"],
 ): string[] {
   if (config === undefined) return [];
@@ -98,8 +98,16 @@ function clientConfigLines(
     `To connect ${whom}, configure:`,
     `  bootstrap.servers=${config.bootstrap}`,
     ...config.properties.map((property) => `  ${property.join("=")}`),
-    ...(security.mode === "plaintext" ? [] : [`  ${login}`]),
+    ...(security.mode === "plaintext" ? [] : [`  ${anonymousAccessLine(config) ?? login}`]),
   ];
+}
+
+function anonymousAccessLine({
+  anonymousProtocol,
+}: Pick<AdditionalClientConfig, "anonymousProtocol">): string | undefined {
+  if (anonymousProtocol === undefined) return undefined;
+  const tls = anonymousProtocol === "SSL" ? " They need security.protocol=SSL, and must trust the listener's CA." : "";
+  return `Clients do not log in, and have the roles in users.anonymous.${tls}`;
 }
 
 /** Warns that the number of Kafka nodes cannot be changed later, so that the user knows this before storing records. */

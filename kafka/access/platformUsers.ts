@@ -10,6 +10,8 @@ export const PLATFORM_USERS = {
 
 /** The user that Kafka assigns to unauthenticated connections. */
 export const ANONYMOUS_USER = "ANONYMOUS";
+/** In an ACL, this name matches every user, including the anonymous user. */
+export const EVERY_USER = "*";
 
 /** The topic for the produce-and-consume check of `verify`. The leading underscore marks it as internal. */
 export const VERIFY_TOPIC = "_kafka-platform-verify";

@@ -105,11 +105,16 @@ export function canNodesHandshake(a: TlsOffer, b: TlsOffer): boolean {
   return usableCipherSuites(a.cipherSuites, version, "ECDSA").some((suite) => b.cipherSuites.includes(suite));
 }
 
-/** Returns the step between two offers, with which nodes of either offer can connect. */
-export const combineTlsOffers = (a: TlsOffer, b: TlsOffer): TlsOffer => ({
-  tlsVersions: [...new Set([...a.tlsVersions, ...b.tlsVersions])],
-  cipherSuites: [...new Set([...a.cipherSuites, ...b.cipherSuites])],
-});
+export const describeTlsOffer = ({ tlsVersions, cipherSuites }: TlsOffer): string =>
+  `${tlsVersions.join(" and ")} with ${cipherSuites.join(", ")}`;
+
+/** Returns the remedy for two offers that do not work together. Nodes with either offer can connect to their union. */
+export function suggestTlsStep(before: TlsOffer, after: TlsOffer): string {
+  const assignments = TLS_OPTION_KEYS.map(
+    (key) => `security.${key}="[${[...new Set([...before[key], ...after[key]])].join(", ")}]"`,
+  );
+  return `set ${assignments.join(" and ")} in one deployment, and the new values in the next`;
+}
 
 export const TLS_PROPERTY_KEYS = { tlsVersions: "ssl.enabled.protocols", cipherSuites: "ssl.cipher.suites" } as const;
 

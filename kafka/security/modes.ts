@@ -7,6 +7,7 @@ import {
 import { type AdditionalListenersSection, listAdditionalListeners } from "../additionalListeners.ts";
 import type { ListenerPorts, ListenerProtocols, ListenerSet, ListenerSets, SecurityProtocol } from "../listeners.ts";
 import { type ListenerCertificatesView, listListenersWithCertificate } from "./listenerCertificates.ts";
+import type { ListenerOptions, TlsOptions } from "./listenerOptions.ts";
 import type { TokenAuthSettings } from "./tokens.ts";
 
 export type SecurityMode = "plaintext" | "scram" | "scram-tls";
@@ -23,7 +24,7 @@ export interface SecurityModeListeners {
 }
 
 export interface SecuritySettingsView {
-  readonly security: {
+  readonly security: TlsOptions & {
     /** The mode that the nodes and the platform use. */
     readonly mode: SecurityMode;
     readonly betweenNodes: InterNodeAuthentication;
@@ -36,8 +37,9 @@ export interface SecuritySettingsView {
     /** The settings for clients that authenticate with tokens instead of passwords. By default there are none. */
     readonly tokens?: TokenAuthSettings | undefined;
   };
-  readonly listeners: ListenerPorts & AdditionalListenersSection;
-  readonly externalAccess: ListenerCertificatesView["externalAccess"] & { readonly mirrorPort?: number | null };
+  readonly listeners: ListenerPorts & AdditionalListenersSection & { readonly client: ListenerOptions };
+  readonly externalAccess: ListenerCertificatesView["externalAccess"] &
+    ListenerOptions & { readonly mirrorPort?: number | null };
 }
 export type SecuritySectionView = Pick<SecuritySettingsView, "security">;
 

@@ -17,7 +17,9 @@ export function listenerModeState({
   security,
   listeners,
 }: Pick<SecuritySettingsView, "security" | "listeners">): ListenerModeState {
-  return { used: { mode: security.mode, listeners }, alongside: security.alongside ?? null };
+  // The options of the client listener apply in both modes, so they must not move into `security.alongside`.
+  const ports = { ...listeners, client: { port: listeners.client.port } };
+  return { used: { mode: security.mode, listeners: ports }, alongside: security.alongside ?? null };
 }
 
 const samePorts = (a: ListenerPorts, b: ListenerPorts): boolean =>

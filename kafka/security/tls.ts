@@ -9,6 +9,7 @@ import { type NamespaceDnsSettings, serviceHostname } from "../listeners.ts";
 import { type KafkaNodePaths, listenerKeystoreFile, listenerKeystorePath } from "../paths.ts";
 import type { KafkaProperty } from "../properties.ts";
 import type { ListenerWithCertificate } from "./listenerCertificates.ts";
+import { clusterTlsOffer, type TlsOptions, tlsOfferProperties } from "./listenerOptions.ts";
 
 /** The files in the Secret that cert-manager writes for a node set. */
 export const TLS_FILES = {
@@ -31,32 +32,17 @@ export const TRUST_STORE_PASSWORD_KEY = "truststore.password";
  */
 export const NODE_CERTIFICATE_COMMON_NAME = PLATFORM_USERS.broker;
 
-/** The enabled TLS versions, newest first. TLS 1.2 is for clients that support nothing newer. */
-export const TLS_PROTOCOL_VERSIONS = ["TLSv1.3", "TLSv1.2"] as const;
-
-/**
- * All of these suites have forward secrecy and authenticated encryption, work with the nodes' elliptic-curve keys, and
- * are supported by every Java version.
- */
-export const TLS_CIPHER_SUITES = [
-  "TLS_AES_256_GCM_SHA384",
-  "TLS_AES_128_GCM_SHA256",
-  "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
-  "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
-];
-
-/** The equivalent TLS 1.2 suites for a certificate with an RSA key. The TLS 1.3 suites work with any key. */
-const RSA_CIPHER_SUITES = ["TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"];
-
 /** Returns the properties that all TLS listeners share. The connecting side verifies host names. */
-export function tlsProperties({ certificates }: Pick<KafkaNodePaths, "certificates">): KafkaProperty[] {
+export function tlsProperties(
+  { certificates }: Pick<KafkaNodePaths, "certificates">,
+  options: TlsOptions = {},
+): KafkaProperty[] {
   return [
     ["ssl.keystore.type", "PEM"],
     ["ssl.keystore.location", `${certificates}/${TLS_FILES.keystore}`],
     ["ssl.truststore.type", "PEM"],
     ["ssl.truststore.location", `${certificates}/${TLS_FILES.ca}`],
-    ["ssl.enabled.protocols", TLS_PROTOCOL_VERSIONS.join(",")],
-    ["ssl.cipher.suites", TLS_CIPHER_SUITES.join(",")],
+    ...tlsOfferProperties(clusterTlsOffer(options)),
     ["ssl.endpoint.identification.algorithm", "https"],
     // The external host names depend on the number of brokers, so a certificate with different names must be reloadable
     // at runtime (KIP-978).
@@ -67,16 +53,12 @@ export function tlsProperties({ certificates }: Pick<KafkaNodePaths, "certificat
 /** Returns the properties that give a listener its own certificate. */
 export function listenerKeystoreProperties(listener: ListenerWithCertificate): KafkaProperty[] {
   const prefix = `listener.name.${listener.kafkaName.toLowerCase()}`;
-  const properties: KafkaProperty[] = [
+  return [
     [`${prefix}.ssl.keystore.type`, "PEM"],
     [`${prefix}.ssl.keystore.location`, listenerKeystorePath(listener)],
     // A public issuer chooses the subject and may change it on renewal. Kafka only reads this key at startup.
     [`${prefix}.ssl.allow.dn.changes`, "true"],
   ];
-  if (listener.source === "issuer") return properties;
-  // An existing Secret may contain either type of key, and a renewal may change the type. Kafka does not reload the
-  // cipher suites, so they must cover both.
-  return [...properties, [`${prefix}.ssl.cipher.suites`, [...TLS_CIPHER_SUITES, ...RSA_CIPHER_SUITES].join(",")]];
 }
 
 /**

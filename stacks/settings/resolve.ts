@@ -10,7 +10,7 @@ import { inImageRegistry } from "../../components/shared/settings/imageRegistry.
 import { createTeamOwnerLookup } from "../../components/teams/request/owner.ts";
 import { NO_TEAM_DECLARATIONS, resolveTeams, type TeamDeclarations } from "../../components/teams/resolve.ts";
 import { addTieredStorageProperties } from "../../components/tieredStorage/properties.ts";
-import { resolveUsers } from "../../components/users/resolve.ts";
+import { resolveAnonymousUser, resolveUsers } from "../../components/users/resolve.ts";
 import { countBrokers } from "../../kafka/brokers/ids.ts";
 import { defaultMetadataVersion } from "../../kafka/features.ts";
 import { defaultHeapSize } from "../../kafka/sizing.ts";
@@ -42,7 +42,10 @@ export function resolveSettings(parsed: ParsedSettings, declared: TeamDeclaratio
     schemaRegistry: { ...others.schemaRegistry, schemas: resolveSchemas(parsed.schemaRegistry.schemas) },
     security: resolveSecurity(parsed, security),
     topics: { ...topics, items: resolveTopics(parsed, kafka) },
-    users: { items: resolveUsers(parsed, declared.users, (topic) => ownerOf(topic)?.requests === true) },
+    users: {
+      items: resolveUsers(parsed, declared.users, (topic) => ownerOf(topic)?.requests === true),
+      ...resolveAnonymousUser(parsed),
+    },
   };
 }
 

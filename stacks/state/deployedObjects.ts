@@ -2,7 +2,8 @@
  * Describes the objects that earlier deployments created, as far as a plan needs them. The applied settings do not
  * replace this, because another release may have built different objects from the same settings.
  */
-import type { V1PolicyRule } from "@kubernetes/client-node";
+import type { V1NetworkPolicyIngressRule, V1PolicyRule } from "@kubernetes/client-node";
+import { ANONYMOUS_LISTENER_LABEL } from "../../components/networkPolicies/objects.ts";
 import { getAtPath, isJsonObject } from "../../components/shared/settings/path.ts";
 import type { StateResources } from "./engineCalls.ts";
 
@@ -12,6 +13,8 @@ export interface DeployedObjects {
   readonly certificateNames: ReadonlyMap<string, readonly string[]>;
   readonly serviceAnnotations: ReadonlyMap<string, Readonly<Record<string, unknown>>>;
   readonly roleRules: ReadonlyMap<string, readonly V1PolicyRule[]>;
+  /** The ports that each NetworkPolicy opens, and whether they belong to a listener without authentication. */
+  readonly policyPorts?: ReadonlyMap<string, { readonly ports: readonly number[]; readonly isAnonymous: boolean }>;
 }
 
 export const objectKey = (namespace: string, name: string): string => `${namespace}/${name}`;
@@ -46,6 +49,14 @@ export function extractDeployedObjects(
       ofType("kubernetes:rbac.authorization.k8s.io/v1:Role").map(({ key, read }) => {
         const rules = read("rules");
         return [key, Array.isArray(rules) ? (rules as V1PolicyRule[]) : []];
+      }),
+    ),
+    policyPorts: new Map(
+      ofType("kubernetes:networking.k8s.io/v1:NetworkPolicy").map(({ key, read }) => {
+        const [ingress, labels] = [read("spec.ingress"), read("metadata.labels")];
+        const rules = Array.isArray(ingress) ? (ingress as V1NetworkPolicyIngressRule[]) : [];
+        const ports = rules.flatMap((rule) => (rule.ports ?? []).map(({ port }) => Number(port)));
+        return [key, { ports, isAnonymous: isJsonObject(labels) && ANONYMOUS_LISTENER_LABEL in labels }];
       }),
     ),
     serviceAnnotations: new Map(

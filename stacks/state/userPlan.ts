@@ -3,8 +3,12 @@ import type { Settings, UserSettings } from "../../components/settings.ts";
 import { type Acl, type AclPermission, formatAcl } from "../../kafka/access/acl.ts";
 import { listCertificateSubjects, openCertificateGenerations } from "../../kafka/access/certificatePrincipals.ts";
 import { validPasswordGenerations } from "../../kafka/access/logins.ts";
+import { ANONYMOUS_USER } from "../../kafka/access/platformUsers.ts";
 import type { AppliedSettings } from "./appliedSettings.ts";
 import { appliedUsers } from "./rules/rule.ts";
+
+/** Settings that an earlier release applied may have no `users`. */
+const anonymousUserOf = ({ users }: Partial<Pick<AppliedSettings, "users">> = {}) => users?.anonymous;
 
 const LOCK_EFFECT = "it can no longer log in, read or write, but keeps its ACLs, quotas and Secret";
 
@@ -111,7 +115,13 @@ export function findRevokedAccess(previous: AppliedSettings | undefined, { users
     const lost = user.state === "present" && !Object.hasOwn(users.items, name) ? describeCertificates(user) : [];
     return lost.length === 0 ? [] : [`${name}: is no longer in the stack file, so it loses ${lost.join("; ")}`];
   });
-  return [...declared, ...omitted];
+  return [...declared, ...omitted, ...findRevokedAnonymousAccess(anonymousUserOf(previous), users.anonymous)];
+}
+
+/** Unlike other users, the anonymous user loses its ACLs when the settings no longer have it. */
+function findRevokedAnonymousAccess(before: UserSettings | undefined, after: UserSettings | undefined): string[] {
+  const text = before && describeRevocation(before, after ?? { ...before, acls: [] });
+  return text === undefined ? [] : [`${ANONYMOUS_USER}: ${text}`];
 }
 
 /** Describes the permissions that a user gains, and the certificates that can now act as the user. */
@@ -139,5 +149,7 @@ export function formatUserPlan(previous: AppliedSettings, next: Settings): strin
     const changes = [...arrival, ...describeGains(before.get(name), user)];
     return changes.length === 0 ? [] : [`${name}: ${changes.join(", and ")}`];
   });
-  return [...findRevokedAccess(previous, next), ...admitted];
+  const anonymousGains = next.users.anonymous ? describeGains(anonymousUserOf(previous), next.users.anonymous) : [];
+  const anonymous = anonymousGains.map((gain) => `${ANONYMOUS_USER} (clients that do not log in): ${gain}`);
+  return [...findRevokedAccess(previous, next), ...admitted, ...anonymous];
 }

@@ -27,6 +27,7 @@ import {
   externalBrokerPort,
   externalHostPlaceholder,
 } from "../../externalAccess/listener.ts";
+import { connectionLimitGroup } from "./listenerOptions.ts";
 import * as groups from "./propertyGroups.ts";
 import { securityPropertyGroups } from "./serverSecurity.ts";
 import { remoteLogMetadataProperties } from "./tieredStorage.ts";
@@ -56,6 +57,7 @@ export function brokerProperties(input: groups.ServerPropertiesInput): GroupedPr
     groups.internalTopicProperties(input),
     groups.threadProperties(input),
     groups.socketProperties(input),
+    connectionLimitGroup(input),
     ...(usesZooKeeper(node) ? [] : [groups.controllerTimeoutProperties()]),
     remoteLogMetadataProperties(input, brokerRole(input)),
     groups.lifecycleProperties(),

@@ -9,6 +9,7 @@ import {
   type PlatformPasswordRotation,
 } from "../../../kafka/access/platformLogins.ts";
 import { ANONYMOUS_USER } from "../../../kafka/access/platformUsers.ts";
+import { isAnonymousListener } from "../../../kafka/additionalListeners.ts";
 import { findSaslEndpoint } from "../../../kafka/clientEndpoints.ts";
 import { type NodeCoordinationMode, usesZooKeeper } from "../../../kafka/coordination.ts";
 import {
@@ -45,6 +46,7 @@ import {
   type TokenListener,
   tokenListenerProperties,
 } from "../../../kafka/security/tokens.ts";
+import { listenerTlsProperties } from "./listenerOptions.ts";
 
 const SCRAM = "SCRAM-SHA-512";
 const PLAIN = "PLAIN";
@@ -85,9 +87,14 @@ export function securityPropertyGroups(
           {
             why: "Encryption: keys stand in files that a renewal replaces.",
             entries: [
-              ...tlsProperties(KAFKA_NODE_PATHS),
+              ...tlsProperties(KAFKA_NODE_PATHS, input.security),
               ...byCertificate.flatMap(({ name }) => mutualTlsProperties(name.toLowerCase())),
-              ...withOwnCertificate.flatMap(listenerKeystoreProperties),
+              ...nodeListeners(role, sets).flatMap((listener) => [
+                ...withOwnCertificate
+                  .filter(({ kafkaName }) => kafkaName === listener.name)
+                  .flatMap(listenerKeystoreProperties),
+                ...listenerTlsProperties(input, listener),
+              ]),
             ],
           },
         ]
@@ -157,9 +164,9 @@ function clientFacingListener(
   ];
 }
 
-/** An additional listener accepts either certificates or SCRAM. Other listeners get no properties here. */
+/** An additional listener accepts certificates, SCRAM or anonymous clients. Other listeners get no properties here. */
 function additionalListenerLogin(listener: KafkaListener): KafkaProperty[] {
-  if (listener.purpose !== "ADDITIONAL") return [];
+  if (listener.purpose !== "ADDITIONAL" || isAnonymousListener(listener.additional)) return [];
   const { clientCa } = listener.additional;
   return clientCa === undefined
     ? saslListener(listener.name.toLowerCase(), SCRAM)

@@ -1,6 +1,6 @@
 /** Rules for what additional listeners require of a stack, and for what two listeners must not share. */
 
-import { listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
+import { isAnonymousListener, listAdditionalListeners } from "../../../kafka/additionalListeners.ts";
 import { listBrokers } from "../../../kafka/brokers/brokers.ts";
 import { listBrokerIds, listBrokerPods } from "../../../kafka/brokers/ids.ts";
 import { migrationPhaseLayout } from "../../../kafka/coordination.ts";
@@ -121,7 +121,7 @@ export const ADDITIONAL_LISTENER_RULES: readonly SettingsRule[] = [
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "To use an additional listener, the security mode must be `scram-tls`, because such a listener always authenticates clients and encrypts traffic.",
+      "To use an additional listener, the security mode must be `scram-tls`, because such a listener relies on the certificates and the ACLs of that mode.",
     check: (settings) => {
       const { mode } = settings.security;
       if (mode === "scram-tls") return [];
@@ -173,6 +173,8 @@ export const ADDITIONAL_LISTENER_RULES: readonly SettingsRule[] = [
     check: ({ listeners, security }) =>
       listAdditionalListeners(listeners)
         .filter(({ type, namespaces }) => type === "internal" && namespaces !== undefined && !security.networkPolicies)
+        // For these listeners, the rule `anonymous-listener-exposed` reports an error.
+        .filter((listener) => !isAnonymousListener(listener))
         .map((listener) => {
           const path = listenerSettingPath(listener, "namespaces");
           return {

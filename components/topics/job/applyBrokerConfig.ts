@@ -26,6 +26,8 @@ type Broker = ObservedTopics["brokers"][number];
 
 /** Kafka uses the empty resource name for the cluster-wide configuration. */
 const CLUSTER_WIDE = "";
+/** A listener's key has no default under its own name, but only under the name without this prefix. */
+const LISTENER_PREFIX = /^listener\.name\.[^.]+\./;
 /** Doubling reaches any thread count in fewer steps than this. */
 const MAX_STEPS = 32;
 /**
@@ -57,8 +59,8 @@ async function describeBroker(
   );
   return new Map(
     (configs ?? []).map(({ name, value, configSource, synonyms }) => {
-      const synonymFrom = (source: number) =>
-        synonyms.find((synonym) => synonym.source === source && synonym.name === name);
+      const synonymFrom = (source: number, key = name) =>
+        synonyms.find((synonym) => synonym.source === source && synonym.name === key);
       const isPerBroker = configSource === ConfigSources.DYNAMIC_BROKER_CONFIG;
       const inFile = synonymFrom(ConfigSources.STATIC_BROKER_CONFIG) !== undefined;
       return [
@@ -67,7 +69,7 @@ async function describeBroker(
           value: value ?? null,
           own: isPerBroker,
           inFile,
-          fallback: synonymFrom(ConfigSources.DEFAULT_CONFIG)?.value ?? null,
+          fallback: synonymFrom(ConfigSources.DEFAULT_CONFIG, name.replace(LISTENER_PREFIX, ""))?.value ?? null,
         },
       ];
     }),

@@ -81,6 +81,8 @@ async function readDesiredAccess(input: ReconcileUsersInput, context: AgentComma
       brokers: saslEndpoint ? parseBrokerList(saslEndpoint.brokers) : context.brokers,
       security: readClientSecurity((saslEndpoint ?? context).clientConfig),
     };
-    return { users, passwords: readPasswordFolder(input.passwords, users), kept: new Set(kept), owned, brokerEndpoint };
+    const passwords = readPasswordFolder(input.passwords, users);
+    // A stack that has removed its last listener without authentication no longer mentions the anonymous user.
+    return { users, passwords, kept: new Set(kept), owned, ownsAnonymous: true, brokerEndpoint };
   });
 }

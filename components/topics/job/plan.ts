@@ -108,6 +108,8 @@ export interface ReconcilePlan<A extends ReconcileAction = ReconcileAction> {
    * not manage users.
    */
   readonly deniedUsers?: readonly string[];
+  /** The ACLs of `User:*` that give anonymous clients more than their roles, if there are any. */
+  readonly openToAnonymous?: readonly string[];
 }
 
 /** The risky changes that a plan may contain. Any that are not enabled here are refused. */

@@ -18,6 +18,8 @@ export interface DesiredAccess {
   readonly kept: ReadonlySet<string>;
   /** Name prefixes under which only declared users may have ACLs. Defaults to none. */
   readonly owned?: readonly string[];
+  /** Whether to revoke the access of the anonymous user if it is not declared. Defaults to false. */
+  readonly ownsAnonymous?: boolean;
   /** The endpoint against which the declared passwords are tested. */
   readonly brokerEndpoint: KafkaClusterClientOptions;
 }
@@ -30,9 +32,10 @@ export async function computeAccessChanges(
   cluster: KafkaClusterClient,
   access: DesiredAccess,
 ): Promise<AccessChangePlan> {
-  const { users, passwords, kept, owned, brokerEndpoint } = access;
+  const { users, passwords, kept, owned, ownsAnonymous, brokerEndpoint } = access;
   const passwordWorks = (login: string) => canAuthenticate(brokerEndpoint, login, passwords.get(login) ?? "");
-  return planAccessChanges(users, await readActualAccess(cluster, activeUsernames(users), passwordWorks), kept, owned);
+  const actual = await readActualAccess(cluster, activeUsernames(users), passwordWorks);
+  return planAccessChanges(users, actual, kept, owned, ownsAnonymous);
 }
 
 /**

@@ -12,6 +12,7 @@ import {
   USER_LOCK_ACLS,
 } from "../../../kafka/access/denials.ts";
 import { passwordRotationUsernames, usernamesDeletedWithUser } from "../../../kafka/access/logins.ts";
+import { ANONYMOUS_USER, EVERY_USER } from "../../../kafka/access/platformUsers.ts";
 import {
   QUOTA_KEYS,
   type QuotaKey,
@@ -70,6 +71,8 @@ export interface AccessChangePlan {
   readonly unmanaged: readonly string[];
   /** The logins of declared users that have manually added DENY ACLs, which are left in place. */
   readonly denied: readonly string[];
+  /** The ALLOW ACLs of `User:*`, if they give anonymous clients more than their roles. They are left in place. */
+  readonly openToAnonymous?: readonly Acl[];
 }
 
 type LoginAccess = Pick<UserSpec, "acls" | "quotas" | "lent">;
@@ -81,12 +84,14 @@ const ACTION_ORDER: Readonly<Record<AccessAction["kind"], number>> = { rights: 0
  * @param reserved names that belong to the platform but are not declared users, such as the brokers and the agent. A
  * name that ends in a colon is a prefix.
  * @param ownedPrefixes name prefixes under which only declared users may have ACLs
+ * @param ownsAnonymous whether to revoke the access of the anonymous user if it is not declared
  */
 export function planAccessChanges(
   desired: readonly UserSpec[],
   actual: ActualAccess,
   reserved: ReadonlySet<string> = new Set(),
   ownedPrefixes: readonly string[] = [],
+  ownsAnonymous = false,
 ): AccessChangePlan {
   const actions: AccessAction[] = [];
   const denied: string[] = [];
@@ -95,7 +100,7 @@ export function planAccessChanges(
   for (const user of desired) {
     const names = user.state === "absent" ? usernamesDeletedWithUser(user.name) : passwordRotationUsernames(user.name);
     const inherited = inheritDenials(user);
-    const loginActions = [...names, ...(user.accounts ?? [])].flatMap((login) => {
+    const loginActions = [...new Set([...names, ...(user.accounts ?? [])])].flatMap((login) => {
       const wanted = desiredAccess(user, login);
       if (aclsNotIn(findManualDenyAcls(actual.acls.get(login) ?? []), wanted.acls).length > 0) denied.push(login);
       return [
@@ -114,7 +119,12 @@ export function planAccessChanges(
   const isManaged = (login: string) =>
     declared.has(login) || reservedPrefixes.some((prefix) => login.startsWith(prefix));
   const undeclared = [...existing].filter((login) => !isManaged(login));
-  const isOwned = (login: string) => ownedPrefixes.some((prefix) => login.startsWith(prefix));
+  const allowedTo = (login: string) =>
+    (actual.acls.get(login) ?? []).filter(({ permission }) => permission === "allow");
+  // Quotas alone are left in place, because somebody may have set them for the plaintext listener of a change of mode.
+  const hasStaleAnonymous = ownsAnonymous && allowedTo(ANONYMOUS_USER).length > 0;
+  const isOwned = (login: string) =>
+    login === ANONYMOUS_USER ? hasStaleAnonymous : ownedPrefixes.some((prefix) => login.startsWith(prefix));
   const stale = undeclared
     .filter(isOwned)
     .map((login) => [login, planAclsAndQuotas(login, NO_ACCESS, actual)] as const)
@@ -125,7 +135,10 @@ export function planAccessChanges(
   actions.push(...passwordsOfCertificates.map((login) => ({ kind: "credential", login, change: "lock" }) as const));
   const gone = new Set([...stale.map(([login]) => login), ...passwordsOfCertificates]);
   const unmanaged = [...undeclared.filter((login) => !gone.has(login)), ...actual.others].sort();
-  return { actions: actions.sort((a, b) => ACTION_ORDER[a.kind] - ACTION_ORDER[b.kind]), unchanged, unmanaged, denied };
+  const anonymous = desired.find(({ name }) => name === ANONYMOUS_USER);
+  const openToAnonymous = anonymous ? aclsNotIn(allowedTo(EVERY_USER), anonymous.acls) : [];
+  actions.sort((a, b) => ACTION_ORDER[a.kind] - ACTION_ORDER[b.kind]);
+  return { actions, unchanged, unmanaged, denied, ...(openToAnonymous.length > 0 && { openToAnonymous }) };
 }
 
 /**

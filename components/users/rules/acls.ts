@@ -4,11 +4,13 @@
  */
 import { isIP } from "node:net";
 import { ACL_CLUSTER_RESOURCE_NAME, type Acl, type AclOperation, formatAcl } from "../../../kafka/access/acl.ts";
+import { ANONYMOUS_USER } from "../../../kafka/access/platformUsers.ts";
 import { VALID_ACL_OPERATIONS } from "../../../kafka/access/validOperations.ts";
 import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
 import {
   ALWAYS_ERROR,
   listNonAbsentUsers,
+  listUsersWithAnonymous,
   type NamedUser,
   type SettingsRule,
   userSettingPath,
@@ -33,7 +35,7 @@ const overlyWideAclFindings = ({ name, user }: NamedUser): RuleFinding[] =>
       ? []
       : [
           {
-            path: userSettingPath(name, "acls"),
+            path: userSettingPath(name, name === ANONYMOUS_USER ? "roles" : "acls"),
             found: formatAcl(acl),
             expected,
             remedy: "narrow the ACL, or allow this rule with a reason",
@@ -81,7 +83,7 @@ export const USER_ACL_RULES: readonly SettingsRule[] = [
     severity: WARN_IN_DEV_ERROR_IN_PROD,
     overridable: true,
     summary: "An application user must not have ACLs on all resources. Use the admin user for that.",
-    check: (settings) => listNonAbsentUsers(settings).flatMap(overlyWideAclFindings),
+    check: (settings) => listUsersWithAnonymous(settings).flatMap(overlyWideAclFindings),
   },
   {
     id: "acl-impossible",

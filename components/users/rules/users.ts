@@ -21,11 +21,13 @@ import {
   listNonAbsentTopics,
   listNonAbsentUsers,
   listUsers,
+  listUsersWithAnonymous,
   type NamedUser,
   type SettingsRule,
   userSettingPath,
 } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
+import { formatSettingPath } from "../../shared/settings/path.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
 import { DNS_SUBDOMAIN_PATTERN } from "../../shared/settings/values.ts";
 import { SECRET_NAMESPACE_RULES } from "./secretNamespaces.ts";
@@ -50,6 +52,26 @@ function nameProblem(name: string): string | undefined {
     ? undefined
     : `a name that does not end with ${SECOND_LOGIN_SUFFIX}, which is reserved for password rotation`;
 }
+
+function userNameFindings({ name }: NamedUser): RuleFinding[] {
+  const expected = nameProblem(name);
+  if (expected === undefined) return [];
+  const remedy =
+    name === ANONYMOUS_USER
+      ? "rename it, or, for clients of a listener with authentication: none, move its roles to users.anonymous"
+      : "rename it";
+  return [{ path: formatSettingPath(["users", "items", name]), found: JSON.stringify(name), expected, remedy }];
+}
+
+const clientIdFindings = ({ name, user }: NamedUser): RuleFinding[] =>
+  Object.keys(user.quotas)
+    .filter((client) => client !== ANY_CLIENT_ID && !USER_NAME_PATTERN.test(client))
+    .map((client) => ({
+      path: userSettingPath(name, "quotas", "clientIds", client),
+      found: JSON.stringify(client),
+      expected: NAME_FORMAT,
+      remedy: "rename it",
+    }));
 
 /** Returns the topics that a user's roles name, each with its settings path. */
 function roleTopics({ name, user }: NamedUser): { topic: string; at: string }[] {
@@ -79,7 +101,7 @@ function unknownTopicFindings(settings: Settings): RuleFinding[] {
   const known = listNonAbsentTopics(settings).map(({ name }) => name);
   const names = new Set(known);
   const deleted = new Set(settings.topics.items.filter(({ state }) => state === "absent").map(({ name }) => name));
-  return listNonAbsentUsers(settings)
+  return listUsersWithAnonymous(settings)
     .flatMap((namedUser) => {
       const lent = new Set(namedUser.user.lent?.map(({ name }) => name));
       return roleTopics(namedUser).filter(({ topic }) => !lent.has(topic));
@@ -133,20 +155,10 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     overridable: false,
     summary:
       "A user name must be valid as part of a Secret's name or a file name, and must not be reserved by the platform. The same applies to a client id that has a quota.",
-    check: (settings) =>
-      listUsers(settings).flatMap(({ name, user: { quotas } }) => {
-        const problem = (at: string, found: string, expected: string | undefined) =>
-          expected === undefined ? [] : [{ path: at, found: JSON.stringify(found), expected, remedy: "rename it" }];
-        const clients = Object.keys(quotas).filter(
-          (client) => client !== ANY_CLIENT_ID && !USER_NAME_PATTERN.test(client),
-        );
-        return [
-          ...problem(userSettingPath(name), name, nameProblem(name)),
-          ...clients.flatMap((client) =>
-            problem(userSettingPath(name, "quotas", "clientIds", client), client, NAME_FORMAT),
-          ),
-        ];
-      }),
+    check: (settings) => [
+      ...listUsers(settings).flatMap((user) => [...userNameFindings(user), ...clientIdFindings(user)]),
+      ...(settings.users.anonymous ? clientIdFindings({ name: ANONYMOUS_USER, user: settings.users.anonymous }) : []),
+    ],
   },
   {
     id: "user-name-collision",
@@ -191,6 +203,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
       // Self-service teams create their own users.
       usesSasl(settings) &&
       listUsers(settings).length === 0 &&
+      settings.users.anonymous === undefined &&
       !Object.values(settings.teams?.items ?? {}).some(({ requests }) => requests)
         ? [
             {
@@ -215,7 +228,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     overridable: false,
     summary: "A role must list at least one topic or prefix.",
     check: (settings) =>
-      listNonAbsentUsers(settings).flatMap(({ name, user }) =>
+      listUsersWithAnonymous(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ role, topics, prefixes }, index) =>
           topics.length + prefixes.length > 0
             ? []
@@ -254,7 +267,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
             expected: `${SHARE_GROUPS_METADATA_VERSION} or newer`,
             remedy: `set kafka.metadataVersion=${SHARE_GROUPS_METADATA_VERSION} once every broker runs ${version}`,
           };
-      return listNonAbsentUsers(settings).flatMap(({ name, user }) =>
+      return listUsersWithAnonymous(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ role }, index) =>
           role === "queueConsumer" ? [{ path: userSettingPath(name, "roles", index, "role"), ...details }] : [],
         ),
@@ -268,7 +281,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     summary:
       "A role must not have settings that do not apply to it, because they suggest permissions that the role does not grant.",
     check: (settings) =>
-      listNonAbsentUsers(settings).flatMap(({ name, user }) =>
+      listUsersWithAnonymous(settings).flatMap(({ name, user }) =>
         user.grants.flatMap((grant, index) =>
           findInapplicableGrantKeys(grant).map(({ key, roles }) => ({
             path: userSettingPath(name, "roles", index, key),
@@ -286,7 +299,7 @@ export const KAFKA_USER_RULES: readonly SettingsRule[] = [
     summary:
       "A stream processor can write to and delete every topic that starts with `<applicationId>-`. Declared topics and other users' application ids must therefore not start with that prefix.",
     check: (settings) => {
-      const applications = listNonAbsentUsers(settings).flatMap(({ name, user }) =>
+      const applications = listUsersWithAnonymous(settings).flatMap(({ name, user }) =>
         user.grants.flatMap(({ applicationId }, index) =>
           applicationId === null ? [] : [{ name, index, applicationId }],
         ),

@@ -2,10 +2,11 @@
 
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
+import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
 import { parsePositiveIntegerFlag } from "../../shared/runtime/flags.ts";
 import { parseInputFile, rethrowAsUsageError } from "../../shared/runtime/input.ts";
 import { type HealthCheckExpectations, VERIFY_HEALTH_FLAG } from "../health.ts";
-import type { PolicyProbeTarget } from "../policyProbe.ts";
+import { isUnenforcedPoliciesWarning, type PolicyProbeTarget } from "../policyProbe.ts";
 import { parseVerifySpec } from "../spec.ts";
 import { type BrokerZones, formatZoneReportLine } from "../zoneReport.ts";
 
@@ -75,7 +76,11 @@ export const verifyCommand = defineJsonCommand<VerifyInput, { roundTrip?: string
       }
       return code;
     }, input.requestTimeoutMs);
-    if (probe) out.line(await probe);
-    return exitCode;
+    if (probe === undefined) return exitCode;
+    const probeLine = await probe;
+    out.line(probeLine);
+    if (!input.closed?.mustBeClosed || !isUnenforcedPoliciesWarning(probeLine)) return exitCode;
+    out.error("failed: in production, a listener without authentication needs network policies that are enforced");
+    return AGENT_EXIT_CODES.failed;
   },
 });

@@ -3,9 +3,11 @@
 import {
   formatSettingPath,
   getAtPath,
+  isJsonObject,
   parseSettingPath,
   type SettingPathSegment,
 } from "../../../components/shared/settings/path.ts";
+import { PLATFORM_CLIENT_CA } from "../../../kafka/access/certificatePrincipals.ts";
 import { settingAcceptsValue } from "../schemaKeys.ts";
 import { formatSetAdvice } from "./brokerProperty.ts";
 import type { ForeignKey, ForeignKeyHint } from "./foreignKeyHint.ts";
@@ -13,6 +15,9 @@ import type { ForeignKey, ForeignKeyHint } from "./foreignKeyHint.ts";
 const ADDITIONAL_LISTENER = /^listeners\.additional\.\w+$/;
 const ANY_LISTENER = /^(?:externalAccess|listeners\.additional\.\w+)$/;
 const LISTENER_CERTIFICATE = /^(?:externalAccess|listeners\.additional\.\w+)\.certificate$/;
+const TLS_SECTION = /^(?:security|externalAccess|listeners\.(?:client|additional\.\w+))$/;
+const DEFAULT_LOGIN_REMEDY =
+  "remove it, because an additional listener uses TLS and SCRAM-SHA-512 unless it has clientCa or authentication: none";
 
 /** Advises a setting below the mapping that contains the key. */
 const setOwn =
@@ -76,8 +81,27 @@ export const LISTENER_HINTS: readonly ForeignKeyHint[] = [
   { at: ADDITIONAL_LISTENER, key: /^name$/, remedy: "remove it, because the key above is the listener's name" },
   {
     at: ADDITIONAL_LISTENER,
-    key: /^(?:protocol|tls|authentication)$/,
-    remedy: "remove it, because an additional listener always uses TLS, with SCRAM-SHA-512 unless it has clientCa",
+    key: /^protocol$/,
+    remedy: ({ section, value }) =>
+      value === "PLAINTEXT"
+        ? `remove it, and for clients that cannot log in, set ${section}.authentication=none and ${section}.tls=false`
+        : DEFAULT_LOGIN_REMEDY,
+  },
+  {
+    at: TLS_SECTION,
+    key: /^(?:ssl)?(?:enabled)?protocols$|^(?:tls)?minversion$|^mintlsversion$/i,
+    remedy: "use {at}.tlsVersions instead",
+  },
+  { at: TLS_SECTION, key: /^(?:ssl|tls)?ciphers$/i, remedy: "use {at}.cipherSuites instead" },
+  {
+    at: /^listeners\.(?:replication|controller)$/,
+    key: /^maxConnection/,
+    remedy: "remove it, because a limit could block the connections between Kafka nodes",
+  },
+  {
+    at: /^listeners\.(?:replication|controller)$/,
+    key: /^(?:tlsVersions|cipherSuites)$/,
+    remedy: "use security.{key} instead",
   },
   {
     at: ADDITIONAL_LISTENER,
@@ -91,8 +115,30 @@ export const LISTENER_HINTS: readonly ForeignKeyHint[] = [
   },
 ];
 
+/** A guess by similarity could suggest a weaker suite, or a listener without authentication. */
+function remedyForSecurityValue(path: readonly SettingPathSegment[], value: unknown): string | undefined {
+  const [parent, key] = [formatSettingPath(path.slice(0, -1)), path.at(-1)];
+  if (
+    typeof key === "number" &&
+    path.at(-2) === "tlsVersions" &&
+    /^(?:ssl|tls ?v?1(?:\.[01])?$|1\.[01]$)/i.test(String(value))
+  )
+    return "remove it, because Java has disabled the versions before TLS 1.2";
+  if (typeof key === "number" && path.at(-2) === "cipherSuites")
+    return "write a suite from this list, under its IANA name; other suites lack forward secrecy, or Java or Node.js do not offer them";
+  if (!ADDITIONAL_LISTENER.test(parent)) return undefined;
+  if (key === "tls" && isJsonObject(value))
+    return `write tlsVersions, cipherSuites and certificate directly below ${parent}`;
+  if (key !== "authentication" || value === false) return undefined;
+  return (getAtPath(value, ["type"]) ?? value) === "tls"
+    ? `remove it, and set ${parent}.clientCa=${PLATFORM_CLIENT_CA}`
+    : DEFAULT_LOGIN_REMEDY;
+}
+
 /** Returns the advice for a Secret, a type or a port that a listener cannot have, or `undefined`. */
 export function remedyForListenerValue(path: readonly SettingPathSegment[], value: unknown): string | undefined {
+  const forSecurity = remedyForSecurityValue(path, value);
+  if (forSecurity !== undefined) return forSecurity;
   const parent = formatSettingPath(path.slice(0, -1));
   if (LISTENER_CERTIFICATE.test(parent) && path.at(-1) === "secret")
     return "write only the name of a Secret in the platform's namespace that contains tls.crt and tls.key";

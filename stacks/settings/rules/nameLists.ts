@@ -8,6 +8,8 @@ import type { ParsedSettings } from "../../../components/schema.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
+import { ANONYMOUS_USER } from "../../../kafka/access/platformUsers.ts";
+import type { UserInput } from "../../../kafka/access/userSettings.ts";
 import { prefixFromGlob, regexFromGlob } from "../../../kafka/values/wildcards.ts";
 
 type Remedy = (prefix: string) => string;
@@ -32,7 +34,7 @@ function nameFindings(path: string, name: string, remedy: Remedy): RuleFinding[]
 const PREFIX_LIST_KEYS = { groups: "groupPrefixes", transactionalIds: "transactionalIdPrefixes" } as const;
 
 const userFindings = ({ users }: ParsedSettings): RuleFinding[] =>
-  Object.entries(users.items)
+  Object.entries<UserInput>({ ...(users.anonymous && { [ANONYMOUS_USER]: users.anonymous }), ...users.items })
     .filter(([, { state }]) => state !== "absent")
     .flatMap(([user, { roles = [], acls = [] }]) => [
       ...roles.flatMap((role, index) =>

@@ -114,7 +114,7 @@ export const LISTENER_CHANGE_RULES: readonly ChangeRule[] = [
     id: "external-access-removed",
     severity: ALWAYS_ERROR,
     summary:
-      "You must not change or remove the addresses or the `clientCa` of the external listener or of an additional listener, because its clients would be cut off.",
+      "You must not change or remove the addresses, the authentication or the encryption of the external listener or of an additional listener, because its clients would be cut off.",
     check: listenerAddressFindings,
   },
 ];

@@ -1,6 +1,8 @@
 /** Lists all change rules. */
 import { CLIENT_CERTIFICATE_CHANGE_RULES } from "./clientCertificates.ts";
 import { IDENTITY_CHANGE_RULES } from "./identity.ts";
+import { ANONYMOUS_LISTENER_CHANGE_RULES } from "./listenerSecurity/anonymous.ts";
+import { TLS_OPTIONS_CHANGE_RULE } from "./listenerSecurity/tlsOptions.ts";
 import { LISTENER_CHANGE_RULES } from "./listeners.ts";
 import { LOAD_BALANCER_CHANGE_RULES } from "./loadBalancers.ts";
 import { MEMORY_CHANGE_RULES } from "./memory.ts";
@@ -39,7 +41,12 @@ export const CHANGE_RULES_BY_SUBJECT: Readonly<Record<string, readonly ChangeRul
   "Changes to topics": TOPIC_CHANGE_RULES,
   "Changes to tiered storage": TIERED_STORAGE_CHANGE_RULES,
   "Changes to users and credentials": [...USER_CHANGE_RULES, ...TOKEN_CHANGE_RULES, ...CLIENT_CERTIFICATE_CHANGE_RULES],
-  "Changes to listeners": [...LISTENER_CHANGE_RULES, ...LOAD_BALANCER_CHANGE_RULES],
+  "Changes to listeners": [
+    ...LISTENER_CHANGE_RULES,
+    ...ANONYMOUS_LISTENER_CHANGE_RULES,
+    TLS_OPTIONS_CHANGE_RULE,
+    ...LOAD_BALANCER_CHANGE_RULES,
+  ],
   "Changes to scheduling and zones": ZONE_CHANGE_RULES,
   "Changes to security": SECURITY_CHANGE_RULES,
   "Changes to schemas": SCHEMA_CHANGE_RULES,

@@ -1,5 +1,6 @@
 /** Stacks with additional listeners, for tests of settings and rules. */
 import type { SettingsInput } from "../../../components/schema.ts";
+import { deepMergeSettings } from "../../../stacks/settings/merge.ts";
 
 type AdditionalListeners = NonNullable<NonNullable<SettingsInput["listeners"]>["additional"]>;
 export type ListenerInput = NonNullable<AdditionalListeners[string]>;
@@ -24,6 +25,27 @@ export const stackWithListeners = (additional: AdditionalListeners, rest: Settin
 
 export const withOffice = (keys: ListenerInput = {}, rest: SettingsInput = {}): SettingsInput =>
   stackWithListeners({ office: { ...OFFICE_LISTENER, ...keys } }, rest);
+
+export const LEGACY_LISTENER: ListenerInput = {
+  type: "internal",
+  port: 9097,
+  authentication: "none",
+  tls: false,
+  namespaces: ["meters"],
+};
+
+/**
+ * Returns a stack with a listener without authentication, whose clients may write to `orders`.
+ * @param keys a value of null omits that key of the listener
+ */
+export function withLegacy(keys: ListenerInput = {}, rest: SettingsInput = {}): SettingsInput {
+  const legacy = Object.fromEntries(
+    Object.entries({ ...LEGACY_LISTENER, ...keys }).filter(([, value]) => value !== null),
+  );
+  const anonymous = { roles: [{ role: "producer" as const, topics: ["orders"] }] };
+  const stack = stackWithListeners({ legacy }, { security: { networkPolicies: true } });
+  return deepMergeSettings(stack, deepMergeSettings({ users: { anonymous } }, rest));
+}
 
 export const withApps = (keys: ListenerInput = {}, rest: SettingsInput = {}): SettingsInput =>
   stackWithListeners({ apps: { ...APPS_LISTENER, ...keys } }, rest);

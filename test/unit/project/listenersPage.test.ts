@@ -7,7 +7,7 @@ import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { renderStackManifests } from "../../../deploy/render/objects.ts";
 import { findCodeBlocks } from "../../support/pages/codeBlocks.ts";
 import { projectPath } from "../../support/paths.ts";
-import { stackWithListeners, withApps, withOffice } from "../../support/settings/additionalListeners.ts";
+import { stackWithListeners, withApps, withLegacy, withOffice } from "../../support/settings/additionalListeners.ts";
 import { changeProblems } from "../../support/settings/changes.ts";
 import { loadTestSettings, problemRuleNames, violatedRules } from "../../support/settings/load.ts";
 
@@ -28,8 +28,11 @@ describe("the page on additional listeners", () => {
     );
     assert.ok(examples.length >= 3);
     const base = { ...stackWithListeners({}), clients: { namespaces: { billing: {} } } };
-    for (const example of examples)
-      assert.deepEqual(violatedRules({ ...base, ...example }), ["external-host-example"], JSON.stringify(example));
+    for (const example of examples) {
+      const text = JSON.stringify(example);
+      const expected = text.includes("example.com") ? ["external-host-example"] : [];
+      assert.deepEqual(violatedRules({ ...base, ...example }), expected, text);
+    }
   });
 
   it("shows for each change whether brokers restart, and which rule refuses it", async function () {
@@ -42,6 +45,10 @@ describe("the page on additional listeners", () => {
       ["remove or rename", office, none],
       ["`advertisedPort`", office, withOffice({ advertisedPort: 443 })],
       ["`hostTemplate`", office, withOffice({ hostTemplate: "other{id}.corp.test" })],
+      ["`authentication`", withLegacy(), withLegacy({ tls: true })],
+      ["`tlsVersions`", office, withOffice({ tlsVersions: ["TLSv1.3"] })],
+      ["`maxConnections`", office, withOffice({ maxConnections: 100, maxConnectionCreationRate: 10 })],
+      ["`users.anonymous`", withLegacy(), withLegacy({}, { users: { anonymous: { roles: [] } } })],
       ["`bootstrapHost`", office, withOffice({ bootstrapHost: "other.corp.test" })],
       ["`loadBalancerClass`", office, withOffice({ loadBalancerClass: "corp.test/other" })],
       ["remove `certificate`", issuer("first"), office],

@@ -6,6 +6,7 @@
 
 import { type Acl, formatAcl, parseAcl } from "../../../../kafka/access/acl.ts";
 import { isCertificatePrincipal } from "../../../../kafka/access/certificatePrincipals.ts";
+import { ANONYMOUS_USER } from "../../../../kafka/access/platformUsers.ts";
 import type { CommittedOffset, ConsumerGroupOffsets } from "../../../../kafka/client/groupOffsets.ts";
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { redactPropertyValue } from "../../../../kafka/values/redaction.ts";
@@ -85,10 +86,7 @@ export function planMetadataRestore(
     return changed.length === 0 ? [] : [{ entity, quotas: Object.fromEntries(changed) }];
   });
   for (const login of only.has("rights") || only.has("limits") ? (target.revoked ?? []) : []) {
-    const reason = isCertificatePrincipal(login)
-      ? "no user in users.items has this certificate, so it stays revoked"
-      : "no user in users.items has this account, so it gets access only if a team requests it";
-    left.push(`ACLs and quotas of ${USER_PRINCIPAL_PREFIX}${login}: ${reason}`);
+    left.push(`ACLs and quotas of ${USER_PRINCIPAL_PREFIX}${login}: ${revocationReason(login)}`);
   }
   const logins = new Set(state.snapshot.users.map(({ name }) => name));
   for (const { name } of pick("users")) {
@@ -102,6 +100,13 @@ export function planMetadataRestore(
   );
   const groups = pick("groups").flatMap((group) => planGroupOffsets(group, backup.topics, state, createdTopics, left));
   return { topics, rights, limits, groups, ...planSchemas(pick("schemas"), state.snapshot.schemas, left), left };
+}
+
+function revocationReason(login: string): string {
+  if (login === ANONYMOUS_USER) return "the stack has no listener without authentication, so they stay revoked";
+  return isCertificatePrincipal(login)
+    ? "no user in users.items has this certificate, so it stays revoked"
+    : "no user in users.items has this account, so it gets access only if a team requests it";
 }
 
 /** How many schema ids with a changed meaning are listed. */

@@ -7,6 +7,7 @@ import { formatAcl, parseAcl } from "../../../../kafka/access/acl.ts";
 import { isCertificatePrincipal } from "../../../../kafka/access/certificatePrincipals.ts";
 import { addMarkerForEachDenyAcl, findManualDenyAcls } from "../../../../kafka/access/denials.ts";
 import { usernamesDeletedWithUser } from "../../../../kafka/access/logins.ts";
+import { ANONYMOUS_USER } from "../../../../kafka/access/platformUsers.ts";
 import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID, type UserSpec } from "../../../../kafka/access/userFile.ts";
 import { isTokenPrincipal } from "../../../../kafka/security/tokens.ts";
 import type { TopicSpec } from "../../../../kafka/topicFile.ts";
@@ -21,7 +22,7 @@ export interface DeclaredTopicsAndUsers {
 
 export interface RestoreTarget extends MetadataSnapshot {
   /**
-   * The principals of certificates and tokens that have rights in the backup, but that no user has now. They are left
+   * The principals without a password that have rights in the backup, but that no user has now. They are left
    * out, because such a principal can still authenticate, and only the lack of ACLs keeps it revoked.
    */
   readonly revoked?: readonly string[];
@@ -59,7 +60,8 @@ export function buildRestoreTarget(backup: MetadataSnapshot, { topics, users }: 
   };
 }
 
-const isAccount = (login: string): boolean => isCertificatePrincipal(login) || isTokenPrincipal(login);
+const isAccount = (login: string): boolean =>
+  login === ANONYMOUS_USER || isCertificatePrincipal(login) || isTokenPrincipal(login);
 
 const loginOf = ({ principal }: AclBackupEntry): string => principal.slice(USER_PRINCIPAL_PREFIX.length);
 

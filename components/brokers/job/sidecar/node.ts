@@ -2,10 +2,12 @@
  * Describes the Kafka node in the sidecar's pod, based on its server.properties. The sidecar therefore needs no change
  * when the cluster grows.
  */
+
 import { readFileSync } from "node:fs";
 import { parseJaasOptions } from "../../../../kafka/access/parseJava.ts";
 import { parseSimpleProperties } from "../../../../kafka/propertiesFile.ts";
 import { CONTROLLER_ID_BASE, firstNodeId } from "../../../../kafka/quorum.ts";
+import { CONNECTION_LIMIT_PROPERTY_KEYS } from "../../../../kafka/security/listenerOptions.ts";
 import { parseSecretFileReference } from "../../../../kafka/security/secretFiles.ts";
 import type { NodeAddress, NodeEndpoint, SidecarCredentials } from "./protocol/requests.ts";
 
@@ -18,6 +20,8 @@ export interface TlsListener extends NodeAddress {
   readonly tls: () => { readonly ca: string; readonly key: string; readonly cert: string };
   /** The advertised host if the listener has a dedicated key store, or undefined if it uses the node's key store. */
   readonly certifiedHost: string | undefined;
+  /** Set if the listener limits its connections, so that clients can keep it from answering the sidecar. */
+  readonly isLimited?: true;
 }
 
 export interface LocalKafkaNode {
@@ -118,6 +122,9 @@ export function parseLocalKafkaNode(
         truststore: optional(truststore) ?? "",
         tls: tlsWithStores(keystore, truststore),
         certifiedHost: keystore === KEYSTORE ? undefined : advertised.get(name)?.host,
+        ...(Object.values(CONNECTION_LIMIT_PROPERTY_KEYS).some(
+          (key) => optional(listenerKey(name, key)) !== undefined,
+        ) && { isLimited: true }),
       };
     });
   const isBroker = roles.includes("broker");

@@ -84,7 +84,12 @@ export function watchCertificateRenewals(
 ): CertificateRenewals {
   const loaded = new Map<TlsListener, string>();
   const lastErrors = new Map<TlsListener, string>();
-  const awaited = () => listeners.filter((listener) => listener.certifiedHost !== undefined && !loaded.has(listener));
+  // A listener at its connection limit answers no handshake. Waiting for it would let clients stop a rolling restart.
+  const full = new Set<TlsListener>();
+  const awaited = () =>
+    listeners.filter(
+      (listener) => listener.certifiedHost !== undefined && !loaded.has(listener) && !full.has(listener),
+    );
   // A reload keeps a new JVM from applying changes of leadership for a second or more. The first one should therefore be
   // over before a restarted broker gets its partitions back.
   const neverReloaded = new Set(listeners);
@@ -110,8 +115,10 @@ export function watchCertificateRenewals(
       log(`${listener.name} serves the ${before === undefined ? "mounted" : "renewed"} certificate`);
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
-      if (isResponseTimeout(error)) timedOutInRound.add(listener);
-      else {
+      if (isResponseTimeout(error)) {
+        if (listener.isLimited && accepted.has(listener)) full.add(listener);
+        else timedOutInRound.add(listener);
+      } else {
         accepted.delete(listener);
         failures.set(listener, message);
       }

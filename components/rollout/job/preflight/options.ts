@@ -2,6 +2,7 @@
 import type { MigrationPhase } from "../../../../kafka/coordination.ts";
 import type { RemainingBrokerOptions } from "../reassign/remaining.ts";
 import type { ClusterIdentity } from "./clusterIdentity.ts";
+import type { ListenerChecks } from "./listeners.ts";
 
 export interface PreflightOptions extends RemainingBrokerOptions, ClusterIdentity {
   readonly brokers: readonly string[];
@@ -55,6 +56,8 @@ export interface PreflightOptions extends RemainingBrokerOptions, ClusterIdentit
    * brokers must be drained. By default it has to be fit for a rolling restart by Kubernetes.
    */
   readonly hasRestartJobs?: boolean | undefined;
+  /** The checks of the next listeners, which `checks` does not turn off. By default there are none. */
+  readonly listeners?: ListenerChecks | undefined;
   /** Returns one line for each problem with the nodes' images. By default the images are not checked. */
   readonly findImageProblems?: (() => Promise<readonly string[]>) | undefined;
   /** Returns one line for each remaining broker whose pod will not recover, so that the preflight need not wait. */

@@ -22,6 +22,7 @@ import {
   hasReplicasToDrain,
   uncordonLeavingBrokers,
 } from "./leaving.ts";
+import { findListenerBlocker } from "./listeners.ts";
 import type { PreflightOptions } from "./options.ts";
 import { findReleaseIncompatibility } from "./release.ts";
 import { findReusedBrokerId } from "./reusedIds.ts";
@@ -141,6 +142,7 @@ export async function runPreflight(
         (await findReusedBrokerId(cluster, options)) ??
         (await findMigrationPhaseBlocker(cluster, options.phase)) ??
         (await findReleaseIncompatibility(cluster, options.reads)) ??
+        (await findListenerBlocker(cluster, options.listeners ?? {})) ??
         (await findEnsembleGrowthBlocker(options.members)),
     );
   const first = await findBlocker();

@@ -211,7 +211,7 @@ describe("additional listeners in a stack file", () => {
   it("cannot be overridden in kafka.config", () => {
     const config = { "listener.name.extra_apps.ssl.client.auth": "required" };
     const { rule, remedy } = onlyProblem(withApps({}, { kafka: { config } }));
-    assert.deepEqual([rule, remedy], ["owned-broker-key", "use listeners.additional instead"]);
+    assert.deepEqual([rule, remedy], ["owned-broker-key", "use listeners.additional.apps.clientCa instead"]);
   });
 
   it("take annotations with dots in their keys from --set", () => {
@@ -251,7 +251,7 @@ describe("the listener settings of other tools", () => {
     ["listeners.vpn", APPS_LISTENER, "move it under listeners.additional"],
     [`${OFFICE}.loadBalancerAnnotations`, [{}], `use ${OFFICE}.brokerAnnotations instead`],
     [`${OFFICE}.loadBalancerSourceRanges`, [], `use ${OFFICE}.sourceRanges instead`],
-    [`${OFFICE}.tls`, true, "remove it, because an additional listener always uses TLS"],
+    [`${OFFICE}.protocol`, "SASL_SSL", "remove it, because an additional listener uses TLS"],
     [`${OFFICE}.mirrorPort`, 9099, "remove it, because only externalAccess supports mirrorPort"],
     [`${OFFICE}.type`, "loadbalancer", "did you mean loadBalancer?"],
     [`${OFFICE}.type`, "cluster-ip", `set ${OFFICE}.type=internal`],

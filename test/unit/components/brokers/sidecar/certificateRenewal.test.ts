@@ -221,6 +221,31 @@ describe("renewed certificates", () => {
     assert.equal(reloadsWhileSlow, 1);
   });
 
+  it("do not keep a broker unready if clients have filled a listener up to its limit", async () => {
+    const { listener } = await port("EXTERNAL", HOST);
+    const full = createNetServer(() => undefined).unref();
+    await once(full.listen(0, "127.0.0.1"), "listening");
+    const silent = { ...listener, port: (full.address() as { port: number }).port };
+    const listeners = [
+      { ...silent, isLimited: true as const },
+      { ...silent, name: "EXTRA_FREE" },
+    ];
+    const lines: string[] = [];
+    const times = { period: 10, starting: 10, reload: 50 };
+    const readiness = watchCertificateRenewals(
+      listeners,
+      () => Promise.resolve(),
+      (line) => lines.push(line),
+      times,
+    );
+    await pollUntil("both timeouts", 10, () => Promise.resolve(lines.length >= 2));
+    const { reasons } = readiness;
+    // The watch cannot be stopped, so it gets a port that serves the certificate.
+    for (const one of listeners) one.port = listener.port;
+    full.close();
+    assert.deepEqual(reasons, ["certificate of EXTRA_FREE: no answer within 50 ms"]);
+  });
+
   it("R-TLS-03 keep a broker unready until the external listener first serves one, without delaying other listeners", async () => {
     const [outside, inside] = [await port("EXTERNAL", HOST), await port("CLIENT")];
     Object.assign(outside.state, { mounted: second, fails: true });

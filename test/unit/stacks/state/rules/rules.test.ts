@@ -14,6 +14,7 @@ import { loadTestSettings, violatedRules } from "../../../../support/settings/lo
 import type { ChangeCases } from "./cases/case.ts";
 import { CLIENT_CERTIFICATES } from "./cases/clientCertificates.ts";
 import { IDENTITY } from "./cases/identity.ts";
+import { LISTENER_SECURITY } from "./cases/listenerSecurity.ts";
 import { LISTENERS } from "./cases/listeners.ts";
 import { MEMORY } from "./cases/memory.ts";
 import { MIGRATION } from "./cases/migration.ts";
@@ -42,6 +43,7 @@ const CHANGE_CASES: ChangeCases = {
   ...TOPICS,
   ...TIERED_STORAGE,
   ...LISTENERS,
+  ...LISTENER_SECURITY,
   ...ZONES,
   ...SCHEMAS,
   ...SECURITY,
