@@ -3,6 +3,8 @@
  * disagree with the Services, volumes and rules that come from the same setting. A rule therefore refuses it and names
  * the setting to use instead.
  */
+import { ADDITIONAL_LISTENER_NAME_PATTERN } from "./additionalListeners.ts";
+import { CONNECTION_LIMIT_PROPERTY_KEYS, TLS_PROPERTY_KEYS } from "./security/listenerOptions.ts";
 
 interface ManagedKey {
   readonly key: string | RegExp;
@@ -10,6 +12,8 @@ interface ManagedKey {
   readonly why: string;
   /** The setting to use instead. It is absent if the value is derived from other settings. */
   readonly setting?: string;
+  /** What to do if no single setting replaces the key. It must not contain "; ", which separates it from the reason. */
+  readonly advice?: string;
 }
 
 const IDENTITY_REASON = "each pod derives its id from its ordinal";
@@ -18,25 +22,109 @@ const QUORUM_REASON = "the voters are derived from the controller pods";
 const VOLUMES_REASON = "the paths must match the mounted volumes";
 const REPLICATION_REASON = "it is limited by the number of brokers, and topics and checks use the same value";
 
+const ZOOKEEPER_REASON = "the platform configures the connection to ZooKeeper";
+const TLS_REASON = "the platform checks that brokers, controllers and its own clients can complete a handshake";
+const CERTIFICATES_REASON = "keys and certificates come from Secrets";
+const LOGINS_REASON = "the platform configures how clients and Kafka nodes log in";
+const CLIENT_CA_KEY = /^ssl\.(?:client\.auth$|truststore\.)/;
+const NO_SETTING = "remove it, because there is no setting for it";
+
+/** The keys for TLS and SASL. A listener's prefix does not change what replaces them, unless it has such an option. */
+const SECURITY_KEYS: readonly ManagedKey[] = [
+  { key: /^ssl\.(?:enabled\.protocols|protocol)$/, why: TLS_REASON, setting: "security.tlsVersions" },
+  { key: "ssl.cipher.suites", why: TLS_REASON, setting: "security.cipherSuites" },
+  {
+    key: CLIENT_CA_KEY,
+    why: "client certificates need their own listener, which trusts one CA",
+    advice:
+      "remove it, and add a listener with clientCa, as in listeners.additional.certs: { type: internal, port: 9096, clientCa: platform }",
+  },
+  {
+    key: "ssl.principal.mapping.rules",
+    why: "a mapping could turn a certificate into the admin",
+    advice: "remove it, and list the subjects of each user in users.items under certificateSubjects",
+  },
+  {
+    key: /^ssl\.(?:keystore\.|key\.password$)/,
+    why: CERTIFICATES_REASON,
+    advice:
+      "remove it, and set certificates.issuer for all listeners, or certificate in externalAccess or listeners.additional for one",
+  },
+  { key: /^ssl\./, why: "the platform configures TLS", advice: NO_SETTING },
+  { key: /^sasl\.oauthbearer\./, why: LOGINS_REASON, setting: "security.tokens" },
+  {
+    key: /^sasl\.(?:enabled\.mechanisms$|kerberos\.|.*callback\.handler\.class$)/,
+    why: LOGINS_REASON,
+    advice:
+      "remove it, because clients can log in only with SCRAM-SHA-512, tokens (security.tokens) or certificates (clientCa), and there is no setting for PLAIN or other mechanisms",
+  },
+  { key: "sasl.jaas.config", why: LOGINS_REASON, advice: "remove it, and declare the users in users.items" },
+  { key: /^sasl\./, why: LOGINS_REASON, advice: NO_SETTING },
+];
+
+/** Matches `listener.name.<listener>.[<sasl mechanism>.]<key>`. */
+const LISTENER_KEY = /^listener\.name\.([^.]*)\.?(?:[^.]+\.(?=sasl\.|connections\.))?(.*)$/is;
+
+/** The setting of a listener that replaces each key. */
+const LISTENER_OPTIONS: ReadonlyMap<string, string> = new Map([
+  ...Object.entries({ ...TLS_PROPERTY_KEYS, ...CONNECTION_LIMIT_PROPERTY_KEYS }).map(
+    ([setting, key]) => [key, setting] as const,
+  ),
+  ["ssl.protocol", "tlsVersions"],
+]);
+
+/** Returns the section of the stack file for a listener's name in Kafka, if that listener is for clients. */
+function listenerSection(listener: string): string | undefined {
+  if (/^client(?:_scram|_tls)?$/.test(listener)) return "listeners.client";
+  if (listener === "external") return "externalAccess";
+  const name = listener.replace(/^extra_/, "");
+  return name !== listener && ADDITIONAL_LISTENER_NAME_PATTERN.test(name) ? `listeners.additional.${name}` : undefined;
+}
+
+function findListenerKey(listener: string, key: string): Omit<ManagedKey, "key"> {
+  const [why, section, option] = [LISTENERS_REASON, listenerSection(listener), LISTENER_OPTIONS.get(key)];
+  if (section?.startsWith("listeners.additional.") && CLIENT_CA_KEY.test(key))
+    return { why, setting: `${section}.clientCa` };
+  if (option === undefined) return findKey(SECURITY_KEYS, key) ?? { why, advice: `${NO_SETTING} on a single listener` };
+  if (section !== undefined) return { why, setting: `${section}.${option}` };
+  if (!/^(?:replication|controller|mirror)(?:_|$)/.test(listener))
+    return { why, setting: `${option} in listeners.client, externalAccess or listeners.additional` };
+  if (!key.startsWith("ssl.")) return { why, advice: `${NO_SETTING}, as a limit could block replication` };
+  return { why, setting: `${listener === "mirror" ? "externalAccess" : "security"}.${option}` };
+}
+
 const MANAGED_BROKER_KEYS: readonly ManagedKey[] = [
   { key: /^(?:node|broker)\.id$/, why: IDENTITY_REASON },
   { key: /^(?:broker\.id\.generation\.enable|reserved\.broker\.max\.id)$/, why: IDENTITY_REASON },
   { key: "broker.rack", why: "it is set to the zone of the pod's Kubernetes node", setting: "rackAwareness.enabled" },
   { key: "replica.selector.class", why: "rack awareness sets it", setting: "rackAwareness.enabled" },
   { key: "process.roles", why: "the roles depend on where the controllers run", setting: "controllers.mode" },
-  { key: /^zookeeper\./, why: "the platform configures the connection to ZooKeeper", setting: "coordination.mode" },
-  { key: /^(?:advertised\.)?listeners$/, why: LISTENERS_REASON, setting: "security.mode" },
-  { key: /^(?:advertised\.)?(?:host\.name|port)$/, why: LISTENERS_REASON, setting: "security.mode" },
+  { key: "zookeeper.connect", why: ZOOKEEPER_REASON, setting: "coordination.mode" },
+  { key: "zookeeper.metadata.migration.enable", why: ZOOKEEPER_REASON, setting: "coordination.phase" },
+  { key: /^zookeeper\./, why: ZOOKEEPER_REASON, advice: NO_SETTING },
+  { key: "listeners", why: LISTENERS_REASON, setting: "listeners.additional" },
+  {
+    key: /^(?:advertised\.(?:listeners|host\.name|port)|host\.name)$/,
+    why: LISTENERS_REASON,
+    setting: "externalAccess",
+  },
+  { key: "port", why: LISTENERS_REASON, setting: "listeners.client.port" },
   { key: /^(?:control\.plane|controller)\.listener\.name/, why: LISTENERS_REASON },
   { key: "early.start.listeners", why: LISTENERS_REASON },
-  { key: "listener.security.protocol.map", why: LISTENERS_REASON, setting: "security.mode" },
+  { key: "listener.security.protocol.map", why: LISTENERS_REASON, setting: "listeners.additional" },
   { key: /^(?:inter\.broker\.listener\.name|security\.inter\.broker\.protocol)$/, why: LISTENERS_REASON },
-  { key: /^listener\.name\.extra_/i, why: LISTENERS_REASON, setting: "listeners.additional" },
-  { key: /^listener\.name\./, why: LISTENERS_REASON, setting: "security.mode" },
-  { key: /^(?:ssl|sasl)\./, why: "keys and credentials come from Secrets", setting: "security.mode" },
+  ...SECURITY_KEYS,
   { key: /^config\.providers/, why: "nodes use the platform's config providers to read passwords from mounted files" },
-  { key: /^authorizer\./, why: "the security mode determines authorization", setting: "security.mode" },
-  { key: /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found)$/, why: "the security mode determines authorization" },
+  {
+    key: /^authorizer\./,
+    why: "the platform enables Kafka's own authorizer in the modes scram and scram-tls",
+    advice: "remove it, because there is no setting for another authorizer",
+  },
+  {
+    key: /^(?:super\.users|allow\.everyone\.if\.no\.acl\.found)$/,
+    why: "clients may do only what their roles and ACLs allow",
+    advice: "remove it, and give roles to the users in users.items, or to users.anonymous for clients without a login",
+  },
   {
     key: /^controller\.quorum\.(?:voters|bootstrap\.servers|auto\.join)/,
     why: QUORUM_REASON,
@@ -63,7 +151,12 @@ const MANAGED_BROKER_KEYS: readonly ManagedKey[] = [
   { key: /^log\.retention\.(?:ms|minutes|hours)$/, why: "it has its own setting", setting: "kafka.retention" },
   { key: "log.retention.bytes", why: "it has its own setting", setting: "kafka.retentionBytes" },
   {
-    key: /^(?:unclean\.leader\.election\.enable|controlled\.shutdown\.enable)$/,
+    key: "controlled.shutdown.enable",
+    why: "a broker must hand over its partitions before it stops",
+    advice: NO_SETTING,
+  },
+  {
+    key: "unclean.leader.election.enable",
     why: "acknowledged records could be lost when a broker fails or restarts",
     setting: "the config of individual topics",
   },
@@ -81,10 +174,14 @@ const MANAGED_TOPIC_KEYS: readonly ManagedKey[] = [
   },
 ];
 
-function findReason(managedKeys: readonly ManagedKey[], key: string): string | undefined {
-  const entry = managedKeys.find((row) => (typeof row.key === "string" ? row.key === key : row.key.test(key)));
+function findKey(managedKeys: readonly ManagedKey[], key: string): ManagedKey | undefined {
+  return managedKeys.find((row) => (typeof row.key === "string" ? row.key === key : row.key.test(key)));
+}
+
+function formatReason(entry: Omit<ManagedKey, "key"> | undefined): string | undefined {
   if (!entry) return undefined;
-  return entry.setting === undefined ? entry.why : `${entry.why}; use ${entry.setting} instead`;
+  const advice = entry.setting === undefined ? entry.advice : `use ${entry.setting} instead`;
+  return advice === undefined ? entry.why : `${entry.why}; ${advice}`;
 }
 
 /**
@@ -92,7 +189,10 @@ function findReason(managedKeys: readonly ManagedKey[], key: string): string | u
  * allowed.
  */
 export function managedBrokerKeyReason(key: string): string | undefined {
-  return findReason(MANAGED_BROKER_KEYS, key);
+  const [, listener, scopedKey = ""] = LISTENER_KEY.exec(key) ?? [];
+  return formatReason(
+    listener === undefined ? findKey(MANAGED_BROKER_KEYS, key) : findListenerKey(listener.toLowerCase(), scopedKey),
+  );
 }
 
 /**
@@ -100,5 +200,5 @@ export function managedBrokerKeyReason(key: string): string | undefined {
  * allowed.
  */
 export function managedTopicKeyReason(key: string): string | undefined {
-  return findReason(MANAGED_TOPIC_KEYS, key);
+  return formatReason(findKey(MANAGED_TOPIC_KEYS, key));
 }

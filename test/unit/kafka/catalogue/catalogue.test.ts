@@ -159,8 +159,8 @@ describe("edit distance", () => {
 
 describe("keys that the platform manages", () => {
   const owned: [key: string, use: RegExp][] = [
-    ["listeners", /security\.mode/],
-    ["advertised.listeners", /security\.mode/],
+    ["listeners", /listeners\.additional/],
+    ["advertised.listeners", /externalAccess/],
     ["node.id", /ordinal/],
     ["broker.id", /ordinal/],
     ["process.roles", /controllers\.mode/],
@@ -170,7 +170,7 @@ describe("keys that the platform manages", () => {
     ["default.replication.factor", /kafka\.replicationFactor/],
     ["min.insync.replicas", /kafka\.minInSyncReplicas/],
     ["num.io.threads", /kafka\.ioThreads/],
-    ["listener.name.client.ssl.keystore.location", /security\.mode/],
+    ["listener.name.client.ssl.keystore.location", /certificates\.issuer/],
     ["zookeeper.connect", /coordination\.mode/],
     ["log.retention.hours", /kafka\.retention/],
   ];
