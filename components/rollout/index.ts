@@ -16,6 +16,7 @@ import type { Settings } from "../settings.ts";
 import { rolloutAccountObjects } from "./accountObjects.ts";
 import type { CheckedWorkload } from "./imageProbes.ts";
 import { certificateRestartCronJobName } from "./job/renewals/restarts.ts";
+import { listenerChecks } from "./listenerChecks.ts";
 import { listNodeGroups } from "./nodeGroups.ts";
 import { drainJob, type NodeSetTemplate, preflightObjects } from "./preflightObjects.ts";
 import { rebalanceOptions } from "./rebalanceOptions.ts";
@@ -144,6 +145,7 @@ const preflightArgs = (context: PlatformContext) => ({
   name: context.stack.names.preflightJob,
   cluster: context.stack,
   checks: !context.overrides.preflight,
+  listeners: listenerChecks(context.stack),
   formerBrokers: context.rollout.formerBrokers,
   leavingIds: context.rollout.leavingBrokers?.map(({ id }) => id),
 });

@@ -134,15 +134,24 @@ function externalListenerFindings(
   return [...found, { message, path: "externalAccess.gateway", found: moved, expected: gateways.before, remedy }];
 }
 
-function clientCaFindings(listener: OptionalListener, previous: AppliedSettings, next: Settings): RuleFinding[] {
-  const path = [...listenerPathSegments(listener), "clientCa"];
+/** The keys that decide how clients connect and log in, each with the value that stands for its absence. */
+const LOGIN_KEY_DEFAULTS = { clientCa: "none", authentication: "required", tls: true };
+
+function loginFindings(listener: OptionalListener, previous: AppliedSettings, next: Settings): RuleFinding[] {
   const why = "the listener's clients could no longer authenticate";
   const remedy = `undo the change, and add another listener; or give the listener's clients the new credentials first, ${THEN_OVERRIDE}`;
-  return changedValueFindings(
-    { path, why, remedy },
-    getAtPath(previous, path) ?? "none",
-    getAtPath(next, path) ?? "none",
-  );
+  const otherProtocol = {
+    why: "the listener's clients would use the wrong security.protocol",
+    remedy: `undo the change, and add another listener; or plan to reconfigure the listener's clients, ${THEN_OVERRIDE}`,
+  };
+  return Object.entries(LOGIN_KEY_DEFAULTS).flatMap(([key, absent]) => {
+    const path = [...listenerPathSegments(listener), key];
+    return changedValueFindings(
+      { path, ...(key === "clientCa" ? { why, remedy } : otherProtocol) },
+      getAtPath(previous, path) ?? absent,
+      getAtPath(next, path) ?? absent,
+    );
+  });
 }
 
 /** A listener for certificates has no clients to cut off once no user has a certificate from its CA. */
@@ -160,5 +169,5 @@ export const listenerAddressFindings = (previous: AppliedSettings, next: Setting
       isExternal(before) && isExternal(after)
         ? externalListenerFindings([before, after], previous, next)
         : ["type", "port"].flatMap((key) => changedKeyFindings(before, after, key));
-    return [...addressFindings, ...clientCaFindings(before, previous, next)];
+    return [...addressFindings, ...loginFindings(before, previous, next)];
   });
