@@ -5,7 +5,7 @@
 import { pluralize } from "../../../../kafka/values/messageText.ts";
 import { redactPropertyValue } from "../../../../kafka/values/redaction.ts";
 import { isSameConfigValue } from "../../../topics/job/plan.ts";
-import type { MetadataKind, MetadataSnapshot, QuotaBackupEntry } from "./format.ts";
+import type { MetadataKind, MetadataSnapshot, QuotaBackupEntry, SchemaVersion } from "./format.ts";
 
 /** Maps the name of each item in a backup to the item's properties. */
 type FactsByName = ReadonlyMap<string, ReadonlyMap<string, string>>;
@@ -38,7 +38,7 @@ function collectFacts({ topics, rights, limits, users, groups, schemas = [] }: M
       }),
     ),
     ...schemas.map(({ subject, compatibility, versions }) => {
-      const ids = versions.map(({ version, id }) => [`version ${version}`, `id ${id}`] as const);
+      const ids = versions.map((schema) => [`version ${schema.version}`, describeSchemaVersion(schema)] as const);
       const level = compatibility === undefined ? {} : { compatibility };
       return [`schemas of ${subject}`, toMap({ ...level, ...Object.fromEntries(ids) })] as const;
     }),
@@ -90,3 +90,12 @@ export const formatEntryCounts = (counts: Readonly<Partial<Record<MetadataKind, 
         `${pluralize(entryCount, ENTRY_NOUNS[kind as MetadataKind])}${kind === "rights" ? " with ACLs" : ""}`,
     )
     .join(", ");
+
+/** Formats a version as `id 4`, or as `id 4 (PROTOBUF, refers to money version 1)` unless it is self-contained Avro. */
+function describeSchemaVersion({ id, type, references = [] }: SchemaVersion): string {
+  const details = [
+    ...(type === "AVRO" ? [] : [type]),
+    ...references.map(({ subject, version }) => `refers to ${subject} version ${version}`),
+  ];
+  return details.length === 0 ? `id ${id}` : `id ${id} (${details.join(", ")})`;
+}

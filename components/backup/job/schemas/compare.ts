@@ -2,7 +2,9 @@
  * Checks whether records can still find their schemas, by comparing what each id in a backup refers to in the registry
  * now.
  */
+import { isDeepStrictEqual } from "node:util";
 import type { SchemaVersion, SubjectBackupEntry } from "../metadata/format.ts";
+import { isBinaryProtobufSchema, listProtobufDeclarations } from "./protobufText.ts";
 
 /** A schema id that now refers to a different schema, or to none. */
 export interface ChangedSchemaId {
@@ -14,7 +16,7 @@ export interface ChangedSchemaId {
 }
 
 interface SchemaIdentity {
-  readonly text: string;
+  readonly schema: SchemaVersion;
   readonly name: string;
 }
 
@@ -24,7 +26,7 @@ export function findChangedSchemaIds(
 ): ChangedSchemaId[] {
   const [backupSchemas, currentSchemas] = [schemasById(backup), schemasById(now)];
   return [...backupSchemas]
-    .filter(([id, { text }]) => currentSchemas.get(id)?.text !== text)
+    .filter(([id, identity]) => !isSameSchema(identity, currentSchemas.get(id)))
     .map(([id, { name }]) => ({ id, was: name, is: currentSchemas.get(id)?.name }))
     .sort((a, b) => a.id - b.id);
 }
@@ -36,18 +38,32 @@ function schemasById(entries: readonly SubjectBackupEntry[]): Map<number, Schema
   const all = entries.flatMap(({ subject, versions }) =>
     versions.map((version) => {
       const name = `${subject} version ${version.version}`;
-      return [version.id, { text: comparableText(version), name }] as const;
+      return [version.id, { schema: version, name }] as const;
     }),
   );
   // If several subjects share a schema, the first subject provides the name.
   return new Map(all.reverse());
 }
 
-/** Returns a normalized text of a schema, because registries format the same schema with different whitespace. */
-function comparableText({ type, schema, references = [] }: SchemaVersion): string {
-  const named = references.map(({ name, subject, version }) => [name, subject, version]);
-  const text = parseOrTrim(schema);
-  return JSON.stringify([type, type === "AVRO" ? canonicalAvro(text as Avro) : text, named]);
+function isSameSchema(before: SchemaIdentity, now: SchemaIdentity | undefined): boolean {
+  if (now === undefined || before.schema.type !== now.schema.type) return false;
+  const [first, second] = [before.schema, now.schema];
+  if (!isDeepStrictEqual(listReferences(first), listReferences(second))) return false;
+  if (first.schema === second.schema) return true;
+  // Confluent's registry converts a binary descriptor to text, and the two forms cannot be compared here.
+  if (first.type === "PROTOBUF" && isBinaryProtobufSchema(first.schema) !== isBinaryProtobufSchema(second.schema))
+    return before.name === now.name;
+  return isDeepStrictEqual(comparableContent(first), comparableContent(second));
+}
+
+const listReferences = ({ references = [] }: SchemaVersion): string[] =>
+  references.map(({ name, subject, version }) => JSON.stringify([name, subject, version])).sort();
+
+/** Returns a schema in a normalized form, because each registry formats the same schema differently. */
+function comparableContent({ type, schema }: SchemaVersion): unknown {
+  if (type === "PROTOBUF") return isBinaryProtobufSchema(schema) ? schema : listProtobufDeclarations(schema);
+  const content = parseOrTrim(schema);
+  return type === "AVRO" ? canonicalAvro(content as Avro) : content;
 }
 
 type Avro = string | readonly Avro[] | AvroType;

@@ -2,6 +2,7 @@
 
 import type { RegistryRequester } from "../../../shared/runtime/registryRequest.ts";
 import type { SchemaReference, SchemaVersion, SubjectBackupEntry } from "../metadata/format.ts";
+import { sortByDependencies } from "./dependencyOrder.ts";
 import type { SchemaTransfer } from "./transfer.ts";
 
 interface ListedSchema {
@@ -46,7 +47,7 @@ export function createConfluentTransfer(request: RegistryRequester): SchemaTrans
   };
   return {
     read: async () => {
-      const activeVersions = new Set((await list(false)).map(({ subject, version }) => `${version} ${subject}`));
+      const activeVersions = new Set((await list(false)).map(versionKey));
       const subjects = new Map<string, SchemaVersion[]>();
       for (const { subject, version, id, schemaType = "AVRO", schema, references = [], metadata } of await list(true)) {
         const subjectVersions = subjects.get(subject) ?? [];
@@ -58,7 +59,7 @@ export function createConfluentTransfer(request: RegistryRequester): SchemaTrans
           schema,
           ...(references.length === 0 ? {} : { references }),
           ...(metadata ? { metadata } : {}),
-          ...(activeVersions.has(`${version} ${subject}`) ? {} : { deleted: true }),
+          ...(activeVersions.has(versionKey({ subject, version })) ? {} : { deleted: true }),
         });
       }
       const entries: SubjectBackupEntry[] = [];
@@ -70,9 +71,8 @@ export function createConfluentTransfer(request: RegistryRequester): SchemaTrans
       return entries;
     },
     bringIn: async (entries) => {
-      const all = entries.flatMap(({ subject, versions }) => versions.map((version) => ({ subject, ...version })));
-      // Import in id order, because a referenced schema was registered before the schemas that refer to it.
-      for (const { subject, version, id, type, schema, references = [], metadata } of all.sort((a, b) => a.id - b.id)) {
+      const all = inImportOrder(entries);
+      for (const { subject, version, id, type, schema, references = [], metadata } of all) {
         const body = { schema, schemaType: type, references, version, id, ...(metadata ? { metadata } : {}) };
         await request(`${subjectPath(subject)}/versions`, { method: "POST", body });
       }
@@ -85,3 +85,22 @@ export function createConfluentTransfer(request: RegistryRequester): SchemaTrans
     },
   };
 }
+
+/**
+ * Puts each version after the versions that it refers to. Their ids do not show that order if a referenced version was
+ * registered again, or if the ids were assigned elsewhere.
+ */
+function inImportOrder(entries: readonly SubjectBackupEntry[]): (SchemaVersion & { readonly subject: string })[] {
+  const all = entries
+    .flatMap(({ subject, versions }) => versions.map((version) => ({ subject, ...version })))
+    .sort((a, b) => a.id - b.id);
+  const byKey = new Map(all.map((schema) => [versionKey(schema), schema]));
+  const { sorted, blocked } = sortByDependencies(all, ({ references = [] }) =>
+    references.flatMap((reference) => byKey.get(versionKey(reference)) ?? []),
+  );
+  // A cycle is still sent, so that the registry reports it.
+  return [...sorted, ...blocked];
+}
+
+const versionKey = ({ subject, version }: Pick<SchemaReference, "subject" | "version">): string =>
+  `${version} ${subject}`;

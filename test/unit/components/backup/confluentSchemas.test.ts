@@ -116,6 +116,19 @@ describe("schemas of Confluent's registry", () => {
     );
   });
 
+  it("are imported after their references, even if a reference has a higher id", async () => {
+    stored.length = 0;
+    await registry.begin();
+    await registry.bringIn([
+      { subject: "a", versions: [{ ...version(1, 1), references: [{ name: "b", subject: "b", version: 1 }] }] },
+      { subject: "b", versions: [version(1, 9)] },
+    ]);
+    assert.deepEqual(
+      stored.map(({ id }) => id),
+      [9, 1],
+    );
+  });
+
   it("are not read from a registry whose listing has no ids", async () => {
     const other = createConfluentTransfer(() => Promise.resolve(Buffer.from('[{"schema":"\\"int\\""}]')));
     await assert.rejects(other.read(), /without ids, so this is not Confluent's/);

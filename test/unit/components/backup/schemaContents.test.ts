@@ -68,6 +68,31 @@ describe("schemas of a registry", () => {
     assert.deepEqual(findChangedSchemaIds([ORDERS], [EVENTS, ORDERS]), []);
   });
 
+  it("are unchanged if the registry reformats Protobuf or JSON, but changed if a field or a reference differs", () => {
+    const entry = (type: string, schema: string, referenced = 1): SubjectBackupEntry[] => [
+      {
+        subject: "a",
+        versions: [{ ...version(1, 1, schema), type, references: [{ name: "b", subject: "b", version: referenced }] }],
+      },
+    ];
+    const written = "package p; // x = 1;\nmessage A { message B {} map<string,B> b=2 [(c)={d:[1]}]; int32 a=0x1; }";
+    const formatted =
+      'syntax = "proto2";\npackage p;\nmessage A {\n  int32 a = 1;\n  map<string, .p.A.B> b = 2;\n  message B {}\n}';
+    const changes = (schema: string, referenced?: number) =>
+      findChangedSchemaIds(entry("PROTOBUF", written), entry("PROTOBUF", schema, referenced)).length;
+    assert.deepEqual(
+      [
+        changes(formatted),
+        changes(formatted.replace("int32", "int64")),
+        changes(formatted.replace("= 2", "= 3")),
+        changes(formatted, 2),
+      ],
+      [0, 1, 1, 1],
+    );
+    assert.deepEqual(findChangedSchemaIds(entry("PROTOBUF", "IgMKAUE="), entry("PROTOBUF", formatted)), []);
+    assert.deepEqual(findChangedSchemaIds(entry("JSON", '{"a":1,"b":2}'), entry("JSON", '{ "b": 2, "a": 1 }')), []);
+  });
+
   it("are unchanged if the registry only normalizes them, but changed if an enum loses a symbol", () => {
     const of = (schema: object) => ({ ...ORDERS, versions: [version(1, 2, JSON.stringify(schema))] });
     const fields = [{ name: "by", type: { name: "Buyer", type: "enum", symbols: ["A", "B"] } }];
