@@ -4,6 +4,8 @@ import { createRequire } from "node:module";
 import type * as avsc from "avsc";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import type { CompatibilityLevel } from "./distributions.ts";
+import { InvalidSchemaError } from "./schemas/declaration.ts";
+import { DRAFT_7_ADDRESS } from "./schemas/jsonSchema.ts";
 
 type AvroLibrary = Pick<typeof avsc, "Type">;
 type RecordType = avsc.types.RecordType;
@@ -17,22 +19,45 @@ let library: AvroLibrary | undefined;
  */
 const loadAvro = (): AvroLibrary => (library ??= createRequire(import.meta.url)("avsc/lib/types") as AvroLibrary);
 
-const parse = (schema: string): avsc.Type => loadAvro().Type.forSchema(JSON.parse(schema) as avsc.Schema);
+export interface AvroSchema {
+  readonly type: avsc.Type;
+  /** The types that a referring schema can use, by full name. */
+  readonly namedTypes: ReadonlyMap<string, avsc.Type>;
+}
 
-/** Returns why a text is not a valid schema, with a remedy if one is known. Returns undefined for a valid schema. */
-export function findAvroSchemaProblem(text: string): { readonly why: string; readonly remedy?: string } | undefined {
+/**
+ * @param references the schemas whose types the schema may use
+ * @throws InvalidSchemaError
+ */
+export function parseAvroSchema(text: string, references: ReadonlyMap<string, AvroSchema> = new Map()): AvroSchema {
+  const registry = Object.fromEntries([...references.values()].flatMap(({ namedTypes }) => [...namedTypes]));
   try {
-    parse(text);
-    return undefined;
+    const type = loadAvro().Type.forSchema(JSON.parse(text) as avsc.Schema, { registry });
+    return { type, namedTypes: new Map(Object.entries(registry).filter(([, { name }]) => name !== undefined)) };
   } catch (error) {
     const why = getErrorMessage(error);
     // A name without a dot or a capital letter is more likely a misspelt primitive type, such as `string`.
     const [, name] = /^undefined type name: (.*[.A-Z].*)$/.exec(why) ?? [];
-    if (name === undefined) return { why };
-    return {
-      why: `the type ${name} is not defined in the schema, which must be self-contained`,
-      remedy: `define the type where it is first used: "type": { "type": "record", "name": "${name}", "fields": […] }`,
-    };
+    if (name !== undefined)
+      throw new InvalidSchemaError({
+        why: `the type ${name} is not defined in the schema or in its references`,
+        remedy: `define the type where it is first used: "type": { "type": "record", "name": "${name}", "fields": […] }`,
+        unresolved: name,
+      });
+    const isJsonSchema = /^unknown type: "(?:object|number|integer)"/.test(why);
+    const remedy = `if this is a JSON Schema, add "$schema": "${DRAFT_7_ADDRESS}" to it`;
+    throw new InvalidSchemaError(isJsonSchema ? { why, remedy } : { why });
+  }
+}
+
+/** Returns why a text is not a valid schema, with a remedy if one is known. Returns undefined for a valid schema. */
+export function findAvroSchemaProblem(text: string): { readonly why: string; readonly remedy?: string } | undefined {
+  try {
+    parseAvroSchema(text);
+    return undefined;
+  } catch (error) {
+    if (error instanceof InvalidSchemaError) return error.problem;
+    throw error;
   }
 }
 
@@ -163,11 +188,12 @@ function fieldIncompatibilities(
 
 /** Returns the reasons why one schema cannot follow another at a compatibility level. Both schemas must be valid. */
 export function findAvroIncompatibilities(
-  before: string,
-  after: string,
+  before: string | AvroSchema,
+  after: string | AvroSchema,
   level: CompatibilityLevel,
 ): AvroIncompatibility[] {
-  const [old, next] = [parse(before), parse(after)];
+  const typeOf = (schema: string | AvroSchema) => (typeof schema === "string" ? parseAvroSchema(schema) : schema).type;
+  const [old, next] = [typeOf(before), typeOf(after)];
   const [kind] = level.split("_");
   return [
     ...(kind === "BACKWARD" || kind === "FULL" ? findIncompatibilities(old, next, { back: true }) : []),

@@ -2,34 +2,134 @@
 
 import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
-import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
-import { findAvroSchemaProblem } from "./avro.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, WARN_IN_DEV_ERROR_IN_PROD } from "../shared/rule.ts";
+import { formatSettingPath } from "../shared/settings/path.ts";
+import type { RuleFinding } from "../shared/settings/problem.ts";
+import { findSchemasThatApicurioCannotCompare, findSchemasThatApicurioRejects } from "./schemas/apicurioLimits.ts";
+import {
+  type DeclaredSchemas,
+  SCHEMA_FORMAT_TITLES,
+  type SchemaProblem,
+  toSchemaDeclaration,
+} from "./schemas/declaration.ts";
+import { formatSchemasFile } from "./schemas/jobInput.ts";
+import { parseDeclaredSchemas } from "./schemas/parsedSchemas.ts";
 import type { SchemaRegistrySettingsView } from "./settings.ts";
 
-const schemaKeyPath = (subject: string): string =>
-  `schemaRegistry.schemas${/^[A-Za-z_][\w-]*$/.test(subject) ? `.${subject}` : `[${JSON.stringify(subject)}]`}`;
+/** Kubernetes rejects a ConfigMap with more data. */
+const MAX_SCHEMAS_BYTES = 2 ** 20;
+
+const schemaKeyPath = (subject: string): string => formatSettingPath(["schemaRegistry", "schemas", subject]);
+
+/** Shows a schema as its file or its first characters, followed by the position of the problem. */
+function describeSchema(schemas: DeclaredSchemas, subject: string, { at }: SchemaProblem): string {
+  const { schema, file } = toSchemaDeclaration(schemas[subject] ?? "");
+  const text = schema.slice(0, 200).replaceAll(/\s+/g, " ").trim();
+  const shown = file ?? (text.length > 60 ? `${text.slice(0, 60)}…` : text);
+  return at === undefined ? shown : `${shown}, at ${at}`;
+}
+
+function unreadableSchemaFinding(schemas: DeclaredSchemas, subject: string, problem: SchemaProblem): RuleFinding {
+  const { format, references, file } = toSchemaDeclaration(schemas[subject] ?? "");
+  const { why, unresolved, remedy } = problem;
+  const remedies = [remedy];
+  if (unresolved !== undefined) {
+    const entry = `{ name: ${JSON.stringify(unresolved)} }`;
+    const add =
+      references.length > 0
+        ? `add ${entry} to the references of ${subject}`
+        : `write ${JSON.stringify(subject)}: { schema: ${file === null ? "…" : JSON.stringify(file)}, references: [${entry}] }`;
+    const isDeclared = Object.hasOwn(schemas, unresolved);
+    remedies.unshift(
+      isDeclared ? add : `declare the subject ${JSON.stringify(unresolved)} with that schema, and ${add}`,
+    );
+  }
+  return {
+    path: schemaKeyPath(subject),
+    found: describeSchema(schemas, subject, problem),
+    expected: `valid ${SCHEMA_FORMAT_TITLES[format]}, but ${why}`,
+    remedy: remedies.filter((text) => text !== undefined).join("; or ") || "correct the schema",
+  };
+}
 
 export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySettingsView>[] = [
   {
     id: "schema-unreadable",
     severity: ALWAYS_ERROR,
     overridable: false,
-    summary: "Each declared schema must be valid Avro in JSON format.",
+    summary:
+      "Each declared schema must be valid Avro, Protobuf or JSON Schema, and must have a reference for each other schema that it uses.",
     check: ({ schemaRegistry: { enabled, schemas } }) =>
-      Object.entries(schemas).flatMap(([subject, schema]) => {
-        const problem = enabled ? findAvroSchemaProblem(schema) : undefined;
-        if (problem === undefined) return [];
-        return [
-          {
+      enabled
+        ? [...parseDeclaredSchemas(schemas).problems].map(([subject, problem]) =>
+            unreadableSchemaFinding(schemas, subject, problem),
+          )
+        : [],
+  },
+  {
+    id: "schema-reference-invalid",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary: "A schema's references must lead to declared schemas of the same format, and must not form a cycle.",
+    check: ({ schemaRegistry: { enabled, schemas } }) =>
+      enabled
+        ? parseDeclaredSchemas(schemas).referenceProblems.map(({ subject, index, ...finding }) => ({
+            path: `${schemaKeyPath(subject)}.references[${index}]`,
+            ...finding,
+          }))
+        : [],
+  },
+  {
+    id: "schema-unsupported",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary:
+      "With Apicurio Registry, a Protobuf schema must not use editions, and a JSON Schema must contain `$schema` or `properties`.",
+    check: ({ schemaRegistry: { enabled, schemas, distribution } }) =>
+      enabled && distribution === "apicurio"
+        ? findSchemasThatApicurioRejects(parseDeclaredSchemas(schemas)).map(([subject, problem]) => ({
             path: schemaKeyPath(subject),
-            found: schema.length > 60 ? `${schema.slice(0, 60)}…` : schema,
-            expected: `an Avro schema, or the path of its file relative to Pulumi.yaml: ${problem.why}`,
-            remedy:
-              problem.remedy ??
-              `correct the schema, or refer to its file: schemaRegistry.schemas: { ${JSON.stringify(subject)}: schemas/name.avsc }`,
-          },
-        ];
-      }),
+            found: describeSchema(schemas, subject, problem),
+            expected: `a schema that Apicurio Registry accepts, but ${problem.why}`,
+            remedy: problem.remedy,
+          }))
+        : [],
+  },
+  {
+    id: "schema-cannot-evolve",
+    severity: WARN_IN_DEV_ERROR_IN_PROD,
+    overridable: true,
+    summary:
+      "Apicurio Registry must be able to check a JSON Schema for compatibility. Otherwise it accepts the first version, and rejects every later version.",
+    check: ({ schemaRegistry: { enabled, schemas, distribution, compatibility } }) =>
+      enabled && distribution === "apicurio" && compatibility !== "NONE"
+        ? findSchemasThatApicurioCannotCompare(parseDeclaredSchemas(schemas)).map(([subject, problem]) => ({
+            path: schemaKeyPath(subject),
+            found: describeSchema(schemas, subject, problem),
+            expected: `a schema that Apicurio Registry can compare with its next version, but ${problem.why}`,
+            remedy: problem.remedy,
+          }))
+        : [],
+  },
+  {
+    id: "schemas-too-large",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary: "The declared schemas must not exceed 1 MiB in total, because they are stored in one ConfigMap.",
+    check: ({ schemaRegistry: { enabled, schemas, distribution } }) => {
+      const bytes = enabled ? Buffer.byteLength(formatSchemasFile(schemas, distribution)) : 0;
+      if (bytes <= MAX_SCHEMAS_BYTES) return [];
+      const size = (subject: string) => toSchemaDeclaration(schemas[subject] ?? "").schema.length;
+      const largest = Object.keys(schemas).reduce((a, b) => (size(b) > size(a) ? b : a));
+      return [
+        {
+          path: "schemaRegistry.schemas",
+          found: `${bytes} bytes as stored`,
+          expected: `at most ${MAX_SCHEMAS_BYTES} bytes`,
+          remedy: `shorten ${largest}, which is the largest schema, or move repeated types into a schema that the others refer to`,
+        },
+      ];
+    },
   },
   {
     id: "schema-without-topic",

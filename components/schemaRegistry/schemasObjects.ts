@@ -15,6 +15,7 @@ import type { PlatformObject } from "../shared/objects.ts";
 import { REGISTRY_KEY_FILE, REGISTRY_KEY_SECRET, serviceUrl } from "../shared/services.ts";
 import { reconcileSchemasCommand } from "./job/index.ts";
 import { areSchemasBackedUp, SCHEMAS_CONFIG_MAP, SCHEMAS_DRIFT_CRON_JOB } from "./resolve.ts";
+import { formatSchemasFile } from "./schemas/jobInput.ts";
 import type { SchemaRegistrySettingsView } from "./settings.ts";
 
 const SCHEMAS_FILE = "schemas.json";
@@ -27,7 +28,7 @@ export function schemasJobObjects(context: ComponentContext<SchemaRegistrySettin
   const { schemas, applicationsRegister, distribution } = stack.schemaRegistry;
   const { schedule } = stack.topics.drift;
   const labels = context.labels("kafka-agent");
-  const data = { [SCHEMAS_FILE]: `${JSON.stringify(schemas, null, 2)}\n` };
+  const data = { [SCHEMAS_FILE]: formatSchemasFile(schemas, distribution) };
   const input = {
     schemas: `${SCHEMAS_FOLDER}/${SCHEMAS_FILE}`,
     url: serviceUrl("schemaRegistry", stack.namespace),

@@ -9,6 +9,8 @@ import { SCHEMA_REGISTRY_KINDS } from "../shared/services.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
 import { countSchema, imageSchema, resourcesSchema } from "../shared/settings/values.ts";
 import { COMPATIBILITY_LEVELS } from "./distributions.ts";
+import type { DeclaredSchemas } from "./schemas/declaration.ts";
+import { schemaInputSchema } from "./schemas/input.ts";
 
 export const schemaRegistrySettings = defineSettingsSection({
   key: "schemaRegistry",
@@ -35,19 +37,10 @@ export const schemaRegistrySettings = defineSettingsSection({
       description:
         "Whether applications may register schemas themselves. If false, only the schemas in the stack file are registered",
     }),
-    schemas: z
-      .record(
-        z.string().min(1),
-        z
-          .union([z.string().min(1), z.record(z.string(), z.unknown())], {
-            error: "expected a schema, or the path of its file",
-          })
-          .transform((schema) => (typeof schema === "string" ? schema : JSON.stringify(schema))),
-      )
-      .meta({
-        description:
-          "Avro schemas to register, keyed by subject, for example `user.events-value`. Each value is a schema, or the path of an `.avsc` file relative to `Pulumi.yaml`",
-      }),
+    schemas: z.record(z.string().min(1), schemaInputSchema).meta({
+      description:
+        "Avro, Protobuf and JSON schemas to register, keyed by subject, for example `user.events-value`. Each value is a schema, the path of its file relative to `Pulumi.yaml`, or a mapping with `schema`, `format` and `references`",
+    }),
     aliases: z
       .array(
         z
@@ -70,7 +63,10 @@ export const schemaRegistrySettings = defineSettingsSection({
   resolve: (settings, stack) => ({ ...settings, replicas: settings.replicas ?? (countBrokers(stack) === 1 ? 1 : 2) }),
 });
 
-export type SchemaRegistrySettings = SectionSettings<typeof schemaRegistrySettings>;
+/** The schemas differ from the parsed section, because their files have been read. */
+export type SchemaRegistrySettings = Omit<SectionSettings<typeof schemaRegistrySettings>, "schemas"> & {
+  readonly schemas: DeclaredSchemas;
+};
 
 export interface SchemaRegistrySettingsView extends BaseSettings {
   readonly backup: BackupSettings;

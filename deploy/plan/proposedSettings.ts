@@ -6,6 +6,7 @@
 import { basename } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { DEFAULT_SETTINGS } from "../../components/defaults.ts";
+import { isSchemaPath } from "../../components/schemaRegistry/schemas/declaration.ts";
 import { formatSettingPath, getAtPath, isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
 import { SettingsError } from "../../components/shared/settings/problem.ts";
 import { readStackFileSettings } from "../../stacks/settings/files/stackFile.ts";
@@ -20,7 +21,8 @@ export interface ProposedFiles {
 
 /** The top-level keys that the engine reads, in addition to `config`. */
 const ENGINE_KEYS = new Set(["environment", "encryptedkey", "encryptionsalt", "secretsprovider"]);
-const SCHEMA_FILE = /^(?:\w[\w.-]*\/)*\w[\w.-]*\.avsc$/;
+/** Other JSON files are not accepted, because a proposal could then replace package.json. */
+const SCHEMA_FILE = /^(?:\w[\w.-]*\/)*\w[\w.-]*\.(?:avsc|proto|schema\.json)$/;
 
 /**
  * Checks that `Pulumi.<stack>.yaml` in `workDir` uses the same cluster, keys and folders as a reviewed stack file.
@@ -35,9 +37,10 @@ export function checkProposed(stack: string, workDir: string, reviewed: string):
     const [before, after] = [readAccessKeys(workDir, reviewed), readAccessKeys(workDir, file)];
     const changed = Object.keys({ ...before, ...after }).filter((key) => !isDeepStrictEqual(before[key], after[key]));
     const declared = getAtPath(input, ["schemaRegistry", "schemas"]);
-    const files = Object.entries(isJsonObject(declared) ? declared : {}).filter(
-      (entry): entry is [string, string] => typeof entry[1] === "string" && !/^\s*[{["]/.test(entry[1]),
-    );
+    const files = Object.entries(isJsonObject(declared) ? declared : {}).flatMap(([subject, value]) => {
+      const source = isJsonObject(value) ? value["schema"] : value;
+      return typeof source === "string" && isSchemaPath(source) ? [[subject, source] as const] : [];
+    });
     const problems = [
       ...changed.map(accessProblem),
       ...files.filter(([, path]) => !SCHEMA_FILE.test(path)).map(schemaProblem),
@@ -82,6 +85,6 @@ const schemaProblem = ([subject, path]: readonly [string, string]): RefusedProbl
   rule: "unreviewed-access",
   path: formatSettingPath(["schemaRegistry", "schemas", subject]),
   found: JSON.stringify(path),
-  expected: "a schema, or the path of an .avsc file below the folder of Pulumi.yaml",
+  expected: "a schema, or the path of an .avsc, .proto or .schema.json file below the folder of Pulumi.yaml",
   remedy: "use a path such as schemas/order.avsc",
 });

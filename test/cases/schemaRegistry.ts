@@ -2,11 +2,15 @@
 import type { SettingsInput } from "../../components/schema.ts";
 import type { CasesByRule, ComponentCases } from "../support/settings/ruleCases.ts";
 
-const schemas = (declared: Record<string, string>): SettingsInput => ({
+const schemas = (declared: Record<string, string | Record<string, unknown>>): SettingsInput => ({
   topics: { items: { "user.events": {} } },
   schemaRegistry: { enabled: true, schemas: declared },
 });
 const SUBJECT = "user.events-value";
+
+const MESSAGE = "message A { int32 a = 1; }";
+const PROTO3 = `syntax = "proto3"; ${MESSAGE}`;
+const referringTo = (subject: string) => ({ schema: PROTO3, references: [{ name: "b.proto", subject }] });
 
 const RULES: CasesByRule = {
   "schema-unreadable": [
@@ -35,6 +39,42 @@ const RULES: CasesByRule = {
       good: schemas({ [SUBJECT]: '{"type":"record","name":"A","fields":[{"name":"a","type":"string"}]}' }),
       at: `schemaRegistry.schemas["${SUBJECT}"]`,
       says: "undefined type name: txt",
+    },
+  ],
+  "schema-reference-invalid": [
+    {
+      what: "a reference to a subject that is not declared",
+      bad: schemas({ a: referringTo("comon"), common: PROTO3 }),
+      good: schemas({ a: referringTo("common"), common: PROTO3 }),
+      at: "schemaRegistry.schemas.a.references[0]",
+      says: 'set the reference\'s subject to "common"',
+    },
+  ],
+  "schema-unsupported": [
+    {
+      what: "a Protobuf edition",
+      bad: schemas({ a: `edition = "2023"; ${MESSAGE}` }),
+      good: schemas({ a: PROTO3 }),
+      at: "schemaRegistry.schemas.a",
+      says: "it uses edition 2023",
+    },
+  ],
+  "schema-cannot-evolve": [
+    {
+      what: "a JSON Schema draft that Apicurio cannot compare",
+      bad: schemas({ a: { $schema: "https://json-schema.org/draft/2020-12/schema" } }),
+      good: schemas({ a: { $schema: "http://json-schema.org/draft-07/schema#" } }),
+      at: "schemaRegistry.schemas.a",
+      says: "write it in draft 7",
+    },
+  ],
+  "schemas-too-large": [
+    {
+      what: "schemas that do not fit into a ConfigMap",
+      bad: schemas({ a: '"int"', b: { type: "string", doc: "x".repeat(2 ** 20) } }),
+      good: schemas({ a: '"int"', b: { type: "string", doc: "x".repeat(2 ** 19) } }),
+      at: "schemaRegistry.schemas",
+      says: "shorten b",
     },
   ],
   "schema-without-topic": [

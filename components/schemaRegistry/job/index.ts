@@ -4,6 +4,7 @@ import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
 import { readTextFile } from "../../shared/runtime/input.ts";
 import type { SchemaRegistryKind } from "../../shared/services.ts";
+import type { DeclaredSchemas } from "../schemas/declaration.ts";
 import type { ReconcileSchemasOptions } from "./schemas.ts";
 
 export interface SchemasCommandInput extends Pick<ReconcileSchemasOptions, "check" | "alone"> {
@@ -27,8 +28,8 @@ export const reconcileSchemasCommand = defineJsonCommand<SchemasCommandInput>({
     const { SchemaRegistryClient } = await import("./api.ts");
     const { readBucketFromEnv, openBackupStore } = await import("../../backup/job/variables.ts");
     const key = keyFile === undefined ? undefined : readKeyFile(keyFile);
-    const options = { check, alone, deadline, declared: JSON.parse(readTextFile(schemas)) as Record<string, string> };
-    const api = new SchemaRegistryClient(url, key);
+    const options = { check, alone, deadline, declared: JSON.parse(readTextFile(schemas)) as DeclaredSchemas };
+    const api = new SchemaRegistryClient(url, key, kind);
     const bucket = readBucketFromEnv(env);
     if (bucket === undefined || check) return reconcileSchemas(api, options, out);
 

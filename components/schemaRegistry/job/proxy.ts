@@ -15,6 +15,7 @@ import {
 } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
+import { findProtobufDescriptor } from "./descriptorComment.ts";
 
 export interface RegistryProxyOptions {
   /** The registry's URL, such as `http://127.0.0.1:8082`. */
@@ -39,6 +40,8 @@ const READ_ONLY_POST_PATHS =
  * way.
  */
 const NOT_FOUND_BODY = /"error_code"\s*:\s*404\d\d\b/;
+/** Matches the requests for one schema, to which a client can add `format=serialized`. */
+const SCHEMA_PATHS = /^\/(?:schemas\/ids\/\d+|subjects\/[^/?]+\/versions\/[^/?]+)\?/;
 const CONTENT_TYPE = "application/vnd.schemaregistry.v1+json";
 
 /** Returns the proxy server, which is not listening yet. */
@@ -95,15 +98,31 @@ export function createRegistryProxy({ upstream, prefix, key }: RegistryProxyOpti
     }
   };
 
+  /** Answers with the descriptor that is stored with a Protobuf schema, because Apicurio cannot serialize schemas. */
+  const sendDescriptor = async (incoming: IncomingMessage, outgoing: ServerResponse, path: string): Promise<void> => {
+    const url = new URL(upstreamPath(path), upstream);
+    url.searchParams.delete("format");
+    const response = await fetch(url);
+    const text = await response.text();
+    const found = response.ok ? (JSON.parse(text) as { schema: string; schemaType?: string }) : undefined;
+    const descriptor = found?.schemaType === "PROTOBUF" ? findProtobufDescriptor(found.schema) : undefined;
+    if (descriptor === undefined) forward(incoming, outgoing, path);
+    else
+      outgoing.writeHead(200, { "content-type": CONTENT_TYPE }).end(JSON.stringify({ ...found, schema: descriptor }));
+  };
+
   return createServer((incoming, outgoing) => {
     const path = incoming.url ?? "/";
-    if (key === undefined || isReadOnly(incoming.method, path) || presentsKey(incoming, key())) {
+    const sendFailure = (error: unknown): void => {
+      sendError(outgoing, 502, 50002, `The schema registry does not answer: ${getErrorMessage(error)}`);
+    };
+    // Only Apicurio has a prefix.
+    if (prefix !== "" && incoming.method === "GET" && asksForDescriptor(path)) {
+      sendDescriptor(incoming, outgoing, path).catch(sendFailure);
+    } else if (key === undefined || isReadOnly(incoming.method, path) || presentsKey(incoming, key())) {
       forward(incoming, outgoing, path);
     } else if (incoming.method === "POST" && REGISTER_PATH.test(path)) {
-      lookUpInsteadOfRegister(incoming, outgoing, path).catch((error: unknown) => {
-        const why = getErrorMessage(error);
-        sendError(outgoing, 502, 50002, `The schema registry does not answer: ${why}`);
-      });
+      lookUpInsteadOfRegister(incoming, outgoing, path).catch(sendFailure);
     } else {
       incoming.resume();
       sendError(outgoing, 403, 40301, READ_ONLY_MESSAGE.replace(/^o/, "O"));
@@ -119,6 +138,9 @@ const omitHeaders = (headers: IncomingHttpHeaders, ...names: readonly string[]):
 
 const isReadOnly = (method: string | undefined, path: string): boolean =>
   ["GET", "HEAD", "OPTIONS"].includes(method ?? "") || (method === "POST" && READ_ONLY_POST_PATHS.test(path));
+
+const asksForDescriptor = (path: string): boolean =>
+  SCHEMA_PATHS.test(path) && /[?&]format=serialized(?:&|$)/.test(path);
 
 const digest = (text: string): Buffer => createHash("sha256").update(text).digest();
 

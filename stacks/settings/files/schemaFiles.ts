@@ -1,22 +1,67 @@
 /** Loads the schemas that a stack file refers to by path. */
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
+import {
+  type DeclaredSchema,
+  type DeclaredSchemas,
+  formatOfSchemaFile,
+  isSchemaPath,
+  type SchemaFormat,
+} from "../../../components/schemaRegistry/schemas/declaration.ts";
+import type { SchemaInput } from "../../../components/schemaRegistry/schemas/input.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { PROJECT_ROOT } from "../../projectFolder.ts";
 import type { TextProblem } from "./limits.ts";
 import { findFileProblem } from "./textFile.ts";
 
+/** Reads the files of the declared schemas, and fills in their formats and the subjects of their references. */
+export const loadSchemas = (schemas: Readonly<Record<string, SchemaInput>>): DeclaredSchemas =>
+  Object.fromEntries(Object.entries(schemas).map(([subject, input]) => [subject, loadSchema(input)]));
+
 /**
- * Returns a schema's text without insignificant whitespace. A value that is neither a schema nor the path of a file is
- * returned unchanged, so that a rule can report it.
+ * The path of a file that cannot be read takes the place of its text, so that a rule can report it.
  * @throws SettingsError if the file is too large, a pipe or a device
  */
-export function loadSchemaText(schemaOrPath: string): string {
-  const text = /^\s*[{["]/.test(schemaOrPath) ? schemaOrPath : readSchemaFile(schemaOrPath);
+export function loadSchema(input: SchemaInput): DeclaredSchema {
+  const {
+    schema: source,
+    format: declaredFormat,
+    references = [],
+  } = typeof input === "string" ? { schema: input } : input;
+  const file = isSchemaPath(source) ? source : null;
+  const text = (file === null ? source : readSchemaFile(file)).replace(/^\uFEFF/, "");
+  const formatOfFile = file === null ? undefined : formatOfSchemaFile(file);
+  const format = declaredFormat ?? formatOfFile ?? detectFormat(text);
+  const schema = normalizeText(text, format);
+  // A file with the wrong extension or without JSON keeps its path, which the rule's message shows.
+  const isFaultyFile = file !== null && (formatOfFile === "protobuf" || (text !== file && !isJson(text)));
+  if (format === "avro" && references.length === 0 && !isFaultyFile) return schema;
+  return { format, schema, references: references.map(({ name, subject = name }) => ({ name, subject })), file };
+}
+
+function detectFormat(text: string): SchemaFormat {
+  if (!/^\s*[{["]/.test(text))
+    return /\b(?:syntax|edition)\s*=|\b(?:message|enum)\s+\w+\s*\{/.test(text) ? "protobuf" : "avro";
+  // Avro allows any extra key, so its complex types are Avro whatever their `$schema` is.
+  const isAvro = /"type"\s*:\s*"(?:record|enum|fixed)"/.test(text);
+  return !isAvro && /"\$schema"\s*:\s*"https?:[\\/]+json-schema\.org/.test(text) ? "json" : "avro";
+}
+
+/** Removes the differences in whitespace that would otherwise count as a change. Invalid JSON keeps its lines. */
+function normalizeText(text: string, format: SchemaFormat): string {
+  if (format === "protobuf") return text.replaceAll("\r\n", "\n");
+  if (!isJson(text)) return text;
+  if (format === "avro") return JSON.stringify(JSON.parse(text));
+  // The numbers of a JSON Schema are kept as written, because a limit such as 9223372036854775807 would be rounded.
+  return text.replaceAll(/("[^"\\]*(?:\\.[^"\\]*)*")|\s+/g, "$1");
+}
+
+function isJson(text: string): boolean {
   try {
-    return JSON.stringify(JSON.parse(text));
+    JSON.parse(text);
+    return true;
   } catch {
-    return text;
+    return false;
   }
 }
 
@@ -37,3 +82,6 @@ function readSchemaFile(path: string): string {
   const message = `${path} cannot be read as a schema.`;
   throw new SettingsError([{ rule: "invalid-value", severity: "error", message, path, found, expected, remedy }]);
 }
+
+/** The name under which resolve.ts imports the function. */
+export const loadSchemaText = loadSchema;

@@ -1,6 +1,8 @@
 /** Change rules for schemas. A new version is compared with the last applied version, without querying a registry. */
 
-import { findAvroIncompatibilities, findAvroSchemaProblem } from "../../../components/schemaRegistry/avro.ts";
+import { findAvroIncompatibilities } from "../../../components/schemaRegistry/avro.ts";
+import { SCHEMA_FORMAT_TITLES, toSchemaDeclarations } from "../../../components/schemaRegistry/schemas/declaration.ts";
+import { parseDeclaredSchemas } from "../../../components/schemaRegistry/schemas/parsedSchemas.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
@@ -19,11 +21,13 @@ const hasRegistry = (settings: AppliedSettings | Settings): boolean => settings.
 function incompatibleSchemas(previous: AppliedSettings, next: Settings): RuleFinding[] {
   if (!hasRegistry(previous) || !hasRegistry(next)) return [];
   const { schemas, compatibility } = next.schemaRegistry;
-  return Object.entries(schemas).flatMap(([subject, after]): RuleFinding[] => {
-    const before = previous.schemaRegistry.schemas[subject];
-    if (before === undefined || before === after) return [];
-    // An invalid schema cannot be compared. The rule `schema-unreadable` reports it.
-    if ([before, after].some((schema) => findAvroSchemaProblem(schema) !== undefined)) return [];
+  const applied = previous.schemaRegistry.schemas;
+  return Object.entries(schemas).flatMap(([subject, declared]): RuleFinding[] => {
+    // A schema with references is never equal here, because it also changes with the schemas that it refers to.
+    if (!Object.hasOwn(applied, subject) || applied[subject] === declared) return [];
+    const [before, after] = [applied, schemas].map((all) => parseDeclaredSchemas(all).avro.get(subject));
+    // An invalid schema cannot be compared. The registries differ on the other formats, so the Job asks them.
+    if (before === undefined || after === undefined) return [];
     return findAvroIncompatibilities(before, after, compatibility).map(({ field, why, remedy }) => ({
       message: `The new schema of ${subject} is not ${compatibility} compatible, so consumers could get records that they cannot read.`,
       path: formatSettingPath(["schemaRegistry", "schemas", subject]),
@@ -34,7 +38,33 @@ function incompatibleSchemas(previous: AppliedSettings, next: Settings): RuleFin
   });
 }
 
+function changedFormats(previous: AppliedSettings, next: Settings): RuleFinding[] {
+  if (!hasRegistry(previous) || !hasRegistry(next)) return [];
+  const applied = toSchemaDeclarations(previous.schemaRegistry.schemas);
+  return [...toSchemaDeclarations(next.schemaRegistry.schemas)].flatMap(([subject, { format }]): RuleFinding[] => {
+    const appliedFormat = applied.get(subject)?.format ?? format;
+    if (appliedFormat === format) return [];
+    const [before, after] = [SCHEMA_FORMAT_TITLES[appliedFormat], SCHEMA_FORMAT_TITLES[format]];
+    return [
+      {
+        path: formatSettingPath(["schemaRegistry", "schemas", subject]),
+        found: `${after}, but the deployed version is ${before}`,
+        expected: before,
+        remedy: `keep ${subject} in ${before}, and declare the new schema for a new topic and subject`,
+      },
+    ];
+  });
+}
+
 export const SCHEMA_CHANGE_RULES: readonly ChangeRule[] = [
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "schema-format-changed",
+    severity: ALWAYS_ERROR,
+    overridable: false,
+    summary: "A subject must keep its format, because a consumer can only read the format of its deserializer.",
+    check: changedFormats,
+  },
   {
     ...CHANGE_RULE_DEFAULTS,
     id: "schema-incompatible",

@@ -1,8 +1,9 @@
 /** Runs third-party programs on this machine against the cluster, with the cluster's DNS as their only name server. */
 import { execFile } from "node:child_process";
-import { existsSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { cacheFolder } from "../../../local/cache.ts";
 import { type DebianPackages, installDebianPackages } from "../../../local/debianPackages.ts";
@@ -20,12 +21,21 @@ export const ensureDebianPackages = (packages: DebianPackages): Promise<void> =>
 export const PYTHON = "/usr/bin/python3";
 
 /** Installs a PyPI package into the cache, and returns the folder for PYTHONPATH. */
-export async function pythonPackage(name: string, version: string): Promise<string> {
+export const pythonPackage = (name: string, version: string): Promise<string> =>
+  installPythonPackages(`${name}-${version}`, [`${name}==${version}`]);
+
+/** Installs the packages of a requirements file, which must pin all their dependencies, and returns the folder for PYTHONPATH. */
+export function pythonRequirements(file: string): Promise<string> {
+  const digest = createHash("sha256").update(readFileSync(file)).digest("hex").slice(0, 8);
+  return installPythonPackages(`${basename(file, ".txt")}-${digest}`, ["--requirement", file]);
+}
+
+async function installPythonPackages(name: string, packages: readonly string[]): Promise<string> {
   await ensureDebianPackages({ "python3-pip": "/usr/lib/python3/dist-packages/pip/__init__.py" });
-  const folder = join(cacheFolder(), "test-python", `${name}-${version}`);
+  const folder = join(cacheFolder(), "test-python", name);
   if (existsSync(folder)) return folder;
   const half = `${folder}.${process.pid}`;
-  await run(PYTHON, ["-m", "pip", "install", "--quiet", "--no-deps", "--target", half, `${name}==${version}`]);
+  await run(PYTHON, ["-m", "pip", "install", "--quiet", "--no-deps", "--target", half, ...packages]);
   renameSync(half, folder);
   return folder;
 }

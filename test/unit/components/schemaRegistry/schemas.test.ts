@@ -1,22 +1,39 @@
 import assert from "node:assert/strict";
-import type { SchemaRegistryClient } from "../../../../components/schemaRegistry/job/api.ts";
+import type { SchemaRegistryClient, SchemaRequest } from "../../../../components/schemaRegistry/job/api.ts";
 import { type ReconcileSchemasOptions, reconcileSchemas } from "../../../../components/schemaRegistry/job/schemas.ts";
+import type { DeclaredSchemas, SchemaDeclaration } from "../../../../components/schemaRegistry/schemas/declaration.ts";
 import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
 
-/** Creates a registry that treats every schema as compatible unless it starts with `bad`. */
+/** Writes a version as its text and references, as in `1 b@2`. */
+const stored = ({ schema, references }: SchemaRequest): string =>
+  [schema, ...references.map(({ subject, version }) => `${subject}@${version}`)].join(" ");
+const referring = (schema: string, ...subjects: string[]): SchemaDeclaration => ({
+  format: "avro",
+  schema,
+  references: subjects.map((subject) => ({ name: subject, subject })),
+  file: null,
+});
+
+/**
+ * Creates a registry that treats every schema as compatible unless it starts with `bad`. It cannot check a schema that
+ * ends with `unchecked` in advance.
+ */
 function registry(versions: Record<string, string[]>) {
   const registered: string[] = [];
   const api = {
     subjects: () => Promise.resolve(Object.keys(versions)),
-    newest: (subject: string) => Promise.resolve(versions[subject]?.length),
-    versionOf: (subject: string, schema: string) => {
-      const at = versions[subject]?.indexOf(schema) ?? -1;
+    newestSchema: (subject: string) => Promise.resolve({ version: versions[subject]?.length, schemaType: "AVRO" }),
+    versionOf: (subject: string, request: SchemaRequest) => {
+      const at = versions[subject]?.indexOf(stored(request)) ?? -1;
       return Promise.resolve(at < 0 ? undefined : at + 1);
     },
-    fits: (_: string, schema: string) => Promise.resolve(!schema.startsWith("bad")),
-    register: (subject: string, schema: string) => {
-      registered.push(`${subject} ${schema}`);
-      (versions[subject] ??= []).push(schema);
+    canCheck: ({ schema }: SchemaRequest) => !schema.endsWith("unchecked"),
+    findObjection: (_: string, { schema }: SchemaRequest) =>
+      Promise.resolve(schema.startsWith("bad") ? { isIncompatible: true, reason: "" } : undefined),
+    register: (subject: string, request: SchemaRequest) => {
+      if (request.schema.startsWith("bad")) return Promise.reject(new Error("POST /subjects: 409 a field changed"));
+      registered.push(`${subject} ${stored(request)}`);
+      (versions[subject] ??= []).push(stored(request));
       return Promise.resolve(registered.length);
     },
   };
@@ -25,7 +42,7 @@ function registry(versions: Record<string, string[]>) {
 
 async function run(
   of: SchemaRegistryClient,
-  declared: Record<string, string>,
+  declared: DeclaredSchemas,
   options: Partial<ReconcileSchemasOptions> = {},
 ) {
   let text = "";
@@ -62,5 +79,49 @@ describe("reconciling schemas", () => {
     assert.equal((await run(api, { a: "1" }, { check: true })).code, 2);
     assert.deepEqual(registered, []);
     assert.equal((await run(api, { a: "by hand" }, { check: true, alone: false })).code, 0);
+  });
+
+  it("registers referenced subjects first, and new versions of all that refer to a changed subject", async () => {
+    const { api, registered } = registry({});
+    const declared = { a: referring("1", "b"), b: referring("1", "c"), c: "1", d: "1" };
+    await run(api, declared);
+    assert.deepEqual(registered.splice(0), ["c 1", "d 1", "b 1 c@1", "a 1 b@1"]);
+    assert.equal((await run(api, { ...declared, c: "2" }, { check: true })).code, 2);
+    await run(api, { ...declared, c: "2" });
+    assert.deepEqual(registered.splice(0), ["c 2", "b 1 c@2", "a 1 b@2"]);
+    assert.equal((await run(api, { ...declared, c: "2" }, { check: true })).code, 0);
+    await run(api, { ...declared, c: "2" });
+    assert.deepEqual(registered, []);
+  });
+
+  it("refers to the version of the declared schema, even if the subject has a newer version", async () => {
+    const { api, registered } = registry({ b: ["1", "by hand"] });
+    await run(api, { a: referring("1", "b"), b: "1" });
+    assert.deepEqual(registered, ["a 1 b@1"]);
+  });
+
+  it("leaves a referenced subject unchanged if a schema that refers to it is incompatible", async () => {
+    const { api, registered } = registry({ a: ["1 b@1"], b: ["1"] });
+    assert.equal((await run(api, { a: referring("bad", "b"), b: "2" })).code, 3);
+    assert.deepEqual(registered, []);
+  });
+
+  it("refuses another format", async () => {
+    const { api, registered } = registry({ a: ["1"] });
+    const { text } = await run(api, { b: "1", a: { ...referring("2"), format: "json" } });
+    assert.match(text, /^refused: a: the declared schema is JSON, but version 1 is AVRO/m);
+    assert.deepEqual(registered, []);
+  });
+
+  it("starts with a schema that cannot be checked, and backs up its references if it is refused", async () => {
+    const { api, registered } = registry({ a: ["1 b@1"], b: ["1"] });
+    let backups = 0;
+    const { code, text } = await run(
+      api,
+      { c: "1", b: "2", a: referring("bad unchecked", "b") },
+      { registered: () => Promise.resolve(void (backups += 1)) },
+    );
+    assert.match(text, /^refused: a: .*incompatible.*a field changed; already registered: b$/m);
+    assert.deepEqual([code, registered, backups], [3, ["b 2"], 1]);
   });
 });

@@ -125,6 +125,14 @@ describe("deploy: in a project's folder", () => {
       assert.deepEqual(files, { teamsFolder: "teams", schemas: ["schemas/a.avsc"] });
     });
 
+    it("may refer to Protobuf and JSON schema files, and contain Protobuf inline", () => {
+      const schemas = "{ a: { schema: a.proto }, b: b.schema.json, c: 'message C {}' }";
+      assert.deepEqual(check(`  kafka-platform:schemaRegistry: { schemas: ${schemas} }\n`).schemas, [
+        "a.proto",
+        "b.schema.json",
+      ]);
+    });
+
     for (const [more, path] of [
       ["  kafka-platform:kubernetes: { kubeconfig: teams/a.yaml }", "kafka-platform:kubernetes"],
       ["  kubernetes: { context: other }", "kubernetes"],
@@ -138,6 +146,8 @@ describe("deploy: in a project's folder", () => {
       ["  kafka-platform:schemaRegistry: { schemas: { a: ../a.avsc } }", "schemaRegistry.schemas.a"],
       ["  kafka-platform:schemaRegistry: { schemas: { a: /a.avsc } }", "schemaRegistry.schemas.a"],
       ["  kafka-platform:schemaRegistry: { schemas: { a: index.mjs } }", "schemaRegistry.schemas.a"],
+      ["  kafka-platform:schemaRegistry: { schemas: { a: { schema: /a.proto } } }", "schemaRegistry.schemas.a"],
+      ["  kafka-platform:schemaRegistry: { schemas: { a: package.json } }", "schemaRegistry.schemas.a"],
       ["  kafka-platform:preset: none", "preset"],
     ] as const) {
       it(`is rejected with ${more.trim()}`, () => {

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, truncateSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { loadSchemaText } from "../../../../../stacks/settings/files/schemaFiles.ts";
+import { loadSchema } from "../../../../../stacks/settings/files/schemaFiles.ts";
 import { readTextFile } from "../../../../../stacks/settings/files/textFile.ts";
 import { findTokenLimitProblem } from "../../../../../stacks/settings/files/tokenLimits.ts";
 import { readYamlFile } from "../../../../../stacks/settings/files/yamlFile.ts";
@@ -115,7 +115,7 @@ describe("a YAML file", () => {
   it("is rejected without being read if it is too large", () => {
     truncateSync(write(""), 3 * 1024 ** 3);
     assert.throws(() => readYamlFile(dir, "a.yaml"), /a file of 3072 MiB[^]*at most 16 MiB/);
-    assert.throws(() => loadSchemaText(join(dir, "a.yaml")), /as a schema[^]*at most 16 MiB/);
+    assert.throws(() => loadSchema(join(dir, "a.yaml")), /as a schema[^]*at most 16 MiB/);
   });
 
   itOnLinux("may be a pipe, which is read up to the size limit", () => {
@@ -128,7 +128,7 @@ describe("a YAML file", () => {
 
   it("must be a regular file if it belongs to the project", () => {
     assert.throws(() => readYamlFile(dir, "/dev/null"), /a pipe or a device/);
-    assert.throws(() => loadSchemaText("/dev/null"), /a pipe or a device/);
+    assert.throws(() => loadSchema("/dev/null"), /a pipe or a device/);
     assert.equal(readTextFile(dir).unreadable?.found, "a folder");
   });
 

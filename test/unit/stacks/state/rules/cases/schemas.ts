@@ -21,10 +21,41 @@ const ID: Field = { name: "id", type: "string" };
 const amount = (type: string): Field => ({ name: "amount", type });
 const within = (...fields: Field[]): Field => ({ name: "price", type: record("Price", fields) });
 const state = (...symbols: string[]): Field => ({ name: "state", type: { type: "enum", name: "State", symbols } });
+/** Declares an order whose price is in one of two subjects with different versions of the same type. */
+const pricedBy = (subject: string): SettingsInput =>
+  order([], {
+    schemas: {
+      "orders-value": {
+        schema: record("Order", [{ name: "price", type: "Price" }]),
+        references: [{ name: "Price", subject }],
+      },
+      old: record("Price", [ID]),
+      required: record("Price", [ID, amount("long")]),
+      optional: record("Price", [ID, { ...amount("long"), default: 0 }]),
+    },
+  });
 const AT = "schemaRegistry.schemas.orders-value";
 
 export const SCHEMAS: ChangeCases = {
+  "schema-format-changed": [
+    {
+      what: "a subject that changes from Avro to Protobuf",
+      from: order([ID]),
+      bad: order([], { schemas: { "orders-value": 'syntax = "proto3"; message Order {}' } }),
+      good: order([], { schemas: { "orders.v2-value": 'syntax = "proto3"; message Order {}' } }),
+      at: AT,
+      says: "Protobuf, but the deployed version is Avro",
+    },
+  ],
   "schema-incompatible": [
+    {
+      what: "a reference to a type that cannot read the previous type",
+      from: pricedBy("old"),
+      bad: pricedBy("required"),
+      good: pricedBy("optional"),
+      at: AT,
+      says: "field price.amount is new and has no default",
+    },
     {
       what: "a new field without a default, and gives the field's name",
       rows: "R-SR-03",

@@ -1,0 +1,200 @@
+/** Parses Protobuf schemas, and resolves their imports and types as `protoc` would. */
+
+import { createRequire } from "node:module";
+import type * as protobufjs from "protobufjs";
+import { getErrorMessage } from "../../../kafka/values/messageText.ts";
+import { InvalidSchemaError, lineAt } from "./declaration.ts";
+
+const require = createRequire(import.meta.url);
+/** Loads the library lazily, because most stacks have no Protobuf schema. */
+export const loadProtobuf = (): typeof protobufjs => require("protobufjs") as typeof protobufjs;
+/** Returns the definitions of a file in `google/protobuf`, if the library has them. */
+export function loadWellKnownFile(path: string): protobufjs.INamespace | undefined {
+  const [, name] = /^google\/protobuf\/(api|descriptor|source_context|type)\.proto$/.exec(path) ?? [];
+  if (name !== undefined) return require(`protobufjs/google/protobuf/${name}.json`) as protobufjs.INamespace;
+  return path.startsWith("google/protobuf/") ? (loadProtobuf().common.get(path) ?? undefined) : undefined;
+}
+
+export interface ProtobufSymbol {
+  /** The full name with a leading dot. */
+  readonly name: string;
+  readonly isEnum: boolean;
+}
+type Symbols = ReadonlyMap<string, ProtobufSymbol>;
+
+export interface ProtobufFile {
+  /** `proto2`, `proto3` or an edition such as `2023`. */
+  readonly syntax: string;
+  readonly package: string | undefined;
+  readonly imports: readonly { readonly path: string; readonly isPublic: boolean }[];
+  /** The top-level definitions, in the order of the text. */
+  readonly definitions: readonly protobufjs.ReflectionObject[];
+  /** The type of each field that is not a scalar. */
+  readonly fieldTypes: ReadonlyMap<protobufjs.Field, ProtobufSymbol>;
+  /** The types that a file can use if it imports this file. */
+  readonly exported: Symbols;
+}
+
+/** The files outside `google/protobuf` that the registries and their clients include, with their types. */
+const COMMON_TYPES: Readonly<Record<string, readonly string[]>> = {
+  "confluent/meta.proto": ["Meta"],
+  "confluent/type/decimal.proto": ["Decimal"],
+  "google/type/calendar_period.proto": ["CalendarPeriod"],
+  "google/type/color.proto": ["Color"],
+  "google/type/date.proto": ["Date"],
+  "google/type/datetime.proto": ["DateTime", "TimeZone"],
+  "google/type/dayofweek.proto": ["DayOfWeek"],
+  "google/type/decimal.proto": ["Decimal"],
+  "google/type/expr.proto": ["Expr"],
+  "google/type/fraction.proto": ["Fraction"],
+  "google/type/interval.proto": ["Interval"],
+  "google/type/latlng.proto": ["LatLng"],
+  "google/type/money.proto": ["Money"],
+  "google/type/month.proto": ["Month"],
+  "google/type/phone_number.proto": ["PhoneNumber"],
+  "google/type/postal_address.proto": ["PostalAddress"],
+  "google/type/quaternion.proto": ["Quaternion"],
+  "google/type/timeofday.proto": ["TimeOfDay"],
+};
+const COMMON_ENUMS = new Set(["CalendarPeriod", "DayOfWeek", "Month"]);
+
+const MAX_FIELD_NUMBER = 2 ** 29 - 1;
+const isValidFieldNumber = (id: number): boolean => id >= 1 && id <= MAX_FIELD_NUMBER && (id < 19_000 || id > 19_999);
+
+function* descendants(parent: protobufjs.ReflectionObject): Generator<protobufjs.ReflectionObject> {
+  const { Namespace, Type } = loadProtobuf();
+  if (parent instanceof Type) yield* parent.fieldsArray;
+  for (const child of parent instanceof Namespace ? parent.nestedArray : []) {
+    yield child;
+    yield* descendants(child);
+  }
+}
+
+function definedSymbols(root: protobufjs.ReflectionObject): ProtobufSymbol[] {
+  const { Type, Enum } = loadProtobuf();
+  return [...descendants(root)]
+    .filter((item) => item instanceof Type || item instanceof Enum)
+    .map((item) => ({ name: item.fullName, isEnum: item instanceof Enum }));
+}
+
+/** Returns the types of a file that needs no reference, or undefined for any other file. */
+function builtInSymbols(path: string): ProtobufSymbol[] | undefined {
+  const definitions = loadWellKnownFile(path);
+  if (definitions) return definedSymbols(new (loadProtobuf().Root)().addJSON(definitions.nested ?? {}));
+  if (!Object.hasOwn(COMMON_TYPES, path)) return undefined;
+  const scope = path.split("/").slice(0, -1).join(".");
+  return COMMON_TYPES[path]?.map((name) => ({ name: `.${scope}.${name}`, isEnum: COMMON_ENUMS.has(name) }));
+}
+
+/** Looks for a type from the innermost scope outwards. The library's own lookup also finds types that are out of scope. */
+function findSymbol(symbols: Symbols, scope: string, type: string): ProtobufSymbol | undefined {
+  if (type.startsWith(".")) return symbols.get(type);
+  for (let outer = scope; ; outer = outer.slice(0, outer.lastIndexOf("."))) {
+    const symbol = symbols.get(`${outer}.${type}`);
+    if (symbol !== undefined || outer === "") return symbol;
+  }
+}
+
+/** Replaces comments with spaces, so that a search finds only code, at its original position. */
+const blankComments = (text: string): string =>
+  text.replaceAll(/"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/.*|\/\*[\s\S]*?\*\//g, (token) =>
+    token.startsWith("/") ? token.replaceAll(/./g, " ") : token,
+  );
+
+function parseText(text: string): protobufjs.IParserResult {
+  try {
+    return loadProtobuf().parse(text, { keepCase: true });
+  } catch (error) {
+    // The library throws a TypeError if the text ends inside a field.
+    const message = error instanceof TypeError ? "illegal token 'null'" : getErrorMessage(error);
+    const [, why = message, line] = /^(.*) \(line (\d+)\)$/s.exec(message) ?? [];
+    if (why.includes("'null'"))
+      throw new InvalidSchemaError({
+        at: `line ${lineAt(text, text.trimEnd().length)}`,
+        why: "the schema ends in the middle of a definition",
+        remedy: "add the missing ; or }",
+      });
+    throw new InvalidSchemaError({ at: line === undefined ? undefined : `line ${line}`, why });
+  }
+}
+
+/**
+ * @param references the files that the schema may import, by path
+ * @throws InvalidSchemaError
+ */
+export function parseProtobufSchema(text: string, references: ReadonlyMap<string, ProtobufFile>): ProtobufFile {
+  const { Enum, Field, Namespace, types } = loadProtobuf();
+  const { root, package: packageName, imports: paths = [], weakImports = [] } = parseText(text);
+  const code = blankComments(text);
+  // The library keeps no positions, so the text is searched for the name.
+  const lineOf = (...words: readonly string[]): string | undefined => {
+    const escaped = words.map((word) => word.replaceAll(/\W/g, "\\$&")).join("[\\s>]*");
+    const offset = code.search(new RegExp(`(?<!\\w)${escaped}(?!\\w)`));
+    return offset < 0 ? undefined : `line ${lineAt(text, offset)}`;
+  };
+  const syntax = /\b(?:syntax|edition)\s*=\s*["'](\w+)["']/.exec(code)?.[1] ?? "proto2";
+  if (!/^(?:proto[23]|\d{4})$/.test(syntax))
+    throw new InvalidSchemaError({
+      at: lineOf(syntax),
+      why: `unknown syntax ${syntax}`,
+      remedy: "use proto3 or proto2",
+    });
+  const publicPaths = new Set([...code.matchAll(/\bimport\s+public\s*["']([^"']*)/g)].map(([, path]) => path));
+  const imports = [...paths, ...weakImports].map((path) => ({ path, isPublic: publicPaths.has(path) }));
+
+  const own = definedSymbols(root);
+  const visible = new Map(own.map((symbol) => [symbol.name, symbol]));
+  const exported = new Map(visible);
+  for (const { path, isPublic } of imports) {
+    const symbols = references.get(path)?.exported.values() ?? builtInSymbols(path);
+    if (symbols === undefined)
+      throw new InvalidSchemaError({
+        at: lineOf(path),
+        why: `the import "${path}" has no reference`,
+        unresolved: path,
+      });
+    for (const symbol of symbols) {
+      // The library's copies of the well-known files overlap.
+      if (references.has(path) && (visible.get(symbol.name) ?? symbol) !== symbol)
+        throw new InvalidSchemaError({
+          at: lineOf(path),
+          why: `${symbol.name.slice(1)} is defined twice, once in "${path}"`,
+          remedy: "remove or rename one of the definitions",
+        });
+      visible.set(symbol.name, symbol);
+      if (isPublic) exported.set(symbol.name, symbol);
+    }
+  }
+
+  const fieldTypes = new Map<protobufjs.Field, ProtobufSymbol>();
+  for (const item of descendants(root)) {
+    if (item instanceof Enum && syntax === "proto3" && Object.values(item.values)[0] !== 0)
+      throw new InvalidSchemaError({
+        at: lineOf("enum", item.name),
+        why: `the first value of the enum ${item.name} is not 0, which proto3 requires`,
+        remedy: `start the enum with ${item.name.toUpperCase()}_UNSPECIFIED = 0;`,
+      });
+    if (!(item instanceof Field)) continue;
+    if (!isValidFieldNumber(item.id))
+      throw new InvalidSchemaError({
+        at: lineOf(item.type, item.name),
+        why: `the field ${item.name} has the number ${item.id}`,
+        remedy: `use a number from 1 to ${MAX_FIELD_NUMBER}, but not from 19000 to 19999`,
+      });
+    if (Object.hasOwn(types.basic, item.type)) continue;
+    const symbol = findSymbol(visible, item.parent?.fullName ?? "", item.type);
+    if (symbol === undefined)
+      throw new InvalidSchemaError({
+        at: lineOf(item.type, item.name),
+        why: `the type ${item.type} of the field ${item.name} is not defined in the schema or in its imports`,
+        remedy: "correct the type's name, or import the file that defines it",
+      });
+    fieldTypes.set(item, symbol);
+  }
+
+  const scope = packageName === undefined ? root : root.lookup(`.${packageName}`);
+  const definitions = scope instanceof Namespace ? scope.nestedArray : [];
+  if (definitions.length === 0 && imports.length === 0)
+    throw new InvalidSchemaError({ why: "the schema defines nothing", remedy: "define a message" });
+  return { syntax, package: packageName, imports, definitions, fieldTypes, exported };
+}
