@@ -6,6 +6,7 @@
 import type { TokenAuthSettings } from "../kafka/security/tokens.ts";
 import type { TopicSettings } from "../kafka/topicSettings.ts";
 import type { ParsedSettings, ResolvedSections } from "./schema.ts";
+import type { SchemaRegistrySettings } from "./schemaRegistry/settings.ts";
 import type { JsonObject } from "./shared/settings/path.ts";
 import type { DeepReadonly } from "./shared/settings/section.ts";
 import type { ResolvedTeamsSettings } from "./teams/resolve.ts";
@@ -24,6 +25,7 @@ interface CrossSectionSettings {
     ParsedSettings["kafka"],
     "version" | "metadataVersion" | "image" | "heap" | "replicationFactor" | "minInSyncReplicas"
   >;
+  schemaRegistry: SchemaRegistrySettings;
   security: Omit<ParsedSettings["security"], "tokens"> & { tokens?: TokenAuthSettings };
   topics: Omit<ParsedSettings["topics"], "items"> & { items: readonly TopicSettings[] };
   /** `anonymous` exists exactly if the stack has a listener without authentication. */

@@ -17,7 +17,7 @@ import { defaultHeapSize } from "../../kafka/sizing.ts";
 import { defaultMinInSyncReplicas, resolveTopicSettings } from "../../kafka/topicSettings.ts";
 import { parseQuantityBytes } from "../../kafka/values/units.ts";
 import { defaultKafkaImage, defaultKafkaVersion, findKafkaVersionInfo } from "../../kafka/versions.ts";
-import { loadSchemaText } from "./files/schemaFiles.ts";
+import { loadSchemas } from "./files/schemaFiles.ts";
 
 /**
  * Returns the settings in the form that the program uses.
@@ -39,7 +39,7 @@ export function resolveSettings(parsed: ParsedSettings, declared: TeamDeclaratio
       namespaces: { ...Object.fromEntries(teamNamespaces.map((name) => [name, {}])), ...clients.namespaces },
     },
     kafka,
-    schemaRegistry: { ...others.schemaRegistry, schemas: resolveSchemas(parsed.schemaRegistry.schemas) },
+    schemaRegistry: { ...others.schemaRegistry, schemas: loadSchemas(parsed.schemaRegistry.schemas) },
     security: resolveSecurity(parsed, security),
     topics: { ...topics, items: resolveTopics(parsed, kafka) },
     users: {
@@ -65,9 +65,6 @@ function resolveSecurity(
     tokens: { ...(client ? { client: { ...client, audience } } : {}), ...(external ? { external } : {}) },
   };
 }
-
-const resolveSchemas = (schemas: Readonly<Record<string, string>>): Record<string, string> =>
-  Object.fromEntries(Object.entries(schemas).map(([subject, schemaOrPath]) => [subject, loadSchemaText(schemaOrPath)]));
 
 /**
  * The broker property that limits how far in the future a record's timestamp may be. Since Kafka 4.0 the default is one

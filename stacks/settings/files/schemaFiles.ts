@@ -82,6 +82,3 @@ function readSchemaFile(path: string): string {
   const message = `${path} cannot be read as a schema.`;
   throw new SettingsError([{ rule: "invalid-value", severity: "error", message, path, found, expected, remedy }]);
 }
-
-/** The name under which resolve.ts imports the function. */
-export const loadSchemaText = loadSchema;
