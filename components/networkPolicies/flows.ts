@@ -88,7 +88,7 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     to: "kafka",
     ports: ["external"],
     policy: "kafka-external-access",
-    why: "External clients write and read records through load balancers, node ports or a gateway.",
+    why: "External clients write and read records through load balancers, node ports, a gateway or Routes.",
   },
   {
     from: ["kafka-exporter"],
