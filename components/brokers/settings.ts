@@ -19,6 +19,7 @@ import {
   durationSchema,
   heapSizeSchema,
   imageSchema,
+  labelsSchema,
   nodeStorageSchema,
   propertyMapSchema,
   quantitySchema,
@@ -26,6 +27,7 @@ import {
   retentionBytesSchema,
   retentionSchema,
   serverTimeoutSchema,
+  tolerationsSchema,
   unprivilegedPortSchema,
   zoneNameSchema,
 } from "../shared/settings/values.ts";
@@ -251,6 +253,14 @@ const controllers = z.strictObject({
   }),
   resources: resourcesSchema.meta({ description: "CPU and memory of each dedicated controller" }),
   storage: nodeStorageSchema,
+  nodeSelector: labelsSchema.optional().meta({
+    description:
+      "Labels that a Kubernetes node must have to run a dedicated controller. They replace the default instead of adding to it. Default: `scheduling.nodeSelector`",
+  }),
+  tolerations: tolerationsSchema.optional().meta({
+    description:
+      "Tolerations of the dedicated controllers. They replace the default instead of adding to it. Default: `scheduling.tolerations`",
+  }),
 });
 
 export const controllersSettings = defineSettingsSection({

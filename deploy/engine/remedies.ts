@@ -113,7 +113,7 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /exceeded quota(?!: [^,\s]+, requested: (?:count\/)?services)/,
-    "The namespace's quota is used up. Raise namespace.quota, or lower kafka.replicas, kafka.resources or kafka.storage.",
+    "The namespace's quota is used up. Raise namespace.quota, or lower kafka.replicas, kafka.resources or kafka.storage, or the same settings of a pool.",
   ],
   [
     /Insufficient (memory|cpu)/,
@@ -134,7 +134,8 @@ const REMEDIES: readonly (readonly [RegExp, string])[] = [
     // If some nodes fail for another reason, the selector has matched them, and that reason is the cause.
     /available: (?=.*node affinity\/selector)(?:\d+ node\(s\) (?:didn't match Pod's node affinity\/selector|had untolerated taint(?:\(s\)| \{[^}]*\}))(?:, )?)+\./,
     "No Kubernetes node that the pod tolerates has the labels that it selects. Compare `kubectl get nodes --show-labels` with the node " +
-      "selector and tolerations in scheduling. For a broker in a pool, also check the pool's zone, nodeSelector and tolerations.",
+      "selector and tolerations in scheduling. For a broker in a pool, also check the pool's zone, nodeSelector and tolerations. " +
+      "Controllers can have their own in controllers.",
   ],
   [
     // The scheduler appends "(missing required label)" for nodes without a zone, which the next remedy covers.

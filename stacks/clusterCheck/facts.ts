@@ -12,6 +12,8 @@ export interface StorageClassFacts {
   readonly provisioner: string;
   readonly isDefault: boolean;
   readonly bindsImmediately: boolean;
+  /** The zones to which `allowedTopologies` restricts the volumes, if it does. */
+  readonly allowedZones?: readonly string[];
 }
 
 export interface StorageFacts {
@@ -121,7 +123,7 @@ export interface ClusterFacts {
   readonly claimAdmission?: ClaimAdmissionFacts | undefined;
   /** The node ports of the Services in other namespaces. */
   readonly otherNodePorts?: readonly NodePortFacts[] | undefined;
-  /** The Kubernetes nodes that have the labels which `scheduling.nodeSelector` and the selectors of all pools share. */
+  /** The Kubernetes nodes that have the labels which the selectors of all brokers, controllers and ZooKeeper members share. */
   readonly nodes?: readonly NodeFacts[] | undefined;
   readonly routes?: RouteFacts | undefined;
   readonly permissions?: PermissionFacts | undefined;

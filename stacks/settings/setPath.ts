@@ -33,6 +33,7 @@ const FREE_FORM_MAPS: readonly { readonly path: readonly string[]; readonly entr
   { path: ["clients", "namespaces"], entries: true },
   { path: ["clients", "namespaces", "*", "labels"], entries: false },
   { path: ["clients", "namespaces", "*", "env"], entries: false },
+  { path: ["controllers", "nodeSelector"], entries: false },
   { path: ["scheduling", "nodeSelector"], entries: false },
   { path: ["kafka", "pools", "*", "nodeSelector"], entries: false },
 ];

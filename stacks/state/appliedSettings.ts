@@ -181,7 +181,7 @@ function valueBeforeIntroduction(path: readonly string[]): object | string | und
  * Whether a path that is missing from the stored values must stay missing. This applies to:
  * - the `kubernetes` section, which is never stored
  * - topics, because a missing topic was not declared, and a declared topic is stored whole
- * - additional listeners and broker pools, because none of their keys has a default
+ * - additional listeners, broker pools and the controllers' placement, because none of their keys has a default
  * - a user's `team`, because a user from the stack file must not silently become a team's user
  */
 const isNeverNew = ([first, second, , fourth, ...below]: readonly string[]): boolean =>
@@ -189,6 +189,7 @@ const isNeverNew = ([first, second, , fourth, ...below]: readonly string[]): boo
   (first === "topics" && second === "items") ||
   (first === "listeners" && second === "additional") ||
   (first === "kafka" && second === "pools") ||
+  (first === "controllers" && (second === "nodeSelector" || second === "tolerations")) ||
   (first === "users" && fourth === "team" && below.length === 0);
 
 /**

@@ -115,6 +115,13 @@ export const CLUSTER_RULES = [
       "The namespace's ResourceQuotas must have room for all new and expanded PersistentVolumeClaims together. Otherwise some pods cannot be created, or some volumes cannot grow.",
   },
   {
+    id: "storage-class-zones",
+    severity: "error",
+    overridable: true,
+    summary:
+      "The `allowedTopologies` of a StorageClass must include the zones that its pods require. If the pods can start but cannot spread over zones, this is only a warning.",
+  },
+  {
     id: "storage-class-immediate",
     severity: "warning",
     overridable: true,
@@ -147,6 +154,13 @@ export const CLUSTER_RULES = [
     overridable: true,
     summary:
       "The cluster should have a Kubernetes node that matches a pool's zone, node selector and tolerations, and that has room for a broker.",
+  },
+  {
+    id: "controllers-without-nodes",
+    severity: "warning",
+    overridable: true,
+    summary:
+      "If the controllers have their own node selector or tolerations, the cluster should have a Kubernetes node that matches them and has room for a controller.",
   },
   {
     id: "host-spread-ignored",

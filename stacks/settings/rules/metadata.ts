@@ -41,9 +41,10 @@ const TOLERATION_CHECKS: readonly {
   },
 ];
 
-const listTolerations = ({ scheduling, kafka }: Settings): { path: string; toleration: Toleration }[] =>
+const listTolerations = ({ scheduling, controllers, kafka }: Settings): { path: string; toleration: Toleration }[] =>
   [
     { section: "scheduling", tolerations: scheduling.tolerations },
+    { section: "controllers", tolerations: controllers.tolerations },
     ...Object.entries(kafka.pools ?? {}).map(([name, { tolerations }]) => ({
       section: `kafka.pools.${name}`,
       tolerations,
@@ -53,6 +54,7 @@ const listTolerations = ({ scheduling, kafka }: Settings): { path: string; toler
   );
 
 function labelMaps({
+  controllers,
   kafka,
   labels,
   scheduling,
@@ -64,6 +66,7 @@ function labelMaps({
   return [
     { path: ["labels"], map: labels },
     { path: ["scheduling", "nodeSelector"], map: scheduling.nodeSelector },
+    { path: ["controllers", "nodeSelector"], map: controllers.nodeSelector ?? {} },
     ...Object.entries(kafka.pools ?? {}).flatMap(([name, { nodeSelector = {}, zone }]) => [
       { path: ["kafka", "pools", name, "nodeSelector"], map: nodeSelector },
       // The zone becomes a value of the pods' node selector.
