@@ -55,7 +55,7 @@ const KIND_BY_KEY = new Map(
 export const annotationIdentityKind = (key: string): IdentityKind | undefined => KIND_BY_KEY.get(key);
 
 const LOAD_BALANCER_KEY =
-  /^(?:service\.beta\.kubernetes\.io\/|networking\.gke\.io\/load-balancer-|cloud\.google\.com\/(?:l4-rbs|load-balancer-)|load-balancer\.hetzner\.cloud\/|metallb\.|lbipam\.cilium\.io\/|io\.cilium\/lb-ipam-|kube-vip\.io\/)/;
+  /^(?:service\.beta\.kubernetes\.io\/|networking\.gke\.io\/load-balancer-|cloud\.google\.com\/(?:l4-rbs|load-balancer-)|load-balancer\.hetzner\.cloud\/|loadbalancer\.openstack\.org\/|metallb\.|lbipam\.cilium\.io\/|io\.cilium\/lb-ipam-|kube-vip\.io\/)/;
 
 /** Returns whether only a load balancer provider reads the annotation. */
 export const isLoadBalancerAnnotation = (key: string): boolean => LOAD_BALANCER_KEY.test(key);
@@ -70,6 +70,9 @@ const PROXY_PROTOCOL_VALUES = new Map([
   [`${AZURE}pls-proxy-protocol`, /^true$/i],
   [`${DIGITALOCEAN}enable-proxy-protocol`, /^true$/i],
   [`${HETZNER}uses-proxyprotocol`, /^true$/i],
+  ["service.beta.kubernetes.io/linode-loadbalancer-default-proxy-protocol", /^v[12]$/i],
+  ["service.beta.kubernetes.io/scw-loadbalancer-proxy-protocol-v1", /^(?:true|\*)$/i],
+  ["service.beta.kubernetes.io/scw-loadbalancer-proxy-protocol-v2", /^(?:true|\*)$/i],
 ]);
 
 export const enablesProxyProtocol = (key: string, value: string): boolean =>

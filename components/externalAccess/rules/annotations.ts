@@ -1,7 +1,7 @@
 /** Rules for the annotations of the external Services and routes. */
 
 import { listBrokerIds } from "../../../kafka/brokers/ids.ts";
-import { ALWAYS_WARNING, findDuplicateGroups, type SettingsRule } from "../../rule.ts";
+import { ALWAYS_ERROR, ALWAYS_WARNING, findDuplicateGroups, type SettingsRule } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import { listenerSettingPath } from "../../shared/settings/listenerPath.ts";
 import { formatSettingPath, getAtPath } from "../../shared/settings/path.ts";
@@ -20,6 +20,7 @@ import { extraEntryFindings, missingEntryFindings } from "./brokerAnnotations.ts
 import { findRepeatsAcrossListeners, firstPerPath, forEachExternalListener, setTextRemedy } from "./helpers.ts";
 import { correctPlaceholders, findForeignPlaceholder } from "./placeholders.ts";
 import { describeService, listServiceAnnotations, type ServiceAnnotation } from "./serviceAnnotations.ts";
+import { tlsTerminationFindings } from "./tlsTermination.ts";
 
 const AWS_NAME = { key: `${AWS_ANNOTATION_PREFIX}name`, maxLength: 32 };
 const AWS_NAME_PATTERN = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/i;
@@ -216,6 +217,14 @@ export const EXTERNAL_ANNOTATION_RULES: readonly SettingsRule[] = [
     summary:
       "Load balancers should not use the PROXY protocol, because Kafka closes connections that start with its header.",
     check: forEachExternalListener(proxyProtocolFindings),
+  },
+  {
+    id: "external-tls-ended",
+    severity: ALWAYS_ERROR,
+    overridable: true,
+    summary:
+      "A load balancer must not end the TLS of a listener, unless it encrypts again towards the brokers and the listener needs no client certificates.",
+    check: forEachExternalListener(tlsTerminationFindings),
   },
   {
     id: "external-broker-annotations",

@@ -9,7 +9,18 @@ const outside = (input: NonNullable<SettingsInput["externalAccess"]>): SettingsI
   externalAccess: { enabled: true, hostTemplate: "b{id}.corp.test", certificate: { issuer: company }, ...input },
 });
 
+const AWS = "service.beta.kubernetes.io/aws-load-balancer-";
+
 export const CERTIFICATES: CasesByRule = {
+  "external-tls-ended": [
+    {
+      what: "a load balancer that ends TLS, unless it encrypts again",
+      bad: outside({ annotations: { [`${AWS}ssl-cert`]: "arn:aws:acm:1" } }),
+      good: outside({ annotations: { [`${AWS}ssl-cert`]: "arn:aws:acm:1", [`${AWS}backend-protocol`]: "ssl" } }),
+      at: `externalAccess.annotations["${AWS}ssl-cert"]`,
+      says: `or add ${AWS}backend-protocol: ssl`,
+    },
+  ],
   "certificate-times": [
     {
       what: "a certificate that is valid for only 30 minutes",
