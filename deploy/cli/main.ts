@@ -6,6 +6,7 @@ import { bindInput } from "./bind.ts";
 import { colorsFor } from "./colors.ts";
 import { isGroup, UsageError } from "./definition.ts";
 import { EXIT_CODE_EXCEPTIONS, EXIT_CODE_ROWS, EXIT_CODES } from "./exitCodes.ts";
+import { checkOptionEffects } from "./ineffectiveOptions.ts";
 import { createProgram } from "./program.ts";
 import { isReleasedForm, type ScannedCommandLine, scanCommandLine } from "./scan.ts";
 import { assertNoSwallowedOptions } from "./swallowedOptions.ts";
@@ -31,6 +32,7 @@ async function dispatch(words: readonly string[], scanned: ScannedCommandLine, s
   const { path, node } = scanned;
   const program = createProgram(async (definition, operands, options) => {
     const input = bindInput(definition, scanned, operands, options);
+    for (const warning of checkOptionEffects(definition, scanned, input)) process.stderr.write(`warning: ${warning}\n`);
     await (await definition.load())(input as never);
   });
   const next = words[path.length];

@@ -18,6 +18,8 @@ export interface ScannedCommandLine extends CommandWords {
   /** The names that lead to the command, such as `backup` and `list`. */
   readonly path: readonly string[];
   readonly node: CommandNode;
+  /** The values of each option that has any, in the order in which they were typed. */
+  readonly values: ReadonlyMap<string, readonly string[]>;
   /** The last word, if it is an option whose value is missing. */
   readonly pendingOption: Option | undefined;
 }
@@ -44,10 +46,15 @@ export function scanCommandLine(words: readonly string[]): ScannedCommandLine {
   const known = isGroup(node) ? [] : optionsOf(node);
   const operands: string[] = [];
   const options = new Set<string>();
+  const values = new Map<string, string[]>();
+  const addValue = ({ long = "" }: Option, value: string): void => {
+    values.set(long, [...(values.get(long) ?? []), value]);
+  };
   let pendingOption: Option | undefined;
   const rest = words.slice(path.length);
   for (const [index, word] of rest.entries()) {
     if (pendingOption !== undefined) {
+      addValue(pendingOption, word);
       pendingOption = undefined;
     } else if (word === "--") {
       operands.push(...rest.slice(index + 1));
@@ -56,11 +63,12 @@ export function scanCommandLine(words: readonly string[]): ScannedCommandLine {
       const { option, hasValue } = findOption(known, word);
       options.add(option?.long ?? word);
       if (option?.required && !hasValue) pendingOption = option;
+      else if (option?.required) addValue(option, word.replace(/^--[^=]*=|^-./, ""));
     } else {
       operands.push(word);
     }
   }
-  return { path, node, operands, options, pendingOption };
+  return { path, node, operands, options, values, pendingOption };
 }
 
 /** Returns whether an earlier release offered the command in the form in which it was typed. */

@@ -1,16 +1,19 @@
 /** Implements `check` and `explain`, which validate the settings or show where each value comes from. */
 import type { Settings } from "../../components/settings.ts";
+import { formatSettingPath, parseSettingPath } from "../../components/shared/settings/path.ts";
 import { alignTableRows, pluralize } from "../../kafka/values/messageText.ts";
+import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
 import { formatBytes } from "../../kafka/values/units.ts";
 import { stackImages } from "../../stacks/images.ts";
 import { stackResourceDemand } from "../../stacks/resourceDemand.ts";
 import { explainSettings, formatExplainedSettings } from "../../stacks/settings/explain.ts";
 import { SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
+import { isSettingPath, settingKeysAt } from "../../stacks/settings/schemaKeys.ts";
 import { LATEST_POD_DEFAULTS, podDefaultsOverride } from "../../stacks/state/automaticSettings.ts";
 import { colorsFor } from "../cli/colors.ts";
 import type { CommandInput } from "../cli/definition.ts";
 import type { LoadedStackSettings, SettingChooser } from "../stackSettings.ts";
-import { type OutputFlags, printResult } from "./output.ts";
+import { type OutputFlags, printResult, printStderr } from "./output.ts";
 import { exitCodeForProblems, formatProblemsFor } from "./problems.ts";
 import { loadSettingsFromFlags, type SettingsFlags } from "./settingsFlags.ts";
 
@@ -42,7 +45,16 @@ export function runExplain(input: ConfigInput & { readonly setting?: string }): 
   const loaded = loadOrReport(input);
   if (loaded === undefined) return;
   const explanations = explainSettings(loaded, input.setting ?? "");
+  if (explanations.length === 0) printStderr(describeMissingSetting(input.setting ?? ""));
   printResult(explanations, formatExplainedSettings(explanations), input);
+}
+
+function describeMissingSetting(setting: string): string {
+  const path = parseSettingPath(setting);
+  if (isSettingPath(path)) return `${setting} has no value in this stack.`;
+  const [guess] = suggestSimilarWords(path.at(-1) ?? "", settingKeysAt(path.slice(0, -1)));
+  const advice = guess === undefined ? "" : ` Did you mean ${formatSettingPath(path.with(-1, guess))}?`;
+  return `warning: ${setting} is not a known setting.${advice}`;
 }
 
 function formatReport(problems: readonly SettingsProblem[]): string[] {

@@ -221,6 +221,7 @@ export function runInit(input: InitInput): void {
   ];
   const checksWorkflows = input.workflows === undefined && !isCheckout && isNewStack;
   const notes = [
+    ...(!isNewStack && preset !== "none" ? ["--preset had no effect, because the stack file exists."] : []),
     ...(!isNewStack && input.environment ? ["--environment had no effect, because the stack file exists."] : []),
     ...(!isNewStack && input.context ? ["--context had no effect, because the stack file exists."] : []),
     ...(workflows ? describeWrittenWorkflows(workflows, stack) : []),

@@ -4,7 +4,11 @@ import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import type { Settings } from "../../components/settings.ts";
 import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
-import { LATEST_POD_DEFAULTS } from "../../stacks/state/automaticSettings.ts";
+import {
+  chooseAutomaticSettings,
+  inheritedStorageClasses,
+  LATEST_POD_DEFAULTS,
+} from "../../stacks/state/automaticSettings.ts";
 import { lacksClusterId } from "../render/clusterId.ts";
 import { filesToApplyAfterStart, writeManifests } from "../render/folder.ts";
 import { type OutputFlags, printResult, printStderr } from "./output.ts";
@@ -17,8 +21,9 @@ interface RenderInput extends SettingsFlags, OutputFlags {
 }
 
 export async function runRender(input: RenderInput): Promise<void> {
-  const { out, clusterId } = input;
+  const { out } = input;
   const { settings, warnings } = loadSettingsFromFlags(input);
+  const clusterId = input.clusterId ?? settings.coordination.clusterId;
   if (warnings.length > 0) printStderr(formatProblemsFor(process.stderr, warnings));
   const title = `The ${settings.preset} platform, ${settings.environment}; written by \`kafka-platform render\`.`;
   // The import is lazy because it loads the Pulumi SDK, and invalid settings should be reported without that delay.
@@ -62,10 +67,13 @@ function canUseDynamicQuorum({ coordination, kafka }: Settings): boolean {
 }
 
 /** Returns the unset settings that a first deployment would choose, as assignments. */
-function firstDeploymentChoices({ podDefaults, rackAwareness, namespace }: Settings): string[] {
+function firstDeploymentChoices(settings: Settings): string[] {
+  const { podDefaults, rackAwareness, namespace } = settings;
+  const classes = inheritedStorageClasses(settings, chooseAutomaticSettings(settings, { isRendered: true }));
   return [
     ...(podDefaults === null ? [`podDefaults=${LATEST_POD_DEFAULTS}`] : []),
     ...(rackAwareness.enabled && rackAwareness.strict === null ? ["rackAwareness.strict=true"] : []),
+    ...Object.entries(classes).map(([path, className]) => `${path}=${className}`),
     ...(namespace.podUser === null
       ? ["namespace.podUser=assigned on OpenShift or namespace.podUser=1000 elsewhere"]
       : []),

@@ -5,6 +5,7 @@ import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { parsePulumiJson } from "../../stacks/settings/files/engineValue.ts";
 import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
 import { loadSettings, SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
+import { UsageError } from "../cli/definition.ts";
 import {
   addChosenSettings,
   currentIsoDate,
@@ -13,6 +14,7 @@ import {
   type SettingChooser,
   type StackSettingsSource,
 } from "../stackSettings.ts";
+import { printStderr } from "./output.ts";
 
 export interface SettingsFlags {
   readonly stack?: string;
@@ -32,12 +34,25 @@ export function loadSettingsFromFlags(
   choose?: SettingChooser,
 ): LoadedStackSettings {
   const set = parseSetOverrides(pairs);
-  if (stack !== undefined) return loadSettingsByNameOrPath(stack, { dir, set, choose, isNew: true });
+  if (stack !== undefined) {
+    const loaded = loadSettingsByNameOrPath(stack, { dir, set, choose, isNew: true });
+    if (env !== undefined) assertEnvironment(stack, loaded.settings.environment, env);
+    return loaded;
+  }
   // The schema rejects unknown preset and environment names.
   const stackFile = { preset: preset ?? "none", environment: env ?? "dev" };
   const { set: overrides, chosenPaths } = addChosenSettings(stackFile, set, choose);
   // Spreading the result would compute its provenance, which few commands need.
   return Object.assign(loadSettings(stackFile, { today: currentIsoDate(), set: overrides }), { chosenPaths });
+}
+
+/** A script that passes the stack's own environment gets the right result, and must keep working. */
+function assertEnvironment(stack: string, environment: string, env: string): void {
+  if (env !== environment)
+    throw new UsageError(
+      `--env applies only to --preset, and the stack '${stack}' has the environment ${environment}. To override it, use --set environment=${env}.`,
+    );
+  printStderr("warning: --env has no effect together with a stack.");
 }
 
 /**
@@ -46,9 +61,9 @@ export function loadSettingsFromFlags(
  */
 export function loadSettingsByNameOrPath(stack: string, source: StackSettingsSource = {}): LoadedStackSettings {
   const name = basename(stack);
-  const isFile = /\.ya?ml$/.test(name) && !existsSync(join(source.dir ?? PROJECT_ROOT, `Pulumi.${name}.yaml`));
+  const isFile = /\.ya?ml$/i.test(name) && !existsSync(join(source.dir ?? PROJECT_ROOT, `Pulumi.${name}.yaml`));
   return isFile
-    ? loadStackSettings(name.replace(/^Pulumi\.|\.ya?ml$/g, ""), { ...source, file: stack })
+    ? loadStackSettings(name.replace(/^Pulumi\.|\.ya?ml$/gi, ""), { ...source, file: stack })
     : loadStackSettings(name, source);
 }
 

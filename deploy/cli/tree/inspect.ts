@@ -73,6 +73,7 @@ export const INSPECT: CommandSection = {
       name: "topic",
       summary: "Show who uses a topic, and how to delete one",
       details:
+        "To list the topics in Kafka, run `exec <stack> -- kafka-topics.sh --list`. " +
         "Topics are declared under `topics.items` in the stack file. To create or change a topic, edit its entry and run `up`. " +
         "To delete a topic, set `state: absent` on its entry and run `up`.",
       commands: [topicDescribe],

@@ -10,7 +10,7 @@ export interface StackFileLocation {
 }
 
 /** Matches a setting's path. Other problems concern a file, a flag or a Kubernetes object, and already say so. */
-const SETTING_PATH = /^(?!appliedShape$|stack$|.*\.ya?ml(?::\d+)?$)[a-z][\w-]*(?:\.[\w-]+|\[.*\])*$/;
+const SETTING_PATH = /^(?!appliedShape$|stack$|.*\.[Yy][Aa]?[Mm][Ll](?::\d+)?$)[a-z][\w-]*(?:\.[\w-]+|\[.*\])*$/;
 
 /** Returns a function that points a problem, with its commands and its override, at the stack and its file. */
 export const inStackFile =

@@ -31,7 +31,7 @@ export interface TeamFile {
  * Captures the team and the optional stack. The first dot separates the two, because only a stack's name may contain
  * dots.
  */
-const FILE_NAME = /^([^.]+)(?:\.(.+))?\.ya?ml$/;
+const FILE_NAME = /^([^.]+)(?:\.(.+))?\.ya?ml$/i;
 
 /** Reads the team files in the folder that `teams.folder` specifies. */
 export type TeamFileReader = (folder: string) => readonly TeamFile[];
