@@ -5,9 +5,14 @@
 
 import { ALWAYS_WARNING, listNonAbsentUsers, type SettingsRule, userSettingPath } from "../../../components/rule.ts";
 import { isJsonObject } from "../../../components/shared/settings/path.ts";
+import {
+  CONTROLLER_PLACEMENT_KEYS,
+  CONTROLLER_POD_KEYS,
+  findIneffectiveSettings,
+} from "../mistakes/ineffectiveSettings.ts";
 import { settingKeysAt } from "../schemaKeys.ts";
 
-const POD_SETTING_KEYS = new Set(["replicas", "heap", "jvmOptions", "resources", "storage"]);
+const POD_SETTING_KEYS = new Set([...CONTROLLER_POD_KEYS, ...CONTROLLER_PLACEMENT_KEYS]);
 
 export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
   {
@@ -66,15 +71,24 @@ export const UNUSED_SETTINGS_RULES: readonly SettingsRule[] = [
       const written = own(["controllers"]);
       const keys = isJsonObject(written) ? Object.keys(written).filter((key) => POD_SETTING_KEYS.has(key)) : [];
       if (coordination.mode !== "kraft" || mode !== "combined" || keys.length === 0) return [];
+      const places = keys.map((key) => (CONTROLLER_PLACEMENT_KEYS.includes(key) ? "scheduling" : "kafka"));
       return [
         {
           path: "controllers.mode",
           found: `combined, although the stack file sets controllers.${keys.join(", controllers.")}`,
           expected: "dedicated, because these settings have no effect otherwise",
-          remedy: "move these settings to kafka; for a new stack, you can set controllers.mode=dedicated instead",
+          remedy: `move these settings to ${[...new Set(places)].join(" and ")}; for a new stack, you can set controllers.mode=dedicated instead`,
         },
       ];
     },
+  },
+  {
+    id: "setting-without-effect",
+    severity: ALWAYS_WARNING,
+    overridable: true,
+    summary:
+      "The stack file should not have a setting that the other settings leave without effect, such as a certificate's duration in a stack without TLS.",
+    check: findIneffectiveSettings,
   },
   {
     id: "user-without-rights",

@@ -38,7 +38,7 @@ export const UNUSED: CasesByRule = {
     {
       what: "ZooKeeper settings in KRaft mode",
       bad: { zookeeper: { replicas: 3 } },
-      good: { zookeeper: { replicas: 3 }, coordination: { mode: "kraft" } },
+      good: { zookeeper: { replicas: 3 }, coordination: { mode: "zookeeper" } },
       at: "coordination.mode",
       says: "remove zookeeper",
     },
@@ -50,6 +50,22 @@ export const UNUSED: CasesByRule = {
       good: { controllers: { mode: "combined" } },
       at: "controllers.mode",
       says: "controllers.heap",
+    },
+    {
+      what: "a node selector for the controllers with combined nodes",
+      bad: { controllers: { mode: "combined", nodeSelector: { workload: "quorum" } } },
+      good: { controllers: { mode: "combined" }, scheduling: { nodeSelector: { workload: "quorum" } } },
+      at: "controllers.mode",
+      says: "move these settings to scheduling;",
+    },
+  ],
+  "setting-without-effect": [
+    {
+      what: "strict racks while rack awareness is disabled by default, but not if it is explicitly disabled",
+      bad: { rackAwareness: { strict: true } },
+      good: { rackAwareness: { enabled: false, strict: true } },
+      at: "rackAwareness.strict",
+      says: "set rackAwareness.enabled=true",
     },
   ],
   "user-without-rights": [
