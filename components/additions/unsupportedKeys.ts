@@ -30,6 +30,15 @@ const RENAMED_KEYS: readonly (readonly [keys: RegExp, meant: string])[] = [
   [/^extrahosts$/, "hostAliases"],
 ];
 
+/** Returns the advice for `nodeSelector` or `tolerations` that are meant only for the pods of one section. */
+export function remedyForPlacement(section: string, key: string): string {
+  if (section === "controllers") return `use controllers.${key} instead`;
+  const shared = `use scheduling.${key} instead, which also applies to the other components`;
+  return section === "kafka"
+    ? `${shared}; to place only brokers, use the ${key} of a pool in kafka.pools`
+    : `${shared}; controllers and pools of brokers can replace it with their own ${key}`;
+}
+
 function remediesFor(app: string): readonly (readonly [keys: RegExp, remedy: string])[] {
   const section = SECTION_BY_APP.get(app) ?? "agent";
   const imageSection = { controllers: "kafka", connect: "kafka", mirrorMaker: "kafka", "monitoring.exporter": "agent" };
@@ -37,9 +46,12 @@ function remediesFor(app: string): readonly (readonly [keys: RegExp, remedy: str
   const isKafkaNode = section === "kafka" || section === "controllers";
   const fixed = (reason: string): string => `remove it, because ${reason}`;
   return [
-    [/^tolerations$/, "use scheduling.tolerations instead"],
-    [/^node(?:selector|name|affinity)$/, "use scheduling.nodeSelector instead"],
-    [/^(?:pod(?:anti)?)?affinity$/, "use scheduling.antiAffinity and scheduling.nodeSelector instead"],
+    [/^tolerations$/, remedyForPlacement(section, "tolerations")],
+    [/^node(?:selector|name|affinity)$/, remedyForPlacement(section, "nodeSelector")],
+    [
+      /^(?:pod(?:anti)?)?affinity$/,
+      `use scheduling.antiAffinity and ${section === "controllers" ? section : "scheduling"}.nodeSelector instead`,
+    ],
     [/^topologyspreadconstraints$/, "use scheduling.zoneSpread instead"],
     [/^(?:priority(?:class(?:name)?)?|preemptionpolicy)$/, "use scheduling.priorityClass instead"],
     [/^resources$/, `use ${section}.resources instead`],
@@ -57,7 +69,9 @@ function remediesFor(app: string): readonly (readonly [keys: RegExp, remedy: str
     [/^automountserviceaccounttoken$/, "add a projected volume with a serviceAccountToken instead"],
     [
       /^host(?:network|port)$/,
-      fixed("the pods must keep their own addresses; clients outside connect through externalAccess"),
+      fixed(
+        "the pods must keep their own addresses; external clients connect through externalAccess or listeners.additional",
+      ),
     ],
     [
       /^host(?:pid|ipc|users)$/,

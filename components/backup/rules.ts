@@ -1,7 +1,7 @@
 /** The rules that check the backup and archive settings. */
 
 import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
-import { formatDuration, parseDurationMs } from "../../kafka/values/units.ts";
+import { formatDuration, MINUTE_MS, parseDurationMs } from "../../kafka/values/units.ts";
 import { formatGlobMatches } from "../../kafka/values/wildcards.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
@@ -36,7 +36,7 @@ function shortRetentionFindings(
         path,
         found: `${name}, whose ${key} is ${formatDuration(age)}`,
         expected: `at least ${formatDuration(needed)}, which is ${MIN_RETAINED_RUNS} archive runs at an interval of ${backup.archiveEvery}`,
-        remedy: "set backup.archiveEvery=5m, or raise the topic's retention",
+        remedy: `${age >= MIN_RETAINED_RUNS * 5 * MINUTE_MS ? "set backup.archiveEvery=5m, or " : ""}raise the topic's retention`,
       },
     ];
   });

@@ -101,9 +101,17 @@ const STACK_ONLY_KEY_REMEDIES: Readonly<Record<string, string>> = {
     ]),
   ),
   serviceAccounts: "use account with only the ServiceAccount's name, because the namespace is always the team's",
+  ...Object.fromEntries(
+    ["certificate", "certificateSubjects", "subjects", "passwordFrom"].map((key) => [
+      key,
+      `remove it, and log in with the generated password or with account; for ${key}, ask the platform's owner for a user in the stack file`,
+    ]),
+  ),
+  password:
+    "remove it, because the platform generates the password; to keep an existing password, ask the platform's owner for a user with passwordFrom",
   ...Object.fromEntries(["acls", "roles"].map((key) => [key, "list the topics in reads and writes"])),
   ...Object.fromEntries(
-    ["team", "owner", "namespace"].map((key) => [
+    ["team", "owner", "namespace", "namespaces"].map((key) => [
       key,
       "remove it, because the location of the request determines the team",
     ]),

@@ -16,6 +16,7 @@ import {
   switchInstead,
   TOP_OR_KAFKA,
 } from "./foreignKeyHint.ts";
+import { withLoginAdvice } from "./loginKeys.ts";
 
 /** The keys of Bitnami's `global` that have a setting here. */
 const GLOBAL_KEYS: ReadonlyMap<string, string> = new Map([
@@ -35,16 +36,25 @@ function remedyForGlobal({ value }: ForeignKey): string {
     : `remove it, and ${advice.join(" and ")}`;
 }
 
+/** Advice to use `security.mode` would lead nowhere if the stack file already has the strongest mode. */
+const useSecurityMode = (tree: unknown): string =>
+  getAtPath(tree, ["security", "mode"]) === "scram-tls"
+    ? "remove it, because security.mode already enables TLS, passwords and ACLs"
+    : "use security.mode instead";
+
 /** Charts up to Bitnami's version 23 have the protocols in `auth`, as `clientProtocol` and the like. */
-function remedyForAuth({ value }: ForeignKey): string {
+function remedyForAuth({ key, value, tree }: ForeignKey): string {
   const protocols = listLeafValues(value).filter(([path]) => /protocol$/i.test(path.at(-1) ?? ""));
-  return protocols.length === 0
-    ? "use security.mode instead, and declare users in users.items"
-    : `remove it, ${securityModeAdvice(protocols.map(([, protocol]) => protocol))}, and declare users in users.items`;
+  const remedy =
+    protocols.length === 0
+      ? `${useSecurityMode(tree)}, and declare users in users.items`
+      : `remove it, ${securityModeAdvice(protocols.map(([, protocol]) => protocol))}, and declare users in users.items`;
+  return withLoginAdvice(remedy, key, value);
 }
 
 export function remedyForListeners(listeners: unknown): string {
-  return `remove it, and ${securityModeAdvice(listeners)}; ports are in listeners.client.port, and other listeners in externalAccess and listeners.additional`;
+  const remedy = `remove it, and ${securityModeAdvice(listeners)}; ports are in listeners.client.port, and other listeners in externalAccess and listeners.additional`;
+  return withLoginAdvice(remedy, "listeners", listeners);
 }
 
 /** The keys of Bitnami's chart that are neither broker properties nor about pods. */
@@ -59,7 +69,8 @@ export const CHART_HINTS: readonly ForeignKeyHint[] = [
   {
     at: KAFKA_NODE_SECTIONS,
     key: /^(?:minId|minBrokerId)$/,
-    remedy: "remove it, because each pod derives its id from its ordinal",
+    remedy:
+      "remove it, because each pod derives its id from its ordinal; for other broker ids, use the firstId of a pool in kafka.pools",
   },
   {
     at: KAFKA_NODE_SECTIONS,
@@ -108,7 +119,7 @@ export const CHART_HINTS: readonly ForeignKeyHint[] = [
   {
     at: TOP_OR_KAFKA,
     key: /^(?:superUsers|allowEveryoneIfNoAclFound)$/,
-    remedy: "use security.mode instead, and give users their roles in users.items",
+    remedy: ({ tree }) => `${useSecurityMode(tree)}, and give users their roles in users.items`,
   },
   { at: TOP_OR_KAFKA, key: /^allowPlaintextListener$/, remedy: "use security.mode instead" },
   { at: TOP_OR_KAFKA, key: /^(?:auth|authentication|authorization|sasl|tls|ssl)$/, remedy: remedyForAuth },
@@ -116,7 +127,8 @@ export const CHART_HINTS: readonly ForeignKeyHint[] = [
   {
     at: TOP_OR_KAFKA,
     key: /^(?:containerPorts|ports)$/,
-    remedy: "use listeners.client.port instead, and externalAccess for clients outside Kubernetes",
+    remedy:
+      "use listeners.client.port instead, externalAccess for clients outside Kubernetes, and listeners.additional for more ports",
   },
   { at: /^kafka$/, key: /^listeners$/, remedy: ({ value }) => remedyForListeners(value) },
   { at: KAFKA_NODE_SECTIONS, key: PROPERTY_MAP_KEY, remedy: "use kafka.config instead" },
@@ -155,12 +167,12 @@ export const CHART_HINTS: readonly ForeignKeyHint[] = [
   {
     at: /^security$/,
     key: /^(?:protocol|securityProtocol)$/,
-    remedy: ({ value }) => `remove it, and ${securityModeAdvice(value)}`,
+    remedy: ({ key, value }) => withLoginAdvice(`remove it, and ${securityModeAdvice(value)}`, key, value),
   },
   {
     at: /^security$/,
     key: /^(?:tls|ssl|sasl|auth|authentication|authorization|acls?)$/,
-    remedy: "use security.mode instead",
+    remedy: ({ key, value, tree }) => withLoginAdvice(useSecurityMode(tree), key, value),
   },
   { at: /\.storage$/, key: /^(?:deleteClaim|retain|keep)$/, remedy: "use deletionProtection instead" },
   {

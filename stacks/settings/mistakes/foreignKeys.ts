@@ -21,6 +21,8 @@ import {
   WORKER_CONNECTION_REMEDY,
 } from "./foreignKeyHint.ts";
 import { LISTENER_HINTS } from "./listenerKeys.ts";
+import { LOGIN_HINTS } from "./loginKeys.ts";
+import { PLACEMENT_HINTS } from "./placementKeys.ts";
 import { POD_HINTS } from "./podKeys.ts";
 import { POOL_HINTS } from "./poolKeys.ts";
 
@@ -99,17 +101,27 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
     remedy: "remove it, and declare topics in topics.items and users in users.items",
   },
   { at: /^$/, key: /^clusterCa$/, remedy: "use certificates instead" },
-  { at: /^(?:kafka|controllers)$/, key: /^roles$/, remedy: "use controllers.mode instead" },
+  {
+    at: /^(?:kafka|controllers)$/,
+    key: /^roles$/,
+    remedy: "use controllers.mode instead, and kafka.pools for more groups of brokers",
+  },
   { at: /^$/, key: /^cruiseControl$/, remedy: "remove it, and use kafka.rebalance to control how replicas move" },
   {
     at: TOP_OR_KAFKA,
     key: /^(?:provisioning|createTopics|KAFKA_CREATE_TOPICS)$/,
     remedy: "declare the topics in topics.items",
   },
+  ...PLACEMENT_HINTS,
   { at: TOP_OR_KAFKA, key: /^(?:rack|zones|brokerRackAssignment)$/, remedy: "use rackAwareness.enabled instead" },
-  { at: TOP_OR_KAFKA, key: /^(?:service|ingress|nodeport|loadBalancer)$/i, remedy: "use externalAccess instead" },
+  {
+    at: TOP_OR_KAFKA,
+    key: /^(?:service|ingress|nodeport|loadBalancer)$/i,
+    remedy: "use externalAccess instead, and listeners.additional for more listeners",
+  },
   ...POOL_HINTS,
   ...CLIENT_CERTIFICATE_HINTS,
+  ...LOGIN_HINTS,
   ...CHART_HINTS,
   ...LISTENER_HINTS,
   ...POD_HINTS,
@@ -141,6 +153,7 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
   { at: /^topics\.items/, key: /^(?:compact|compacted)$/, remedy: "use cleanupPolicy: compact instead" },
   { at: /^externalAccess\.gateway$/, key: /^sectionName$/, remedy: setInstead("externalAccess.gateway.listener") },
   { at: /^externalAccess\.gateway$/, key: /^port$/, remedy: setInstead("externalAccess.advertisedPort") },
+  { at: /^externalAccess$/, key: /^(?:listeners|additional)$/, remedy: "use listeners.additional instead" },
   { at: /^externalAccess$/, key: /^service$/, remedy: "use externalAccess.type instead" },
   { at: /^topics\.items/, key: /^minIsr$/i, remedy: "use minInSyncReplicas instead" },
   { at: /^topics\.items/, key: /^(?:topicName|name)$/, remedy: "remove it, because the key above is the topic's name" },
@@ -183,11 +196,6 @@ const FOREIGN_KEY_HINTS: readonly ForeignKeyHint[] = [
     remedy: "add the other cluster to mirrorMaker.clusters, and set its direction",
   },
   { at: /^users\.items\..*quotas$/, key: /^controllerMutationRate$/, remedy: "did you mean mutationRate?" },
-  {
-    at: /^users\.items/,
-    key: /^authentication$/,
-    remedy: "remove it, because security.mode decides how all users log in",
-  },
   { at: /^users\.items/, key: /^authorization$/, remedy: "use roles instead, or acls" },
 ];
 

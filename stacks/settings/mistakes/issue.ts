@@ -116,6 +116,8 @@ function chooseRemedy(
   const word = guessEnumValue(issue, value);
   if (typeof word === "number" && value === String(word)) return `write ${word} without quotes`;
   if (word !== undefined) return `did you mean ${word}?`;
+  if (isUserPassword(path) && typeof value !== "boolean" && readOnOrOff(value) === undefined)
+    return passwordFromRemedy(path);
   if (value === ENCRYPTED) return `remove the encrypted value from ${name}, because ${PASSWORD_ADVICE}`;
   if (mayBeSecret(String(path.at(-1)), value)) return `remove it, because ${PASSWORD_ADVICE}`;
   if (typeof value === "string" && /:\u00a0/.test(value) && expected === TYPE_DESCRIPTIONS["object"])
@@ -145,6 +147,12 @@ function chooseRemedy(
   const unquoted = (typeof value === "boolean" && isMapEntryPath(path)) || typeof value === "number";
   return unquoted && expected === TYPE_DESCRIPTIONS["string"] ? `write "${value}", in quotes` : generalRemedy(path);
 }
+
+const isUserPassword = (path: readonly SettingPathSegment[]): boolean =>
+  path.length === 4 && path[0] === "users" && path[3] === "password";
+
+const passwordFromRemedy = (path: readonly SettingPathSegment[]): string =>
+  `remove it, so that the stack generates a password; to choose the password, put it into a Secret under the key ${path[2]}, and set ${formatSettingPath(path.with(-1, "passwordFrom"))}=<Secret>`;
 
 /** The placeholder for an encrypted value (see stacks/settings/files/stackFile.ts). */
 const ENCRYPTED = "[secret]";

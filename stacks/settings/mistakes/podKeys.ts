@@ -64,7 +64,6 @@ export const POD_HINTS: readonly ForeignKeyHint[] = [
     remedy: (key) => remedyForPodField({ ...key, key: "hostAliases" }).replace("{key}", "hostAliases"),
   },
   { at: POD_SECTIONS, key: /^priorityClassName$/, remedy: setInstead("scheduling.priorityClass") },
-  { at: POD_SECTIONS, key: /^(?:tolerations|nodeSelector)$/, remedy: "use scheduling.{key} instead" },
   {
     at: POD_SECTIONS,
     key: /^podAntiAffinityPreset$/,
@@ -75,7 +74,7 @@ export const POD_HINTS: readonly ForeignKeyHint[] = [
   },
   {
     at: POD_SECTIONS,
-    key: /^(?:topologySpreadConstraints|topologyKey|affinity|podAntiAffinity|(?:pod|node)AffinityPreset|oneReplicaPerNode)$/,
+    key: /^(?:topologySpreadConstraints|topologyKey|affinity|podAntiAffinity|podAffinityPreset|oneReplicaPerNode)$/,
     remedy: "use scheduling instead",
   },
   {

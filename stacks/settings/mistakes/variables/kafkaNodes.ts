@@ -9,6 +9,7 @@ import { managedBrokerKeyReason } from "../../../../kafka/managedKeys.ts";
 import { editDistance } from "../../../../kafka/values/suggestions.ts";
 import { findKafkaVersionInfo } from "../../../../kafka/versions.ts";
 import { remedyForBrokerProperty, remedyForProtocols } from "../brokerProperty.ts";
+import { CLIENT_CA_ADVICE, MECHANISM_ADVICE, PASSWORD_FROM_ADVICE } from "../loginKeys.ts";
 import { remedyForClientProperty } from "../misplacedKeys.ts";
 
 import {
@@ -51,14 +52,16 @@ export const kafkaNodeHints = (section: "kafka" | "controllers"): VariableHint[]
   [/^(?:KAFKA_)?CREATE_TOPICS(?:_SEPARATOR)?$/, "remove it, and declare the topics in topics.items"],
   [
     /^KAFKA_(?:CLIENT|BROKER)_(?:USERS?|PASSWORDS?)(?:_FILE)?$/,
-    "remove it, set security.mode=scram-tls, and declare the users in users.items",
+    `remove it, set security.mode=scram-tls, and declare the users in users.items; ${PASSWORD_FROM_ADVICE}`,
   ],
   [
     /^KAFKA_(?:INTER_BROKER|CONTROLLER|ZOOKEEPER)_(?:USER|PASSWORD|CLIENT_ID|CLIENT_SECRET)(?:_FILE)?$/,
     "remove it, because the platform generates the credentials of its nodes",
   ],
+  [/^KAFKA_TLS_(?:\w+_)?CLIENT_AUTH$/, `remove it; ${CLIENT_CA_ADVICE}`],
+  [/^KAFKA_CLIENT_SASL_MECHANISM$/, `remove it, because ${MECHANISM_ADVICE}`],
   [
-    /^(?:ALLOW_PLAINTEXT_LISTENER|KAFKA_(?:TLS_\w+|CERTIFICATE_PASSWORD|CLIENT_(?:LISTENER_NAME|SASL_MECHANISM)))$/,
+    /^(?:ALLOW_PLAINTEXT_LISTENER|KAFKA_(?:TLS_\w+|CERTIFICATE_PASSWORD|CLIENT_LISTENER_NAME))$/,
     "remove it, because security.mode decides how clients connect",
   ],
   [
@@ -68,7 +71,7 @@ export const kafkaNodeHints = (section: "kafka" | "controllers"): VariableHint[]
   [/^(?:KAFKA_(?:ENABLE_KRAFT|KRAFT_MODE)|ZOOKEEPER_CONNECT)$/, "use coordination.mode instead"],
   [
     /^(?:(?:BROKER|NODE|KAFKA_MIN)_ID|BROKER_ID_COMMAND)$/,
-    "remove it, because each pod derives its id from its ordinal",
+    "remove it, because each pod derives its id from its ordinal; for other broker ids, use the firstId of a pool in kafka.pools",
   ],
   [/^NODE_ROLE$/, "use controllers.mode instead"],
   [/^KAFKA_INITIAL_CONTROLLERS(?:_FILE)?$/, "use controllers.replicas instead"],

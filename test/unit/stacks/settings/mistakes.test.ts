@@ -113,7 +113,7 @@ describe("settings with a secret in plain text", () => {
     const problems = settingsProblems(input);
     assert.equal(problems.filter(({ severity }) => severity === "error").length, 5);
     for (const problem of problems) assert.doesNotMatch(formatProblem(problem), /hunter2/);
-    assert.match(remedyFor("users.items.shop.password", "hunter2") ?? "", /generates its own passwords/);
+    assert.match(remedyFor("users.items.shop.password", "hunter2") ?? "", /passwordFrom/);
   });
 
   it("get a remedy to remove the value if it is encrypted", () => {
