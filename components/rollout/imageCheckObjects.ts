@@ -29,6 +29,11 @@ import { checkImagesCommand } from "./job/index.ts";
 import type { ImageCheckSpec } from "./job/preflight/images.ts";
 import { ROLLOUT_ACCOUNT } from "./names.ts";
 
+interface CheckedNodeSet extends CheckedWorkload {
+  /** Whether the set is the default pool of brokers, and has pods. */
+  readonly isDefaultPool?: boolean;
+}
+
 export interface ImageCheckArgs {
   /** The name of the preflight's ServiceAccount. */
   readonly name: string;
@@ -37,10 +42,12 @@ export interface ImageCheckArgs {
   readonly imagePullSecrets: readonly string[] | undefined;
   readonly brokers: string;
   /** The StatefulSets of the nodes, in the order in which the deployment updates them. */
-  readonly sets: readonly CheckedWorkload[];
+  readonly sets: readonly CheckedNodeSet[];
   /** The other workloads, such as Connect and the web UI. */
   readonly applications?: readonly CheckedWorkload[] | undefined;
 }
+
+type PodSpec = types.input.core.v1.PodSpec;
 
 export interface ImageCheck {
   readonly imageCheck: ImageCheckSpec;
@@ -54,14 +61,21 @@ interface CheckTarget {
   readonly workloads: readonly CheckedWorkload[];
   readonly probes: readonly ImageProbe[];
   readonly nodeSelector: Labels;
+  /** Defaults to the tolerations of the agent. */
+  readonly tolerations?: PodSpec["tolerations"];
   /** The `app` label of the pods whose Kubernetes nodes the check prefers. */
   readonly preferredApp?: string;
 }
 
 const appOf = ({ template }: CheckedWorkload): string => template.metadata?.labels?.["app"] ?? "";
 
-/** The first StatefulSet has the selector of `scheduling`, because only pools can differ, and they follow the controllers. */
-const nodeSelectorOf = ({ sets }: ImageCheckArgs): Labels => sets[0]?.template.spec.nodeSelector ?? {};
+/** Returns the pod whose placement the check copies. If all brokers are in pools, it is the controllers' pod. */
+const modelPodOf = ({
+  sets,
+}: ImageCheckArgs): (CheckedWorkload["template"]["spec"] & Pick<PodSpec, "tolerations">) | undefined =>
+  (sets.find(({ isDefaultPool }) => isDefaultPool) ?? sets[0])?.template.spec;
+
+const nodeSelectorOf = (args: ImageCheckArgs): Labels => modelPodOf(args)?.nodeSelector ?? {};
 
 export function nodeImageCheck(args: ImageCheckArgs): ImageCheck {
   const { sets } = args;
@@ -71,6 +85,7 @@ export function nodeImageCheck(args: ImageCheckArgs): ImageCheck {
     workloads: sets,
     probes: listImageProbes(sets),
     nodeSelector: nodeSelectorOf(args),
+    tolerations: modelPodOf(args)?.tolerations,
     // A single broker would otherwise be down while its Kubernetes node downloads the image.
     preferredApp: sets.map(appOf).at(-1) ?? "",
   });
@@ -186,8 +201,8 @@ function preferNodesOf(app: string): types.input.core.v1.Affinity {
   return { podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, podAffinityTerm }] } };
 }
 
-function imageCheckPod(agent: AgentRuntime, target: CheckTarget): types.input.core.v1.PodSpec {
-  const { workloads, probes, nodeSelector, preferredApp } = target;
+function imageCheckPod(agent: AgentRuntime, target: CheckTarget): PodSpec {
+  const { workloads, probes, nodeSelector, tolerations, preferredApp } = target;
   const { limits } = containerResources({ requests: { cpu: "0", memory: "0" }, limits: agent.resources.limits });
   // A template lists pull Secrets only if `additions` has some, and then it also lists those of its account.
   const ownSecrets = new Set(
@@ -198,6 +213,7 @@ function imageCheckPod(agent: AgentRuntime, target: CheckTarget): types.input.co
     ...HARDENED_POD_SPEC,
     ...statelessPodPlacement(agent.nodes),
     ...(Object.keys(nodeSelector).length > 0 ? { nodeSelector } : {}),
+    ...(tolerations === undefined ? {} : { tolerations }),
     ...(preferredApp === undefined ? {} : { affinity: preferNodesOf(preferredApp) }),
     ...(ownSecrets.size > 0 ? { imagePullSecrets: [...ownSecrets].map((name) => ({ name })) } : {}),
     ...(volumes.size > 0 ? { volumes: [...volumes].map((name) => emptyDirVolume(name)) } : {}),

@@ -155,8 +155,9 @@ function checkedNodeSets(settings: Settings): NodeSetTemplate[] {
   const initScripts = new Map(
     kafkaNodeSets(settings).map((set) => [set.name, nodeConfigFiles(set)[NODE_CONFIG_FILES.init]]),
   );
-  return describePodTemplates(settings).map(({ name, template }) => ({
+  return describePodTemplates(settings).map(({ name, replicas, template }) => ({
     ...checkedWorkload(settings, template),
+    isDefaultPool: name === settings.names.brokers && replicas > 0,
     initScript: initScripts.get(name),
   }));
 }

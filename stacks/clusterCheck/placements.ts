@@ -8,7 +8,7 @@ import { type ComputeAmount, sumPodRequests } from "./quantities.ts";
 import { listStackWorkloads } from "./workloads.ts";
 
 /** A stack survives the loss of a zone only if no zone has a majority, which takes three zones. */
-const ZONES_NEEDED = 3;
+export const ZONES_NEEDED = 3;
 const KAFKA_NODE_SECTIONS = ["kafka", "controllers", "zookeeper"];
 
 /** What the pods of one StatefulSet need from the Kubernetes nodes. */
@@ -22,24 +22,33 @@ export interface Placement {
   readonly requests: ComputeAmount;
   /** Set for brokers. Their anti-affinity covers all pools, so the pools compete for nodes. */
   readonly pool?: Pick<BrokerSet, "name" | "path" | "zone"> | undefined;
+  /** Set for controllers that have their own node selector or tolerations. */
+  readonly hasOwnNodes?: true;
 }
 
-/** Leaves out the sets that can run on a single node, unless they are pools, which may select a node that is missing. */
+/** Leaves out the sets that can run on a single node, unless they select their own nodes, which may be missing. */
 function listPlacements(settings: Settings): Placement[] {
+  const { nodeSelector, tolerations } = settings.controllers;
   return listStackWorkloads(settings)
     .filter(
       ({ kind, section, replicas }) => kind === "StatefulSet" && KAFKA_NODE_SECTIONS.includes(section) && replicas > 0,
     )
-    .map(({ name, replicas, pool, template: { spec } }) => ({
-      name,
-      hosts: spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ? replicas : 0,
-      zones: settings.rackAwareness.enabled && pool?.zone === undefined ? Math.min(ZONES_NEEDED, replicas) : 0,
-      nodeSelector: spec.nodeSelector ?? {},
-      tolerations: spec.tolerations ?? [],
-      requests: sumPodRequests([spec]),
-      pool: pool && { name: pool.name, path: pool.path, zone: pool.zone },
-    }))
-    .filter(({ hosts, zones, pool }) => hosts > 1 || zones > 0 || (pool !== undefined && hasPools(settings)));
+    .map(
+      ({ name, section, replicas, pool, template: { spec } }): Placement => ({
+        name,
+        hosts: spec.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ? replicas : 0,
+        zones: settings.rackAwareness.enabled && pool?.zone === undefined ? Math.min(ZONES_NEEDED, replicas) : 0,
+        nodeSelector: spec.nodeSelector ?? {},
+        tolerations: spec.tolerations ?? [],
+        requests: sumPodRequests([spec]),
+        pool: pool && { name: pool.name, path: pool.path, zone: pool.zone },
+        ...(section === "controllers" && (nodeSelector ?? tolerations) !== undefined && { hasOwnNodes: true }),
+      }),
+    )
+    .filter(
+      ({ hosts, zones, pool, hasOwnNodes }) =>
+        hosts > 1 || zones > 0 || hasOwnNodes || (pool !== undefined && hasPools(settings)),
+    );
 }
 
 /**

@@ -4,6 +4,7 @@ import { listBrokers } from "../../../kafka/brokers/brokers.ts";
 import { hasPools } from "../../../kafka/brokers/ids.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
 import { listStatefulNodeSets } from "../../statefulNodes.ts";
+import { NODE_SELECTOR_RULES } from "./selectors.ts";
 
 /** With one pod in each zone, a required spread always lets a pod return. */
 const USUAL_ZONES = 3;
@@ -72,4 +73,5 @@ export const ZONE_RULES: readonly SettingsRule[] = [
       ];
     },
   },
+  ...NODE_SELECTOR_RULES,
 ];

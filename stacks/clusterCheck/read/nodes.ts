@@ -1,6 +1,7 @@
 /** Reads the Kubernetes nodes that a stack selects, and how much room they have. */
 
 import { ZONE_LABEL } from "../../../components/brokers/start/zone.ts";
+import { controllerScheduling } from "../../../components/nodePlacement.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { listBrokerPools } from "../../../kafka/brokers/pools.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
@@ -20,14 +21,14 @@ export async function readNodes(
   placements: readonly Placement[],
 ): Promise<NodeFacts[]> {
   const { namespace, scheduling } = settings;
-  const pools = listBrokerPools(settings);
+  const others = [...listBrokerPools(settings).map((pool) => pool.scheduling), controllerScheduling(settings)];
   // A label selector cannot express alternatives, so the rules apply the rest of each set's selector.
   const labelSelector = Object.entries(scheduling.nodeSelector)
-    .filter(([label, value]) => pools.every((pool) => pool.scheduling.nodeSelector[label] === value))
+    .filter(([label, value]) => others.every(({ nodeSelector }) => nodeSelector[label] === value))
     .map((label) => label.join("="))
     .join();
   const { items } = await core.listNode({ labelSelector, ...(placements.length === 0 && { limit: NODE_SAMPLE_SIZE }) });
-  const zones = placements.some(({ zones, pool }) => zones > 1 || pool?.name !== undefined)
+  const zones = placements.some(({ zones, pool, hasOwnNodes }) => zones > 1 || hasOwnNodes || pool?.name !== undefined)
     ? [...groupBy(items, ({ metadata }) => metadata?.labels?.[ZONE_LABEL]).values()]
     : [];
   const inspected = new Set(zones.filter(({ length }) => length <= MAX_INSPECTED_NODES_PER_ZONE).flat());

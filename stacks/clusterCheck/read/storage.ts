@@ -1,5 +1,6 @@
 /** Reads the StorageClasses, and the claims and volumes that make a class unnecessary. */
 import type { V1PersistentVolume, V1StorageClass } from "@kubernetes/client-node";
+import { ZONE_NAME_LABELS } from "../../../components/nodePlacement.ts";
 import type { ClaimAdmissionFacts, StorageClassFacts, StorageFacts } from "../facts.ts";
 import type { ClaimSet } from "../needs.ts";
 import { findStorageClass } from "../rules/storage.ts";
@@ -49,9 +50,24 @@ export async function readStorage(
 const classOfVolume = ({ metadata, spec }: V1PersistentVolume): string | null =>
   (metadata?.annotations?.["volume.beta.kubernetes.io/storage-class"] ?? spec?.storageClassName) || null;
 
-const toClassFacts = ({ metadata, provisioner, volumeBindingMode }: V1StorageClass): StorageClassFacts => ({
+/** The terms are alternatives, so a single term without a zone allows every zone. */
+function readAllowedZones(terms: V1StorageClass["allowedTopologies"] = []): Pick<StorageClassFacts, "allowedZones"> {
+  const zones = terms.map(
+    ({ matchLabelExpressions }) => matchLabelExpressions?.find(({ key }) => ZONE_NAME_LABELS.includes(key))?.values,
+  );
+  if (zones.length === 0 || zones.includes(undefined)) return {};
+  return { allowedZones: [...new Set(zones.flatMap((values) => values ?? []))].sort() };
+}
+
+const toClassFacts = ({
+  metadata,
+  provisioner,
+  volumeBindingMode,
+  allowedTopologies,
+}: V1StorageClass): StorageClassFacts => ({
   name: metadata?.name ?? "",
   provisioner,
   isDefault: DEFAULT_CLASS_ANNOTATIONS.some((annotation) => metadata?.annotations?.[annotation] === "true"),
   bindsImmediately: volumeBindingMode !== "WaitForFirstConsumer",
+  ...readAllowedZones(allowedTopologies),
 });

@@ -46,9 +46,10 @@ function findShortage(sets: readonly Placement[], nodes: readonly NodeFacts[]): 
 
 export function hostProblems({ needs, facts: { nodes = [] } }: ClusterRuleInput): ClusterProblem[] {
   const sets = [...needs.otherPools, ...needs.placements].filter((set) => {
-    // A cluster or a node pool without any node, as on GKE Autopilot, gets its nodes when the pods need them. The rule
-    // `pool-without-nodes` reports an entry of `kafka.pools` that can use no node.
-    const usable = set.pool?.name === undefined ? selectedNodes(nodes, set) : eligibleNodes(nodes, set);
+    // A cluster or a node pool without any node, as on GKE Autopilot, gets its nodes when the pods need them. Other
+    // rules report a pool, or controllers with their own placement, that can use no node.
+    const usable =
+      set.pool?.name === undefined && !set.hasOwnNodes ? selectedNodes(nodes, set) : eligibleNodes(nodes, set);
     return set.hosts > 0 && usable.length > 0;
   });
   const rivals = [sets.filter(({ pool }) => pool), ...sets.filter(({ pool }) => !pool).map((set) => [set])];
@@ -58,7 +59,8 @@ export function hostProblems({ needs, facts: { nodes = [] } }: ClusterRuleInput)
     .toSorted((a, b) => b.needed - a.needed);
   if (worst === undefined) return [];
   const tainted = worst.sets.find((set) => eligibleNodes(nodes, set).length < selectedNodes(nodes, set).length);
-  const section = tainted?.pool?.name === undefined ? "scheduling" : tainted.pool.path;
+  const ofPool = tainted?.pool?.name === undefined ? "scheduling" : tainted.pool.path;
+  const section = tainted?.hasOwnNodes ? "controllers" : ofPool;
   const tolerate = tainted ? `, add the other nodes' taints to ${section}.tolerations` : "";
   return [
     {

@@ -1,4 +1,4 @@
-/** Checks that some Kubernetes node can run the brokers of each new or changed pool, which finds a misspelt zone. */
+/** Checks that some Kubernetes node can run each new or changed pool, and controllers with their own placement. */
 import { formatBytes } from "../../../kafka/values/units.ts";
 import type { NodeFacts } from "../facts.ts";
 import type { Placement } from "../placements.ts";
@@ -9,7 +9,7 @@ type Obstacle = Pick<ClusterProblem, "path" | "found" | "remedy">;
 
 function findObstacle(
   placement: Placement,
-  { path, zone }: NonNullable<Placement["pool"]>,
+  { path, zone }: { readonly path: string; readonly zone?: string | undefined },
   nodes: readonly NodeFacts[],
 ): Obstacle | undefined {
   const zones = zonesOfNodes(nodes);
@@ -31,7 +31,7 @@ function findObstacle(
   if (eligible.length === 0)
     return {
       path: `${path}.tolerations`,
-      found: "only nodes with taints that the pool does not tolerate",
+      found: "only nodes with taints that the pods do not tolerate",
       remedy: `add a node without them, or add the taints to ${path}.tolerations`,
     };
   // The rule `zones-without-room` reports a pool that must spread over zones.
@@ -48,13 +48,14 @@ export function poolNodeProblems({ needs, facts: { nodes = [] } }: ClusterRuleIn
   // Without any node, as on GKE Autopilot, there is nothing to compare the pools with.
   if (nodes.length === 0) return [];
   return needs.placements.flatMap((placement): ClusterProblem[] => {
-    const { name, pool } = placement;
-    const obstacle = pool?.name === undefined ? undefined : findObstacle(placement, pool, nodes);
+    const { name, pool, hasOwnNodes } = placement;
+    const section = hasOwnNodes ? { path: "controllers" } : pool?.name === undefined ? undefined : pool;
+    const obstacle = section && findObstacle(placement, section, nodes);
     if (obstacle === undefined) return [];
     return [
       {
         ...obstacle,
-        rule: "pool-without-nodes",
+        rule: hasOwnNodes ? "controllers-without-nodes" : "pool-without-nodes",
         severity: "warning",
         expected: `a node for the pods of ${name}, or else they stay Pending`,
         remedy: `unless an autoscaler adds nodes, ${obstacle.remedy}`,

@@ -26,6 +26,10 @@ export const findStorageClass = (
 ): StorageClassFacts | undefined =>
   classes.find(({ name, isDefault }) => (className === null ? isDefault : name === className));
 
+/** Returns whether a class creates block storage in the zone of the pod. */
+export const isSuitableClass = ({ provisioner, bindsImmediately }: StorageClassFacts): boolean =>
+  !NETWORK_FILE_SYSTEM.test(provisioner) && provisioner !== STATIC_PROVISIONER && !bindsImmediately;
+
 export function storageProblems(input: ClusterRuleInput): ClusterProblem[] {
   const { storage, nodes = [] } = input.facts;
   if (storage === undefined) return [];

@@ -1,5 +1,6 @@
 /** Change rules for zones. Replicas were placed by zone, and they don't move when a broker reports a different zone. */
 
+import { controllerScheduling } from "../../../components/nodePlacement.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { zoneLimitFor } from "../../../components/shared/scheduling/zoneLimit.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
@@ -16,6 +17,7 @@ import {
   CHANGE_RULE_DEFAULTS,
   type ChangeRule,
   formatNewAndAppliedValue,
+  hasDedicatedControllers,
   keepAppliedValueRemedy,
   THEN_OVERRIDE,
 } from "./rule.ts";
@@ -131,8 +133,13 @@ function stricterSchedulingPaths(previous: AppliedSettings, next: Settings): str
         return hasOwnSelector ? [`${pool.path}.nodeSelector`] : [];
       }),
     );
+  const narrowsControllers =
+    [previous, next].every(hasDedicatedControllers) &&
+    (previous.controllers.nodeSelector ?? next.controllers.nodeSelector) !== undefined &&
+    newSelectorLabels(controllerScheduling(previous).nodeSelector, controllerScheduling(next).nodeSelector).length > 0;
   return [
     ...[...stricter, ...(hasNewSelector ? ["nodeSelector"] : [])].map((key) => `scheduling.${key}`),
+    ...(narrowsControllers ? ["controllers.nodeSelector"] : []),
     ...new Set(poolPaths),
   ];
 }

@@ -8,7 +8,74 @@ const leaving = (emptyVoters: string[]): SettingsInput => ({
 
 const lost = (emptyVoters: string[]): SettingsInput => ({ coordination: { quorum: "dynamic", emptyVoters } });
 
+const ZONE = "topology.kubernetes.io/zone";
+const STRICT = { enabled: true, strict: true };
+const withPool = (pool: object) => ({
+  rackAwareness: STRICT,
+  kafka: { pools: { extra: { firstId: 10, replicas: 2, ...pool } } },
+});
+
 export const CLUSTER: CasesByRule = {
+  "selector-too-narrow": [
+    {
+      what: "a selector for one zone with strict racks",
+      bad: { rackAwareness: STRICT, scheduling: { nodeSelector: { [ZONE]: "north" } } },
+      good: { rackAwareness: STRICT, scheduling: { nodeSelector: { "topology.kubernetes.io/region": "north" } } },
+      at: `scheduling.nodeSelector["${ZONE}"]`,
+      says: "rackAwareness.strict requires 3",
+    },
+    {
+      what: "controllers in one zone of a CSI driver, unless there is only one controller",
+      bad: { rackAwareness: STRICT, controllers: { nodeSelector: { "topology.gke.io/zone": "north" } } },
+      good: { rackAwareness: STRICT, controllers: { replicas: 1, nodeSelector: { "topology.gke.io/zone": "north" } } },
+      at: 'controllers.nodeSelector["topology.gke.io/zone"]',
+      says: "pods of kafka-controller stay Pending",
+    },
+    {
+      what: "a pool that selects its zone with a label instead of the setting",
+      bad: withPool({ nodeSelector: { [ZONE]: "north" } }),
+      good: withPool({ zone: "north" }),
+      at: `kafka.pools.extra.nodeSelector["${ZONE}"]`,
+      says: "set kafka.pools.extra.zone=north",
+    },
+    {
+      what: "a pool whose selector has another zone under another label",
+      bad: withPool({ zone: "north", nodeSelector: { "topology.gke.io/zone": "south" } }),
+      good: withPool({ zone: "north", nodeSelector: { "topology.gke.io/zone": "north" } }),
+      at: 'kafka.pools.extra.nodeSelector["topology.gke.io/zone"]',
+      says: "two zones at once",
+    },
+    {
+      what: "a selector for one host with required anti-affinity",
+      bad: { scheduling: { antiAffinity: "required", nodeSelector: { "kubernetes.io/hostname": "big" } } },
+      good: { scheduling: { antiAffinity: "preferred", nodeSelector: { "kubernetes.io/hostname": "big" } } },
+      at: 'scheduling.nodeSelector["kubernetes.io/hostname"]',
+      says: "scheduling.antiAffinity=preferred",
+    },
+  ],
+  "racks-in-one-zone": [
+    {
+      what: "rack awareness with a selector for one zone",
+      bad: { rackAwareness: { enabled: true }, scheduling: { nodeSelector: { [ZONE]: "north" } } },
+      good: { rackAwareness: { enabled: false }, scheduling: { nodeSelector: { [ZONE]: "north" } } },
+      at: `scheduling.nodeSelector["${ZONE}"]`,
+      says: "Rack awareness has no effect",
+    },
+    {
+      what: "listed racks that the selector puts into one zone",
+      bad: { rackAwareness: { enabled: true, zones: ["a", "b"] }, scheduling: { nodeSelector: { [ZONE]: "a" } } },
+      good: { rackAwareness: { enabled: true, zones: ["a", "b"] } },
+      at: `scheduling.nodeSelector["${ZONE}"]`,
+      says: "claim the racks a, b",
+    },
+    {
+      what: "all controllers in one zone",
+      bad: { rackAwareness: { enabled: true }, controllers: { nodeSelector: { [ZONE]: "north" } } },
+      good: { rackAwareness: { enabled: true }, controllers: { nodeSelector: { workload: "quorum" } } },
+      at: `controllers.nodeSelector["${ZONE}"]`,
+      says: "stops the whole cluster",
+    },
+  ],
   "zones-unused": [
     {
       what: "a list of zones while rack awareness is disabled",

@@ -12,6 +12,14 @@ const controllers = (replicas: number): SettingsInput => ({
 export const ZONES: ChangeCases = {
   "placement-narrowed": [
     {
+      what: "a first node selector for the controllers",
+      from: {},
+      bad: { controllers: { nodeSelector: { workload: "quorum" } } },
+      good: { controllers: { tolerations: [{ key: "workload", operator: "Exists" }] } },
+      at: "controllers.nodeSelector",
+      says: "each pod where it is now",
+    },
+    {
       what: "a required anti-affinity that the running pods may not satisfy",
       from: { scheduling: { antiAffinity: "preferred" } },
       bad: { scheduling: { antiAffinity: "required" } },
