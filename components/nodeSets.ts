@@ -9,6 +9,7 @@ import type { KafkaNodeSetArgs } from "./brokers/nodeSetArgs.ts";
 import { controllerNodeSetArgs } from "./brokers/nodeSets.ts";
 import { brokerPoolNodeSetArgs } from "./brokers/poolNodeSets.ts";
 import type { SidecarRuntime } from "./brokers/sidecarObjects.ts";
+import { controllerScheduling } from "./nodePlacement.ts";
 import type { Settings } from "./settings.ts";
 import { type Labels, platformLabels } from "./shared/labels.ts";
 import { containerResources, type ResourceSettings } from "./shared/pod.ts";
@@ -54,7 +55,9 @@ export function buildAllNodeSetArgs(settings: PodAffectingSettings, firstVoters?
   const facts = migrationPhaseLayout(settings.coordination);
   return {
     ensemble: facts.ensemble ? setArgs("zookeeper", zookeeper.resources) : undefined,
-    controllers: hasControllerStatefulSet(settings) ? setArgs("kafka-controller", controllers.resources) : undefined,
+    controllers: hasControllerStatefulSet(settings)
+      ? { ...setArgs("kafka-controller", controllers.resources), scheduling: controllerScheduling(settings) }
+      : undefined,
     brokers: setArgs("kafka", kafka.resources),
   };
 }

@@ -10,7 +10,7 @@
  * retention.ms=604800000
  * ```
  */
-import { parseSimpleProperties } from "./propertiesFile.ts";
+import { parseSimpleProperties } from "./values/propertiesFile.ts";
 
 export interface TopicSpec {
   readonly name: string;

@@ -23,6 +23,7 @@ import { permissionProblems, skippedPermissionChecks } from "./rules/permissions
 import { routeProblems } from "./rules/routes.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rules/rule.ts";
 import { storageProblems } from "./rules/storage.ts";
+import { storageZoneProblems } from "./rules/storageZones.ts";
 import { tieredTopicProblems } from "./rules/tieredTopics.ts";
 
 const RULES = [
@@ -31,6 +32,7 @@ const RULES = [
   customResourceProblems,
   listenerSecretProblems,
   storageProblems,
+  storageZoneProblems,
   claimProblems,
   localPortProblems,
   routeProblems,

@@ -11,6 +11,7 @@ import { formatSetAdvice, securityModeAdvice } from "./brokerProperty.ts";
 import { remedyForListeners } from "./chartKeys.ts";
 import { remedyForClientCertificateValue } from "./clientCertificateKeys.ts";
 import { remedyForListenerValue } from "./listenerKeys.ts";
+import { listLoginAdvice } from "./loginKeys.ts";
 import { remedyForLogLevelValue } from "./logLevels.ts";
 
 /** Other tools' words for the values of settings that have a list of allowed words. */
@@ -66,6 +67,11 @@ export function remedyForOtherToolsValue(path: readonly SettingPathSegment[], va
   const forListener = remedyForListenerValue(path, value) ?? remedyForClientCertificateValue(path, value);
   if (forListener !== undefined) return forListener;
   if (path[1] === "logLevels") return remedyForLogLevelValue(path[2]?.toString(), value);
+  if (path[0] === "users" && path[3] === "passwordFrom" && isJsonObject(value))
+    return `write only the name of a Secret in the platform's namespace that has the password under the key ${path[2]}`;
+  // `plain` is more likely short for plaintext than the name of the SASL mechanism.
+  const logins = name === "security.mode" && value !== "plain" ? listLoginAdvice("mode", value) : [];
+  if (logins.length > 0) return ["set security.mode=scram-tls", ...logins].join("; ");
   if (/^security\.(?:alongside\.)?mode$/.test(name) && typeof value === "string" && /ssl|tls|sasl/i.test(value))
     return securityModeAdvice(value.replaceAll("-", " ")).replace("security.mode", name);
   const word = typeof value === "string" || typeof value === "boolean" ? String(value).toLowerCase() : "";

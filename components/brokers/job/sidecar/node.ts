@@ -5,10 +5,10 @@
 
 import { readFileSync } from "node:fs";
 import { parseJaasOptions } from "../../../../kafka/access/parseJava.ts";
-import { parseSimpleProperties } from "../../../../kafka/propertiesFile.ts";
 import { CONTROLLER_ID_BASE, firstNodeId } from "../../../../kafka/quorum.ts";
 import { CONNECTION_LIMIT_PROPERTY_KEYS } from "../../../../kafka/security/listenerOptions.ts";
 import { parseSecretFileReference } from "../../../../kafka/security/secretFiles.ts";
+import { parseSimpleProperties } from "../../../../kafka/values/propertiesFile.ts";
 import type { NodeAddress, NodeEndpoint, SidecarCredentials } from "./protocol/requests.ts";
 
 /** A TLS listener, with its address as seen from inside the pod. */

@@ -3,7 +3,7 @@
  * Escapes and continuation lines are not supported, because Kafka configs need neither and the files stay easy to
  * review.
  */
-import { formatRedacted } from "./values/redaction.ts";
+import { formatRedacted } from "./redaction.ts";
 
 export interface ParsedProperty {
   readonly value: string;
