@@ -16,7 +16,7 @@ interface ImportInput extends CommandInput, OutputFlags {
   readonly stack: string;
   readonly brokers?: string;
   readonly clientConfig?: string;
-  readonly strimzi?: string;
+  readonly strimzi?: readonly string[];
   readonly cluster?: string;
   readonly bitnami?: readonly string[];
   readonly chartVersion?: string;
@@ -24,12 +24,13 @@ interface ImportInput extends CommandInput, OutputFlags {
 }
 
 export async function runImport(input: ImportInput): Promise<void> {
-  const { brokers, strimzi, bitnami, cluster, chartVersion, stack, force } = input;
+  const { brokers, clientConfig, strimzi, bitnami, cluster, chartVersion, stack, force } = input;
   const file = `Pulumi.${stack}.yaml`;
   if ([brokers, strimzi, bitnami].filter((source) => source !== undefined).length !== 1)
     throw new UsageError("use one of --brokers, --strimzi and --bitnami.");
   if (chartVersion !== undefined && bitnami === undefined) throw new UsageError("--chart-version needs --bitnami.");
   if (cluster !== undefined && strimzi === undefined) throw new UsageError("--cluster needs --strimzi.");
+  if (clientConfig !== undefined && brokers === undefined) throw new UsageError("--client-config needs --brokers.");
   if (existsSync(file) && !force)
     throw new UsageError(
       `${file} already exists. Choose another name for the stack, or replace the file with --force.`,

@@ -5,9 +5,12 @@
 import { findBrokerConfigKey } from "../../kafka/catalogue/catalogue.ts";
 import { managedBrokerKeyReason } from "../../kafka/managedKeys.ts";
 import { defaultMinInSyncReplicas } from "../../kafka/topicSettings.ts";
-import { mayBeSecret, redactPropertyValue } from "../../kafka/values/redaction.ts";
-import { defaultKafkaVersion } from "../../kafka/versions.ts";
-import { BROKER_PROPERTY_MAPPINGS } from "./brokerSettings.ts";
+import { mayBeSecret } from "../../kafka/values/redaction.ts";
+import { defaultKafkaVersion, KAFKA_VERSION_LINES } from "../../kafka/versions.ts";
+import { BROKER_PROPERTY_MAPPINGS, describeUnreadableValue } from "./brokerSettings.ts";
+import type { FieldReader } from "./fields.ts";
+import { findPlaceholder } from "./placeholders.ts";
+import { PLUGIN_PROPERTY_PREFIX } from "./tieredStorage.ts";
 
 export type SourceBrokerProperties = Readonly<Record<string, string>>;
 
@@ -17,6 +20,7 @@ export interface ImportedBrokerSettings {
   readonly replicationFactor: number;
   readonly notes: readonly string[];
   readonly changes: readonly string[];
+  readonly problems: readonly string[];
 }
 
 /** Matches properties that refer to classes, which the official Kafka image may not contain. */
@@ -36,6 +40,41 @@ export const KAFKA_DEFAULT_PROPERTIES: SourceBrokerProperties = {
 /** The defaults of Kafka 3 and older that have changed since. */
 export const KAFKA_3_DEFAULT_PROPERTIES: SourceBrokerProperties = { [OLD_TIMESTAMP_LIMIT_KEY]: NO_LIMIT };
 
+/** Checks whether the stack depends on the value of a property. Secrets and the stack's own properties stay behind. */
+export const isValueImported = (key: string): boolean =>
+  [REPLICATION_FACTOR_KEY, "listener.security.protocol.map"].includes(key) ||
+  Object.hasOwn(BROKER_PROPERTY_MAPPINGS, key) ||
+  (managedBrokerKeyReason(key) === undefined && isKnownKey(key) && !mayBeSecret(key, "value"));
+
+const isKnownKey = (key: string): boolean =>
+  key.startsWith(PLUGIN_PROPERTY_PREFIX) ||
+  KAFKA_VERSION_LINES.some((line) => findBrokerConfigKey(`${line}.0`, key) !== undefined);
+
+/**
+ * Reports the placeholders in properties that would be imported, and leaves out the other properties with placeholders.
+ * @param field the field that contains the properties
+ * @param prefix what the source puts before each key to get the broker property
+ */
+export function withoutPlaceholders(
+  properties: readonly (readonly [key: string, value: string])[],
+  field: FieldReader,
+  notes: string[],
+  prefix = "",
+): Record<string, string> {
+  const isTemplate = ([key, value]: readonly [string, string]): boolean =>
+    findPlaceholder(key) !== undefined || findPlaceholder(value) !== undefined;
+  const unused: string[] = [];
+  for (const [key, value] of properties.filter(isTemplate))
+    if (findPlaceholder(key) !== undefined || isValueImported(prefix + key))
+      field.field(key).reportPlaceholder(key, value);
+    else unused.push(key);
+  if (unused.length > 0)
+    notes.push(
+      `broker properties ${unused.join(", ")}: they contain placeholders, and the stack needs none of their values`,
+    );
+  return Object.fromEntries(properties.filter((property) => !isTemplate(property)));
+}
+
 /** @param version the stack's Kafka version */
 export function convertBrokerProperties(
   properties: SourceBrokerProperties,
@@ -43,18 +82,17 @@ export function convertBrokerProperties(
   version: string = defaultKafkaVersion("kraft"),
 ): ImportedBrokerSettings {
   const { [REPLICATION_FACTOR_KEY]: copies, ...others } = normalizeTimestampLimit(properties);
-  const notes: string[] = [];
+  const [notes, problems]: [string[], string[]] = [[], []];
   const replicationFactor = chooseReplicationFactor(copies, brokers, notes);
   const settings: Record<string, unknown> = {};
   for (const [key, [setting, read]] of Object.entries(BROKER_PROPERTY_MAPPINGS)) {
     const value = others[key];
     if (value === undefined || setting in settings) continue;
     const converted = read(value);
-    if (converted === undefined)
-      notes.push(
-        `broker property ${key}=${redactPropertyValue(key, value)}: kafka.${setting} does not accept this value`,
-      );
-    else settings[setting] = converted;
+    const unreadable = describeUnreadableValue(`kafka.${setting}`, key, value);
+    if (converted !== undefined) settings[setting] = converted;
+    else if (unreadable !== undefined) problems.push(unreadable);
+    else notes.push(`broker property ${key}=${value}: kafka.${setting} does not accept this value`);
   }
   if (Number(settings["minInSyncReplicas"]) > replicationFactor) {
     notes.push(
@@ -87,6 +125,7 @@ export function convertBrokerProperties(
     },
     replicationFactor,
     notes,
+    problems,
     changes: describeWeakerInternalTopics(properties, brokers, replicationFactor, Number(minInSync)),
   };
 }

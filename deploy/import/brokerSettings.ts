@@ -1,5 +1,6 @@
 /** Maps broker and topic properties to the equivalent named settings of a stack file. */
 import { TOPIC_COMPRESSION_TYPES } from "../../kafka/compressions.ts";
+import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 
 /**
@@ -59,3 +60,12 @@ export const TOPIC_PROPERTY_MAPPINGS: SettingMappings = {
   "compression.type": ["compression", toCompression],
   "min.insync.replicas": ["minInSyncReplicas", toCount],
 };
+
+/**
+ * Returns a problem if a value that no setting accepts is not even a number. It then stands for another value, which the
+ * stack's default would silently replace.
+ */
+export const describeUnreadableValue = (setting: string, key: string, value: string): string | undefined =>
+  NUMBER.test(value)
+    ? undefined
+    : `${setting}: found ${key}=${redactPropertyValue(key, value)} in the source, expected a value that Kafka accepts; set ${setting} to the value that the old cluster uses`;

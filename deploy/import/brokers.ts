@@ -16,6 +16,7 @@ import type { SecurityMode } from "../../kafka/security/modes.ts";
 import { readSharedBrokerConfig } from "./brokerConfig.ts";
 import { normalizeClientProperties } from "./clientProperties.ts";
 import { describeSkippedInternalTopics, isSourceInternalTopic } from "./internalTopics.ts";
+import { SKIP_REASONS } from "./skipReasons.ts";
 import type { SourceCluster, SourceNodeSettings, SourceUser } from "./source.ts";
 
 const MODES = { PLAINTEXT: "plaintext", SASL_PLAINTEXT: "scram", SASL_SSL: "scram-tls", SSL: "scram-tls" } as const;
@@ -91,9 +92,7 @@ async function describeCluster(
       ...(usesAuthentication ? describeNonAclAccess(config) : []),
       ...unlike,
       ...(config["listeners"]?.includes(",")
-        ? [
-            `listeners ${config["listeners"]}: the stack has one client listener (security.mode), and externalAccess for external clients`,
-          ]
+        ? [`listeners ${config["listeners"]}: the client listener follows security.mode; ${SKIP_REASONS.listeners}`]
         : []),
       "memory, heap and StorageClass, which brokers do not report: kafka.resources, kafka.heap and kafka.storage.class have their defaults",
     ],
@@ -145,7 +144,7 @@ export async function readSourceUsers(cluster: KafkaClusterClient): Promise<Pick
   return {
     users,
     notes: [
-      ...(users.length > 0 ? ["passwords, which cannot be read: the stack generates new passwords"] : []),
+      ...(users.length > 0 ? [`passwords, which cannot be read: ${SKIP_REASONS.passwords}`] : []),
       ...(usersWithoutAcls.length > 0
         ? [
             `permissions of ${usersWithoutAcls.join(", ")}: they have no ACL, and the stack denies everything that no role or ACL allows`,

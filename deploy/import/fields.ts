@@ -1,10 +1,12 @@
 /**
  * Reads the fields of a resource or a values file, and tracks which were read, so that no field is dropped silently.
+ * A placeholder is reported when its field is read, so placeholders in skipped fields do no harm.
  */
 
 import { isJsonObject } from "../../components/shared/settings/path.ts";
 import { formatRedacted } from "../../kafka/values/redaction.ts";
 import { parseQuantityBytes } from "../../kafka/values/units.ts";
+import { describePlaceholder, findPlaceholder } from "./placeholders.ts";
 
 /** One line for each invalid field, collected across all resources. */
 export type FieldProblems = Set<string>;
@@ -87,8 +89,19 @@ export class FieldReader {
 
   /** Returns a string field without marking it as read. */
   peek(key: string): string | undefined {
+    const text = this.peekRaw(key);
+    return text !== undefined && this.#child(key).reportPlaceholder(text) ? undefined : text;
+  }
+
+  /** Like {@link peek}, but for text that may contain placeholders, such as a whole configuration file. */
+  peekRaw(key: string): string | undefined {
     const value = this.#child(key).#value;
     return typeof value === "string" ? value : undefined;
+  }
+
+  /** Like {@link text}, but for text that may contain placeholders. */
+  rawText(key: string): string | undefined {
+    return this.#child(key).#rawScalar();
   }
 
   /** Returns the entries of a nested list as strings. */
@@ -100,8 +113,17 @@ export class FieldReader {
   count(key: string): number | undefined {
     const text = this.text(key);
     if (text === undefined) return undefined;
-    if (/^(?:\d{1,10}|-1)$/.test(text)) return Number(text);
+    if (/^(?:\d{1,15}|-1)$/.test(text)) return Number(text);
     this.#child(key).reportInvalid("a whole number");
+    return undefined;
+  }
+
+  /** Returns a non-negative number, which may have a fraction. */
+  number(key: string): number | undefined {
+    const text = this.text(key);
+    if (text === undefined) return undefined;
+    if (DECIMAL_NUMBER.test(text) && Number.isFinite(Number(text))) return Number(text);
+    this.#child(key).reportInvalid("a number");
     return undefined;
   }
 
@@ -113,25 +135,40 @@ export class FieldReader {
     return undefined;
   }
 
-  /** Parses a size such as 100Gi into bytes. */
-  bytes(key: string): number | undefined {
+  /** Returns a Kubernetes quantity as a stack file writes it, which is without an exponent or a leading dot. */
+  quantity(key: string): string | undefined {
     const text = this.text(key);
+    return text !== undefined && DECIMAL_NUMBER.test(text) ? String(Number(text)) : text?.replace(/^\./, "0.");
+  }
+
+  /** Parses a size such as 100Gi into bytes. A tiny size has lost its unit, for example in a file that was cut off. */
+  bytes(key: string): number | undefined {
+    const text = this.quantity(key);
     if (text === undefined) return undefined;
-    const bytes = parseQuantityBytes(text);
-    if (bytes === undefined) this.#child(key).reportInvalid("a size such as 100Gi");
-    return bytes;
+    const bytes = parseQuantityBytes(text) ?? 0;
+    if (bytes >= MIN_SIZE_BYTES) return bytes;
+    this.#child(key).reportInvalid("a size such as 100Gi");
+    return undefined;
   }
 
   /** Returns a nested mapping as Kafka properties, with string values. */
   properties(key: string): Record<string, string> {
+    const all = this.rawProperties(key);
+    const child = this.#child(key);
+    for (const [name, value] of Object.entries(all)) child.#child(name).reportPlaceholder(name, value);
+    return all;
+  }
+
+  /** Like {@link properties}, but for values that may contain placeholders. */
+  rawProperties(key: string): Record<string, string> {
     const child = this.at(key);
-    return Object.fromEntries(
-      child.keys.map((name) => {
-        const entry = child.#child(name);
-        const value = entry.isList ? child.texts(name).join(",") : entry.#scalar();
-        return [name, value ?? ""];
-      }),
-    );
+    return Object.fromEntries(child.keys.map((name) => [name, child.rawTexts(name).join(",")]));
+  }
+
+  /** Returns a single value or the entries of a list, which may contain placeholders. */
+  rawTexts(key: string): string[] {
+    const child = this.#child(key);
+    return (child.isList ? this.list(key) : [child]).flatMap((entry) => entry.#rawScalar() ?? []);
   }
 
   /** Returns the paths that have not been read, in file order. */
@@ -165,6 +202,11 @@ export class FieldReader {
   }
 
   #scalar(): string | undefined {
+    const text = this.#rawScalar();
+    return text !== undefined && this.reportPlaceholder(text) ? undefined : text;
+  }
+
+  #rawScalar(): string | undefined {
     this.markAsRead();
     if (!this.isPresent) return undefined;
     if (["string", "number", "bigint", "boolean"].includes(typeof this.#value)) return String(this.#value);
@@ -172,21 +214,32 @@ export class FieldReader {
     return undefined;
   }
 
-  /** Text is shown only if it is a placeholder, because it may be a login that belongs inside the mapping. */
+  /** Text is not shown, because it may be a login that belongs inside the mapping. */
   #reportScalar(expected: string): void {
-    const found = formatRedacted(this.#value, this.#path.at(-1));
-    this.reportInvalid(expected, typeof this.#value !== "string" || PLACEHOLDER.test(found) ? found : "a single value");
+    if (typeof this.#value !== "string") this.reportInvalid(expected);
+    else if (!this.reportPlaceholder(this.#value)) this.reportInvalid(expected, "a single value");
   }
 
-  reportInvalid(expected: string, found: string = formatRedacted(this.#value, this.#path.at(-1))): void {
+  reportInvalid(
+    expected: string,
+    found: string = formatRedacted(this.#value, this.#path.at(-1)),
+    remedy = "correct it",
+  ): void {
     this.markAsRead();
-    const remedy = PLACEHOLDER.test(found) ? "fill it in, or import the rendered template" : "correct it";
-    const line = `${this.#location}${this.path}: found ${found}, expected ${expected}: ${remedy}`;
-    this.#problems.add(line);
+    this.#problems.add(`${this.#location}${this.path}: found ${found}, expected ${expected}: ${remedy}`);
+  }
+
+  /** Reports the first placeholder in texts that belong to this field, and returns whether there is one. */
+  reportPlaceholder(...texts: readonly string[]): boolean {
+    const placeholder = texts.map(findPlaceholder).find((found) => found !== undefined);
+    if (placeholder === undefined) return false;
+    this.#problems.add(`${this.#location}${this.path}: ${describePlaceholder(placeholder)}`);
+    return true;
   }
 }
 
-const PLACEHOLDER = /\$\{|<[^>]+>/;
+const DECIMAL_NUMBER = /^(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?$/i;
+const MIN_SIZE_BYTES = 1_000_000;
 const MAX_REPORTED_PROBLEMS = 50;
 
 export function assertNoFieldProblems(problems: FieldProblems): void {

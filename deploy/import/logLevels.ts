@@ -1,4 +1,5 @@
 /** Converts the loggers of a log4j configuration to `kafka.logLevels`. The stack's rules decide which are accepted. */
+import { findRetiredLogger } from "../../kafka/loggerMoves.ts";
 import { DEFAULT_ROOT_LEVEL, ROOT_LOGGER } from "../../kafka/logLevels.ts";
 import { parseLog4jLevel } from "../../kafka/values/log4jLevels.ts";
 import type { OptionalSetting } from "./source.ts";
@@ -27,14 +28,26 @@ export const log4j1LoggerName = (key: string): string | undefined =>
 export const expandProperties = (text: string, properties: ReadonlyMap<string, string>): string =>
   text.replaceAll(/\$\{([\w.]+)\}/g, (reference, name: string) => properties.get(name) ?? reference);
 
-export function convertLoggers(loggers: readonly SourceLogger[]): ImportedLogLevels {
+/** log4j itself resolves a name such as `${kafka.logs.dir}`, so it is not a placeholder. */
+export const withoutLog4jReferences = (text: string): string => text.replaceAll(/\$\{[a-z]\w*\.[\w.]+\}/g, "");
+
+/** @param version the stack's Kafka version, in which a logger may have another name */
+export function convertLoggers(loggers: readonly SourceLogger[], version: string): ImportedLogLevels {
   const [optionalSettings, notes, changes]: [OptionalSetting[], string[], string[]] = [[], [], []];
   // If a logger appears twice, its last level applies.
-  for (const { source, name, level: text } of new Map(loggers.map((logger) => [logger.name, logger])).values()) {
+  const byName = new Map(loggers.map((logger) => [logger.name, logger]));
+  const taken = new Set(byName.keys());
+  for (const { source, name: sourceName, level: text } of byName.values()) {
     const level = parseLog4jLevel(text);
+    const retired = findRetiredLogger(sourceName, version, "kraft");
+    const name = retired ? retired.replacement : sourceName;
     if (level === undefined) notes.push(`${source}: its value is not a log level`);
+    else if (name === undefined) notes.push(`${source}: ${retired?.reason}`);
+    else if (retired && taken.has(name)) notes.push(`${source}: ${retired.reason}, and ${name} already has a level`);
     else if (name !== ROOT_LOGGER || level !== DEFAULT_ROOT_LEVEL) {
-      optionalSettings.push({ source, path: ["kafka", "logLevels", name], value: level });
+      taken.add(name);
+      const renamed = retired ? { changes: [`${source} becomes ${name}, because ${retired.reason}`] } : {};
+      optionalSettings.push({ source, path: ["kafka", "logLevels", name], value: level, ...renamed });
       if (/^\s*off\b/i.test(text)) changes.push(`${source} is OFF, but the quietest level of a stack is ${level}`);
     }
   }

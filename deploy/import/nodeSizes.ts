@@ -9,6 +9,7 @@ export interface ImportedNodeSizes {
   readonly volumeBytes: number | undefined;
   readonly settings: SourceNodeSettings;
   readonly changes: readonly string[];
+  readonly problems: readonly string[];
 }
 
 /** The size of one Kafka node. */
@@ -26,6 +27,8 @@ export interface NodeSetSize extends NodeSize {
   readonly count: number;
   /** The ways in which the stack differs from the source, as sentence fragments. */
   readonly changes: readonly string[];
+  /** The StorageClasses of single nodes, if the nodes of the set do not all have the same class. */
+  readonly nodeClasses?: readonly string[];
 }
 export interface Resources {
   readonly requests: { readonly cpu?: string; readonly memory: string };
@@ -59,6 +62,7 @@ export function convertNodeSets(
   const combinedPools = brokerPools.filter((pool) => pool.roles.includes("controller"));
   const count = sum(brokers.map((size) => size.count));
   const largest = largestSize(brokers);
+  const brokerClass = pooledBrokers ? pooledBrokers.storage?.class : largest.class;
   const [controllerPool] = controllers;
   const voters = sum(controllers.map((size) => size.count));
   // An even number of voters tolerates no more failures than the odd number below it.
@@ -79,29 +83,59 @@ export function convertNodeSets(
       ...controllers.flatMap(describeChanges),
       ...(pooledBrokers ? [] : describeMixedSizes(brokers)),
       ...describeMixedSizes(controllers),
+      ...(controllerPool && brokerClass && controllers.every((size) => classesOf(size).length === 0)
+        ? [
+            `controllers get the brokers' StorageClass ${brokerClass} instead of the default class; to keep that class, write its name in controllers.storage.class`,
+          ]
+        : []),
       ...(combinedPools.length > 0 && !isCombined
         ? [
-            `controllers have dedicated pods (controllers.mode), but the nodes of ${combinedPools.map(({ size }) => size.name).join(", ")} have both roles`,
+            `controllers have dedicated pods (controllers.mode), but the nodes of ${combinedPools.map(({ size }) => size.name).join(", ")} have both roles${controllerPool ? "" : "; the controllers have the stack's default number and size"}`,
           ]
         : []),
       ...(controllerPool && oddVoters !== voters
         ? [`${oddVoters} controllers instead of ${voters}, because the number of voters must be odd`]
         : []),
     ],
+    problems: [
+      ...(pooledBrokers ? [] : describeClassConflict(brokers, "kafka.storage.class")),
+      ...describeClassConflict(controllers, "controllers.storage.class"),
+    ],
   };
+}
+
+const classesOf = ({ class: name, nodeClasses }: NodeSetSize): readonly string[] =>
+  nodeClasses ?? (name === undefined ? [] : [name]);
+
+const hasClassConflict = (sizes: readonly NodeSetSize[]): boolean =>
+  new Set(sizes.flatMap(classesOf)).size > 1 || sizes.some(({ nodeClasses }) => nodeClasses !== undefined);
+
+/**
+ * Asks for a class if nodes with different classes become one set. No class can be chosen for them, because each may be
+ * limited to one zone, where only some of the nodes can run.
+ */
+export function describeClassConflict(sizes: readonly NodeSetSize[], setting: string): string[] {
+  if (!hasClassConflict(sizes)) return [];
+  const found = sizes.map((size) => `${classesOf(size).join(" and ") || "the default class"} (${size.name})`);
+  return [
+    `${setting}: found the StorageClasses ${found.join(", ")}, expected one, because these nodes become one set; set ${setting} to a class that provides volumes in all of their zones`,
+  ];
 }
 
 const memoryLimitBytes = ({ resources }: NodeSetSize): number =>
   parseQuantityBytes(resources?.limits.memory ?? "") ?? 0;
 
-/** Returns the size with the most memory, combined with the largest volume of any node set. */
+/** Returns the size with the most memory, combined with the largest volume of any node set and its class. */
 function largestSize(sizes: readonly [NodeSetSize, ...NodeSetSize[]] | readonly NodeSetSize[]): NodeSetSize {
   const [first, ...others] = [...sizes].sort((size, other) => memoryLimitBytes(other) - memoryLimitBytes(size)) as [
     NodeSetSize,
     ...NodeSetSize[],
   ];
-  return { ...first, volumeBytes: Math.max(first.volumeBytes, ...others.map((size) => size.volumeBytes)) };
+  const volume = others.reduce((largest, size) => (size.volumeBytes > largest.volumeBytes ? size : largest), first);
+  return { ...first, volumeBytes: volume.volumeBytes, class: hasClassConflict(sizes) ? undefined : volume.class };
 }
+
+export const formatVolumeSize = (bytes: number): string => `${Math.ceil(bytes / GIB)}Gi`;
 
 const toNodeSettings = ({ class: name, resources, heap }: NodeSize) => ({
   ...(heap === undefined ? {} : { heap }),
@@ -113,17 +147,43 @@ export const toSettingsWithVolume = (size: NodeSize) => ({
   ...toNodeSettings(size),
   storage: {
     ...(size.class === undefined ? {} : { class: size.class }),
-    ...(size.volumeBytes > 0 ? { data: `${Math.ceil(size.volumeBytes / GIB)}Gi` } : {}),
+    ...(size.volumeBytes > 0 ? { data: formatVolumeSize(size.volumeBytes) } : {}),
   },
 });
 
 const describeChanges = ({ name, changes }: NodeSetSize): string[] => changes.map((change) => `${name}: ${change}`);
 
 export const haveMixedSizes = (sizes: readonly NodeSetSize[]): boolean =>
-  new Set(sizes.map((size) => JSON.stringify([size.volumeBytes, size.class, size.resources, size.heap]))).size > 1;
+  new Set(sizes.map((size) => JSON.stringify([size.volumeBytes, classesOf(size), size.resources, size.heap]))).size > 1;
 
-const describeMixedSizes = (sizes: readonly NodeSetSize[]): string[] =>
-  haveMixedSizes(sizes) ? [`${sizes.map(({ name }) => name).join(" and ")}: all nodes get the largest size`] : [];
+function describeValues({ volumeBytes, class: name, resources, heap }: NodeSize): Record<string, string> {
+  const amounts = (key: "cpu" | "memory"): string =>
+    resources?.requests[key] === undefined
+      ? "default"
+      : `${resources.requests[key]} (limit ${resources.limits[key] ?? "none"})`;
+  return {
+    volume: volumeBytes > 0 ? formatVolumeSize(volumeBytes) : "default",
+    StorageClass: name ?? "default",
+    CPU: amounts("cpu"),
+    memory: amounts("memory"),
+    heap: heap ?? "default",
+  };
+}
+
+/** Lists each value that a node set loses. A conflict of classes is reported as a problem instead. */
+function describeMixedSizes(sizes: readonly NodeSetSize[]): string[] {
+  if (!haveMixedSizes(sizes)) return [];
+  const chosen = describeValues(largestSize(sizes));
+  const ignored = hasClassConflict(sizes) ? "StorageClass" : undefined;
+  const losses = sizes.flatMap((size) => {
+    const lost = Object.entries(describeValues(size))
+      .filter(([key, value]) => key !== ignored && value !== chosen[key])
+      .map(([key, value]) => `${key} ${chosen[key]} instead of ${value}`);
+    return lost.length > 0 ? [`for ${size.name}, ${lost.join(", ")}`] : [];
+  });
+  const names = sizes.map(({ name }) => name).join(" and ");
+  return losses.length > 0 ? [`${names}: all nodes get the largest size; ${losses.join("; ")}`] : [];
+}
 
 /** As in Kubernetes, a limit without a request also serves as the request. */
 export function readResources(fields: FieldReader): {
@@ -131,8 +191,8 @@ export function readResources(fields: FieldReader): {
   readonly isOpen: boolean;
 } {
   const [requests, limits] = [fields.at("requests"), fields.at("limits")];
-  const requested = { cpu: requests.text("cpu"), memory: requests.text("memory") };
-  const limited = { cpu: limits.text("cpu"), memory: limits.text("memory") };
+  const requested = { cpu: requests.quantity("cpu"), memory: requests.quantity("memory") };
+  const limited = { cpu: limits.quantity("cpu"), memory: limits.quantity("memory") };
   const memory = requested.memory ?? limited.memory;
   const cpu = requested.cpu ?? limited.cpu;
   if (memory === undefined && cpu === undefined) return { resources: undefined, isOpen: false };

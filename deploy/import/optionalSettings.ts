@@ -11,6 +11,8 @@ import {
 import { groupBy } from "../../kafka/values/lists.ts";
 import { mayBeSecret } from "../../kafka/values/redaction.ts";
 import type { SettingsProblem } from "../../stacks/settings/load.ts";
+import { assertNoFieldProblems } from "./fields.ts";
+import { describePlaceholder, findPlaceholderInSetting } from "./placeholders.ts";
 import type { OptionalSetting } from "./source.ts";
 
 /** Leaving out a volume invalidates its mounts, and leaving out a container may do the same for others. */
@@ -29,7 +31,7 @@ const SECRET_VALUE = /\buser_[\w.-]{1,100}=["']|^Basic \S+$/;
 /**
  * Returns the settings with the optional ones that are accepted, and adds a note for each of the others.
  * @param findErrors validates settings
- * @throws Error if there are far more settings than any pod has
+ * @throws Error if there are far more settings than any pod has, or if a setting contains a placeholder
  */
 export function withOptionalSettings(
   settings: JsonObject,
@@ -44,6 +46,7 @@ export function withOptionalSettings(
     );
   const reasons = new Map(optional.filter(holdsSecret).map((setting) => [setting, SECRET_REASON]));
   const remaining = () => optional.filter((setting) => !reasons.has(setting));
+  assertNoFieldProblems(new Set(remaining().flatMap(describeTemplate)));
   for (let round = 0, known = -1; round < MAX_ROUNDS && reasons.size > known; round++) {
     known = reasons.size;
     for (const volume of findUnmountedVolumes(remaining())) reasons.set(volume, "no imported container mounts it");
@@ -56,6 +59,11 @@ export function withOptionalSettings(
     notes.push(`${[...new Set(entries.map(([{ source }]) => source))].join(", ")}: ${reason}`);
   changes.push(...remaining().flatMap((setting) => setting.changes ?? []));
   return merge(settings, remaining()).merged;
+}
+
+function describeTemplate({ source, path, value }: OptionalSetting): string[] {
+  const placeholder = findPlaceholderInSetting(path, value);
+  return placeholder === undefined ? [] : [`${source}: ${describePlaceholder(placeholder)}`];
 }
 
 const holdsSecret = ({ path, value }: OptionalSetting): boolean => containsSecret(value, path.at(-1) ?? "");

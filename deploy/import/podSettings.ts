@@ -1,4 +1,5 @@
 /** Converts the parts of a pod's spec, which Strimzi's templates and Helm values both contain, to stack settings. */
+import { isDeepStrictEqual } from "node:util";
 import { isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
 import type { FieldReader } from "./fields.ts";
 import type { OptionalSetting } from "./source.ts";
@@ -74,19 +75,49 @@ export function withContainerResources(setting: OptionalSetting, changes: string
   return { ...setting, value: { ...setting.value, resources } };
 }
 
-/** Keeps the first of the settings that several node sets share, and reports those that contradict it. */
-export function mergePodSettings(settings: readonly OptionalSetting[], notes: string[]): OptionalSetting[] {
+export interface MergedPodSettings {
+  readonly settings: readonly OptionalSetting[];
+  readonly notes: readonly string[];
+  readonly changes: readonly string[];
+}
+
+/**
+ * Keeps the first of the settings that several node sets share. It reports those that contradict it, and those that reach
+ * node sets which did not have them.
+ */
+export function mergePodSettings(
+  sets: readonly { readonly isBroker: boolean; readonly settings: readonly OptionalSetting[] }[],
+): MergedPodSettings {
   const serialize = (value: unknown): string =>
     JSON.stringify(value, (_, item: unknown) => (typeof item === "bigint" ? Number(item) : item));
-  const first = new Map<string, OptionalSetting>();
-  for (const setting of settings) {
-    const { path, value, isListItem } = setting;
-    const item = isJsonObject(value) ? (value["mountPath"] ?? value["name"] ?? value) : value;
-    const id = serialize([path, isListItem ? item : null]);
-    const known = first.get(id);
-    if (!known) first.set(id, setting);
-    else if (serialize(known.value) !== serialize(value))
-      notes.push(`${setting.source}: the stack has one value for these pods, and uses ${known.source}`);
-  }
-  return [...first.values()];
+  const notes: string[] = [];
+  const first = new Map<string, { setting: OptionalSetting; isBroker: boolean; owners: Set<number> }>();
+  for (const [index, { isBroker, settings }] of sets.entries())
+    for (const setting of settings) {
+      const { path, value, isListItem } = setting;
+      const item = isJsonObject(value)
+        ? (value["mountPath"] ?? value["name"] ?? Object.entries(value).sort(([a], [b]) => a.localeCompare(b)))
+        : value;
+      const id = serialize([path, isListItem ? item : null]);
+      const known = first.get(id) ?? { setting, isBroker, owners: new Set<number>() };
+      first.set(id, known);
+      known.owners.add(index);
+      if (!isDeepStrictEqual(known.setting.value, value))
+        notes.push(`${setting.source}: the stack has one value for these pods, and uses ${known.setting.source}`);
+    }
+  const brokerSets = sets.filter(({ isBroker }) => isBroker).length;
+  const spread = [...first.values()].filter(({ setting: { path }, isBroker, owners }) => {
+    // Brokers and controllers share the settings under `scheduling`.
+    if (path[0] === "scheduling") return owners.size < sets.length;
+    return owners.size < (isBroker ? brokerSets : sets.length - brokerSets);
+  });
+  const sources = [...new Set(spread.map(({ setting }) => setting.source))];
+  return {
+    settings: [...first.values()].map(({ setting }) => setting),
+    notes,
+    changes:
+      sources.length > 0
+        ? [`${sources.join(", ")}: other nodes get these values too, because they share one setting`]
+        : [],
+  };
 }

@@ -23,6 +23,8 @@ export interface SourceUser {
   readonly quotas: UserQuotas;
   /** Present if the user logs in with a certificate. An external certificate is not issued by the source's operator. */
   readonly certificate?: { readonly subject: string; readonly isExternal: boolean };
+  /** Present if the source takes the user's password from a Secret that its owner provides. */
+  readonly passwordSecret?: { readonly name: string; readonly key: string };
 }
 
 /** The source's broker and controller sizes, as stack file settings. */
@@ -60,4 +62,6 @@ export interface SourceCluster {
   readonly notes: readonly string[];
   /** One line for each way in which the stack will differ from the source. Defaults to none. */
   readonly changes?: readonly string[];
+  /** One line for each decision that the user must make before deploying. Defaults to none. */
+  readonly problems?: readonly string[];
 }

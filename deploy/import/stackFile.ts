@@ -4,6 +4,7 @@
  */
 
 import { stringify } from "yaml";
+import { formatSettingPath } from "../../components/shared/settings/path.ts";
 import { ACL_CLUSTER_RESOURCE_NAME } from "../../kafka/access/acl.ts";
 import { ANONYMOUS_USER, PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import type { RoleGrant } from "../../kafka/access/roles.ts";
@@ -15,8 +16,9 @@ import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import { defaultKafkaVersion } from "../../kafka/versions.ts";
 import { formatProblem, loadSettings, SettingsError, type SettingsProblem } from "../../stacks/settings/load.ts";
 import { convertBrokerProperties, type ImportedBrokerSettings } from "./brokerProperties.ts";
-import { TOPIC_PROPERTY_MAPPINGS } from "./brokerSettings.ts";
+import { describeUnreadableValue, TOPIC_PROPERTY_MAPPINGS } from "./brokerSettings.ts";
 import { withCertificateLogins } from "./certificateUsers.ts";
+import { formatVolumeSize } from "./nodeSizes.ts";
 import { withOptionalSettings } from "./optionalSettings.ts";
 import { convertAclsToRoles, type ExplicitUserAcl } from "./roles.ts";
 import type { SourceCluster, SourceTopic, SourceUser } from "./source.ts";
@@ -28,14 +30,14 @@ export interface ImportedStackFile {
   readonly notes: readonly string[];
   /** The ways in which the stack differs from the source. */
   readonly changes: readonly string[];
-  /** The errors that `check` reports for the file. They must be fixed before deploying. */
+  /** The open decisions, and the errors that `check` reports for the file. They must be fixed before deploying. */
   readonly errors: readonly string[];
 }
 
 type SettingsObject = Record<string, unknown>;
+type Report = Readonly<Record<"notes" | "changes" | "problems", string[]>>;
 
 const VERSION = defaultKafkaVersion("kraft");
-const GIB = 2 ** 30;
 /** The applications' namespaces are unknown, so this placeholder is used until the user replaces it. */
 const PLACEHOLDER_NAMESPACE = "applications";
 
@@ -45,8 +47,9 @@ export function generateImportedStackFile(
 ): ImportedStackFile {
   const notes = [...source.notes];
   const changes = [...(source.changes ?? [])];
+  const problems = [...(source.problems ?? [])];
   // The JSON round trip drops undefined values.
-  const required = JSON.parse(JSON.stringify(buildSettings(source, notes, changes))) as SettingsObject;
+  const required = JSON.parse(JSON.stringify(buildSettings(source, { notes, changes, problems }))) as SettingsObject;
   const validate = (input: SettingsObject): readonly SettingsProblem[] => {
     try {
       loadSettings(input, { today });
@@ -86,12 +89,13 @@ export function generateImportedStackFile(
   );
   const comments = [
     `Imported from ${source.from}.`,
+    ...problems.map((problem) => `To fix: ${problem}.`),
     ...notes.map((note) => `Not imported: ${note}.`),
     ...changes.map((change) => `Differs from the source: ${change}.`),
   ];
   const head = comments.map((line) => `# ${line.replaceAll(/\s+/g, " ")}\n`).join("");
   const text = `${head}${stringify({ config }, { lineWidth: 0, aliasDuplicateObjects: false })}`;
-  return { text, notes, changes, errors: errors.map(formatProblem) };
+  return { text, notes, changes, errors: [...problems, ...errors.map(formatProblem)] };
 }
 
 const problemKey = ({ rule, path }: SettingsProblem): string => `${rule} ${path}`;
@@ -105,7 +109,8 @@ function describeProfileDowngrade(refused: readonly SettingsProblem[]): string {
   return `profile is development, because the production profile refuses these settings: ${summaries.join(", ")}; for the details, set profile to production and check the stack file`;
 }
 
-function buildSettings(source: SourceCluster, notes: string[], changes: string[]): SettingsObject {
+function buildSettings(source: SourceCluster, report: Report): SettingsObject {
+  const { notes, changes, problems } = report;
   const { brokers, volumeBytes, topics, nodes = {} } = source;
   const users = source.users.filter(({ name }) => checkUserName(name, notes));
   const mode = source.mode === "plaintext" && users.length > 0 ? "scram" : source.mode;
@@ -114,11 +119,12 @@ function buildSettings(source: SourceCluster, notes: string[], changes: string[]
   const tiered = convertTieredStorage(source.config, source.tieredStorage);
   const brokerSettings = convertBrokerProperties(tiered.otherProperties, brokers, nodes.kafka?.version ?? VERSION);
   notes.push(...brokerSettings.notes, ...tiered.notes);
-  changes.push(...brokerSettings.changes, ...tiered.changes);
+  changes.push(...brokerSettings.changes, ...tiered.changes, ...describePasswordSecrets(users));
+  problems.push(...brokerSettings.problems);
   const names = new Set(topics.map(({ name }) => name));
   const storage = {
     ...nodes.kafka?.storage,
-    ...(volumeBytes === undefined ? {} : { data: `${Math.ceil(volumeBytes / GIB)}Gi` }),
+    ...(volumeBytes === undefined ? {} : { data: formatVolumeSize(volumeBytes) }),
   };
   return {
     preset: "none",
@@ -132,7 +138,7 @@ function buildSettings(source: SourceCluster, notes: string[], changes: string[]
     ...(nodes.rackAwareness ? { rackAwareness: nodes.rackAwareness } : {}),
     ...(mode === "plaintext" ? {} : { security: { mode } }),
     tieredStorage: tiered.settings,
-    topics: { items: convertTopics(source, brokerSettings, notes) },
+    topics: { items: convertTopics(source, brokerSettings, report) },
     ...(mode === "plaintext" || users.length === 0
       ? {}
       : {
@@ -155,7 +161,7 @@ function checkUserName(name: string, notes: string[]): boolean {
 function convertTopics(
   { topics, config }: SourceCluster,
   { replicationFactor }: ImportedBrokerSettings,
-  notes: string[],
+  { notes, problems }: Report,
 ): SettingsObject {
   const skipped: { config: string; topic: string }[] = [];
   const policy = config["log.cleanup.policy"];
@@ -164,7 +170,7 @@ function convertTopics(
   const inherited = policy === undefined ? {} : { "cleanup.policy": policy };
   const items = topics.map((topic) => {
     const tiered = convertTieredTopic({ ...inherited, ...topic.config }, config);
-    const { settings, unknown } = convertTopic({ ...topic, config: tiered.others }, replicationFactor);
+    const { settings, unknown } = convertTopic({ ...topic, config: tiered.others }, replicationFactor, problems);
     for (const key of unknown) skipped.push({ config: key, topic: topic.name });
     return [topic.name, { ...settings, ...tiered.settings }] as const;
   });
@@ -175,14 +181,21 @@ function convertTopics(
   return Object.fromEntries(items);
 }
 
-function convertTopic({ partitions, replicationFactor, config }: SourceTopic, defaultFactor: number) {
+function convertTopic(
+  { name, partitions, replicationFactor, config }: SourceTopic,
+  defaultFactor: number,
+  problems: string[],
+) {
   const settings: SettingsObject = {};
   const others: Record<string, string> = {};
   const unknown: string[] = [];
   for (const [key, value] of Object.entries(config)) {
     const [setting, read] = (Object.hasOwn(TOPIC_PROPERTY_MAPPINGS, key) && TOPIC_PROPERTY_MAPPINGS[key]) || [];
     const converted = read?.(value);
+    const unreadable =
+      setting && describeUnreadableValue(formatSettingPath(["topics", "items", name, setting]), key, value);
     if (setting !== undefined && converted !== undefined) settings[setting] = converted;
+    else if (unreadable) problems.push(unreadable);
     else if (setting !== undefined || managedTopicKeyReason(key) !== undefined || !isKnownTopicConfigKey(VERSION, key))
       unknown.push(`${key}=${redactPropertyValue(key, value)}`);
     else others[key] = value;
@@ -198,10 +211,25 @@ function convertTopic({ partitions, replicationFactor, config }: SourceTopic, de
   };
 }
 
+/** A stack looks a password up under the user's name, whereas the source's Secret may use any key. */
+function describePasswordSecrets(users: readonly SourceUser[]): string[] {
+  const entries = users.flatMap(({ name: user, passwordSecret }) =>
+    passwordSecret ? { user, ...passwordSecret } : [],
+  );
+  return [...groupBy(entries, ({ name }) => name)].map(([secret, all]) => {
+    const keys = all.map(({ user, key }) => (key === user ? user : `${user} (${key} in the source)`));
+    return `passwordFrom refers to the Secret ${secret}; before you deploy, create it in the stack's namespace, with each password under its user's name: ${keys.join(", ")} (docs/migrate.md#keep-the-passwords)`;
+  });
+}
+
 /** Matches conventional client IDs. Kafka itself accepts any string. */
 const CLIENT_ID = /^[\w.-]+$/;
 
-function convertUser({ name, acls, quotas }: SourceUser, topics: ReadonlySet<string>, notes: string[]): SettingsObject {
+function convertUser(
+  { name, acls, quotas, passwordSecret }: SourceUser,
+  topics: ReadonlySet<string>,
+  notes: string[],
+): SettingsObject {
   const permissions = convertAclsToRoles(acls, topics);
   const { [ANY_CLIENT_ID]: own = {}, ...clients } = quotas;
   const known = Object.entries(clients).filter(([client]) => CLIENT_ID.test(client));
@@ -213,6 +241,7 @@ function convertUser({ name, acls, quotas }: SourceUser, topics: ReadonlySet<str
   const clientIds = Object.fromEntries(known.map(([client, limits]) => [client, toQuotaSettings(limits)]));
   const limits = { ...toQuotaSettings(own), ...(Object.keys(clientIds).length > 0 ? { clientIds } : {}) };
   return {
+    passwordFrom: passwordSecret?.name,
     ...(permissions.grants.length > 0 ? { roles: permissions.grants.map(toRoleEntry) } : {}),
     ...(permissions.acls.length > 0 ? { acls: permissions.acls.map(toAclEntry) } : {}),
     ...(Object.keys(limits).length > 0 ? { quotas: limits } : {}),

@@ -1,6 +1,6 @@
 /** Reads the YAML files of another deployment as kubectl and Helm do, in bounded time and memory. */
 import { readdirSync, realpathSync, type Stats, statSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { type Document, isCollection, type ScalarTag, visit } from "yaml";
 import { REDACTED_PLACEHOLDER, redactSecretsInText } from "../../kafka/values/redaction.ts";
 import {
@@ -12,6 +12,7 @@ import {
 import { toPlainValues } from "../../stacks/settings/files/plainValues.ts";
 import { readTextFile } from "../../stacks/settings/files/textFile.ts";
 import { parseYamlText } from "../../stacks/settings/files/yamlText.ts";
+import { findPlaceholder } from "./placeholders.ts";
 
 export interface YamlFile {
   /** Undefined if the file was not opened, so that nothing is known about its contents. */
@@ -30,14 +31,31 @@ export interface YamlFileOptions {
   readonly ignored?: RegExp;
 }
 
+export const KUSTOMIZATION_FILES: readonly string[] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
+/** Matches the files from which a tool generates manifests. */
+export const TEMPLATE_FILE = /\.(?:j2|jinja2?|(?:go|tf)?tm?pl|template|erb|envsubst|(?:j|lib)sonnet|ya?ml\.in)$/i;
 const YAML_FILE = /\.(?:ya?ml|json)$/i;
 const IGNORED_FOLDERS = ["node_modules", ".git"];
 const MAX_FOLDER_ENTRIES = 100_000;
 const SECRET_KEY_LINE = /(?:passwords?|secrets?|token)["']?:/i;
 const TEMPLATE_EXPRESSION = /\{\{[^{\n]{0,200}?\}\}|\{%[^{\n]{0,200}?%\}/;
+/** YAML would read the placeholders of Octopus, Azure Pipelines and ytt as a comment after an empty value. */
+const PLACEHOLDER_AS_COMMENT = /(?<=[:-] )(?:#\{[^{}\n]{1,200}\}#?[^\s,}\]]{0,200}|#@ [^\r\n]{1,200})/g;
+const NO_BREAK_SPACE = /[\u00a0\u2007\u202f]/;
+/** Matches the places where YAML needs an ordinary space: in the indentation, after a dash and around a colon. */
+const MISPLACED_NO_BREAK_SPACE = new RegExp(`(?:^-?|:)${NO_BREAK_SPACE.source}|${NO_BREAK_SPACE.source}$`);
+
+/** Returns the path that identifies a file, whichever link leads to it. A pipe has no real path. */
+export function realPath(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch {
+    return resolve(path);
+  }
+}
 
 /**
- * Lists the YAML and JSON files below a folder. Links are followed, but each folder is visited only once.
+ * Lists the YAML and JSON files below a folder, and their templates. Links are followed, but each folder is visited only once.
  * @throws Error if the folder is too large
  */
 export function listYamlFiles(root: string): string[] {
@@ -54,7 +72,10 @@ export function listYamlFiles(root: string): string[] {
       if (stats?.isDirectory() && !IGNORED_FOLDERS.includes(name)) {
         const real = realpathSync(path);
         if (!folders.has(real)) folders.set(real, path);
-      } else if (stats?.isFile() && YAML_FILE.test(name)) {
+      } else if (
+        stats?.isFile() &&
+        (YAML_FILE.test(name) || TEMPLATE_FILE.test(name) || KUSTOMIZATION_FILES.includes(name))
+      ) {
         files.push(path);
         bytes += stats.size;
         if (bytes > MAX_FILE_BYTES) throw tooLarge(`${formatMebibytes(MAX_FILE_BYTES)} of YAML and JSON`);
@@ -81,16 +102,23 @@ export function readYamlDocuments(file: string, options: YamlFileOptions = {}): 
 
 /** Parses all documents of a text. Integers are BigInts, because Kafka's largest values do not fit in a number. */
 export function parseYamlDocuments(wholeText: string, { allowsDuplicateKeys, ignored }: YamlFileOptions): YamlFile {
-  const text = ignored ? wholeText.replace(ignored, "") : wholeText;
+  const text = (ignored ? wholeText.replace(ignored, "") : wholeText).replaceAll(PLACEHOLDER_AS_COMMENT, (found) =>
+    JSON.stringify(found),
+  );
   const { documents, values, problems, lineAt } = parseYamlText(text, {
     intAsBigInt: true,
-    customTags: (tags) => [YAML_1_1_BOOLEAN, YAML_1_1_OCTAL, ...tags],
+    customTags: (tags) => [YAML_1_1_BOOLEAN, YAML_1_1_OCTAL, YAML_1_1_GROUPED_DIGITS, ...tags],
   });
   const errors = documents.flatMap((document) => document.errors);
   const error = errors.find(({ code }) => !(allowsDuplicateKeys && code === "DUPLICATE_KEY"));
   const template = describeTemplate(text);
   const unreadableBecause = (problem: string): YamlFile => ({ text, documents: [], problem, template });
   if (template !== undefined && (error || documents.some(hasMappingAsKey))) return unreadableBecause(template);
+  const space = NO_BREAK_SPACE.test(text) ? documents.map(findNoBreakSpace).find((at) => at !== undefined) : undefined;
+  if (space !== undefined)
+    return unreadableBecause(
+      `line ${lineAt(space)}: found a no-break space, which web pages often contain, expected an ordinary space; replace it`,
+    );
   const problemLine = error ? lineAt(error.pos[0]) : problems[0]?.line;
   if (problemLine !== undefined && isSecretLine(text, problemLine))
     return unreadableBecause(
@@ -98,7 +126,13 @@ export function parseYamlDocuments(wholeText: string, { allowsDuplicateKeys, ign
     );
   if (error) {
     const line = lineAt(error.pos[0]);
-    const why = /^ *\t/.test(text.split("\n", line)[line - 1] ?? "")
+    const lineText = text.split("\n", line)[line - 1] ?? "";
+    const placeholder = findPlaceholder(lineText) ?? findPlaceholder(lineText.trim().split(" ").at(-1) ?? "");
+    if (placeholder !== undefined) {
+      const found = `line ${line}: found ${placeholder}, which is a template`;
+      return { text, documents: [], problem: found, template: found };
+    }
+    const why = /^ *\t/.test(lineText)
       ? "a tab, expected spaces, because YAML allows no other indentation"
       : `invalid YAML: ${redactSecretsInText(error.message)}`;
     return unreadableBecause(`line ${line}: found ${why}`);
@@ -141,6 +175,17 @@ function isSecretLine(text: string, line: number): boolean {
   return SECRET_KEY_LINE.test(keyLine ?? "");
 }
 
+/** Returns the offset of the first no-break space that changes the structure. Quoted text may contain any character. */
+function findNoBreakSpace(document: Document): number | undefined {
+  let offset: number | undefined;
+  visit(document, {
+    Scalar(_, { type, source = "", range }) {
+      if (type === "PLAIN" && MISPLACED_NO_BREAK_SPACE.test(source)) offset ??= range?.[0];
+    },
+  });
+  return offset;
+}
+
 function hasMappingAsKey(document: Document): boolean {
   let found = false;
   visit(document, {
@@ -165,4 +210,12 @@ const YAML_1_1_OCTAL: ScalarTag = {
   default: true,
   test: /^0[0-7]+$/,
   resolve: (text) => BigInt(`0o${text}`),
+};
+
+/** YAML 1.1 allows underscores between digits, as in 604_800_000. */
+const YAML_1_1_GROUPED_DIGITS: ScalarTag = {
+  tag: "tag:yaml.org,2002:int",
+  default: true,
+  test: /^[1-9]\d*(?:_\d+)+$/,
+  resolve: (text) => BigInt(text.replaceAll("_", "")),
 };

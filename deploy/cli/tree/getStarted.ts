@@ -57,6 +57,13 @@ const init: CommandDefinition = {
   load: async () => (await import("../../commands/init.ts")).runInit,
 };
 
+/** Commander would silently use the last value of a repeated option. */
+const singleOption = (flags: string, description: string): Option =>
+  new Option(flags, description).argParser((text, previous: string | undefined) => {
+    if (previous !== undefined && previous !== text) throw new InvalidArgumentError("Expected this option only once.");
+    return text;
+  });
+
 const importCommand: CommandDefinition = {
   name: "import",
   summary: "Create a stack file from another Kafka cluster",
@@ -65,18 +72,21 @@ const importCommand: CommandDefinition = {
     "The new stack file contains the topics, users, ACLs, quotas and sizes. Its first lines list everything that could not be imported.",
   stack: { description: "the new stack's name", default: "imported" },
   options: [
-    new Option("--brokers <list>", "the brokers to read, as host:port separated by commas (Kafka 2.8 or later)"),
-    new Option(
+    singleOption("--brokers <list>", "the brokers to read, as host:port separated by commas (Kafka 2.8 or later)"),
+    singleOption(
       "--client-config <file>",
       "a file with the client properties for those brokers, in the format of Kafka's tools",
     ),
-    new Option("--strimzi <path>", "a file or folder with Strimzi's custom resources, instead of --brokers"),
-    new Option("--cluster <name>", "the Kafka resource to read, if the files of --strimzi contain several"),
+    new Option(
+      "--strimzi <path>",
+      "a file or folder with Strimzi's custom resources, instead of --brokers (repeatable)",
+    ).argParser(collectValues),
+    singleOption("--cluster <name>", "the Kafka resource to read, if the files of --strimzi contain several"),
     new Option(
       "--bitnami <file>",
       "a values file of Bitnami's Kafka chart, instead of --brokers (repeatable; later files win)",
     ).argParser(collectValues),
-    new Option(
+    singleOption(
       "--chart-version <version>",
       "the version of that chart, such as 31.5.0 (default: inferred from the values)",
     ),

@@ -5,7 +5,7 @@
 import { isJsonObject, type JsonObject } from "../../../components/shared/settings/path.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { type FieldProblems, FieldReader } from "../fields.ts";
-import { CURRENT_KEYS, KEY_VERSIONS, LEGACY_KEYS, SHARED_KEYS } from "./chartKeys.ts";
+import { CURRENT_KEYS, KEY_VERSIONS, LEGACY_KEYS } from "./chartKeys.ts";
 
 export interface Chart {
   readonly values: FieldReader;
@@ -17,6 +17,8 @@ export interface Chart {
   readonly notes: string[];
   /** The converters add the ways in which the stack differs from the release. */
   readonly changes: string[];
+  /** The converters add the decisions that the user must make. */
+  readonly problems: string[];
   /** The converters add the sections that have no effect in this release, with the reasons. */
   readonly unusedSections: Map<string, string>;
 }
@@ -30,26 +32,21 @@ export function parseChartMajor(version: string | undefined): number | undefined
   return major >= FIRST_MAJOR ? major : undefined;
 }
 
-/** @throws Error if the values do not belong to this chart */
 export function identifyChart(
   all: JsonObject,
   major: number | undefined,
   files: string,
-  problems: FieldProblems,
+  fieldProblems: FieldProblems,
 ): Chart {
   const ignored: string[] = [];
   const values = new FieldReader(
     major === undefined ? all : withoutKeysOfOtherVersions(all, major, ignored),
     `${files}: `,
-    problems,
+    fieldProblems,
   );
   const keys = values.keys;
   const legacy = keys.filter((key) => isLegacyKey(values, key));
   const current = keys.filter((key) => isCurrentKey(values, key));
-  if (keys.length > 0 && legacy.length + current.length === 0 && !keys.some((key) => SHARED_KEYS.has(key)))
-    throw new Error(
-      `${files}: found only the keys ${summarizeList(keys, 5)}, expected values of Bitnami's Kafka chart, at the top level or under kafka. Check the file.`,
-    );
   // Chart 24 came with Kafka 3.5.
   const signs = /^(?:[0-2]\.\d|3\.[0-4]\b)/.test(values.field("image").peek("tag") ?? "")
     ? [...legacy, "an old image.tag"]
@@ -67,7 +64,7 @@ export function identifyChart(
       : legacy.map((key) => [key, describeLegacyOnly("these keys", major)]),
   );
   const notes = ignored.length > 0 ? [`${ignored.join(", ")}: chart ${major} ignores these keys`] : [];
-  return { values, major, isLegacy, notes, changes, unusedSections };
+  return { values, major, isLegacy, notes, changes, problems: [], unusedSections };
 }
 
 /** Explains why a value for chart 23 or older has no effect. */
@@ -103,5 +100,5 @@ export const sectionAt = (parent: FieldReader, path: string): FieldReader =>
 
 /** Returns a text field, or undefined if it is empty or a template. A template stays unread, so it is reported. */
 export function plainText(section: FieldReader, key: string): string | undefined {
-  return section.peek(key)?.includes("{{") ? undefined : section.text(key) || undefined;
+  return section.peekRaw(key)?.includes("{{") ? undefined : section.text(key) || undefined;
 }

@@ -69,3 +69,18 @@ export const SHARED_KEYS: ReadonlySet<string> = words(`
   extraVolumeMounts extraVolumes fullnameOverride global heapOpts image initContainers kraft kubeVersion listeners log4j
   metrics nameOverride networkPolicy provisioning rbac service serviceAccount serviceBindings sidecars volumePermissions
   zookeeper zookeeperChrootPath`);
+
+/** The values that other charts for Kafka are unlikely to have. */
+export const KAFKA_CHART_PATHS: ReadonlySet<string> = words(`
+  ${Object.keys(LEGACY_PROPERTY_KEYS).join(" ")} allowPlaintextListener auth.clientProtocol auth.interBrokerProtocol auth.sasl
+  auth.jaas broker.persistence broker.replicaCount brokerRackAssignment brokerRackAwareness controller.controllerOnly
+  controller.persistence controller.replicaCount controller.resourcesPreset existingKraftSecret existingLog4jConfigMap
+  externalAccess.autoDiscovery externalAccess.broker externalAccess.controller externalAccess.service externalZookeeper
+  extraConfig extraConfigYaml heapOpts kraft.enabled listeners.client.protocol listeners.controller.protocol
+  listeners.external.protocol listeners.interbroker.protocol log4j log4j2 metrics.jmx metrics.kafka overrideConfiguration
+  provisioning.topics sasl.client sasl.enabledMechanisms zookeeper.enabled zookeeper.replicaCount`);
+
+/** The values that are typical of all of Bitnami's charts. */
+export const BITNAMI_PATHS: ReadonlySet<string> = words(`
+  clusterDomain diagnosticMode existingConfigmap extraDeploy extraEnvVars global.defaultStorageClass global.imageRegistry
+  global.security global.storageClass volumePermissions`);

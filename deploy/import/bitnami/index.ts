@@ -1,12 +1,14 @@
 /** Reads a cluster from the values of Bitnami's Kafka chart. A key that is absent has the chart's default. */
+import { ZONE_LABEL } from "../../../components/shared/pod.ts";
 import { parseKafkaBoolean, TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
 import { KAFKA_3_DEFAULT_PROPERTIES, KAFKA_DEFAULT_PROPERTIES } from "../brokerProperties.ts";
 import { assertNoFieldProblems, type FieldProblems } from "../fields.ts";
 import { describeSkippedInternalTopics, isSourceInternalTopic } from "../internalTopics.ts";
 import type { SourceCluster, SourceTopic } from "../source.ts";
-import { type Chart, identifyChart, parseChartMajor, TEMPLATE_REASON } from "./chart.ts";
+import { type Chart, identifyChart, parseChartMajor } from "./chart.ts";
 import { convertBitnamiLogging } from "./logging.ts";
 import { convertBitnamiNodes } from "./nodes.ts";
+import { assertBitnamiValues } from "./otherCharts.ts";
 import { convertBitnamiPods, withoutChartDependencies } from "./pods.ts";
 import { readPools } from "./pools.ts";
 import { readBitnamiProperties } from "./properties.ts";
@@ -20,7 +22,7 @@ import { chooseKafkaVersion } from "./version.ts";
  * Returns the cluster that the values describe.
  * @param files the values files, of which the later ones win
  * @param chartVersion such as 31.5.0. By default it is inferred from the files.
- * @throws Error if a file cannot be read, or if a value is invalid
+ * @throws Error if a file cannot be read, is incomplete or is for another chart, or if a value is invalid
  */
 export function readClusterFromBitnami(files: readonly string[], chartVersion?: string): SourceCluster {
   const names = files.join(", ");
@@ -31,6 +33,7 @@ export function readClusterFromBitnami(files: readonly string[], chartVersion?: 
     throw new Error(
       `--chart-version: found "${chartVersion}", expected the chart's version, which is 11.0.0 or newer. "helm list" shows it in the column CHART, as in kafka-31.5.0.`,
     );
+  assertBitnamiValues(read.values, names, read.otherChart);
   const chart = identifyChart(read.values, major, names, problems);
   const pools = readPools(chart);
   assertNoFieldProblems(problems);
@@ -44,7 +47,10 @@ export function readClusterFromBitnami(files: readonly string[], chartVersion?: 
   const { mode, users } = convertBitnamiSecurity(chart, config);
   const topics = readTopics(chart);
   const optional = [...convertBitnamiPods(chart, pools.kafka), ...convertBitnamiServices(chart, pools.kafka)];
-  const optionalSettings = [...withoutChartDependencies(optional, chart.notes), ...convertBitnamiLogging(chart)];
+  const optionalSettings = [
+    ...withoutChartDependencies(optional, chart.notes),
+    ...convertBitnamiLogging(chart, version),
+  ];
   const rackAwareness = usesZones(chart) ? { rackAwareness: { enabled: true } } : {};
   assertNoFieldProblems(problems);
   return {
@@ -74,6 +80,7 @@ export function readClusterFromBitnami(files: readonly string[], chartVersion?: 
       ]),
     ],
     changes: [...new Set([...chart.changes, ...nodes.changes])],
+    problems: [...read.problems, ...chart.problems, ...nodes.problems],
   };
 }
 
@@ -86,9 +93,8 @@ function readTopics({ values, notes, unusedSections }: Chart): SourceTopic[] {
   const [partitions, replicas] = [provisioning.count("numPartitions"), provisioning.count("replicationFactor")];
   const topics = new Map<string, SourceTopic>();
   for (const topic of provisioning.list("topics")) {
-    const name = topic.text("name");
-    if (!name) topic.field("name").reportInvalid("the name of a topic");
-    else if (name.includes("{{")) notes.push(`${topic.path}: ${TEMPLATE_REASON}`);
+    const name = topic.text("name") ?? "";
+    if (topic.field("name").isEmpty) topic.field("name").reportInvalid("the name of a topic");
     else if (topics.has(name)) notes.push(`${topic.path}: an earlier entry creates the topic ${name}`);
     else {
       topics.set(name, {
@@ -107,12 +113,26 @@ function readTopics({ values, notes, unusedSections }: Chart): SourceTopic[] {
   return [...topics.values()].filter(({ name }) => !isSourceInternalTopic(name));
 }
 
-/** The chart asks the cloud for the zone, which is also in the label of the Kubernetes node. */
-function usesZones({ values }: Chart): boolean {
+/** The racks that the chart reads from each cloud's metadata service, and what consumers must do about the new racks. */
+const RACK_CHANGES: ReadonlyMap<string, string> = new Map([
+  [
+    "aws-az",
+    "zone ids such as use1-az1; consumers that set client.rack must change it to a zone name such as us-east-1a",
+  ],
+  [
+    "azure",
+    "Azure's location and zone number; consumers that set client.rack must change it wherever the label differs",
+  ],
+]);
+
+/** The chart asks the cloud for the zone, whereas a stack reads the label of the Kubernetes node. */
+function usesZones({ values, changes }: Chart): boolean {
   const awareness = values.at("brokerRackAwareness");
   const isEnabled = awareness.flag("enabled") ?? false;
-  if (isEnabled) awareness.text("cloudProvider");
-  const isAssigned = ["aws-az", "azure"].includes(values.peek("brokerRackAssignment") ?? "");
-  if (isAssigned) values.text("brokerRackAssignment");
-  return isEnabled || isAssigned;
+  const provider = isEnabled ? awareness.text("cloudProvider") : values.peek("brokerRackAssignment");
+  const change = RACK_CHANGES.get(provider ?? "");
+  if (change === undefined) return isEnabled;
+  if (!isEnabled) values.text("brokerRackAssignment");
+  changes.push(`racks are the zone names in the node label ${ZONE_LABEL} instead of ${change}`);
+  return true;
 }

@@ -5,7 +5,8 @@
 import { parseDocument } from "yaml";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { ROOT_LOGGER } from "../../../kafka/logLevels.ts";
-import { convertLoggers, expandProperties, log4j1LoggerName } from "../logLevels.ts";
+import { defaultKafkaVersion } from "../../../kafka/versions.ts";
+import { convertLoggers, expandProperties, log4j1LoggerName, withoutLog4jReferences } from "../logLevels.ts";
 import type { OptionalSetting } from "../source.ts";
 import type { Chart } from "./chart.ts";
 
@@ -21,18 +22,26 @@ const FORMATS = [
   { key: "log4j", configMapKey: "existingLog4jConfigMap", read: readPropertiesLoggers },
 ] as const;
 
-export function convertBitnamiLogging({ values, notes, changes, unusedSections }: Chart): readonly OptionalSetting[] {
-  const [format, other] = FORMATS.filter(({ key }) => values.peek(key) && !unusedSections.has(key));
+export function convertBitnamiLogging(
+  { values, notes, changes, unusedSections }: Chart,
+  version: string = defaultKafkaVersion("kraft"),
+): readonly OptionalSetting[] {
+  const [format, other] = FORMATS.filter(({ key }) => values.peekRaw(key) && !unusedSections.has(key));
   // With both formats, or with a ConfigMap as well, the values do not show which file the brokers use.
-  if (format === undefined || other !== undefined || values.peek(format.configMapKey)) return [];
+  if (format === undefined || other !== undefined || values.peekRaw(format.configMapKey)) return [];
   const { key, read } = format;
-  const text = values.peek(key) ?? "";
+  const text = values.peekRaw(key) ?? "";
   const loggers = text.includes("{{")
     ? []
     : read(text).map((logger) => ({ ...logger, source: `${key}[${logger.name}]` }));
   if (loggers.length === 0) return [];
   values.field(key).markAsRead();
-  const converted = convertLoggers(loggers.filter(({ isSeparate }) => !isSeparate));
+  for (const { name, level, isSeparate } of loggers)
+    if (!isSeparate) values.field(key).reportPlaceholder(name, withoutLog4jReferences(level));
+  const converted = convertLoggers(
+    loggers.filter(({ isSeparate }) => !isSeparate),
+    version,
+  );
   const separate = loggers.filter(({ isSeparate }) => isSeparate).map(({ source }) => source);
   notes.push(`the appenders and layouts in ${key}: the stack has its own`, ...converted.notes);
   if (separate.length > 0)

@@ -12,7 +12,7 @@ import {
   readResources,
 } from "../nodeSizes.ts";
 import { SKIP_REASONS } from "../skipReasons.ts";
-import { type Chart, plainText } from "./chart.ts";
+import type { Chart } from "./chart.ts";
 import { hasChartDefault } from "./defaults.ts";
 import type { Pool, Pools } from "./pools.ts";
 import { findVariable } from "./variables.ts";
@@ -59,9 +59,9 @@ function readSize(chart: Chart, { name, count, values }: Pool, heap: Heap | unde
   const global = chart.values.at("global");
   // This is the order in which the chart looks for a class. A dash means no class.
   const storageClass = [
-    plainText(global, "storageClass"),
-    plainText(persistence, "storageClass"),
-    plainText(global, "defaultStorageClass"),
+    global.text("storageClass"),
+    persistence.text("storageClass"),
+    global.text("defaultStorageClass"),
   ].find(Boolean);
   const changes = [
     ...(persistence.flag("enabled") === false ? ["a persistent volume instead of ephemeral storage"] : []),
@@ -136,7 +136,7 @@ function readHeap(chart: Chart, pool: Pool): Heap {
     ...pool.sections.map((section) => section.field("heapOpts")),
   ]
     .filter((field) => field !== undefined)
-    .filter(({ value }) => typeof value === "string" && value !== "" && !value.includes("{{"));
+    .filter(({ value }) => typeof value === "string" && value !== "");
   const [field] = fields;
   if (field === undefined)
     return { size: chart.isLegacy || (chart.major ?? 32) < 32 ? DEFAULT_HEAP : undefined, isChosen: false };
@@ -146,6 +146,9 @@ function readHeap(chart: Chart, pool: Pool): Heap {
       `${pool.name}: heapOpts applies, although the chart prefers its default of ${pool.values.path}.heapOpts`,
     );
   const flags = String(field.value).trim().split(/\s+/);
+  // The values of system properties are not imported, so they may be placeholders.
+  if (field.reportPlaceholder(flags.filter((flag) => !flag.startsWith("-D")).join(" ")))
+    return { size: undefined, isChosen: false };
   const others = flags
     .filter((flag) => flag.startsWith("-") && !HEAP_FLAG.test(flag))
     .map((flag) => flag.split("=")[0]);

@@ -1,7 +1,9 @@
 /** Converts what the values add to the pods, and where they place them, to `additions` and `scheduling`. */
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
+import { importSpreading, type NodeLabels, readRequiredLabels } from "../affinity.ts";
 import type { FieldReader } from "../fields.ts";
+import { convertPlacement, type NodeSetPlacement } from "../placement.ts";
 import {
   importEntries,
   importTerminationGrace,
@@ -19,15 +21,15 @@ const POD_FIELDS = ["hostAliases", "dnsPolicy", "dnsConfig", "schedulerName", "r
 const ANTI_AFFINITY: Readonly<Record<string, string>> = { hard: "required", "": "none" };
 
 export function convertBitnamiPods(chart: Chart, pools: readonly Pool[]): OptionalSetting[] {
-  const all = pools.flatMap((pool) => {
+  const sets = pools.map((pool) => {
     const isBroker = pool.roles.includes("broker");
-    return [
-      ...readAdditions(chart, pool, isBroker ? NODE_APPS.brokers : NODE_APPS.controllers),
-      // A stack places its controllers as it places its brokers.
-      ...(isBroker ? readScheduling(pool.values) : []),
-    ];
+    const additions = readAdditions(chart, pool, isBroker ? NODE_APPS.brokers : NODE_APPS.controllers);
+    return { isBroker, settings: [...additions, ...readScheduling(pool.values, isBroker)] };
   });
-  return mergePodSettings(all, chart.notes);
+  const parts = [mergePodSettings(sets), convertPlacement(pools.map((pool) => readPlacement(chart, pool)))];
+  chart.notes.push(...parts.flatMap(({ notes }) => notes));
+  chart.changes.push(...parts.flatMap(({ changes }) => changes));
+  return parts.flatMap(({ settings }) => settings);
 }
 
 function readAdditions(chart: Chart, { values, sections, roles }: Pool, app: string): OptionalSetting[] {
@@ -56,29 +58,43 @@ function readAdditions(chart: Chart, { values, sections, roles }: Pool, app: str
   ];
 }
 
-function readScheduling(values: FieldReader): OptionalSetting[] {
+function readScheduling(values: FieldReader, isBroker: boolean): OptionalSetting[] {
   const antiAffinity = values.field("podAntiAffinityPreset");
   // The chart ignores its presets if `affinity` is set.
   const usesPresets = values.field("affinity").isEmpty;
   const mode = Object.entries(ANTI_AFFINITY).find(([preset]) => usesPresets && preset === antiAffinity.value)?.[1];
   if (mode !== undefined) antiAffinity.markAsRead();
   return [
-    ...importEntries(values.field("nodeSelector"), "mapping", ["scheduling", "nodeSelector"]),
-    ...(usesPresets ? readRequiredNodeLabel(values.field("nodeAffinityPreset")) : []),
-    ...importEntries(values.field("tolerations"), "list", ["scheduling", "tolerations"]),
     ...importValue(values.field("priorityClassName"), ["scheduling", "priorityClass"]),
     ...(mode === undefined ? [] : [{ source: antiAffinity.path, path: ["scheduling", "antiAffinity"], value: mode }]),
-    ...importTerminationGrace(values.field("terminationGracePeriodSeconds")),
+    ...importSpreading(values),
+    ...(isBroker ? importTerminationGrace(values.field("terminationGracePeriodSeconds")) : []),
   ];
 }
 
+function readPlacement({ notes }: Chart, { name, values, roles }: Pool): NodeSetPlacement {
+  const droppedConditions: string[] = [];
+  const affinity = values.field("affinity");
+  const selector = importEntries(values.field("nodeSelector"), "mapping", []);
+  const labels = {
+    // The chart ignores its presets if `affinity` is set.
+    ...(affinity.isEmpty
+      ? readRequiredNodeLabel(values.field("nodeAffinityPreset"), droppedConditions)
+      : readRequiredLabels(affinity, droppedConditions)),
+    ...Object.fromEntries(withoutChartDependencies(selector, notes).map(({ path, value }) => [path[0], value])),
+  } as NodeLabels;
+  const tolerations = (path: readonly string[]) => importEntries(values.field("tolerations"), "list", path);
+  return { name: `the ${name}`, isBroker: roles.includes("broker"), labels, droppedConditions, tolerations };
+}
+
 /** A required affinity for one value of a label is the same as a node selector. */
-function readRequiredNodeLabel(preset: FieldReader): OptionalSetting[] {
-  const [key, { value: labels }] = [preset.peek("key"), preset.field("values")];
-  if (preset.peek("type") !== "hard" || !key || !Array.isArray(labels) || labels.length !== 1) return [];
-  const [value] = preset.texts("values");
+function readRequiredNodeLabel(preset: FieldReader, dropped: string[]): NodeLabels {
+  const key = preset.peek("type") === "hard" ? preset.peek("key") : undefined;
+  if (!key || !preset.field("values").isList) return {};
+  const [value, ...others] = preset.texts("values");
   preset.markAsRead();
-  return [{ source: preset.path, path: ["scheduling", "nodeSelector", key], value }];
+  if (others.length > 0) dropped.push(`${key} In (${[value, ...others].join(", ")})`);
+  return value === undefined || others.length > 0 ? {} : { [key]: value };
 }
 
 const nameOf = ({ value }: OptionalSetting): string => {

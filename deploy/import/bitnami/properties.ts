@@ -2,10 +2,10 @@
 import { isJsonObject } from "../../../components/shared/settings/path.ts";
 import { parseJavaProperties } from "../../../kafka/access/parseJava.ts";
 import { remedyForBrokerProperty } from "../../../stacks/settings/mistakes/brokerProperty.ts";
-import type { SourceBrokerProperties } from "../brokerProperties.ts";
+import { isValueImported, type SourceBrokerProperties, withoutPlaceholders } from "../brokerProperties.ts";
 import { joinPropertyLines } from "../clientProperties.ts";
 import type { FieldReader } from "../fields.ts";
-import { type Chart, describeLegacyOnly, TEMPLATE_REASON } from "./chart.ts";
+import { type Chart, describeLegacyOnly } from "./chart.ts";
 import { LEGACY_PROPERTY_KEYS } from "./chartKeys.ts";
 import { hasChartDefault } from "./defaults.ts";
 import type { Pool } from "./pools.ts";
@@ -43,10 +43,7 @@ export function readBitnamiProperties(chart: Chart, pools: readonly Pool[]): Sou
     chart.notes.push(
       `the controller pods' values of ${conflicts.join(", ")}: all brokers get the values of the broker pods`,
     );
-  const isTemplate = ([, value]: Property) => value.includes("{{");
-  const templates = [...merged].filter(isTemplate).map(([key]) => key);
-  if (templates.length > 0) chart.notes.push(`broker properties ${templates.join(", ")}: ${TEMPLATE_REASON}`);
-  return Object.fromEntries([...merged].filter((property) => !isTemplate(property)));
+  return Object.fromEntries(merged);
 }
 
 /** The later of two equal properties wins. */
@@ -87,9 +84,9 @@ function markIgnored(chart: Chart, { sections }: Pool, keys: readonly string[], 
  */
 function reportIgnoredVariables(chart: Chart, pool: Pool): void {
   for (const variable of listVariables(pool)) {
-    const name = variable.peek("name") ?? "";
+    const name = variable.peekRaw("name") ?? "";
     if (!name.startsWith(PROPERTY_VARIABLE_PREFIX)) continue;
-    const remedy = remedyForBrokerProperty(propertyOfVariable(name), variable.text("value"));
+    const remedy = remedyForBrokerProperty(propertyOfVariable(name), variable.rawText("value"));
     const advice = /\b(?:set|use) [a-z]+\..*/.exec(remedy)?.[0];
     chart.notes.push(
       `variable ${name}: ${describeLegacyOnly("it", chart.major)}${advice === undefined ? "" : `; to apply it to the stack, ${advice}`}`,
@@ -120,16 +117,16 @@ function readLegacyProperties(chart: Chart, pool: Pool): Property[] {
 function readProperties(chart: Chart, section: FieldReader, key: string): Property[] {
   const field = section.field(key);
   if (field.isEmpty) return [];
-  const all = isJsonObject(field.value)
-    ? flatten(field, "")
-    : parseText(field.isList ? section.texts(key).join("\n") : (section.text(key) ?? ""));
+  const text = isJsonObject(field.value) ? undefined : section.rawTexts(key).join("\n");
+  const all = text === undefined ? flatten(field, "") : parseText(text);
   field.markAsRead();
+  // A line such as {{ if … }} or ${MORE} decides which properties there are.
+  const lines = text === undefined ? all.map(([name]) => name) : joinPropertyLines(text);
+  for (const line of lines) if (!PROPERTY_KEY.test(line.split(/[\s=:]/, 1)[0] ?? "")) field.reportPlaceholder(line);
   const valid = all.filter(([name]) => PROPERTY_KEY.test(name));
   if (valid.length < all.length)
-    chart.notes.push(
-      `${all.length - valid.length} of the entries in ${field.path}: they are template expressions, or are not broker properties`,
-    );
-  return valid;
+    chart.notes.push(`${all.length - valid.length} of the entries in ${field.path}: they are not broker properties`);
+  return Object.entries(withoutPlaceholders(valid, field, chart.notes));
 }
 
 /** Chart 32 parses the text as YAML, so a value may be quoted. */
@@ -144,17 +141,20 @@ function flatten(field: FieldReader, prefix: string): Property[] {
   return field.keys.flatMap((key): Property[] => {
     const value = (field.value as Record<string, unknown>)[key];
     if (isJsonObject(value)) return flatten(field.at(key), `${prefix}${key}.`);
-    return [[prefix + key, Array.isArray(value) ? field.texts(key).join(",") : (field.text(key) ?? "")]];
+    return [[prefix + key, field.rawTexts(key).join(",")]];
   });
 }
 
 function readVariables(chart: Chart, pool: Pool): Property[] {
   return listVariables(pool).flatMap((variable): Property[] => {
-    const name = variable.peek("name") ?? "";
+    const name = variable.peekRaw("name") ?? "";
     if (!name.startsWith(PROPERTY_VARIABLE_PREFIX)) return [];
-    const [key, value] = [propertyOfVariable(name), variable.text("value")];
-    if (value !== undefined && !value.includes("$(")) return [[key, value]];
-    chart.notes.push(`variable ${name}: only the pod knows its value; use kafka.config for ${key}`);
+    const [key, value] = [propertyOfVariable(name), variable.rawText("value")];
+    if (value !== undefined && !value.includes("$("))
+      return Object.entries(withoutPlaceholders([[key, value]], chart.values.field("extraEnvVars"), chart.notes));
+    if (isValueImported(key))
+      chart.problems.push(`variable ${name}: only the pod knows its value; write the value instead, and import again`);
+    else chart.notes.push(`variable ${name}: only the pod knows its value, and the stack does not need it`);
     return [];
   });
 }

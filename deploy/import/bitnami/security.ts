@@ -1,6 +1,7 @@
 /** Maps a release's listeners and SASL users to a stack's security mode and users. Passwords are never read. */
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import type { SourceBrokerProperties } from "../brokerProperties.ts";
+import { SKIP_REASONS } from "../skipReasons.ts";
 import type { SourceUser } from "../source.ts";
 import { type Chart, sectionAt } from "./chart.ts";
 import { markMatchingProtocols, readListenerProtocols } from "./listeners.ts";
@@ -35,7 +36,7 @@ export function convertBitnamiSecurity(
   if (!hasLogin) return { mode, users: [] };
 
   const names = [...new Set(readUserNames(chart))];
-  changes.push("clients log in with SCRAM-SHA-512 and new passwords, which the stack generates");
+  changes.push(`clients log in with SCRAM-SHA-512, and ${SKIP_REASONS.passwords}`);
   const hasAuthorizer = Boolean(config["authorizer.class.name"]) || !values.field("existingConfigmap").isEmpty;
   notes.push(
     hasAuthorizer

@@ -9,12 +9,19 @@ import { hasChartDefault } from "./defaults.ts";
 const { certificates, images, logLevels, metrics, objects, passwords, probes, resources, scheduling, volumes } =
   SKIP_REASONS;
 
+const SECURITY_MODE =
+  "security.mode sets the protocol, and its mechanism is SCRAM-SHA-512; use listeners.additional for a listener that differs";
+
 /**
  * The first row that matches a path applies, and the match is what the report shows. The paths have no leading
  * `controller.` or `broker.`.
  */
 const REASONS: readonly (readonly [pattern: RegExp, why: string])[] = [
-  [/^(?:sasl|auth|zookeeper\.auth)\b.*(?:passwords?|secret)$/i, passwords],
+  [/^(?:sasl\.(?:client\.passwords|existingSecret)|auth\..*(?:clientPasswords?|jaas\.existingSecret))$/, passwords],
+  [
+    /^(?:sasl|auth|zookeeper\.auth)\b.*(?:passwords?|secret)$/i,
+    "the stack generates the passwords of its nodes and key stores",
+  ],
   [/^sasl\.oauthbearer/, SKIP_REASONS.tokens],
   [/^(?:tls|listeners\.\w+)\.sslClientAuth/, SKIP_REASONS.clientCertificates],
   [/^(?:tls|auth\.(?:tls|jks)\w*)\b/, certificates],
@@ -22,11 +29,11 @@ const REASONS: readonly (readonly [pattern: RegExp, why: string])[] = [
     /^(?:sasl|auth)\..*(?:users?)$/i,
     "users.items lists the users that log in, and the stack creates the users of its nodes",
   ],
-  [/^(?:sasl|auth)\..*/, "security.mode applies to all listeners, and its mechanism is SCRAM-SHA-512"],
-  [/^listeners\.\w+\.protocol/, "security.mode applies to all listeners, and its mechanism is SCRAM-SHA-512"],
+  [/^(?:sasl|auth)\..*/, SECURITY_MODE],
+  [/^listeners\.\w+\.protocol/, SECURITY_MODE],
   [
     /^(?:listeners.*|advertisedListeners|listenerSecurityProtocolMap|interBrokerListenerName|allowPlaintextListener|containerPorts|extraContainerPorts|service\.(?:\w*[pP]ort|ports)\b.*)/,
-    "the stack configures its own listeners; use listeners for their ports, and externalAccess for external clients",
+    `the stack configures its own listeners; ${SKIP_REASONS.listeners}`,
   ],
   [
     /^(?:externalAccess\.autoDiscovery|defaultInitContainers\.autoDiscovery|rbac)\b/,
@@ -34,7 +41,7 @@ const REASONS: readonly (readonly [pattern: RegExp, why: string])[] = [
   ],
   [
     /^(?:externalAccess\..*|service\.(?:type|nodePorts|loadBalancer\w+|externalTrafficPolicy))/,
-    "use externalAccess for the hosts, ports and addresses of external clients",
+    "use externalAccess or listeners.additional for the hosts, ports and addresses of external clients",
   ],
   [
     /^(?:global\.imagePullSecrets|image\.pullSecrets)/,
@@ -80,7 +87,7 @@ const REASONS: readonly (readonly [pattern: RegExp, why: string])[] = [
   [/^resources\..*/, resources],
   [
     /^autoscaling\b/,
-    "use kafka.replicas and kafka.resources; a deployment moves the partitions when the number of brokers changes",
+    "use replicas and resources under kafka or kafka.pools; a deployment moves the partitions when the number of brokers changes",
   ],
   [
     /^(?:pdb|updateStrategy|podManagementPolicy|minReadySeconds|rollingUpdatePartition)\b/,

@@ -9,7 +9,7 @@ export const listVariables = ({ sections }: Pool): FieldReader[] =>
   sections.flatMap((section) => (section.field("extraEnvVars").isList ? section.list("extraEnvVars") : []));
 
 export const findVariable = (pool: Pool, name: string): FieldReader | undefined =>
-  listVariables(pool).findLast((variable) => variable.peek("name") === name);
+  listVariables(pool).findLast((variable) => variable.peekRaw("name") === name);
 
 export const propertyOfVariable = (name: string): string =>
   name.slice(PROPERTY_VARIABLE_PREFIX.length).toLowerCase().replaceAll("_", ".");

@@ -8,10 +8,16 @@ import { ZONE_LABEL } from "../../../components/shared/pod.ts";
 import { poolBrokerIds } from "../../../kafka/brokers/ids.ts";
 import { sum } from "../../../kafka/values/lists.ts";
 import type { FieldReader } from "../fields.ts";
-import { haveMixedSizes, type NodeSet, type NodeSize, staysCombined, toSettingsWithVolume } from "../nodeSizes.ts";
+import {
+  describeClassConflict,
+  haveMixedSizes,
+  type NodeSet,
+  type NodeSize,
+  staysCombined,
+  toSettingsWithVolume,
+} from "../nodeSizes.ts";
 import type { SourceNodeSettings } from "../source.ts";
-import { peekNodeSelector, REQUIRED_NODE_AFFINITY } from "./nodeAffinity.ts";
-import { findTemplateSection, haveMixedTolerations, type StrimziNodePool } from "./nodePool.ts";
+import { haveMixedTolerations, readPlacement, type StrimziNodePool } from "./nodePool.ts";
 import { choosePoolNames } from "./poolNames.ts";
 
 export interface StrimziNodeSet extends NodeSet {
@@ -29,6 +35,7 @@ export interface ImportedBrokerPools {
   /** The source's id for each of the stack's brokers, if every pool has them in its status. */
   readonly sourceIds: readonly number[] | undefined;
   readonly changes: readonly string[];
+  readonly problems: readonly string[];
 }
 
 const ID_STEP = 10;
@@ -44,17 +51,16 @@ export function convertBrokerPools(
 ): ImportedBrokerPools {
   const brokers = sets
     .filter(({ roles }) => roles.includes("broker"))
-    .map((set) => {
-      const pod = findTemplateSection(kafka, set.pool, "pod");
-      return { ...set, pod, labels: peekNodeSelector(pod.fields) };
-    });
+    .map((set) => ({ ...set, ...readPlacement(kafka, set.pool) }));
   const sizes = brokers.map(({ size }) => size);
   const sourceIds = findSourceIds(brokers);
   const differ =
-    haveMixedSizes(sizes) ||
-    !areAllEqual(brokers.map(({ labels }) => labels)) ||
-    haveMixedTolerations(brokers.map(({ pod }) => pod));
-  const withoutPools = { poolNames: new Map<string, string>(), sourceIds: sourceIds?.toSorted((a, b) => a - b) };
+    haveMixedSizes(sizes) || !areAllEqual(brokers.map(({ labels }) => labels)) || haveMixedTolerations(brokers);
+  const withoutPools = {
+    poolNames: new Map<string, string>(),
+    sourceIds: sourceIds?.toSorted((a, b) => a - b),
+    problems: [],
+  };
   // A rule reports a number of brokers that no stack can have.
   if (!differ || sizes.some(({ count }) => count < 1) || sum(sizes.map(({ count }) => count)) > MAX_BROKERS)
     return { ...withoutPools, changes: [] };
@@ -69,8 +75,7 @@ export function convertBrokerPools(
   const poolNames = choosePoolNames(brokers.map(({ pool }) => pool.name));
   const firstIds = chooseFirstIds(sizes.map(({ count }) => count));
   const shared = findSharedSize(sizes);
-  const pools = brokers.map(({ pool, size, pod, labels }, index) => {
-    if (Object.keys(labels).length > 0) pod.fields.field(REQUIRED_NODE_AFFINITY).markAsRead();
+  const pools = brokers.map(({ pool, size, labels }, index) => {
     const firstId = firstIds[index] ?? 0;
     return {
       source: size.name,
@@ -93,6 +98,9 @@ export function convertBrokerPools(
     brokerIds: pools.flatMap(({ settings }) => poolBrokerIds(settings)),
     sourcePools: brokers.flatMap(({ pool, size }) => Array.from({ length: size.count }, () => pool)),
     sourceIds,
+    problems: brokers.flatMap(({ pool, size }) =>
+      describeClassConflict([size], `kafka.pools.${poolNames.get(pool.name) ?? pool.name}.storage.class`),
+    ),
     changes: pools.map(
       ({ source, name, settings }) => `${source} becomes kafka.pools.${name}, with broker ids from ${settings.firstId}`,
     ),

@@ -1,7 +1,9 @@
 /** Selects the Strimzi cluster to import, and finds its resources by the label strimzi.io/cluster. */
+import { isDeepStrictEqual } from "node:util";
+import { describePlaceholder, findPlaceholder } from "../placeholders.ts";
 import { createAutoRestartAdvice } from "./autoRestart.ts";
+import { CLUSTER_LABEL, EXPORT_COMMAND, isImportedKind, type StrimziKind } from "./kinds.ts";
 import type { StrimziResource } from "./resources.ts";
-import type { StrimziKind } from "./skipped.ts";
 
 interface SelectedCluster {
   readonly cluster: StrimziResource;
@@ -11,11 +13,8 @@ interface SelectedCluster {
   readonly changes: readonly string[];
 }
 
-const CLUSTER_LABEL = "strimzi.io/cluster";
-const IMPORTED_KINDS: readonly string[] = ["Kafka", "KafkaNodePool", "KafkaTopic", "KafkaUser"];
 /** Strimzi generates resources of this kind itself. */
 const GENERATED_KIND = "StrimziPodSet";
-const EXPORT_COMMAND = "kubectl get kafka,kafkanodepool,kafkatopic,kafkauser -o yaml";
 const SETTING_BY_KIND: Readonly<Record<string, string>> = {
   KafkaConnect: "connect",
   KafkaConnector: "connect.connectors",
@@ -33,32 +32,35 @@ export function selectStrimziCluster(
   resources: readonly StrimziResource[],
   clusterName: string | undefined,
 ): SelectedCluster {
-  const notes: string[] = [];
-  const unique = deduplicate(resources, notes);
+  for (const resource of resources) assertNoPlaceholderInName(resource);
+  const unique = withoutCopies(resources);
   const clusters = unique.filter(({ kind }) => kind === "Kafka");
   const cluster = findKafkaResource(path, clusters, clusterName, resources);
   const hasNamesake = clusters.some((resource) => resource !== cluster && resource.name === cluster.name);
   const belongs = (resource: StrimziResource): boolean => {
     const label = resource.labels[CLUSTER_LABEL];
     if (label === undefined) return clusters.length === 1;
-    return label === cluster.name && (!hasNamesake || resource.namespace === cluster.namespace);
+    // An operator may watch another namespace for topics and users, but not for node pools.
+    const needsNamespace =
+      hasNamesake || (resource.kind === "KafkaNodePool" && resource.namespace && cluster.namespace);
+    return label === cluster.name && (!needsNamespace || resource.namespace === cluster.namespace);
   };
   const members = unique.filter(
-    (resource) => IMPORTED_KINDS.includes(resource.kind) && resource.kind !== "Kafka" && belongs(resource),
+    (resource) => isImportedKind(resource.kind) && resource.kind !== "Kafka" && belongs(resource),
   );
+  const definitions = withOneDefinitionEach(members);
   const memberSet = new Set(members);
   const others = unique.filter(
     (resource) => resource !== cluster && !memberSet.has(resource) && resource.kind !== GENERATED_KIND,
   );
-  const otherClusterResources = others.filter(({ kind }) => IMPORTED_KINDS.includes(kind));
-  const unsupported = others.filter(({ kind }) => !IMPORTED_KINDS.includes(kind));
+  const otherClusterResources = others.filter(({ kind }) => isImportedKind(kind));
+  const unsupported = others.filter(({ kind }) => !isImportedKind(kind));
   const autoRestartAdvice = createAutoRestartAdvice(unsupported);
   const unlabelled = members.filter(({ labels }) => labels[CLUSTER_LABEL] === undefined);
   return {
     cluster,
-    resourcesOfKind: (kind) => members.filter((resource) => resource.kind === kind),
+    resourcesOfKind: (kind) => definitions.filter((resource) => resource.kind === kind),
     notes: [
-      ...notes,
       ...(otherClusterResources.length > 0
         ? [`resources of other clusters: ${otherClusterResources.map(describeResource).join(", ")}`]
         : []),
@@ -106,27 +108,45 @@ function findKafkaResource(
       `${path}: found no Kafka ${clusterName ?? ""}, expected one of ${choices}. Choose one with --cluster.`,
     );
   throw new Error(
-    `${path}: found ${matches.length} resources of kind Kafka, expected one: ${choices}. Choose one with --cluster <name> or --cluster <namespace>/<name>, or import a file or folder that has only one.`,
+    `${path}: found ${matches.length} resources of kind Kafka, expected one: ${choices}. Choose one with --cluster <name> or --cluster <namespace>/<name>, or import a file or folder that has only one. If one patches the other, import the output of "kubectl kustomize <overlay>".`,
   );
 }
 
-/** Keeps the first of a cluster's resources that have the same kind, namespace and name. */
-function deduplicate(resources: readonly StrimziResource[], notes: string[]): StrimziResource[] {
-  const first = new Map<string, StrimziResource>();
-  for (const resource of resources) {
+/** With a placeholder in its label, a resource would seem to belong to another cluster. */
+function assertNoPlaceholderInName(resource: StrimziResource): void {
+  if (!isImportedKind(resource.kind)) return;
+  const fields = { name: resource.name, [`labels[${CLUSTER_LABEL}]`]: resource.labels[CLUSTER_LABEL] };
+  for (const [key, value] of Object.entries(fields)) {
+    const placeholder = typeof value === "string" ? findPlaceholder(value) : undefined;
+    if (placeholder !== undefined)
+      throw new Error(
+        `${resource.file}: ${describeResource(resource)}: metadata.${key}: ${describePlaceholder(placeholder)}`,
+      );
+  }
+}
+
+/** Drops the resources that repeat the previous resource of the same kind, namespace and name. */
+function withoutCopies(resources: readonly StrimziResource[]): StrimziResource[] {
+  const previous = new Map<string, StrimziResource>();
+  return resources.filter((resource) => {
     const key = [resource.kind, resource.namespace, resource.labels[CLUSTER_LABEL], resource.name].join("/");
-    const known = first.get(key);
-    if (!known) first.set(key, resource);
-    else if (serializeContent(known) === serializeContent(resource)) continue;
-    // Conflicting Kafka resources are both kept, because there is no way to know which has the cluster's real sizes.
-    else if (resource.kind === "Kafka") first.set(`${key} of ${resource.file}`, resource);
-    else
-      notes.push(
-        `${describeResource(resource)} of ${resource.file}: ${known.file} has a resource with the same name, which is imported instead`,
+    const known = previous.get(key);
+    previous.set(key, resource);
+    return !known || !isDeepStrictEqual(known.spec, resource.spec);
+  });
+}
+
+/** @throws Error if a resource has two different definitions, because the files do not show which was applied last */
+function withOneDefinitionEach(members: readonly StrimziResource[]): StrimziResource[] {
+  const first = new Map<string, StrimziResource>();
+  for (const resource of members) {
+    const key = describeResource(resource);
+    const known = first.get(key) ?? resource;
+    first.set(key, known);
+    if (!isDeepStrictEqual(known.spec, resource.spec))
+      throw new Error(
+        `${resource.file}: found a second, different definition of ${key}, expected only the one in ${known.file}. Import only the files that the cluster uses, or the output of "kubectl kustomize <overlay>" if one patches the other.`,
       );
   }
   return [...first.values()];
 }
-
-const serializeContent = ({ spec, labels }: StrimziResource): string =>
-  JSON.stringify([spec, labels], (_, value: unknown) => (typeof value === "bigint" ? String(value) : value));

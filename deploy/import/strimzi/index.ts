@@ -2,17 +2,19 @@
 import { MAX_BROKERS } from "../../../components/brokers/rules/sizeLimits.ts";
 import { ZONE_LABEL } from "../../../components/shared/pod.ts";
 import { defaultKafkaVersion } from "../../../kafka/versions.ts";
-import { KAFKA_3_DEFAULT_PROPERTIES, KAFKA_DEFAULT_PROPERTIES } from "../brokerProperties.ts";
+import { KAFKA_3_DEFAULT_PROPERTIES, KAFKA_DEFAULT_PROPERTIES, withoutPlaceholders } from "../brokerProperties.ts";
 import { assertNoFieldProblems, type FieldProblems, FieldReader } from "../fields.ts";
 import { describeSkippedInternalTopics, isSourceInternalTopic } from "../internalTopics.ts";
 import type { SourceCluster, SourceTopic } from "../source.ts";
 import { convertClientsCa, describeUnusedCaSecrets } from "./clientsCa.ts";
 import { selectStrimziCluster } from "./cluster.ts";
+import { assertPoolsArePresent, reportMissingFields } from "./completeness.ts";
+import type { StrimziKind } from "./kinds.ts";
 import { convertStrimziListeners } from "./listeners.ts";
 import { convertStrimziLogging } from "./logging.ts";
 import { convertStrimziNodes } from "./nodes.ts";
 import { readStrimziResources, type StrimziResource } from "./resources.ts";
-import { describeSkippedStrimziFields, type StrimziKind } from "./skipped.ts";
+import { describeSkippedStrimziFields } from "./skipped.ts";
 import { convertStrimziTemplates, findServiceTemplates } from "./templates.ts";
 import { convertStrimziUsers } from "./users.ts";
 
@@ -22,12 +24,13 @@ const MAX_NODE_POOLS = 200;
 
 /**
  * Returns the cluster that the Strimzi resources describe.
- * @param path a file or a folder
+ * @param paths files and folders
  * @param clusterName the name of the Kafka resource, if there are several
- * @throws Error unless exactly one Kafka resource matches, or if a resource cannot be read
+ * @throws Error unless exactly one Kafka resource matches, or if the resources are unreadable, incomplete or not rendered
  */
-export function readClusterFromStrimzi(path: string, clusterName?: string): SourceCluster {
-  const { resources, clientsCaSecrets, notes: others } = readStrimziResources(path);
+export function readClusterFromStrimzi(paths: string | readonly string[], clusterName?: string): SourceCluster {
+  const path = [paths].flat().join(", ");
+  const { resources, clientsCaSecrets, notes: others } = readStrimziResources([paths].flat());
   const { cluster, resourcesOfKind: ofKind, notes, changes } = selectStrimziCluster(path, resources, clusterName);
   const problems: FieldProblems = new Set();
   const fields = (resource: StrimziResource) =>
@@ -44,8 +47,10 @@ export function readClusterFromStrimzi(path: string, clusterName?: string): Sour
       `${path}: found ${pools.length} KafkaNodePools, expected at most ${MAX_NODE_POOLS}. Check the files.`,
     );
   const kafka = clusterSpec.at("kafka");
-  const config = kafka.properties("config");
-  const isSpread = usesZoneAwareness(kafka);
+  assertPoolsArePresent(cluster, clusterSpec, pools);
+  reportMissingFields(clusterSpec, pools);
+  const config = withoutPlaceholders(Object.entries(kafka.rawProperties("config")), kafka.field("config"), others);
+  const { isSpread, changes: rackChanges } = readRack(kafka);
   const nodes = convertStrimziNodes(kafka, pools, isSpread);
   const loadBalancers = {
     // A rule reports a higher number, and each broker gets an entry before that.
@@ -98,11 +103,14 @@ export function readClusterFromStrimzi(path: string, clusterName?: string): Sour
       ...changes,
       ...release.changes,
       ...nodes.changes,
+      ...rackChanges,
+      ...templates.changes,
       ...listeners.changes,
       ...userImport.changes,
       ...logging.changes,
       ...describeUnmanagedTopics(topics),
     ],
+    problems: nodes.problems,
   };
 }
 
@@ -170,13 +178,25 @@ function readKafkaVersion(kafka: FieldReader): {
   };
 }
 
-/**
- * Checks whether the source spreads replicas by the standard zone label, which is the only label that a stack supports.
- */
-function usesZoneAwareness(kafka: FieldReader): boolean {
+/** The labels that divide Kubernetes nodes into zones, and whether their values are the zones' names. */
+const ZONE_LABELS: ReadonlyMap<string, boolean> = new Map([
+  [ZONE_LABEL, true],
+  ["failure-domain.beta.kubernetes.io/zone", true],
+  ["topology.ebs.csi.aws.com/zone", true],
+  ["topology.gke.io/zone", true],
+  ["topology.k8s.aws/zone-id", false],
+]);
+
+/** Checks whether the source's racks are zones, which are the only racks that a stack looks up. */
+function readRack(kafka: FieldReader): { isSpread: boolean; changes: string[] } {
   const rack = kafka.at("rack");
-  const isZone =
-    rack.peek("topologyKey") === ZONE_LABEL && (rack.peek("type") ?? "topology-label") === "topology-label";
-  if (isZone) rack.markAsRead();
-  return isZone;
+  if (rack.isEmpty) return { isSpread: false, changes: [] };
+  const label = (rack.peek("type") ?? "topology-label") === "topology-label" ? rack.peek("topologyKey") : undefined;
+  const hasZoneNames = ZONE_LABELS.get(label ?? "");
+  const source = label === undefined ? "the source's racks" : `the values of ${label}`;
+  const remedy = `zone names instead of ${source}, so consumers that set client.rack must change it`;
+  if (hasZoneNames === undefined)
+    return { isSpread: false, changes: [`brokers have no rack; with rackAwareness.enabled, racks are ${remedy}`] };
+  rack.markAsRead();
+  return { isSpread: true, changes: hasZoneNames ? [] : [`racks are ${remedy}`] };
 }

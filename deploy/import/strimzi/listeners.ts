@@ -115,7 +115,9 @@ function describeSkippedListener(
   return [
     ...(INTERNAL_TYPES.includes(type)
       ? []
-      : ["external clients need externalAccess, with addresses that the old cluster does not use"]),
+      : [
+          "external clients need externalAccess or a loadBalancer entry of listeners.additional, with addresses that the old cluster does not use",
+        ]),
     ...(login === "tls"
       ? [
           "only an internal or loadBalancer entry of listeners.additional takes client certificates, and users need a password on other listeners",

@@ -1,6 +1,7 @@
 /** Reads the inline `logging` of a Kafka resource, whose keys are those of log4j 1 up to Kafka 3.9, and of log4j 2 after. */
 import { ROOT_LOGGER } from "../../../kafka/logLevels.ts";
 import { parseLog4jLevel } from "../../../kafka/values/log4jLevels.ts";
+import { defaultKafkaVersion } from "../../../kafka/versions.ts";
 import type { FieldReader } from "../fields.ts";
 import {
   convertLoggers,
@@ -9,6 +10,7 @@ import {
   log4j1LoggerName,
   NO_LOG_LEVELS,
   type SourceLogger,
+  withoutLog4jReferences,
 } from "../logLevels.ts";
 
 /** The loggers of Strimzi's default log4j 2 file by their ids, for which a resource only needs to give the level. */
@@ -41,7 +43,7 @@ export function convertStrimziLogging(kafka: FieldReader): ImportedLogLevels {
   const logging = kafka.field("logging");
   if (logging.peek("type") !== "inline") return NO_LOG_LEVELS;
   logging.text("type");
-  const properties: Properties = new Map(Object.entries(logging.properties("loggers")));
+  const properties: Properties = new Map(Object.entries(logging.rawProperties("loggers")));
   logging.field("loggers").markAsRead();
   const version = kafka.text("version");
   const isBefore4 = version === undefined ? undefined : /^[0-3]\./.test(version);
@@ -52,12 +54,17 @@ export function convertStrimziLogging(kafka: FieldReader): ImportedLogLevels {
     const name =
       (isBefore4 === false ? undefined : log4j1Name(key)) ?? (isBefore4 ? undefined : log4j2Name(key, properties));
     if (name === undefined) continue;
-    loggers.push({ source: sourceOf(key), name, level: expandProperties(value, properties) });
+    const level = expandProperties(value, properties);
+    logging.field(`loggers.${key}`).reportPlaceholder(name, withoutLog4jReferences(level));
+    loggers.push({ source: sourceOf(key), name, level });
     usedKeys.add(key).add(key.replace(/\.level$/, ".name"));
   }
   const others = [...properties.keys()].filter((key) => !usedKeys.has(key)).map(sourceOf);
   const why = `only levels are imported, and these keys set none${version === undefined ? "" : ` in Kafka ${version}`}`;
-  const { notes, ...converted } = convertLoggers([...keepPackagesAtInfo(loggers), ...loggers]);
+  const { notes, ...converted } = convertLoggers(
+    [...keepPackagesAtInfo(loggers), ...loggers],
+    defaultKafkaVersion("kraft"),
+  );
   return { ...converted, notes: others.length === 0 ? notes : [...notes, `${others.join(", ")}: ${why}`] };
 }
 

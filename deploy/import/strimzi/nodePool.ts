@@ -1,5 +1,6 @@
 /** Describes a KafkaNodePool, and resolves what it inherits from the Kafka resource. */
 import { isDeepStrictEqual } from "node:util";
+import { type NodeLabels, readRequiredLabels } from "../affinity.ts";
 import type { FieldReader } from "../fields.ts";
 
 export interface StrimziNodePool {
@@ -15,8 +16,11 @@ export interface TemplateSection {
   readonly owner: string;
 }
 
+/** The nodes of a Kafka resource without pools are brokers. */
 export function readRoles({ spec }: StrimziNodePool): string[] {
   const roles = spec.texts("roles");
+  if (roles.some((role) => role !== "broker" && role !== "controller"))
+    spec.field("roles").reportInvalid("broker, controller or both");
   return roles.length === 0 ? ["broker"] : roles;
 }
 
@@ -36,9 +40,27 @@ export function findTemplateSection(
     : { fields: kafka.field(`template.${section}`), owner: "" };
 }
 
-export function haveMixedTolerations(pods: readonly TemplateSection[]): boolean {
-  const [first, ...others] = pods
-    .map(({ fields }) => fields.field("tolerations"))
+export interface PoolPlacement {
+  readonly labels: NodeLabels;
+  /** The conditions of the node affinity that a node selector cannot express. */
+  readonly droppedConditions: readonly string[];
+  /** The section that contains `tolerations`. */
+  readonly tolerationsOwner: TemplateSection;
+}
+
+export function readPlacement(kafka: FieldReader, pool: StrimziNodePool): PoolPlacement {
+  const pod = findTemplateSection(kafka, pool, "pod");
+  // Strimzi's v1beta1 also had these fields directly in `spec.kafka`.
+  const ownerOf = (key: string): TemplateSection =>
+    pod.fields.field(key).isEmpty && pool.spec === kafka ? { fields: kafka, owner: "" } : pod;
+  const droppedConditions: string[] = [];
+  const labels = readRequiredLabels(ownerOf("affinity").fields.field("affinity"), droppedConditions);
+  return { labels, droppedConditions, tolerationsOwner: ownerOf("tolerations") };
+}
+
+export function haveMixedTolerations(placements: readonly PoolPlacement[]): boolean {
+  const [first, ...others] = placements
+    .map(({ tolerationsOwner }) => tolerationsOwner.fields.field("tolerations"))
     .map((list) => (list.isEmpty ? [] : list.value));
   return others.some((tolerations) => !isDeepStrictEqual(tolerations, first));
 }

@@ -1,5 +1,4 @@
 /** Reads the sizes and pools of Strimzi's brokers and controllers. */
-import { sum } from "../../../kafka/values/lists.ts";
 import type { FieldReader } from "../fields.ts";
 import {
   convertNodeSets,
@@ -11,8 +10,11 @@ import {
 } from "../nodeSizes.ts";
 import { convertBrokerPools, type ImportedBrokerPools } from "./brokerPools.ts";
 import { readRoles, type StrimziNodePool } from "./nodePool.ts";
+import { readStorage } from "./storage.ts";
 
-export interface ImportedStrimziNodes extends ImportedNodeSizes, Omit<ImportedBrokerPools, "settings" | "changes"> {
+export interface ImportedStrimziNodes
+  extends ImportedNodeSizes,
+    Omit<ImportedBrokerPools, "settings" | "changes" | "problems"> {
   /** The KafkaNodePools that have nodes, whose templates therefore apply. */
   readonly usedPools: readonly StrimziNodePool[];
   readonly notes: readonly string[];
@@ -39,9 +41,9 @@ export function convertStrimziNodes(
   const empty = hasBrokers ? all.filter(({ size }) => size.count === 0) : [];
   for (const { pool } of empty) pool.spec.markAsRead();
   const sets = all.filter((set) => !empty.includes(set));
-  const { settings, changes, ...brokerPools } = convertBrokerPools(kafka, sets, hasZones);
+  const { settings, changes, problems, ...brokerPools } = convertBrokerPools(kafka, sets, hasZones);
   const sizes = convertNodeSets(
-    sets.some(isBrokerSet) ? sets : [{ size: readSize("brokers", kafka, kafka), roles: ["broker"] }, ...sets],
+    sets.some(isBrokerSet) ? sets : [{ size: readSize("brokers", kafka, kafka), roles: ["broker"] }],
     settings,
   );
   return {
@@ -50,33 +52,24 @@ export function convertStrimziNodes(
     usedPools: sets.map(({ pool }) => pool),
     notes: empty.map(({ pool }) => `KafkaNodePool ${pool.name}: it has no nodes`),
     changes: [...changes, ...sizes.changes],
+    problems: [...problems, ...sizes.problems],
   };
 }
 
 function readSize(name: string, spec: FieldReader, kafka: FieldReader): NodeSetSize {
-  const storage = spec.at("storage");
-  const volumes = storage.text("type") === "jbod" ? storage.list("volumes") : [storage];
-  const read = volumes.map((volume) => {
-    volume.text("id");
-    return {
-      type: volume.text("type"),
-      bytes: volume.bytes("size") ?? volume.bytes("sizeLimit") ?? 0,
-      class: volume.text("class"),
-    };
-  });
+  const { changes, ...storage } = readStorage(spec.at("storage"));
   const inherited = (key: string) => (spec.at(key).keys.length > 0 ? spec : kafka).at(key);
   const { resources, isOpen } = readResources(inherited("resources"));
   const [minHeap, maxHeap] = [inherited("jvmOptions").text("-Xms"), inherited("jvmOptions").text("-Xmx")];
   return {
     name,
-    count: spec.count("replicas") ?? 3,
-    volumeBytes: sum(read.map(({ bytes }) => bytes)),
-    class: read.find((volume) => volume.class !== undefined)?.class,
+    // A missing number has already been reported.
+    count: spec.count("replicas") ?? 0,
+    ...storage,
     resources,
     heap: normalizeHeap(maxHeap ?? minHeap),
     changes: [
-      ...(read.length > 1 ? [`one volume with the total size of the source's ${read.length} volumes`] : []),
-      ...(read.some(({ type }) => type === "ephemeral") ? ["a persistent volume instead of ephemeral storage"] : []),
+      ...changes,
       ...(resources === undefined ? ["the default memory size, because the source specifies none"] : []),
       ...(isOpen ? [`memory is limited to ${resources?.limits.memory ?? ""}, but the source has no limit`] : []),
       ...(minHeap !== undefined && minHeap !== maxHeap

@@ -1,14 +1,26 @@
 /**
- * Reads Strimzi custom resources from a file or folder. An unreadable file is an error if it might contain such a
- * resource.
+ * Reads Strimzi custom resources from files and folders. A file that is unreadable, incomplete or a template is an error
+ * if it might contain such a resource.
  */
 import { statSync } from "node:fs";
-import { relative } from "node:path";
-import { createExpansionCheck, listYamlFiles, readYamlDocuments, type YamlFile } from "../yamlFiles.ts";
+import { basename, relative } from "node:path";
+import { getAtPath } from "../../../components/shared/settings/path.ts";
+import {
+  createExpansionCheck,
+  KUSTOMIZATION_FILES,
+  listYamlFiles,
+  readYamlDocuments,
+  realPath,
+  TEMPLATE_FILE,
+  type YamlFile,
+} from "../yamlFiles.ts";
+import { EXPORT_COMMAND, isImportedKind, STRIMZI_API_GROUP } from "./kinds.ts";
+import { checkKustomizations } from "./kustomize.ts";
 
 export interface StrimziResource {
   /** The source file, as shown in messages. */
   readonly file: string;
+  readonly apiVersion: string;
   readonly kind: string;
   readonly name: string;
   readonly namespace?: string;
@@ -17,6 +29,8 @@ export interface StrimziResource {
   readonly spec: unknown;
   /** The ids in the status of a KafkaNodePool. */
   readonly nodeIds?: readonly number[];
+  /** The KafkaNodePools in the status of a Kafka resource. */
+  readonly poolNames?: readonly string[];
 }
 
 /** The Secret with the certificate of a cluster's clients CA. Strimzi keeps the CA's key in another Secret. */
@@ -32,39 +46,62 @@ export interface StrimziResourceScan {
   readonly resources: readonly StrimziResource[];
   readonly clientsCaSecrets: readonly ClientsCaSecret[];
   /** One line for each unreadable file, and a line that counts the resources that are not Strimzi's. */
-  readonly notes: readonly string[];
+  readonly notes: string[];
 }
 
-const STRIMZI_API_GROUP = "kafka.strimzi.io/";
+interface InputFile {
+  readonly path: string;
+  /** The path as shown in messages. */
+  readonly name: string;
+  /** Whether the user named the file itself instead of its folder. */
+  readonly isNamed: boolean;
+}
+
+const RENDER_HINT = 'Import the rendered output instead, for example from "helm template <chart>"';
 
 /**
- * Returns the Strimzi resources at a path.
+ * Returns the Strimzi resources at the paths.
  * @throws Error with the file and line if a file that may contain Strimzi resources cannot be read
  */
-export function readStrimziResources(path: string): StrimziResourceScan {
-  const files = listResourceFiles(path);
-  const notes: string[] = [];
+export function readStrimziResources(paths: readonly string[]): StrimziResourceScan {
   const assertSmallExpansion = createExpansionCheck();
+  const files = listResourceFiles(paths).map((file) => {
+    const parsed = readYamlDocuments(file.path);
+    assertSmallExpansion(file.path, parsed);
+    const objects = parsed.documents.flatMap(flattenLists);
+    return { ...file, parsed, objects, hasStrimzi: objects.some(({ kind }) => isImportedKind(kind)) };
+  });
+  const hasKafka = files.some(({ objects }) =>
+    objects.some((object) => isStrimzi(object) && object["kind"] === "Kafka"),
+  );
+  // This comes first, because a patch looks like an incomplete resource.
+  const notes = checkKustomizations(files, hasKafka);
   const others = new Map<string, number>();
   const clientsCaSecrets: ClientsCaSecret[] = [];
   const resources = files.flatMap((file) => {
-    const parsed = readYamlDocuments(file);
-    assertSmallExpansion(file, parsed);
-    const name = file === path ? file : relative(path, file);
-    const found = parsed.documents.flatMap(flattenLists);
-    const problem = findProblem(parsed, found);
+    const { path, name, parsed, objects } = file;
+    // UTF-16 without a byte order mark has a zero byte after each letter.
+    const mayHaveStrimzi = parsed.text?.replaceAll("\0", "").includes(STRIMZI_API_GROUP) ?? true;
+    if (TEMPLATE_FILE.test(path) && !file.isNamed) {
+      if (mayHaveStrimzi) throw new Error(`${path}: found a template, expected Strimzi's resources. ${RENDER_HINT}.`);
+      return [];
+    }
+    const problem = findProblem(parsed, objects);
     if (problem !== undefined) {
-      // UTF-16 without a byte order mark has a zero byte after each letter.
-      if (parsed.text?.replaceAll("\0", "").includes(STRIMZI_API_GROUP) ?? true) throw new Error(`${file}, ${problem}`);
+      if (mayHaveStrimzi || file.isNamed || KUSTOMIZATION_FILES.includes(basename(path)))
+        throw new Error(`${path}, ${problem}`);
       notes.push(`${name}, which cannot be read and contains no Strimzi resource: ${problem}`);
       return [];
     }
-    for (const other of found.filter((object) => !isStrimzi(object))) {
+    const gap = describeGap(file, parsed.documents, objects);
+    if (gap !== undefined)
+      throw new Error(`${path}: found ${gap}. Complete the file, or import the output of "${EXPORT_COMMAND}".`);
+    for (const other of objects.filter((object) => !isStrimzi(object))) {
       const [secret, { kind }] = [toClientsCaSecret(other), other];
       if (secret !== undefined) clientsCaSecrets.push(secret);
       else if (typeof kind === "string") others.set(kind, (others.get(kind) ?? 0) + 1);
     }
-    return found.filter(isStrimzi).map((object) => toResource(object, name));
+    return objects.filter(isStrimzi).map((object) => toResource(object, name));
   });
   if (others.size > 0)
     notes.push(
@@ -73,39 +110,85 @@ export function readStrimziResources(path: string): StrimziResourceScan {
   return { resources, clientsCaSecrets, notes };
 }
 
-function listResourceFiles(path: string): string[] {
-  const found = statSync(path, { throwIfNoEntry: false });
-  if (!found)
-    throw new Error(
-      `${path}: found nothing there, expected a file or folder with Strimzi's resources. Check the path.`,
-    );
-  return found.isDirectory() ? listYamlFiles(path) : [path];
+/** Lists each file once, even if several paths lead to it. */
+function listResourceFiles(paths: readonly string[]): InputFile[] {
+  const files = paths.flatMap((root): InputFile[] => {
+    const found = statSync(root, { throwIfNoEntry: false });
+    if (!found)
+      throw new Error(
+        `${root}: found nothing there, expected a file or folder with Strimzi's resources. Check the path.`,
+      );
+    if (!found.isDirectory()) return [{ path: root, name: root, isNamed: true }];
+    return listYamlFiles(root).map((path) => ({
+      path,
+      name: paths.length > 1 ? path : relative(root, path),
+      isNamed: false,
+    }));
+  });
+  return [...new Map(files.map((file) => [realPath(file.path), file])).values()];
 }
 
-/** Quoted braces are allowed in other resources, because they may be Prometheus templates. */
+/** Quoted braces are allowed in annotations and in other resources, because Prometheus, Vault and connectors use them. */
 function findProblem({ problem, template }: YamlFile, objects: readonly YamlMapping[]): string | undefined {
-  const hasPlaceholder = (value: unknown): boolean =>
+  const hasBraces = (value: unknown): boolean =>
     typeof value === "object" && value !== null
-      ? Object.entries(value).flat().some(hasPlaceholder)
+      ? Object.entries(value).some((entry) => entry[0] !== "annotations" && entry.some(hasBraces))
       : typeof value === "string" && /\{\{|\{%/.test(value);
-  const reason = problem ?? (objects.filter(isStrimzi).some(hasPlaceholder) ? template : undefined);
-  return reason !== undefined && reason === template
-    ? `${reason}. Import the rendered output instead, for example from "helm template <chart>"`
-    : reason;
+  const reason = problem ?? (objects.filter(isImported).some(hasBraces) ? template : undefined);
+  return reason !== undefined && reason === template ? `${reason}. ${RENDER_HINT}` : reason;
 }
+
+/** Describes a sign that the file holds less than the cluster has. */
+function describeGap(
+  { isNamed }: InputFile,
+  documents: readonly unknown[],
+  objects: readonly YamlMapping[],
+): string | undefined {
+  if (isNamed && objects.every((object) => Object.keys(object).length === 0) && !documents.some(isList))
+    return "no resources, as after a failed export, expected at least one";
+  // kubectl sorts the keys, so the kind of a list comes after its items.
+  const isCutOff = (list: unknown): boolean =>
+    isList(list) &&
+    flattenLists(list).some(isStrimzi) &&
+    (!/List$/.test(String(asMapping(list)["kind"])) || Boolean(getAtPath(list, ["metadata", "continue"])));
+  if (documents.some(isCutOff)) return 'a list that was cut off, expected "kind: List" after its last item';
+  for (const object of objects) {
+    const { apiVersion, kind, metadata, spec } = object;
+    const name = asMapping(metadata)["name"];
+    const label = `${String(kind)}${typeof name === "string" ? ` ${name}` : ""}`;
+    if (isImportedKind(kind) && apiVersion === undefined && metadata !== undefined)
+      return `${label} without apiVersion, expected a whole resource`;
+    if (isImported(object) && (spec === undefined || spec === null))
+      return `${label} without spec, expected a whole resource, with "spec: {}" if it has only defaults`;
+    if (typeof kind === "string" && !isStrimzi(object) && containsResource(object))
+      return `Strimzi's resources inside ${label}, expected them at the top level, as they are applied`;
+  }
+  return undefined;
+}
+
+/** An OpenShift Template or a policy wraps the resources that it creates. A mere reference has no spec. */
+const containsResource = (value: unknown): boolean =>
+  typeof value === "object" &&
+  value !== null &&
+  ((isImported(asMapping(value)) && "spec" in value) || Object.values(value).some(containsResource));
 
 type YamlMapping = Readonly<Record<string, unknown>>;
 const asMapping = (value: unknown): YamlMapping =>
   typeof value === "object" && value !== null && !Array.isArray(value) ? (value as YamlMapping) : {};
 
-/** Flattens the lists that `kubectl get` prints, at any depth. */
+const isList = (value: unknown): boolean => Array.isArray(asMapping(value)["items"]);
+
+/** Flattens the lists that `kubectl get` and `jq` print, at any depth. */
 function flattenLists(value: unknown): YamlMapping[] {
   const { items, ...object } = asMapping(value);
-  return Array.isArray(items) ? items.flatMap(flattenLists) : [object];
+  const list = Array.isArray(value) ? value : items;
+  return Array.isArray(list) ? list.flatMap(flattenLists) : [object];
 }
 
 const isStrimzi = ({ apiVersion }: YamlMapping): boolean =>
   typeof apiVersion === "string" && apiVersion.startsWith(STRIMZI_API_GROUP);
+
+const isImported = (object: YamlMapping): boolean => isStrimzi(object) && isImportedKind(object["kind"]);
 
 function toClientsCaSecret({ kind, metadata, data, stringData }: YamlMapping): ClientsCaSecret | undefined {
   const { name, namespace } = asMapping(metadata);
@@ -116,15 +199,16 @@ function toClientsCaSecret({ kind, metadata, data, stringData }: YamlMapping): C
   return { name, namespace: typeof namespace === "string" ? namespace : undefined, pem };
 }
 
-function toResource({ kind, metadata, spec, status }: YamlMapping, file: string): StrimziResource {
+function toResource({ apiVersion, kind, metadata, spec, status }: YamlMapping, file: string): StrimziResource {
   const { name, namespace, labels, annotations } = asMapping(metadata);
   if (typeof kind !== "string" || (typeof name !== "string" && typeof name !== "bigint"))
     throw new Error(
       `${file}: found a Strimzi resource without kind or metadata.name, expected both. Add the missing field.`,
     );
-  const { nodeIds } = asMapping(status);
+  const { nodeIds, kafkaNodePools } = asMapping(status);
   return {
     file,
+    apiVersion: String(apiVersion),
     kind,
     name: String(name),
     labels: asMapping(labels),
@@ -133,6 +217,9 @@ function toResource({ kind, metadata, spec, status }: YamlMapping, file: string)
     ...(typeof namespace === "string" ? { namespace } : {}),
     ...(Array.isArray(nodeIds) && nodeIds.every((id) => typeof id === "bigint")
       ? { nodeIds: nodeIds.map(Number) }
+      : {}),
+    ...(Array.isArray(kafkaNodePools)
+      ? { poolNames: kafkaNodePools.map((pool) => String(asMapping(pool)["name"])) }
       : {}),
   };
 }

@@ -1,7 +1,6 @@
 /** Explains which Strimzi fields are not imported, and which stack settings replace them. */
 import { SKIP_REASONS } from "../skipReasons.ts";
-
-export type StrimziKind = "Kafka" | "KafkaNodePool" | "KafkaTopic" | "KafkaUser";
+import type { StrimziKind } from "./kinds.ts";
 
 /** A resource and the paths of its fields that the import did not read. */
 export interface UnreadStrimziFields {
@@ -25,12 +24,19 @@ const REASONS: Readonly<Record<StrimziKind, readonly SkipReason[]>> = {
     ["kafka.image", SKIP_REASONS.images],
     ["kafka.brokerRackInitImage", SKIP_REASONS.images],
     ["kafka.listeners.networkPolicyPeers", SKIP_REASONS.networkPolicies],
+    [
+      "kafka.listeners.authentication.listenerConfig",
+      "the stack has no custom authentication; use security.tokens for tokens, and clientCa in listeners.additional for client certificates",
+    ],
     ["kafka.listeners.authentication.", SKIP_REASONS.tokens],
     [
       "kafka.listeners.configuration.brokerCertChainAndKey",
       "use certificate.secret in externalAccess or listeners.additional",
     ],
-    ["kafka.listeners.", "use externalAccess for the hosts, ports and addresses of external clients"],
+    [
+      "kafka.listeners.",
+      "use externalAccess or listeners.additional for the hosts, ports and addresses of external clients",
+    ],
     ["kafka.authorization.", "permissions are the users' roles and ACLs"],
     ["kafka.rack", SKIP_REASONS.rack],
     ["kafka.livenessProbe", SKIP_REASONS.probes],
@@ -43,6 +49,7 @@ const REASONS: Readonly<Record<StrimziKind, readonly SkipReason[]>> = {
     ["kafka.affinity", SKIP_REASONS.scheduling],
     ["kafka.tolerations", SKIP_REASONS.scheduling],
     ["kafka.template.pod.affinity", SKIP_REASONS.scheduling],
+    ["kafka.template.pod.topologySpreadConstraints", SKIP_REASONS.scheduling],
     ["kafka.template.pod.tolerations", SKIP_REASONS.scheduling],
     ["kafka.template.pod.priorityClassName", SKIP_REASONS.scheduling],
     ["kafka.template.pod.terminationGracePeriodSeconds", "use kafka.terminationGrace"],
@@ -57,7 +64,7 @@ const REASONS: Readonly<Record<StrimziKind, readonly SkipReason[]>> = {
     ["kafka.storage.", SKIP_REASONS.volumes],
     ["kafka.resources.", SKIP_REASONS.resources],
     ["kafka.tlsSidecar", SKIP_REASONS.objects],
-    ["zookeeper", SKIP_REASONS.zookeeper],
+    ["zookeeper", `${SKIP_REASONS.zookeeper}; use controllers for their number and size`],
     ["topicOperator", SKIP_REASONS.jobs],
     ["entityOperator", SKIP_REASONS.jobs],
     ["clusterCa", SKIP_REASONS.certificates],
@@ -72,6 +79,7 @@ const REASONS: Readonly<Record<StrimziKind, readonly SkipReason[]>> = {
     ["jvmOptions.", SKIP_REASONS.jvmFlags],
     ["storage.", SKIP_REASONS.volumes],
     ["template.pod.affinity", SKIP_REASONS.scheduling],
+    ["template.pod.topologySpreadConstraints", SKIP_REASONS.scheduling],
     ["template.pod.tolerations", SKIP_REASONS.scheduling],
     ["template.pod.priorityClassName", SKIP_REASONS.scheduling],
     ["template.pod.terminationGracePeriodSeconds", "use kafka.terminationGrace"],

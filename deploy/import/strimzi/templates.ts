@@ -3,13 +3,16 @@ import { posix } from "node:path";
 import { getAtPath, type JsonObject } from "../../../components/shared/settings/path.ts";
 import { TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
+import { importSpreading } from "../affinity.ts";
+import { withoutPlaceholders } from "../brokerProperties.ts";
 import type { FieldReader } from "../fields.ts";
+import { convertPlacement } from "../placement.ts";
 import { importEntries, importTerminationGrace, importValue, mergePodSettings, NODE_APPS } from "../podSettings.ts";
 import type { OptionalSetting } from "../source.ts";
 import { PLUGIN_PROPERTY_PREFIX } from "../tieredStorage.ts";
 import {
   findTemplateSection,
-  haveMixedTolerations,
+  readPlacement,
   readRoles,
   type StrimziNodePool,
   type TemplateSection,
@@ -21,6 +24,7 @@ export interface ImportedTemplates {
   readonly config: Readonly<Record<string, string>>;
   readonly tieredStorage: JsonObject;
   readonly notes: readonly string[];
+  readonly changes: readonly string[];
 }
 
 /**
@@ -32,40 +36,50 @@ export function convertStrimziTemplates(
   pools: readonly StrimziNodePool[],
   poolNames: ReadonlyMap<string, string>,
 ): ImportedTemplates {
-  const notes: string[] = [];
   const nodeSets = (pools.length > 0 ? pools : [{ name: "", spec: kafka }]).map((pool) => ({
-    app: readRoles(pool).includes("broker") ? NODE_APPS.brokers : NODE_APPS.controllers,
-    poolName: poolNames.get(pool.name),
-    pod: findTemplateSection(kafka, pool, "pod"),
-    container: findTemplateSection(kafka, pool, "kafkaContainer"),
+    pool,
+    isBroker: readRoles(pool).includes("broker"),
   }));
-  // A section that many pools inherit is read once for brokers and once for controllers.
-  const distinct = (section: "pod" | "container") =>
-    [...groupBy(nodeSets, (set) => `${set.app} ${set[section].owner}`).values()].flatMap((sets) => sets.slice(0, 1));
-  const pooled = nodeSets.filter(({ poolName }) => poolName !== undefined);
-  const hasOwnTolerations = haveMixedTolerations(pooled.map(({ pod }) => pod));
-  const all = [
-    ...distinct("pod").flatMap(({ pod, app }) => readPodSection(pod, app)),
-    ...distinct("container").flatMap(({ container, app }) => readContainerSection(container, app)),
-    ...(hasOwnTolerations ? nodeSets : distinct("pod")).flatMap(({ pod, poolName }) =>
-      sectionReader(pod).entries(
-        "tolerations",
-        "list",
-        hasOwnTolerations && poolName !== undefined
-          ? ["kafka", "pools", poolName, "tolerations"]
-          : ["scheduling", "tolerations"],
-      ),
-    ),
-    ...(nodeSets.some(({ pod, poolName }) => poolName === undefined && hasTolerations(pod))
-      ? pooled.filter(({ pod }) => !hasTolerations(pod)).map(withoutTolerations)
-      : []),
+  const mergeSections = (name: "pod" | "kafkaContainer", read: typeof readPodSection) => {
+    const all = nodeSets.map(({ pool, isBroker }) => ({ isBroker, section: findTemplateSection(kafka, pool, name) }));
+    // A section that many pools inherit is read once for brokers and once for controllers.
+    const distinct = [...groupBy(all, ({ isBroker, section }) => `${isBroker} ${section.owner}`).values()];
+    return mergePodSettings(
+      distinct
+        .flatMap((sets) => sets.slice(0, 1))
+        .map(({ isBroker, section }) => ({
+          isBroker,
+          settings: read(section, isBroker ? NODE_APPS.brokers : NODE_APPS.controllers),
+        })),
+    );
+  };
+  const placements = nodeSets.map(({ pool, isBroker }) => {
+    const { tolerationsOwner, ...selector } = readPlacement(kafka, pool);
+    return {
+      ...selector,
+      name: pool.spec === kafka ? "the brokers" : `pool ${pool.name}`,
+      isBroker,
+      poolName: poolNames.get(pool.name),
+      tolerations: (path: readonly string[]) => sectionReader(tolerationsOwner).entries("tolerations", "list", path),
+    };
+  });
+  const parts = [
+    mergeSections("pod", readPodSection),
+    mergeSections("kafkaContainer", readContainerSection),
+    convertPlacement(placements),
   ];
-  const settings = mergePodSettings(all, notes);
+  const settings = parts.flatMap((part) => part.settings);
+  const [notes, changes] = [parts.flatMap((part) => part.notes), parts.flatMap((part) => part.changes)];
   const manager = kafka.field("tieredStorage.remoteStorageManager");
-  if (manager.isEmpty) return { optionalSettings: settings, config: {}, tieredStorage: {}, notes };
+  if (manager.isEmpty) return { optionalSettings: settings, config: {}, tieredStorage: {}, notes, changes };
 
   kafka.field("tieredStorage.type").markAsRead();
-  const pluginConfig = manager.properties("config");
+  const pluginConfig = withoutPlaceholders(
+    Object.entries(manager.rawProperties("config")),
+    manager.field("config"),
+    notes,
+    PLUGIN_PROPERTY_PREFIX,
+  );
   const [className = "", classPath] = [manager.text("className"), manager.text("classPath")];
   const image = className.startsWith("io.aiven.") && classPath !== undefined ? kafka.text("image") : undefined;
   const { claim, mount, volume } = findStoreVolume(settings, pluginConfig["storage.root"]);
@@ -81,6 +95,7 @@ export function convertStrimziTemplates(
       ...(image === undefined ? {} : { plugin: { image, folder: classPath?.split(":")[0]?.replace(/\/\*?$/, "") } }),
     },
     notes,
+    changes,
   };
 }
 
@@ -103,21 +118,6 @@ export function findServiceTemplates(
   };
 }
 
-const hasTolerations = ({ fields }: TemplateSection): boolean => !fields.field("tolerations").isEmpty;
-
-/** A pool without the setting would inherit the controllers' tolerations from `scheduling`. */
-const withoutTolerations = ({
-  pod,
-  poolName = "",
-}: {
-  pod: TemplateSection;
-  poolName: string | undefined;
-}): OptionalSetting => ({
-  source: sectionReader(pod).label("tolerations"),
-  path: ["kafka", "pools", poolName, "tolerations"],
-  value: [],
-});
-
 function sectionReader({ fields, owner }: TemplateSection) {
   const label = (key: string): string => `${owner}${fields.field(key).path}`;
   return {
@@ -138,6 +138,7 @@ function readPodSection(pod: TemplateSection, app: string): OptionalSetting[] {
     ...entries("volumes", "list", ["additions", app, "volumes"]),
     ...["hostAliases", "dnsPolicy", "dnsConfig", "schedulerName"].flatMap((key) => value(key, ["additions", app, key])),
     ...value("priorityClassName", ["scheduling", "priorityClass"]),
+    ...importSpreading(pod.fields, pod.owner),
     ...(app === NODE_APPS.brokers ? importTerminationGrace(pod.fields.field(grace), label(grace)) : []),
   ];
 }

@@ -11,6 +11,7 @@ import {
 import { ANY_CLIENT_ID, type QuotaKey } from "../../../kafka/access/userFile.ts";
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import type { FieldReader } from "../fields.ts";
+import { SKIP_REASONS } from "../skipReasons.ts";
 import type { SourceUser } from "../source.ts";
 
 export interface ImportedUsers {
@@ -46,6 +47,7 @@ export function convertStrimziUsers(
       name,
       acls: acls.flatMap((acl) => readAcls(acl, name, notes)),
       quotas: readQuotas(spec.at("quotas")),
+      ...(type === "scram-sha-512" ? readPasswordSecret(spec.at("authentication")) : {}),
       // Strimzi gives a user's permissions to exactly this subject.
       ...(hasCertificate ? { certificate: { subject: `CN=${name}`, isExternal: type === "tls-external" } } : {}),
     };
@@ -61,8 +63,8 @@ export function convertStrimziUsers(
   return {
     users,
     notes: [
-      ...(usersByAuthType.size > 0
-        ? ["passwords, which stay in Strimzi's Secrets: the stack generates new passwords"]
+      ...(users.some(({ certificate, passwordSecret }) => !certificate && !passwordSecret)
+        ? [`the passwords that Strimzi has generated: ${SKIP_REASONS.passwords}`]
         : []),
       ...(superUsers.length > 0
         ? [`super users ${superUsers.join(", ")}: in the stack they have only the roles and acls in users.items`]
@@ -86,6 +88,12 @@ export function convertStrimziUsers(
 
 const CERTIFICATE_TYPES = ["tls", "tls-external"];
 
+function readPasswordSecret(authentication: FieldReader): Pick<SourceUser, "passwordSecret"> {
+  const reference = authentication.field("password.valueFrom.secretKeyRef");
+  if (!reference.peek("name") || !reference.field("key").isPresent) return {};
+  return { passwordSecret: { name: reference.text("name") ?? "", key: reference.text("key") ?? "" } };
+}
+
 const describeMissingAuthorizer = (usersWithoutAcls: readonly string[]): string =>
   usersWithoutAcls.length === 0
     ? "permissions: the source has no authorizer and allows everything, but the stack allows only what roles and ACLs grant"
@@ -100,7 +108,7 @@ const QUOTA_KEYS: Readonly<Record<string, QuotaKey>> = {
 
 function readQuotas(fields: FieldReader): SourceUser["quotas"] {
   const found = Object.entries(QUOTA_KEYS).flatMap(([field, key]) => {
-    const value = fields.count(field);
+    const value = fields.number(field);
     return value === undefined ? [] : [[key, value] as const];
   });
   return found.length === 0 ? {} : { [ANY_CLIENT_ID]: Object.fromEntries(found) };

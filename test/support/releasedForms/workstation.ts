@@ -43,7 +43,13 @@ const strimziKafka = (name: string, replicas: number): string =>
     apiVersion: "kafka.strimzi.io/v1beta2",
     kind: "Kafka",
     metadata: { name },
-    spec: { kafka: { replicas, listeners: [{ name: "plain", port: 9092, type: "internal", tls: false }] } },
+    spec: {
+      kafka: {
+        replicas,
+        storage: { type: "persistent-claim", size: "20Gi" },
+        listeners: [{ name: "plain", port: 9092, type: "internal", tls: false }],
+      },
+    },
   });
 
 /** This is what `request rules` printed in 7152b08. Teams keep such files in their repositories. */

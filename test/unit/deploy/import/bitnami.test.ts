@@ -35,8 +35,8 @@ function assertSettings({ at }: ImportedFile, expected: Readonly<Record<string, 
 }
 
 describe("import --bitnami: nodes", () => {
-  it("uses the chart's defaults for an empty file", () => {
-    assertSettings(imported(""), {
+  it("uses the chart's defaults for a release without values", () => {
+    assertSettings(imported("USER-SUPPLIED VALUES:\nnull\n"), {
       "kafka.replicas": 3,
       "kafka.storage.data": "8Gi",
       "kafka.autoCreateTopics": true,
@@ -182,15 +182,15 @@ describe("import --bitnami: properties and topics", () => {
       assert.doesNotMatch(imported(values).report, /like all topics/);
   });
 
-  it("reports properties that differ between the pools, or that are templates", () => {
+  it("reports properties that differ between the pools, and templates that the stack does not need", () => {
     const file = imported({
-      extraConfig: "message.max.bytes={{ .Values.size }}",
+      extraConfig: "advertised.listeners={{ .Values.hosts }}",
       controller: { extraConfig: "num.partitions=2" },
       broker: { replicaCount: 2, extraConfig: "num.partitions=4" },
     });
     assertSettings(file, { "kafka.defaultPartitions": 4, "kafka.config": undefined });
     assert.match(file.report, /controller pods' values of num.partitions/);
-    assert.match(file.report, /message.max.bytes: .*Helm template/);
+    assert.match(file.report, /advertised.listeners: they contain placeholders/);
   });
 
   it("keeps accepting future timestamps if the stack moves from Kafka 3 to Kafka 4", () => {
@@ -448,7 +448,7 @@ describe("import --bitnami: the report", () => {
       tls.existingSecret existingConfigmap extraEnvVarsSecret log4j2 service.type fullnameOverride extraDeploy image.repository
       metrics.jmx.config provisioning.postScript listeners.extraListeners externalAccess.controller.service.domain misspelled`;
     for (const path of paths.split(/\s+/)) {
-      const values = path.split(".").reduceRight<unknown>((value, key) => ({ [key]: value }), "own") as object;
+      const values = path.split(".").reduceRight<unknown>((value, key) => ({ [key]: value }), "own-kafka") as object;
       const added = read({ clusterDomain: "cluster.local", ...values }).notes.filter((note) => !usual.includes(note));
       assert.match(added.join("\n"), new RegExp(`^${path.split(".")[0]}\\b.*: `, "m"), path);
     }
@@ -483,12 +483,12 @@ describe("import --bitnami: files", () => {
     });
 
   const refused: readonly (readonly [string, Values, RegExp])[] = [
-    ["another chart's values", { ingress: {} }, /found only the keys ingress, expected values of Bitnami's/],
+    ["another chart's values", { ingress: {} }, /found the unknown keys ingress, expected values of Bitnami's/],
     ["a template", "controller:\n  replicaCount: {{ nodes }}\n", /line 2: found \{\{ nodes \}\}, which is a template/],
     [
       "a placeholder",
       { controller: { replicaCount: "<nodes>" } },
-      /controller.replicaCount: found "<nodes>", expected a whole number/,
+      /controller.replicaCount: found the placeholder <nodes>,/,
     ],
     [
       "an unknown protocol",

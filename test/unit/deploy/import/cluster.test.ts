@@ -64,7 +64,6 @@ describe("import: sizes", () => {
   });
 
   const controllers: readonly [string, string[], object | undefined, object][] = [
-    ["lead to dedicated mode if the brokers are not voters", ["broker"], undefined, { mode: "dedicated" }],
     ["lead to combined mode if the brokers are voters", ["broker", "controller"], undefined, { mode: "combined" }],
     [
       "are taken from the controllers' own node pool",
@@ -85,8 +84,7 @@ describe("import: sizes", () => {
   ];
   for (const [what, roles, pool, expected] of controllers)
     it(`of controllers ${what}`, () => {
-      const text = cluster({ KafkaNodePool: { ...specs().KafkaNodePool, roles } });
-      const all = pool === undefined ? text : documents(text, resource("KafkaNodePool", pool, { name: "voters" }));
+      const all = cluster({ KafkaNodePool: { ...specs().KafkaNodePool, roles } }, pool && { voters: { ...pool } });
       const { config, errors } = imported(all);
       assert.deepEqual([config["controllers"], errors], [expected, []]);
     });

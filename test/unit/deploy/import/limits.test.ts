@@ -76,7 +76,7 @@ describe("import terminates", () => {
     const pools = Array.from({ length: 200 }, (_, index) => resource("KafkaNodePool", {}, { name: `p${index}` }));
     assert.throws(
       () => inFolder({ "a.yaml": documents(cluster(), ...pools) }, readClusterFromStrimzi),
-      /found 201 KafkaNodePools/,
+      /found 202 KafkaNodePools/,
     );
   });
 

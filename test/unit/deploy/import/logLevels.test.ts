@@ -23,12 +23,27 @@ describe("import --strimzi: logging", () => {
   it("reads the keys of log4j 1", () => {
     const { levels, report } = inline({
       "kafka.root.logger.level": "INFO",
-      "log4j.logger.kafka.log.LogCleaner": "DEBUG, CONSOLE",
-      "log4j.logger.org.apache.zookeeper": "OFF",
+      "log4j.logger.kafka.server.ReplicaManager": "DEBUG, CONSOLE",
+      "log4j.logger.kafka.network": "OFF",
       "log4j.logger.kafka.log": "${kafka.root.logger.level}",
     });
-    assert.deepEqual(levels, { "kafka.log.LogCleaner": "debug", "org.apache.zookeeper": "fatal", "kafka.log": "info" });
-    assert.match(report, /zookeeper\] is OFF, but the quietest level of a stack is fatal/);
+    assert.deepEqual(levels, { "kafka.server.ReplicaManager": "debug", "kafka.network": "fatal", "kafka.log": "info" });
+    assert.match(report, /network\] is OFF, but the quietest level of a stack is fatal/);
+  });
+
+  it("renames the loggers that have moved, and leaves out those that no longer exist", () => {
+    const loggers = { "log4j.logger.kafka.controller": "DEBUG", "log4j.logger.org.apache.zookeeper": "WARN" };
+    const { levels, report } = inline(loggers, "3.9.0");
+    assert.deepEqual(levels, { "org.apache.kafka.controller": "debug" });
+    assert.match(report, /kafka.controller\] becomes org.apache.kafka.controller, because Kafka .* no longer has/);
+    assert.match(report, /zookeeper\]: Kafka .* no longer has this logger/);
+  });
+
+  it("keeps the level of a logger's new name if both names have one", () => {
+    const loggers = { "log4j.logger.org.apache.kafka.controller": "WARN", "log4j.logger.kafka.controller": "DEBUG" };
+    const { levels, report } = inline(loggers, "3.9.0");
+    assert.deepEqual(levels, { "org.apache.kafka.controller": "warn" });
+    assert.match(report, /org.apache.kafka.controller already has a level/);
   });
 
   it("reads the keys of log4j 2, including the ids of Strimzi's own loggers", () => {
@@ -103,6 +118,13 @@ describe("import --bitnami: logging", () => {
       assert.deepEqual(levels, { root: "warn", "kafka.log": "debug" });
       assert.match(report, /\[state.change.logger\]: these loggers have their own appenders/);
     });
+
+  it("renames a logger only if it has moved in the stack's Kafka version", () => {
+    const levelsIn = (tag: string) =>
+      fromValues({ image: { tag }, log4j: "log4j.logger.kafka.log.LogCleaner=WARN" }).levels;
+    assert.deepEqual(levelsIn("3.9.0"), { "kafka.log.LogCleaner": "warn" });
+    assert.deepEqual(levelsIn("4.1.0"), { "org.apache.kafka.storage.internals.log.LogCleaner": "warn" });
+  });
 
   it("reports a file that it cannot read, or that the brokers may not use", () => {
     for (const values of [

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readClusterFromStrimzi } from "../../../../deploy/import/strimzi/index.ts";
 import { type ImportedFile, importedFile } from "./importedFile.ts";
-import { documents, inFolder, resource, specs, type Tree } from "./strimziFixtures.ts";
+import { documents, inFolder, quorumFor, resource, specs, type Tree } from "./strimziFixtures.ts";
 
 const ZONE = "topology.kubernetes.io/zone";
 const WITH_RACKS = { rack: { topologyKey: ZONE } };
@@ -18,6 +18,7 @@ function imported(pools: Record<string, Tree>, kafka: Tree = {}): ImportedFile {
         status,
       }),
     ),
+    ...quorumFor(Object.values(pools)),
   );
   return importedFile(inFolder({ "all.yaml": text }, (folder) => readClusterFromStrimzi(folder)));
 }
@@ -94,22 +95,9 @@ describe("import --strimzi: node pools", () => {
   });
 
   it("do not inherit the controllers' tolerations", () => {
-    const template = (key: string): Tree => ({ pod: { tolerations: [{ key, operator: "Exists" }] } });
-    const { at } = imported({
-      quorum: { roles: ["controller"], template: template("quorum") },
-      a: { roles: ["broker"], template: template("spot") },
-      b: { roles: ["broker"] },
-    });
-    assert.deepEqual([at("scheduling.tolerations[0].key"), at("kafka.pools.b.tolerations")], ["quorum", []]);
-    const withoutAny = imported({
-      quorum: { roles: ["controller"], template: template("quorum") },
-      a: { roles: ["broker"], ...withDisk("1Ti") },
-      b: { roles: ["broker"] },
-    });
-    assert.deepEqual(
-      [withoutAny.at("kafka.pools.a.tolerations"), withoutAny.at("kafka.pools.b.tolerations")],
-      [[], []],
-    );
+    const template = { pod: { tolerations: [{ key: "quorum", operator: "Exists" }] } };
+    const { at } = imported({ quorum: { roles: ["controller"], template }, a: withDisk("1Ti"), b: {} });
+    assert.deepEqual([at("controllers.tolerations[0].key"), at("scheduling")], ["quorum", undefined]);
   });
 
   it("are merged into the default pool if they are identical, ignoring a pool without nodes", () => {
@@ -124,22 +112,35 @@ describe("import --strimzi: node pools", () => {
     const { at, errors, report } = imported(pools, WITH_RACKS);
     assert.deepEqual([errors, at("kafka.pools"), at("controllers.mode")], [[], undefined, "combined"]);
     assert.match(report, /kafka.pools needs dedicated controllers/);
-    assert.match(report, /template.pod.affinity \(a, b, c\)/);
+    assert.match(
+      report,
+      /zone=eu-1a of pool a; .*zone=eu-1b of pool b; .*zone=eu-1c of pool c: these brokers become one set/,
+    );
   });
 
-  const inexpressible: Record<string, Tree> = {
-    "several values": onNodes({ matchExpressions: [isIn(ZONE, "eu-1a", "eu-1b")] }),
-    "several terms": onNodes({ matchExpressions: [isIn(ZONE, "eu-1a")] }, { matchExpressions: [isIn(ZONE, "eu-1b")] }),
-    "an operator other than In": onNodes({
-      matchExpressions: [isIn(ZONE, "eu-1a"), { ...isIn("disk", "slow"), operator: "NotIn" }],
-    }),
-    matchFields: onNodes({ matchExpressions: [isIn(ZONE, "eu-1a")], matchFields: [isIn("metadata.name", "n1")] }),
-  };
-  for (const [what, affinity] of Object.entries(inexpressible))
-    it(`report an affinity with ${what}, and import no part of it`, () => {
-      const { at, report } = imported({ a: { ...affinity, ...withDisk("1Ti") }, b: {} }, WITH_RACKS);
-      assert.deepEqual(at("kafka.pools.a"), { firstId: 10, replicas: 3, storage: { data: "1024Gi" } });
-      assert.match(report, /KafkaNodePool template.pod.affinity \(a\)/);
+  const inexpressible: readonly (readonly [string, Tree[], string])[] = [
+    ["several values", [{ matchExpressions: [isIn(ZONE, "eu-1a"), isIn("disk", "a", "b")] }], "disk In (a, b)"],
+    [
+      "several terms",
+      ["a", "b"].map((disk) => ({ matchExpressions: [isIn(ZONE, "eu-1a"), isIn("disk", disk)] })),
+      "disk In (a) or disk In (b)",
+    ],
+    [
+      "an operator other than In",
+      [{ matchExpressions: [isIn(ZONE, "eu-1a"), { ...isIn("disk", "slow"), operator: "NotIn" }] }],
+      "disk NotIn (slow)",
+    ],
+    [
+      "matchFields",
+      [{ matchExpressions: [isIn(ZONE, "eu-1a")], matchFields: [isIn("metadata.name", "n1")] }],
+      "metadata.name In (n1)",
+    ],
+  ];
+  for (const [what, terms, condition] of inexpressible)
+    it(`report the part of an affinity with ${what}, and import the rest`, () => {
+      const { at, report } = imported({ a: onNodes(...terms), b: {} }, WITH_RACKS);
+      assert.deepEqual(at("kafka.pools.a"), { firstId: 10, replicas: 3, zone: "eu-1a" });
+      assert.ok(report.includes(`the node affinity ${condition} of pool a: `), report);
     });
 
   for (const [counts, firstIds] of [

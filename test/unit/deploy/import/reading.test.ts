@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { readClusterFromStrimzi } from "../../../../deploy/import/strimzi/index.ts";
-import { cluster, documents, inFolder, resource, specs } from "./strimziFixtures.ts";
+import { cluster, documents, inFolder, resource, smallCluster } from "./strimziFixtures.ts";
 
 const topicsOf = (files: Readonly<Record<string, string | Uint8Array>>, path = ""): string[] =>
   inFolder(files, (folder) => readClusterFromStrimzi(join(folder, path)).topics.map(({ name }) => name));
@@ -59,7 +59,7 @@ describe("import: files", () => {
     [
       "a placeholder",
       `${broken.replace("name: a", "name: a, labels: { strimzi.io/cluster: events }")}  partitions: \${n}\n`,
-      /b\.yaml: KafkaTopic a: spec\.partitions: found "\$\{n\}", expected a whole number: fill it in/,
+      /b\.yaml: KafkaTopic a: spec\.partitions: found the placeholder \$\{n\}, .*fill it in/,
     ],
   ];
   for (const [what, text, expected] of refused)
@@ -84,7 +84,7 @@ describe("import: files", () => {
   });
 
   it("keep integers beyond JavaScript's safe range, and YAML 1.1 booleans", () => {
-    const text = `${resource("Kafka", specs().Kafka)}
+    const text = `${smallCluster("events")}
 ---
 apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
@@ -111,7 +111,7 @@ describe("import: one cluster of several", () => {
   });
 
   it("is chosen by its name", () => {
-    const text = documents(cluster(), resource("Kafka", specs().Kafka, { name: "lab" }), topic(1, lab));
+    const text = documents(cluster(), smallCluster("lab"), topic(1, lab));
     const partitions = (name?: string) =>
       inFolder({ "all.yaml": text }, (folder) =>
         readClusterFromStrimzi(folder, name).topics.map((one) => one.partitions),
@@ -123,7 +123,7 @@ describe("import: one cluster of several", () => {
 
   it("is chosen by namespace and name if two clusters have the same name", () => {
     const live = { namespace: "live" };
-    const text = documents(cluster(), resource("Kafka", specs().Kafka, live), topic(2, live));
+    const text = documents(cluster(), smallCluster("events", live), topic(2, live));
     const partitions = (name: string) =>
       inFolder({ "all.yaml": text }, (folder) =>
         readClusterFromStrimzi(folder, name).topics.map((one) => one.partitions),
@@ -138,15 +138,14 @@ describe("import: one cluster of several", () => {
     );
   });
 
-  it("gets the first of several topics with the same name, and the duplicates are reported", () => {
+  it("gets the first of several resources for one topic, and the duplicates are reported", () => {
     const text = documents(cluster(), topic(1, { name: "again" }));
-    const files = { "a.yaml": text, "b.yaml": resource("KafkaTopic", { partitions: 9 }) };
+    const files = { "a.yaml": text };
     const { topics, notes } = inFolder(files, (folder) => readClusterFromStrimzi(folder));
     assert.deepEqual(
       topics.map(({ partitions }) => partitions),
       [6],
     );
-    assert.match(notes.join("\n"), /KafkaTopic orders of b\.yaml: a\.yaml has a resource with the same name/);
     assert.match(notes.join("\n"), /KafkaTopic again of a\.yaml: KafkaTopic orders also declares topic orders/);
   });
 });

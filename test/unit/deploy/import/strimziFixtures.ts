@@ -52,9 +52,43 @@ export function resource(kind: string, spec: unknown, metadata: Tree = {}): stri
 
 export const documents = (...texts: readonly string[]): string => texts.join("\n---\n");
 
-/** Returns the resources for all specs as one text. */
-export const cluster = (all: Partial<Specs> = {}): string =>
-  documents(...Object.entries({ ...specs(), ...all }).map(([kind, spec]) => resource(kind, spec)));
+/** Returns a pool of controllers, unless one of the pools already has that role. */
+export function quorumFor(pools: readonly Tree[], metadata: Tree = {}): string[] {
+  if (pools.some(({ roles }) => Array.isArray(roles) && roles.includes("controller"))) return [];
+  const storage = { type: "persistent-claim", size: "10Gi" };
+  const spec = {
+    replicas: 3,
+    roles: ["controller"],
+    storage,
+    resources: { limits: { memory: "1Gi" } },
+    jvmOptions: { "-Xmx": "512m" },
+  };
+  return [resource("KafkaNodePool", spec, { name: "quorum", ...metadata })];
+}
+
+/**
+ * Returns the resources for all specs as one text.
+ * @param pools further KafkaNodePools by name
+ */
+export function cluster(all: Partial<Specs> = {}, pools: Readonly<Record<string, Tree>> = {}): string {
+  const chosen = { ...specs(), ...all };
+  return documents(
+    ...Object.entries(chosen).map(([kind, spec]) => resource(kind, spec)),
+    ...Object.entries(pools).map(([name, spec]) => resource("KafkaNodePool", spec, { name })),
+    ...quorumFor([chosen.KafkaNodePool, ...Object.values(pools)]),
+  );
+}
+
+/** Returns a Kafka resource with a single pool that has both roles. */
+export const smallCluster = (name: string, metadata: Tree = {}): string =>
+  documents(
+    resource("Kafka", specs().Kafka, { name, ...metadata }),
+    resource(
+      "KafkaNodePool",
+      { ...specs().KafkaNodePool, roles: ["broker", "controller"] },
+      { labels: { "strimzi.io/cluster": name }, ...metadata },
+    ),
+  );
 
 /** Calls `work` with a temporary folder that contains these files, and deletes the folder afterwards. */
 export function inFolder<T>(files: Readonly<Record<string, string | Uint8Array>>, work: (folder: string) => T): T {

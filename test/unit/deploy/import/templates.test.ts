@@ -8,7 +8,7 @@ function imported(kafka: object, pool: object = {}, topicConfig: object = {}): I
   const { Kafka, KafkaNodePool, KafkaTopic } = specs();
   const text = cluster({
     Kafka: { kafka: { ...Kafka.kafka, ...kafka } },
-    KafkaNodePool: { ...KafkaNodePool, ...pool },
+    KafkaNodePool: { ...KafkaNodePool, roles: ["broker", "controller"], ...pool },
     KafkaTopic: { ...KafkaTopic, config: topicConfig },
   });
   return importedFile(inFolder({ "all.yaml": text }, (folder) => readClusterFromStrimzi(folder)));
