@@ -89,7 +89,8 @@ describe("pod-level additions", () => {
     );
     assert.match(remedies["hostNetwork"] ?? "", /externalAccess/);
     assert.partialDeepStrictEqual(remedies, {
-      tolerations: "use scheduling.tolerations instead",
+      tolerations:
+        "use scheduling.tolerations instead, which also applies to the other components; to place only brokers, use the tolerations of a pool in kafka.pools",
       sidecars: "use additions.kafka.containers instead",
       host_aliases: "did you mean hostAliases?",
       nonsense: "remove it",
