@@ -18,7 +18,7 @@ export function zookeeperInitCommand(paths = ZOOKEEPER_PATHS): string[] {
   return ["/bin/sh", `${paths.config}/${ZOOKEEPER_FILES.init}`];
 }
 
-/** The container command of the server. The launcher ends in `exec java`, so SIGTERM reaches Java as process 1. */
+/** The container command of the server. The launcher ends in `exec java`, so SIGTERM reaches Java. */
 export const ZOOKEEPER_START_COMMAND = ["zkServer.sh", "start-foreground"];
 
 /** The server's environment, which gives the launcher its configuration folder and a writable log folder. */

@@ -63,7 +63,7 @@ export interface InitScriptInput {
 
 /**
  * Returns the command that starts the server. The launcher ends in `exec java`, so SIGTERM reaches Java either as
- * process 1 or through the shell of combined.sh.
+ * process 1 or through the shells of combined.sh and logs/wrapper.sh.
  */
 export function kafkaStartCommand(distribution: KafkaDistribution, paths: KafkaNodePaths = KAFKA_NODE_PATHS): string[] {
   return [kafkaImagePaths(distribution).serverStart, `${paths.rendered}/${NODE_CONFIG_FILES.properties}`];

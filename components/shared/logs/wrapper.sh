@@ -1,4 +1,6 @@
 # shellcheck shell=bash
+## Shellcheck does not see that keep_reading calls the function in its argument.
+# shellcheck disable=SC2317
 ## Runs the command in its arguments, and turns everything that the command prints into JSON events on standard error: the
 ## messages of scripts, of the JVM itself and of libraries that bypass the logger.
 ##
@@ -28,7 +30,15 @@ print_event() {
     "${now%.*}" "${now#*.}" "$level" "$fields" "$logger"
 }
 next_line() {
-  IFS= read -r -n "$limit" line || [ -n "$line" ]
+  IFS= read -r -n "$limit" line || [ -n "$line" ] || return
+  [ "${#line}" -eq "$limit" ] || return 0
+  ## Complete a character that the limit has cut, because JSON must be valid UTF-8.
+  local byte
+  for _ in 1 2 3; do
+    case ${line: -3} in
+      *[$'\xc0'-$'\xf7'] | *[$'\xe0'-$'\xf7']? | [$'\xf0'-$'\xf7']??) IFS= read -r -n 1 byte; line+=$byte ;;
+    esac
+  done
 }
 wrap_lines() {
   local -x LC_ALL=C TZ=UTC0
@@ -52,10 +62,17 @@ wrap_lines() {
     logger=console
   done
 }
+## Runs the reader of a pipe, and replaces it if it dies, because the program would continue without a log. If the reader keeps
+## failing, the pipe is closed, so that the program's writes fail instead of blocking it.
+keep_reading() {
+  ## A signal to all processes must not cut off the log of the shutdown.
+  trap '' TERM INT HUP QUIT
+  for _ in {1..10}; do ("$@") && break; done 2>/dev/null
+}
 trap 'exit 143' TERM
-exec {events}> >(exec cat)
+exec {events}> >(keep_reading cat)
 copier=$!
-exec > >(wrap_lines >&2)
+exec > >(keep_reading wrap_lines >&2)
 wrapper=$!
 ## The notices of this shell about its job do not belong in the log.
 exec 2>/dev/null
@@ -65,7 +82,8 @@ set -m
 "$@" 2>&1 &
 child=$!
 set +m
-trap 'again=1; kill -TERM "$child"' TERM
+## A JVM shuts down cleanly on all three signals, but the start scripts only handle TERM.
+trap 'again=1; kill -TERM "$child"' TERM INT HUP
 trap 'again=1; kill -QUIT "$child"' QUIT
 exec >/dev/null {events}>&-
 ## A signal ends `wait` at once.

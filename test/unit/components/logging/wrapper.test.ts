@@ -15,6 +15,13 @@ function run(script: string, text = "") {
 }
 const print = (...lines: string[]) => run('printf %s "$TEXT"', lines.join("\n")).events;
 
+/** Sets `parents` to the wrapper's children except for the program, and `copiers` to their children. */
+const FIND_COPIERS = `sleep 0.2
+children() { for id; do grep -ls "^PPid:.$id$" /proc/[0-9]*/status | cut -d/ -f3; done; }
+for id in $(children $PPID); do [ $id = $$ ] || parents="$parents $id"; done
+copiers=$(children $parents)`;
+const LOG_AGAIN = `sleep 0.1; echo again; echo {} > "$${EVENT_PIPE_VARIABLE}"`;
+
 describeOnLinux("the wrapper for JSON logs", () => {
   it("turns both streams into events in UTC, and keeps the exit code", () => {
     const { status, stdout, stderr, events } = run("echo ready; echo 'warning: low'; echo 'refused: no' >&2; exit 3");
@@ -80,20 +87,47 @@ describeOnLinux("the wrapper for JSON logs", () => {
     assert.ok(Date.now() - begin < 4_000);
   });
 
-  it("forwards QUIT and TERM, and prints the last lines before it exits", async () => {
-    const traps = "trap 'echo dump' QUIT; trap 'sleep 0.1; echo stopped; exit 7' TERM";
-    const child = spawn("bash", wrapperArguments(`${traps}; echo ready; for _ in $(seq 100); do sleep 0.1; done`));
-    let log = "";
-    child.stderr.on("data", (chunk: Buffer) => (log += chunk.toString()));
-    for (const signal of ["SIGQUIT", "SIGTERM"] as const) {
-      await once(child.stderr, "data");
-      child.kill(signal);
+  for (const stop of ["TERM", "INT", "HUP"] as const)
+    it(`forwards QUIT, stops the program on ${stop}, and prints the last lines before it exits`, async () => {
+      const traps = `trap 'echo dump' QUIT; trap 'sleep 0.1; echo stopped; exit 7' TERM`;
+      const child = spawn("bash", wrapperArguments(`${traps}; echo ready; for _ in $(seq 15); do sleep 0.1; done`));
+      let log = "";
+      child.stderr.on("data", (chunk: Buffer) => (log += chunk.toString()));
+      for (const signal of ["SIGQUIT", `SIG${stop}`] as const) {
+        await once(child.stderr, "data");
+        child.kill(signal);
+      }
+      await once(child, "close");
+      assert.deepEqual(
+        [child.exitCode, ...parseJsonLog(log).map(({ message }) => message)],
+        [7, "ready", "dump", "stopped"],
+      );
+    });
+
+  it("keeps logging if the processes that copy the output receive TERM", () => {
+    const { status, stdout, events } = run(`${FIND_COPIERS}; kill -TERM $parents $copiers; ${LOG_AGAIN}`);
+    assert.deepEqual([status, stdout, events.map(({ message }) => message)], [0, "{}\n", ["again"]]);
+  });
+
+  it("replaces a process that copies the output if it is killed", () => {
+    const { status, stdout, events } = run(`${FIND_COPIERS}; kill -KILL \${copiers:-$parents}; ${LOG_AGAIN}`);
+    assert.deepEqual([status, stdout, events.map(({ message }) => message)], [0, "{}\n", ["again"]]);
+  });
+
+  it("does not block the program if the container's output is closed", async () => {
+    const flood = `yes "$(printf %999s x)" | head -n 3000`;
+    const child = spawn("bash", wrapperArguments(`${flood}; ${flood} > "$${EVENT_PIPE_VARIABLE}"; exit 7`));
+    child.stdout.destroy();
+    child.stderr.destroy();
+    assert.deepEqual(await once(child, "exit"), [7, null]);
+  });
+
+  it("does not split a long line within a character", () => {
+    for (const start of ["", "a", "ab", "abc"]) {
+      const text = start + "😀".repeat(10_000);
+      const parts = print(text).map(({ message }) => message);
+      assert.ok(parts.length === 2 && parts.join("") === text, `after "${start}"`);
     }
-    await once(child, "close");
-    assert.deepEqual(
-      [child.exitCode, ...parseJsonLog(log).map(({ message }) => message)],
-      [7, "ready", "dump", "stopped"],
-    );
   });
 
   it("contains nothing that Kubernetes would expand", () => {
