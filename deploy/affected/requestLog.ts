@@ -3,10 +3,10 @@
  * deprecated request. It is the only source that has the user, the client id and the address together.
  */
 
+import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import { KAFKA_4_REQUEST_LIMITS } from "../../kafka/catalogue/removedRequests.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { summarizeList } from "../../kafka/values/messageText.ts";
-import { toTextLog } from "../cluster/logs/textLog.ts";
 import { formatAge } from "./lookup.ts";
 import type { OwnerLookup } from "./owners.ts";
 import type { AffectedClient } from "./result.ts";

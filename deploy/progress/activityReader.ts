@@ -2,8 +2,8 @@
 
 import type { V1Pod } from "@kubernetes/client-node";
 import { platformPodSelector } from "../../components/shared/labels.ts";
+import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import type { KubernetesClient } from "../../stacks/apiServer/client.ts";
-import { toTextLog } from "../cluster/logs/textLog.ts";
 import type { Activity } from "../engine/results.ts";
 import { describeDeploymentRollout, describeStatefulSetRollout, parseJobActivity } from "./activity.ts";
 import type { WatchedWorkload } from "./activityWatch.ts";

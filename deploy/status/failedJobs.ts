@@ -6,11 +6,11 @@
 import { stripVTControlCharacters } from "node:util";
 import type { V1CronJob, V1Job, V1JobCondition, V1Pod } from "@kubernetes/client-node";
 import { CERTIFICATE_DELIVERY_NAME } from "../../components/clientCertificates/deliveries.ts";
+import { toTextLog } from "../../components/shared/logs/textLog.ts";
 import { driftCronJobName } from "../../components/topics/names.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { redactLikelySecrets } from "../../kafka/values/redaction.ts";
 import { describeExit, lastExitOf } from "../cluster/logs/containerExit.ts";
-import { toTextLog } from "../cluster/logs/textLog.ts";
 import type { StatusContext } from "./context.ts";
 import type { Deployment } from "./deployed.ts";
 import { formatInterval } from "./format.ts";

@@ -2,9 +2,9 @@
 
 import { stripVTControlCharacters } from "node:util";
 import type { CoreV1Api, V1ContainerStateTerminated, V1ContainerStatus } from "@kubernetes/client-node";
+import { toTextLog } from "../../../components/shared/logs/textLog.ts";
 import { redactSecretsInText } from "../../../kafka/values/redaction.ts";
 import { readContainerLog } from "./containerLog.ts";
-import { toTextLog } from "./textLog.ts";
 import { withoutPluginText } from "./workerLog.ts";
 
 /** A shell reports a process that received SIGKILL with this code. Such a process cannot log a reason. */

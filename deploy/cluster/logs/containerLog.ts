@@ -1,8 +1,8 @@
 /** Reads the log of one container, or finds out why the log cannot be read. */
 
 import type { CoreV1Api, V1ContainerStatus, V1Pod } from "@kubernetes/client-node";
+import { toTextLog } from "../../../components/shared/logs/textLog.ts";
 import { describeApiError } from "../../../stacks/apiServer/retry.ts";
-import { toTextLog } from "./textLog.ts";
 
 export interface ContainerLogRequest {
   readonly namespace: string;

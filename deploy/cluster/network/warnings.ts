@@ -1,13 +1,13 @@
 /** The warnings about load balancers and network policies that `deploy up` prints. */
 
 import type { Settings } from "../../../components/settings.ts";
+import { toTextLog } from "../../../components/shared/logs/textLog.ts";
 import { isUnenforcedPoliciesWarning } from "../../../components/verify/policyProbe.ts";
 import { createKubernetesClient, type KubernetesClient } from "../../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../../stacks/apiServer/kubeconfig.ts";
 import { describeApiError } from "../../../stacks/apiServer/retry.ts";
 import type { EngineOptions } from "../../engine/engine.ts";
 import type { OperationResult } from "../../engine/results.ts";
-import { toTextLog } from "../logs/textLog.ts";
 import { resolveStackAccess } from "../stackAccess.ts";
 import { describeRejectedLoadBalancers, listLoadBalancerListeners, waitForLoadBalancers } from "./loadBalancers.ts";
 

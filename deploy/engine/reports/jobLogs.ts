@@ -1,9 +1,9 @@
 /** Reads the logs of a deployment's Jobs after the engine has finished. An unreadable log never fails the deployment. */
 
+import { toTextLog } from "../../../components/shared/logs/textLog.ts";
 import { completeCommands } from "../../../kafka/values/commandLine.ts";
 import type { KubernetesClient } from "../../../stacks/apiServer/client.ts";
 import type { ContainerLog } from "../../cluster/logs/containerLog.ts";
-import { toTextLog } from "../../cluster/logs/textLog.ts";
 import { isApplyingStep, isReconcileJob } from "../../progress/stepWords.ts";
 import type { EngineOptions } from "../engine.ts";
 import { redactEngineOutput } from "../redact.ts";

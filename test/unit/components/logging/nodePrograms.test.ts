@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { LOG_FORMAT_VARIABLE } from "../../../../components/shared/logs/format.ts";
+import { toTextLog } from "../../../../components/shared/logs/textLog.ts";
 import { splitJobLog } from "../../../../deploy/cluster/jobReport.ts";
-import { toTextLog } from "../../../../deploy/cluster/logs/textLog.ts";
 import { projectPath } from "../../../support/paths.ts";
 import { parseJsonLog } from "../../../support/processes/jsonLog.ts";
 

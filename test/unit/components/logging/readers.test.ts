@@ -1,11 +1,12 @@
 /** Tests that the command line shows and parses JSON logs like text logs. */
 import assert from "node:assert/strict";
 import type { CoreV1Api, V1ContainerStatus } from "@kubernetes/client-node";
+import { type PodJson, readPodStatus } from "../../../../components/rollout/job/restart/nodePod.ts";
 import { formatLogEvent, type LogEvent } from "../../../../components/shared/logs/events.ts";
+import { toTextLog } from "../../../../components/shared/logs/textLog.ts";
 import { parseOldRequests } from "../../../../deploy/affected/requestLog.ts";
 import { readCrashCause } from "../../../../deploy/cluster/logs/containerExit.ts";
 import { readWaitReason } from "../../../../deploy/cluster/logs/containerLog.ts";
-import { toTextLog } from "../../../../deploy/cluster/logs/textLog.ts";
 import { createEngineEventCollector } from "../../../../deploy/engine/collect.ts";
 import { readWorkloadActivity } from "../../../../deploy/progress/activityReader.ts";
 
@@ -58,6 +59,17 @@ describe("a JSON log", () => {
     assert.equal(await causeOf("kafka", `${CRASH}\n${fromJvm("shut down")}\n`), cause);
     assert.equal(await causeOf("kafka", "", CRASH.slice(CRASH.indexOf("B.java"))), cause);
     assert.equal(await causeOf("kafka", `${CRASH}\n${plain("refused: wrong volume")}\n`), "wrong volume");
+  });
+
+  it("explains why a pod crashes during a rolling restart", () => {
+    const message = `${plain("Unrecognized VM option 'Typo'")}\n${plain("Error: Could not create the JVM.")}\n`;
+    const state = { waiting: { reason: "CrashLoopBackOff" } };
+    const container = { name: "kafka", restartCount: 3, state, lastState: { terminated: { exitCode: 1, message } } };
+    const pod = { metadata: { uid: "a" }, status: { containerStatuses: [container] } } as unknown as PodJson;
+    assert.match(
+      readPodStatus(pod).condition,
+      /code 1 \(Unrecognized VM option 'Typo' Error: Could not create the JVM\.\)$/,
+    );
   });
 
   it("does not reveal the text of a Connect plugin", async () => {

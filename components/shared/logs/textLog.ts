@@ -3,8 +3,8 @@
  * Each line is examined separately, because pods with both formats run side by side while the format changes.
  */
 
-import { ECS_VERSION, type LogEvent } from "../../../components/shared/logs/events.ts";
-import { type JsonObject, listLeafValues } from "../../../components/shared/settings/path.ts";
+import { type JsonObject, listLeafValues } from "../settings/path.ts";
+import { ECS_VERSION, type LogEvent } from "./events.ts";
 
 const EVENT_START = '{"@timestamp":"';
 const MESSAGE_KEY = 'message":"';
