@@ -4,10 +4,12 @@ import { enabledSecurityModes } from "../../kafka/security/modes.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { BaseSettings, ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, PRODUCTION_ONLY_WARNING } from "../shared/rule.ts";
+import { SHARED_SERVICES } from "../shared/services.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import { JAAS_CONFIG_PROPERTY } from "./authentication.ts";
 import { hasWorkers, WORKER_GROUPS, type WorkerGroupSettings } from "./autoRestart.ts";
 import { type RestAuthenticationSettings, requiresRestLogin, sectionsWithRestLogin } from "./config/restLogin.ts";
+import { connectWorkerTopicNames } from "./config/workers.ts";
 
 type Section = WorkerGroupSettings &
   RestAuthenticationSettings & { readonly jvmOptions?: readonly string[] | undefined };
@@ -15,7 +17,12 @@ type Section = WorkerGroupSettings &
 interface AuthenticationSettingsView extends BaseSettings {
   readonly connect: Section & { readonly config: Readonly<Record<string, string>> };
   readonly mirrorMaker: Section;
-  readonly ksqldb: { readonly enabled: boolean; readonly namespaces: readonly string[] };
+  readonly ksqldb: {
+    readonly enabled: boolean;
+    readonly reads: readonly string[];
+    readonly namespaces: readonly string[];
+  };
+  readonly ui: { readonly enabled: boolean; readonly login: string | null; readonly oidc?: unknown };
 }
 
 /** The worker properties that open a way around the login, each with its harmless value. */
@@ -50,27 +57,51 @@ const findJaasFlags = (stack: AuthenticationSettingsView): RuleFinding[] =>
       })),
   );
 
-function findOtherWaysIn(stack: AuthenticationSettingsView): RuleFinding[] {
-  const { security, connect, ksqldb } = stack;
-  const sections = sectionsWithRestLogin(stack);
+/** The workers accept task configs without a login if the request is signed with a key from their config topic. */
+function findExposedSigningKeys(stack: AuthenticationSettingsView): RuleFinding[] {
+  const { security, ksqldb, ui } = stack;
+  const topics = sectionsWithRestLogin(stack).map(
+    (section) => connectWorkerTopicNames(SHARED_SERVICES[section].app).configs,
+  );
+  const exposes = (exposed: readonly string[]): string =>
+    `can read ${exposed.join(" and ")}, which is enough to reconfigure the connectors' tasks without the workers' login.`;
+  // Without this setting, no deployment checks that Kubernetes enforces the policies that protect ksqlDB and the UI.
+  const unenforced = security.networkPolicies ? undefined : "security.networkPolicies=false";
   const findings: RuleFinding[] = [];
-  if (sections.length > 0 && enabledSecurityModes(stack).includes("plaintext"))
+  const readable = topics.filter((topic) => ksqldb.reads.includes("*") || ksqldb.reads.includes(topic));
+  const access = ksqldb.namespaces.length > 0 ? `ksqldb.namespaces=${JSON.stringify(ksqldb.namespaces)}` : unenforced;
+  if (ksqldb.enabled && readable.length > 0 && access !== undefined)
     findings.push({
+      message: `Every pod that reaches ksqlDB ${exposes(readable)}`,
+      path: "ksqldb.reads",
+      found: `${JSON.stringify(ksqldb.reads)}, with ${access}`,
+      expected: "only the topics of your applications",
+      remedy: "list only the topics that your statements read in ksqldb.reads",
+    });
+  if (ui.enabled && ui.login === null && !ui.oidc && unenforced !== undefined)
+    findings.push({
+      message: `Every pod that reaches the web UI ${exposes(topics)}`,
+      path: "ui.login",
+      found: `null, with ${unenforced}`,
+      expected: "the name of a Secret with username and password",
+      remedy: "set ui.login=<secret>, or security.networkPolicies=true",
+    });
+  return findings;
+}
+
+function findOtherWaysIn(stack: AuthenticationSettingsView): RuleFinding[] {
+  const sections = sectionsWithRestLogin(stack);
+  if (sections.length === 0) return [];
+  if (!enabledSecurityModes(stack).includes("plaintext")) return findExposedSigningKeys(stack);
+  return [
+    {
       message: "Every client of the brokers can change connectors without a login, by writing to the workers' topics.",
-      path: security.mode === "plaintext" ? "security.mode" : "security.alongside",
+      path: stack.security.mode === "plaintext" ? "security.mode" : "security.alongside",
       found: `plaintext, with ${sections.map((section) => `${section}.authentication`).join(" and ")}`,
       expected: "scram or scram-tls",
       remedy: `set security.mode=scram-tls in a new stack, or move a running stack with \`${commandLine("migrate <stack> security")}\``,
-    });
-  if (requiresRestLogin(connect) && ksqldb.enabled && ksqldb.namespaces.length > 0)
-    findings.push({
-      message: "ksqlDB has no authentication, and creates and drops connectors for every client that reaches it.",
-      path: "ksqldb.namespaces",
-      found: `${JSON.stringify(ksqldb.namespaces)}, with connect.authentication`,
-      expected: "only namespaces whose pods may manage connectors",
-      remedy: "set ksqldb.namespaces=[], unless you trust these namespaces",
-    });
-  return findings;
+    },
+  ];
 }
 
 export const REST_AUTHENTICATION_RULES: readonly ComponentRule<AuthenticationSettingsView>[] = [
@@ -87,7 +118,7 @@ export const REST_AUTHENTICATION_RULES: readonly ComponentRule<AuthenticationSet
     severity: ALWAYS_WARNING,
     overridable: true,
     summary:
-      "If workers have `authentication`, the brokers should require a login too, and ksqlDB should be closed to other namespaces. Otherwise clients can change connectors without the password.",
+      "If workers have `authentication`, the brokers should require a login too, and neither ksqlDB nor the web UI should show the workers' config topic to anonymous clients. Otherwise clients can change connectors without the password.",
     check: findOtherWaysIn,
   },
   {

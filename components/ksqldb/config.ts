@@ -5,7 +5,6 @@ import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import type { GroupedProperties, KafkaProperty } from "../../kafka/properties.ts";
 import { TRUST_STORE_KEY } from "../../kafka/security/tls.ts";
 import type { TopicSpec } from "../../kafka/topicFile.ts";
-import { REST_LOGIN_KEYS, restLoginFolder } from "../connect/config/restLogin.ts";
 import { type enabledServiceUrls, SHARED_SERVICES } from "../shared/services.ts";
 import { renderShellTemplate, type ShellTemplateValues } from "../shared/shellTemplate.ts";
 
@@ -22,8 +21,6 @@ export const KSQLDB_PATHS = {
   state: "/var/lib/ksqldb",
 } as const;
 
-const CONNECT_CREDENTIALS_FILE = `${KSQLDB_PATHS.rendered}/connect.properties`;
-
 interface Replication {
   readonly replicationFactor: number;
   readonly minInSyncReplicas: number;
@@ -34,8 +31,6 @@ export interface KsqldbPropertiesInput extends Replication {
   readonly brokers: string;
   readonly protocol: SecurityProtocol;
   readonly services: ReturnType<typeof enabledServiceUrls>;
-  /** Whether the REST API of Kafka Connect requires a login. The default is false. */
-  readonly logsInToConnect?: boolean;
   /** The number of servers. */
   readonly replicas: number;
 }
@@ -78,12 +73,6 @@ export function ksqldbProperties(input: KsqldbPropertiesInput): GroupedPropertie
       entries: [
         ...optionalProperty("ksql.schema.registry.url", services.schemaRegistry),
         ...optionalProperty("ksql.connect.url", services.connect),
-        ...(input.logsInToConnect
-          ? ([
-              ["ksql.connect.basic.auth.credentials.source", "FILE"],
-              ["ksql.connect.basic.auth.credentials.file", CONNECT_CREDENTIALS_FILE],
-            ] as const)
-          : []),
       ],
     },
     {
@@ -115,22 +104,17 @@ export function ksqldbProperties(input: KsqldbPropertiesInput): GroupedPropertie
 /**
  * Returns the shell script that starts a server.
  * @param host the pod's host name, in which `$HOSTNAME` stands for the pod's name
- * @param logsInToConnect whether the pod mounts the login for Kafka Connect
  */
-export function ksqldbStartScript(host: string, logsInToConnect = false): string {
-  const connectLogin = restLoginFolder(SHARED_SERVICES.connect.app);
+export function ksqldbStartScript(host: string): string {
   const { config, properties, login, rendered } = KSQLDB_PATHS;
   const values: ShellTemplateValues = {
     CONFIG: `${config}/${properties}`,
     PROPERTIES: `${rendered}/${properties}`,
     LOGIN: login,
-    CONNECT_USERNAME: `${connectLogin}/${REST_LOGIN_KEYS.username}`,
-    CONNECT_PASSWORD: `${connectLogin}/${REST_LOGIN_KEYS.password}`,
-    CONNECT_CREDENTIALS: CONNECT_CREDENTIALS_FILE,
     HOST: host,
     PORT: SHARED_SERVICES.ksqldb.port,
   };
-  return renderShellTemplate("ksqldb", values, { connectLogin: logsInToConnect }, import.meta.dirname);
+  return renderShellTemplate("ksqldb", values, {}, import.meta.dirname);
 }
 
 /**

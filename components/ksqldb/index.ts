@@ -2,7 +2,6 @@
  * The ksqlDB component. Anyone who can reach its port can run statements, so its network policy admits only a few pods.
  */
 
-import { connectLoginDependencies } from "../connect/authentication.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { applicationDependencies } from "../dependencies.ts";
 import { SHARED_SERVICES, serviceUrl } from "../shared/services.ts";
@@ -24,6 +23,6 @@ export const ksqldb = {
   users: ({ ksqldb: { reads, writes } }) => ({ [KSQLDB_USER]: ksqldbAcls(reads, writes) }),
   topics: ({ kafka }) => [ksqldbCommandTopic(kafka)],
   outputs: ({ namespace }) => ({ ksqldb: serviceUrl("ksqldb", namespace) }),
-  dependsOn: (context) => [...applicationDependencies(context), ...connectLoginDependencies(context.stack)],
+  dependsOn: applicationDependencies,
   objects: ksqldbObjects,
 } satisfies ComponentDefinition;

@@ -57,7 +57,9 @@ const withLogin = (connect: Connect = {}, more: SettingsInput = {}): SettingsInp
   ...stack({ authentication: true, ...connect }),
   ...more,
 });
-const UNPROTECTED: SettingsInput = { environment: "prod", security: { mode: "scram", networkPolicies: false } };
+const FENCED = { mode: "scram", networkPolicies: true } as const;
+const UNFENCED = { mode: "scram", networkPolicies: false } as const;
+const UNPROTECTED: SettingsInput = { environment: "prod", security: UNFENCED };
 const JAAS_FLAG = "-Djava.security.auth.login.config=/etc/kerberos/jaas.conf";
 const MIRROR = { enabled: true, clusters: { dr: { brokers: "kafka.dr.example.com:9093", secret: "dr-login" } } };
 
@@ -101,11 +103,29 @@ const RULES: CasesByRule = {
       says: "writing to the workers' topics",
     },
     {
-      what: "a login for the REST API while other namespaces reach ksqlDB",
-      bad: withLogin({}, { ksqldb: { enabled: true, namespaces: ["analytics"] } }),
-      good: withLogin({ authentication: false }, { ksqldb: { enabled: true, namespaces: ["analytics"] } }),
-      at: "ksqldb.namespaces",
-      says: "set ksqldb.namespaces=[]",
+      what: "a login for the REST API while other namespaces read the workers' signing key through ksqlDB",
+      bad: withLogin({}, { security: FENCED, ksqldb: { enabled: true, namespaces: ["analytics"] } }),
+      good: withLogin({}, { security: FENCED, ksqldb: { enabled: true } }),
+      at: "ksqldb.reads",
+      says: "kafka-connect-configs",
+    },
+    {
+      what: "a login for the REST API while every pod may reach ksqlDB",
+      bad: withLogin({}, { security: UNFENCED, ksqldb: { enabled: true } }),
+      good: withLogin({}, { security: UNFENCED, ksqldb: { enabled: true, reads: [] } }),
+      at: "ksqldb.reads",
+      says: "security.networkPolicies=false",
+    },
+    {
+      what: "a login for MirrorMaker's REST API while every pod may reach a web UI without a login",
+      bad: { security: UNFENCED, mirrorMaker: { ...MIRROR, authentication: true }, ui: { enabled: true } },
+      good: {
+        security: UNFENCED,
+        mirrorMaker: { ...MIRROR, authentication: true },
+        ui: { enabled: true, login: "people" },
+      },
+      at: "ui.login",
+      says: "kafka-mirror-maker-configs",
     },
   ],
   "prod-connect-without-authentication": [

@@ -61,7 +61,7 @@ function loginIn(objects: ObjectsByName): Readonly<Record<string, string>> {
 }
 
 describe("authentication for the workers' REST API", () => {
-  it("gives each group's login to its workers and to every client of their API, and to no other pod", async () => {
+  it("gives each group's login to its workers and to the clients of their API, but not to ksqlDB, which would use it for anyone", async () => {
     const objects = await objectsWith();
     const readers = (workers: string) =>
       objectsThatContain(objects, `${workers}-rest-login`).filter((name) => /^(?:Dep|Stateful|Job|Cron)/.test(name));
@@ -71,7 +71,6 @@ describe("authentication for the workers' REST API", () => {
       "Deployment kafka-ui",
       "Job kafka-connect",
       "Job kafka-verify",
-      "StatefulSet ksqldb",
     ]);
     assert.deepEqual(readers("kafka-mirror-maker"), [
       "CronJob kafka-mirror-maker-status",
@@ -83,9 +82,6 @@ describe("authentication for the workers' REST API", () => {
     assert.deepEqual(objectsThatContain(objects, "BasicAuthSecurityRestExtension"), [
       "ConfigMap kafka-connect",
       "ConfigMap kafka-mirror-maker",
-    ]);
-    assert.deepEqual(objectsThatContain(objects, "ksql.connect.basic.auth.credentials.source=FILE"), [
-      "ConfigMap ksqldb",
     ]);
   });
 
@@ -127,7 +123,7 @@ describe("authentication for the workers' REST API", () => {
         .sort(),
     );
     const workers = ["Deployment kafka-connect", "Deployment kafka-mirror-maker"];
-    assert.deepEqual(restarted, [workers, ["Deployment kafka-ui", "StatefulSet ksqldb"], workers]);
+    assert.deepEqual(restarted, [workers, ["Deployment kafka-ui"], workers]);
   });
 
   it("lets `rotate` offer those steps, and refuses to skip one, even if the brokers need no login", () => {

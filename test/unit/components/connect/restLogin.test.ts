@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
@@ -12,7 +12,6 @@ import { restLoginFolder } from "../../../../components/connect/config/restLogin
 import { CONNECT_REST_PORT } from "../../../../components/connect/config/workers.ts";
 import { statusCommands } from "../../../../components/connect/job/reasonCommands.ts";
 import { ConnectRestClient } from "../../../../components/connect/job/rest.ts";
-import { KSQLDB_PATHS, ksqldbStartScript } from "../../../../components/ksqldb/config.ts";
 import { TransientError } from "../../../../kafka/client/retry.ts";
 
 const WORKERS = "kafka-connect";
@@ -31,9 +30,7 @@ describe("the login for the workers' REST API", () => {
   const port = (): number => (worker.address() as AddressInfo).port;
   /** Moves the pod's paths below the test's folder. */
   const here = (text: string): string =>
-    text
-      .replace(/(?<![\w-])\/(?:run|etc)\//g, (folder) => `${root}${folder}`)
-      .replace(`/${CONNECT_REST_PORT}`, `/${port()}`);
+    text.replace(/(?<![\w-])\/run\//g, (folder) => `${root}${folder}`).replace(`/${CONNECT_REST_PORT}`, `/${port()}`);
   const secretFolder = (): string => here(restLoginFolder(WORKERS));
   const credentialsFile = (): string => here("/run/kafka-connect-rest/credentials.properties");
   const writeSecret = (data: Readonly<Record<string, string>>): void => {
@@ -44,7 +41,7 @@ describe("the login for the workers' REST API", () => {
       const [program = "", ...args] = command.map(here);
       const env = {
         HOME: root,
-        PATH: `${root}:${process.env["PATH"] ?? ""}`,
+        PATH: process.env["PATH"] ?? "",
         TERMINATION_LOG: join(root, "termination"),
       };
       execFile(program, args, { env }, (error, stdout, stderr) => {
@@ -157,18 +154,5 @@ describe("the login for the workers' REST API", () => {
       );
       assert.doesNotMatch(statusCommands({ url, hasLogin: false }, "a"), /secret/);
     });
-  });
-
-  it("is written to the file that ksqlDB reads", async () => {
-    for (const folder of [KSQLDB_PATHS.config, KSQLDB_PATHS.rendered]) mkdirSync(here(folder), { recursive: true });
-    writeFileSync(here(`${KSQLDB_PATHS.config}/${KSQLDB_PATHS.properties}`), "");
-    writeFileSync(join(root, "ksql-server-start"), "#!/bin/sh\n", { mode: 0o755 });
-    writeSecret(LOGIN);
-    const file = here(`${KSQLDB_PATHS.rendered}/connect.properties`);
-
-    await run(["bash", "-c", ksqldbStartScript("host")]);
-    assert.ok(!existsSync(file));
-    assert.deepEqual(await run(["bash", "-c", ksqldbStartScript("host", true)]), { failed: false, output: "" });
-    assert.equal(readFileSync(file, "utf8"), `username=kafka-rest\npassword=${PASSWORD}\n`);
   });
 });
