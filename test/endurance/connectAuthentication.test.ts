@@ -113,14 +113,20 @@ describe("authentication for the REST API of Kafka Connect", function () {
       );
       return statuses[0] === 404 ? workers : workers.toReversed();
     });
-    const path = "/connectors/later/config";
-    const config = { ...(await read<object>(follower, path)), "tasks.max": "1" };
-    await pollUntil(
-      "the change is accepted",
-      30,
-      async () => (await request(follower, "PUT", path, login.password, config)).ok,
-    );
-    assert.deepEqual(await read(leader, path), config);
+    // The workers share the two connectors, so the follower must also send new task configs to the leader.
+    for (const name of ["earlier", "later"]) {
+      const path = `/connectors/${name}`;
+      // Each change causes a rebalance, during which the workers may answer with status 409.
+      await pollUntil(`the change to ${name} is accepted`, 60, async () => {
+        const { config } = await read<{ config?: object }>(follower, path);
+        if (config === undefined) return false;
+        return (await request(follower, "PUT", `${path}/config`, login.password, { ...config, "tasks.max": "1" })).ok;
+      });
+      await pollUntil(`${name} has one task`, 60, async () => {
+        assert.equal((await read<{ tasks: unknown[] }>(leader, path)).tasks.length, 1);
+        return true;
+      });
+    }
   });
 
   it("passes the probes without a restart, and keeps the password out of specs, ConfigMaps, logs and outputs", async () => {
