@@ -36,6 +36,9 @@ const WAIT_UNTIL_ADMITTED = {
     'jsonpath={.status.ingress[*].conditions[?(@.type=="Admitted" && @.status=="True")].status}=True',
 };
 
+/** This is an annotation instead of a resource option, so that the stack file can override it. */
+const DEFAULT_ADMISSION_TIMEOUT = { "pulumi.com/timeoutSeconds": "120" };
+
 export interface OpenShiftRouteArgs {
   readonly host: string;
   readonly labels: Labels;
@@ -60,6 +63,7 @@ export function openShiftRouteObject(route: OpenShiftRouteArgs): KubernetesObjec
     name: host,
     labels: route.labels,
     annotations: {
+      ...DEFAULT_ADMISSION_TIMEOUT,
       ...route.annotations,
       ...Object.fromEntries(rangeKeys.map((key) => [key, sourceRanges.join(" ")])),
       ...WAIT_UNTIL_ADMITTED,
@@ -78,6 +82,5 @@ export function openShiftRouteObject(route: OpenShiftRouteArgs): KubernetesObjec
       },
     },
     after: [service.id],
-    options: { customTimeouts: { create: "2m", update: "2m" } },
   };
 }

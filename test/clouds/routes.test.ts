@@ -1,5 +1,6 @@
 /** Deploys a stack with `externalAccess.type: route` as the administrator of a project on the imitated OpenShift. */
 import assert from "node:assert/strict";
+import { EventEmitter, once } from "node:events";
 import { REPAIR_NAME } from "../../components/repair/names.ts";
 import type { SettingsInput } from "../../components/schema.ts";
 import { status } from "../../deploy/status/status.ts";
@@ -116,20 +117,26 @@ describe("OpenShift Routes", function () {
     it("keep a new broker from starting while its host belongs to another Route", async () => {
       const other = foreignRoute("b1");
       await cloud.api.apply(other);
-      stack.configure({ kafka: { replicas: 2 } });
-      const messages: string[] = [];
-      await assert.rejects(
-        stack.up({ onEvent: (event) => event.kind === "message" && messages.push(event.message.text) }),
-        /No router has admitted the Route/,
-      );
+      const brokerAnnotations = [{}, { "pulumi.com/timeoutSeconds": "5" }];
+      stack.configure({ kafka: { replicas: 2 }, externalAccess: { brokerAnnotations } });
+      await assert.rejects(stack.up(), /No router has admitted the Route/);
       const reason = /Router default rejects Route kafka-routes\/b1\.shop\.\S+: HostAlreadyClaimed/;
-      assert.match(messages.join("\n"), reason);
       assert.match((await routeProblems()).join(), reason);
-      assert.equal(await brokerCount(), 1);
 
+      // The next deployment must wait again, print the reason, and continue once the host is free.
+      stack.configure({ externalAccess: { brokerAnnotations: [] } });
+      const progress = new EventEmitter();
+      const deployment = stack.up({
+        onEvent: (event) => {
+          if (event.kind === "message" && reason.test(event.message.text)) progress.emit("explained");
+        },
+      });
+      const explained = once(progress, "explained").then(() => "explained");
+      assert.equal(await Promise.race([explained, deployment.then(() => "finished")]), "explained");
+      assert.equal(await brokerCount(), 1);
       await cloud.api.delete(manifestPath(other));
       await cloud.api.patch(`${routesPath()}/${hostOf("b1")}`, { metadata: { annotations: { changed: "yes" } } });
-      await stack.up();
+      await deployment;
       assert.deepEqual([await brokerCount(), await routeProblems()], [2, []]);
     });
 

@@ -1,6 +1,5 @@
 /** Rules for external access, which requires a distinct, reachable address for every broker. */
 
-import { isIP } from "node:net";
 import { countBrokers, hasPools, listBrokerIds } from "../../../kafka/brokers/ids.ts";
 import { NODE_PORT_RANGE } from "../../../kafka/listeners.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
@@ -17,24 +16,8 @@ import { GATEWAY_RULES } from "./gateway.ts";
 import { accessPath, forEachExternalListener, whenEnabled } from "./helpers.ts";
 import { EXTERNAL_HOST_RULES } from "./hosts.ts";
 import { OPENSHIFT_ROUTE_RULES } from "./routes.ts";
+import { isCidr, sourceRangeRemedy } from "./sourceRanges.ts";
 import { EXTERNAL_TYPE_RULES } from "./types.ts";
-
-/** Returns whether the text has the form `address/bits`, which NetworkPolicies and load balancers require. */
-function isCidr(text: string): boolean {
-  const [address = "", bits = "", rest] = text.split("/");
-  const maxBits = { 4: 32, 6: 128 }[isIP(address)];
-  return maxBits !== undefined && rest === undefined && /^\d{1,3}$/.test(bits) && Number(bits) <= maxBits;
-}
-
-/** Returns the remedy for source ranges of which some are not CIDR blocks. A single address becomes a block of one. */
-function sourceRangeRemedy(listener: ExternalListener): string {
-  const blocks = listener.sourceRanges
-    .flatMap((range) => range.trim().split(/[\s,]+/))
-    .map((range) => (isIP(range) === 0 ? range : `${range}/${isIP(range) === 4 ? 32 : 128}`));
-  return blocks.every(isCidr)
-    ? `set ${listenerSettingPath(listener, "sourceRanges")}=[${blocks.join(",")}]`
-    : "write it as address/bits";
-}
 
 function addressCountRemedy(listener: ExternalListener, replicas: number): string {
   const { type } = listener;
@@ -169,7 +152,7 @@ export const EXTERNAL_ACCESS_RULES: readonly SettingsRule[] = [
           found: `${JSON.stringify(range)} with type ${type}${isEnforced ? "" : ", where nothing enforces it"}`,
           expected: 'a network such as "203.0.113.0/24"',
           remedy: isEnforced
-            ? sourceRangeRemedy(listener)
+            ? (sourceRangeRemedy(listener, sourceRanges) ?? "write it as address/bits")
             : `use a firewall, or set security.networkPolicies=true and ${listenerSettingPath(listener, "trafficPolicy")}=Local`,
         }));
     }),

@@ -7,13 +7,20 @@ import { platformLabels } from "../../shared/labels.ts";
 import { formatSettingPath } from "../../shared/settings/path.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
 import { listExternalAnnotations } from "../annotations.ts";
-import { isValidHost } from "../hosts.ts";
+import { HOST_KEYS, isValidHost } from "../hosts.ts";
 import { externalBrokerHost, usesOpenShiftRoutes } from "../listener.ts";
 import { ROUTER_ANNOTATION_PREFIX, SOURCE_RANGE_ANNOTATIONS } from "../openshiftRoutes.ts";
 import { routedHostFindings } from "./gateway.ts";
 import { accessPath } from "./helpers.ts";
+import { sourceRangeRemedy } from "./sourceRanges.ts";
 
 const PLATFORM_LABEL_KEYS = Object.keys(platformLabels("", { system: "", environment: "" }));
+
+/**
+ * A Route is named after its host. Both `render` and the router, for a long list of source ranges, put that name and the
+ * namespace into a file name, which can have 255 characters.
+ */
+const MAX_HOST_LENGTH = 180;
 
 /** The default of `max.poll.interval.ms`, which is how long a consumer may wait in silence for its group to rebalance. */
 const LONGEST_REQUEST_MS = 300_000;
@@ -30,16 +37,20 @@ function hostFindings(settings: Settings): RuleFinding[] {
     ...finding,
     remedy: `${finding.remedy}; \`oc get ingresses.config cluster -o jsonpath={.spec.domain}\` prints the routers' domain`,
   }));
-  const { hostTemplate } = settings.externalAccess;
-  if (hostTemplate === null || !isValidHost("hostTemplate", hostTemplate)) return withDomainHint;
-  // The template is valid with a single digit, but the ids of pools have more.
-  const tooLong = listBrokerIds(settings)
-    .map((id) => externalBrokerHost(settings.externalAccess, id))
-    .find((host) => !isValidHost("bootstrapHost", host));
-  if (tooLong === undefined) return withDomainHint;
-  const path = accessPath("hostTemplate");
-  const expected = "at most 63 characters between two dots, and 253 in total";
-  return [...withDomainHint, { path, found: `the host ${tooLong}`, expected, remedy: `shorten ${path}` }];
+  const { externalAccess } = settings;
+  const tooLong = HOST_KEYS.flatMap((key) => {
+    const value = externalAccess[key] ?? null;
+    if (value === null || !isValidHost(key, value)) return [];
+    // The template is valid with a single digit, but the ids of pools have more.
+    const hosts =
+      key === "hostTemplate" ? listBrokerIds(settings).map((id) => externalBrokerHost(externalAccess, id)) : [value];
+    const host = hosts.find((name) => name.length > MAX_HOST_LENGTH || !isValidHost("bootstrapHost", name));
+    if (host === undefined) return [];
+    const path = accessPath(key);
+    const expected = `at most 63 characters between two dots, and ${MAX_HOST_LENGTH} in total`;
+    return [{ path, found: `the host ${host}`, expected, remedy: `shorten ${path}` }];
+  });
+  return [...withDomainHint, ...tooLong];
 }
 
 const listAnnotations = ({ externalAccess }: Settings, keys: readonly string[]) =>
@@ -62,10 +73,7 @@ function reservedMetadataFindings(settings: Settings): RuleFinding[] {
     path,
     found: JSON.stringify(value),
     expected: `the networks in ${accessPath("sourceRanges")}, because a router admits every client if it cannot read the annotation`,
-    remedy: `remove it, and set ${accessPath("sourceRanges")}=[${value
-      .trim()
-      .split(/[\s,]+/)
-      .join(",")}]`,
+    remedy: `remove it, and ${sourceRangeRemedy(settings.externalAccess, [value]) ?? `list the networks in ${accessPath("sourceRanges")} as address/bits`}`,
   }));
   return [...labels, ...annotations];
 }

@@ -117,6 +117,21 @@ describe("access through OpenShift Routes", () => {
     ]);
   });
 
+  it("refuses a source range with an IPv6 zone, because a router would ignore it and admit every client", () => {
+    assert.match(problemsOf({ sourceRanges: ["fe80::%eth0/64"] }), /^\[external-source-range\].*=\[fe80::\/64\]$/);
+    assert.equal(problemsOf({ sourceRanges: ["fe80::/64"] }), "");
+  });
+
+  it("waits two minutes for a router, unless an annotation sets another time", () => {
+    const key = "pulumi.com/timeoutSeconds";
+    const routes = routesOf(stackWith({ bootstrapAnnotations: { [key]: "600" } }));
+    assert.deepEqual(
+      // Pulumi's own option would take precedence over the annotation.
+      routes.map(({ annotations, options }) => options?.customTimeouts ?? annotations?.[key]),
+      ["600", "120", "120"],
+    );
+  });
+
   it("refuses the settings that Routes cannot honour", () => {
     assert.equal(problemsOf({}), "");
     assert.match(problemsOf({ mirrorPort: 9095 }), /^\[mirror-port-unreachable\].*listeners\.additional$/);

@@ -183,6 +183,13 @@ export const EXTERNAL_ACCESS: CasesByRule = {
       at: "externalAccess.hostTemplate",
       says: "b10.corp.test",
     },
+    {
+      what: "a host that is too long for the names of its Route's files",
+      bad: onOpenShift({ bootstrapHost: `${"kafka.".repeat(29)}a1.test` }),
+      good: onOpenShift({ bootstrapHost: `${"kafka.".repeat(29)}a.test` }),
+      at: "externalAccess.bootstrapHost",
+      says: "180 in total",
+    },
   ],
   "route-metadata-reserved": [
     {
@@ -194,10 +201,10 @@ export const EXTERNAL_ACCESS: CasesByRule = {
     },
     {
       what: "allowed addresses in an annotation",
-      bad: onOpenShift({ annotations: { "haproxy.router.openshift.io/ip_allowlist": "10.1.0.0/16,10.2.0.0/16" } }),
-      good: onOpenShift({ sourceRanges: ["10.1.0.0/16", "10.2.0.0/16"] }),
+      bad: onOpenShift({ annotations: { "haproxy.router.openshift.io/ip_allowlist": "10.1.0.0/16,10.2.0.7" } }),
+      good: onOpenShift({ sourceRanges: ["10.1.0.0/16", "10.2.0.7/32"] }),
       at: 'externalAccess.annotations["haproxy.router.openshift.io/ip_allowlist"]',
-      says: "set externalAccess.sourceRanges=[10.1.0.0/16,10.2.0.0/16]",
+      says: "set externalAccess.sourceRanges=[10.1.0.0/16,10.2.0.7/32]",
     },
   ],
   "route-timeout-short": [
