@@ -16,7 +16,7 @@ import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { replaceAgentCommand } from "./agentCommand.ts";
 import { hasSecretKey, listCronJobPodSpecs, type PodRunResult, runOneOffJob } from "./cluster.ts";
-import { describeRejectedRoutes } from "./rejectedRoutes.ts";
+import { checkRoutesIfAllowed } from "./rejectedRoutes.ts";
 import { resolveStackAccess } from "./stackAccess.ts";
 
 /** Matches warnings from the rules that report a waiting component. */
@@ -169,9 +169,10 @@ export async function findFailingComponents(
   );
   // A deployment waits only for new routes, because a changed route still has its old status when the provider checks
   // it.
-  const routes = describeRejectedRoutes(access, settings).catch((error: unknown) => [
-    describeFailedProbe("whether the routes are accepted", error),
-  ]);
+  const routes = checkRoutesIfAllowed(access, settings).then(
+    ({ problems, warnings }) => [...problems, ...warnings],
+    (error: unknown) => [describeFailedProbe("whether the routes are accepted", error)],
+  );
   const receivers = checkAlertReceiverSecrets(access, settings, hasKey);
   const restarts = checkConnectorRestarts(access, settings, listDeployments);
   return (await Promise.all([...probes, receivers, restarts, routes])).flat();

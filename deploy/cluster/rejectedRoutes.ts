@@ -11,7 +11,7 @@ import { listBrokerIds } from "../../kafka/brokers/ids.ts";
 import { createKubernetesClient, type KubernetesClient } from "../../stacks/apiServer/client.ts";
 import type { KubeconfigSource } from "../../stacks/apiServer/kubeconfig.ts";
 import { ignoreStatus } from "../../stacks/apiServer/retry.ts";
-import { describeUnadmittedRoute, type OpenShiftRoute } from "./network/openshiftRoutes.ts";
+import { describeUnadmittedRoute, describeUnexpectedRouters, type OpenShiftRoute } from "./network/openshiftRoutes.ts";
 
 /** The fields of a TLSRoute that this file reads. */
 export interface TlsRoute {
@@ -70,16 +70,21 @@ export interface RouteCheckOptions {
 const hasRoutes = ({ externalAccess }: RouteSettings): boolean =>
   usesOpenShiftRoutes(externalAccess) || usesGateway(externalAccess);
 
-/**
- * Returns one line for each of the platform's routes that is not served.
- * @throws ApiException if the account cannot list the routes
- */
-export async function findRouteProblems(
+export interface RouteReport {
+  /** One line for each of the platform's routes that is not served. */
+  readonly problems: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+const EMPTY_REPORT: RouteReport = { problems: [], warnings: [] };
+
+/** @throws ApiException if the account cannot list the routes */
+export async function checkRoutes(
   { custom }: Pick<KubernetesClient, "custom">,
   settings: RouteSettings,
   { reportMissing = false }: RouteCheckOptions = {},
-): Promise<string[]> {
-  if (!hasRoutes(settings)) return [];
+): Promise<RouteReport> {
+  if (!hasRoutes(settings)) return EMPTY_REPORT;
   const namespace = settings.namespace.name;
   const labelSelector = Object.entries(platformPodSelector({}))
     .map((label) => label.join("="))
@@ -89,25 +94,27 @@ export async function findRouteProblems(
     return ((await request.catch(ignoreStatus(404))) as { items: Route[] } | undefined)?.items ?? [];
   };
   if (!usesOpenShiftRoutes(settings.externalAccess))
-    return (await list<TlsRoute>(GATEWAY_API, "tlsroutes")).flatMap(describeRouteRejection);
+    return { problems: (await list<TlsRoute>(GATEWAY_API, "tlsroutes")).flatMap(describeRouteRejection), warnings: [] };
   const routes = await list<OpenShiftRoute>(ROUTE_API, "routes");
   const existing = new Set(routes.map(({ spec }) => spec.host));
   const expected = reportMissing ? listOpenShiftRouteHosts(settings.externalAccess, listBrokerIds(settings)) : [];
-  return [
-    ...routes.flatMap(describeUnadmittedRoute),
-    ...expected
-      .filter((host) => !existing.has(host))
-      .map((host) => `Namespace ${namespace} has no Route for ${host}. Run \`up\` with \`--refresh\`.`),
-  ];
+  const missing = expected
+    .filter((host) => !existing.has(host))
+    .map((host) => `Namespace ${namespace} has no Route for ${host}. Run \`up\` with \`--refresh\`.`);
+  return {
+    problems: [...routes.flatMap(describeUnadmittedRoute), ...missing],
+    warnings: describeUnexpectedRouters(routes, settings.externalAccess),
+  };
 }
 
-/** Like {@link findRouteProblems}, but returns no lines if the account cannot list the routes. */
-export async function describeRejectedRoutes(
+/** Like {@link checkRoutes}, but reports nothing if the account cannot list the routes. */
+export async function checkRoutesIfAllowed(
   access: KubeconfigSource,
   settings: RouteSettings,
   options?: RouteCheckOptions,
-): Promise<string[]> {
+): Promise<RouteReport> {
   // Without the API of the routes, a request would be retried for seconds, and would delay the exit of the command.
-  if (!hasRoutes(settings)) return [];
-  return (await findRouteProblems(createKubernetesClient(access), settings, options).catch(ignoreStatus(403))) ?? [];
+  if (!hasRoutes(settings)) return EMPTY_REPORT;
+  const report = checkRoutes(createKubernetesClient(access), settings, options);
+  return (await report.catch(ignoreStatus(403))) ?? EMPTY_REPORT;
 }

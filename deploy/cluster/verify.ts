@@ -26,7 +26,7 @@ import { type JobWatchOptions, type PodRunResult, readJobPodSpec, runOneOffJob }
 import { checkListenerCertificates } from "./network/listenerChecks.ts";
 import { checkKubernetesObjects, checkLoadBalancers } from "./objectChecks.ts";
 import { diagnosePods } from "./podDiagnosis.ts";
-import { describeRejectedRoutes } from "./rejectedRoutes.ts";
+import { checkRoutesIfAllowed } from "./rejectedRoutes.ts";
 import { resolveStackAccess } from "./stackAccess.ts";
 import {
   createWaitReporter,
@@ -145,7 +145,7 @@ export async function verify(stack: string, options: VerifyOptions = {}): Promis
     ...zones,
   ];
   // Routes are checked separately, because the checks run inside the cluster and bypass the gateway or router.
-  const routeProblems = await describeRejectedRoutes(access, settings, { reportMissing: true });
+  const { problems: routeProblems } = await checkRoutesIfAllowed(access, settings, { reportMissing: true });
   const checks: VerificationCheck[] = [
     ...unready,
     ...(job ? parseAgentChecks(agentLines, job.succeeded) : []),

@@ -26,7 +26,7 @@ export function startPodWatcher(
     async (namespaces) => {
       // These imports are lazy, because the Kubernetes client takes half a second to load and most operations finish
       // before the first poll.
-      const [{ resolveStackAccess }, { diagnosePods }, { describeRejectedRoutes }, { findRejectedLoadBalancers }] =
+      const [{ resolveStackAccess }, { diagnosePods }, { checkRoutesIfAllowed }, { findRejectedLoadBalancers }] =
         await Promise.all([
           import("../cluster/stackAccess.ts"),
           import("../cluster/podDiagnosis.ts"),
@@ -36,10 +36,10 @@ export function startPodWatcher(
       const { access, settings } = resolveStackAccess(stack, options);
       const [pods, routes, loadBalancers] = await Promise.all([
         diagnosePods(access, namespaces),
-        describeRejectedRoutes(access, settings),
+        checkRoutesIfAllowed(access, settings),
         findRejectedLoadBalancers(access, settings),
       ]);
-      return { ...pods, stuck: [...pods.stuck, ...routes, ...loadBalancers] };
+      return { ...pods, stuck: [...pods.stuck, ...routes.problems, ...loadBalancers] };
     },
     (message) => options.onEvent?.({ kind: "message", message: { ...message, text: clean(message.text) } }),
   );

@@ -6,7 +6,7 @@ import { brokerIdOfPod, podOfBrokerHost, poolOfPod } from "../cluster/brokerPods
 import { readCertificateCopies } from "../cluster/clientCertificates/copies.ts";
 import { describeCertificateCopies, findExpiringCompanyCas } from "../cluster/clientCertificates/findings.ts";
 import { BrokerUnreachableError, isAccessError } from "../cluster/direct/errors.ts";
-import { findRouteProblems } from "../cluster/rejectedRoutes.ts";
+import { checkRoutes } from "../cluster/rejectedRoutes.ts";
 import { resolveStackAccess } from "../cluster/stackAccess.ts";
 import type { EngineOptions } from "../engine/engine.ts";
 import { StackNotFoundError } from "../engine/errors.ts";
@@ -133,15 +133,15 @@ export async function collectStatus(
     { ...facts, certificates: workloads.certificates },
     context,
   );
-  const unservedRoutes = await findUnservedRoutes(context, deployment);
+  const routes = await describeRoutes(context, deployment);
   const failedJobs = findFailedJobs(workloads, deployment, context);
   const problems =
     nodes.length === 0
-      ? [await explainAbsence(facts.deployment, context), ...unservedRoutes, ...failedJobs]
+      ? [await explainAbsence(facts.deployment, context), ...routes.problems, ...failedJobs]
       : [
           ...findProblems(facts, context),
           ...listeners.problems,
-          ...unservedRoutes,
+          ...routes.problems,
           ...delivery.problems,
           ...explainKafkaFailures(kafka, nodes, context),
           ...missing.problems,
@@ -158,6 +158,7 @@ export async function collectStatus(
     ...findDueDeployment(facts, context),
     ...describeOutdatedPods(workloads, facts.deployment, context),
     ...listeners.warnings,
+    ...routes.warnings,
     ...delivery.warnings,
     ...findExpiringCompanyCas(context.settings).map((message) => ({ message })),
   ];
@@ -167,17 +168,18 @@ export async function collectStatus(
   return { health, ...facts, problems, warnings, unseen };
 }
 
-async function findUnservedRoutes(
+async function describeRoutes(
   { kubernetes, settings, skip }: StatusContext,
   deployment: Deployment | undefined,
-): Promise<StatusFinding[]> {
+): Promise<{ problems: StatusFinding[]; warnings: StatusFinding[] }> {
   // The stack file may be ahead of the cluster, so only the deployed settings can show that a Route is missing.
   const applied = deployment?.applied;
   const options = { reportMissing: applied !== undefined };
-  const problems = await findRouteProblems(kubernetes, applied ?? settings, options).catch(
+  const report = await checkRoutes(kubernetes, applied ?? settings, options).catch(
     skip("whether the routes of external clients are accepted"),
   );
-  return (problems ?? []).map((message) => ({ message }));
+  const toFindings = (lines: readonly string[] = []): StatusFinding[] => lines.map((message) => ({ message }));
+  return { problems: toFindings(report?.problems), warnings: toFindings(report?.warnings) };
 }
 
 /** Stacks in different clusters often share a namespace's name, so the wrong context may well have healthy brokers. */
