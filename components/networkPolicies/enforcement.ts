@@ -14,3 +14,7 @@ export function closedSidecarEndpoint(settings: Settings): ClosedEndpoint | unde
 /** Development stacks only get a warning, because local clusters often enforce no policies. */
 export const requiresEnforcedPolicies = ({ users, profile }: Settings): boolean =>
   users.anonymous !== undefined && profile === "production";
+
+/** Returns the endpoint that Jobs must find closed before they admit anonymous clients, if the stack requires that. */
+export const requiredClosedEndpoint = (settings: Settings): ClosedEndpoint | undefined =>
+  requiresEnforcedPolicies(settings) ? closedSidecarEndpoint(settings) : undefined;

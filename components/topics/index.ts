@@ -8,6 +8,7 @@ import { configuredMetadataTopicFactor } from "../brokers/config/tieredStorage.t
 import type { PlatformContext } from "../context.ts";
 import type { ComponentDefinition } from "../definition.ts";
 import { brokersReadyComponentId } from "../dependencies.ts";
+import { requiredClosedEndpoint } from "../networkPolicies/enforcement.ts";
 import { ROLLOUT_ACCOUNT } from "../rollout/names.ts";
 import { rebalanceOptions } from "../rollout/rebalanceOptions.ts";
 import type { PlanApprovals } from "./approvals.ts";
@@ -61,7 +62,7 @@ export function describeTopics(
     name: stack.names.topicsJob,
     brokers,
     agent: adminAgent,
-    users: access.users,
+    users: access.users && { ...access.users, closed: requiredClosedEndpoint(stack) },
     topics: [...stack.topics.items, ...componentTopics],
     brokerConfig: clusterWideBrokerConfig(stack),
     metadataVersion: stack.coordination.mode === "kraft" ? kafka.metadataVersion : null,

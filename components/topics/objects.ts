@@ -18,7 +18,9 @@ import {
   reassignmentTimeoutMs,
   throttleBytesPerSecond,
 } from "../shared/jobs/rebalance.ts";
+import { POLICY_PROBE_LABEL } from "../shared/labels.ts";
 import type { PlatformObject } from "../shared/objects.ts";
+import type { ClosedEndpoint } from "../shared/runtime/closedPort.ts";
 import { shardConfigMapFiles } from "../shared/shards.ts";
 import type { UserVolumeSources } from "../users/objects.ts";
 import {
@@ -72,6 +74,8 @@ export interface ReconcileUserArgs {
   readonly subject: unknown;
   /** The name prefixes under which only declared users may have ACLs. By default there are none. */
   readonly owned?: readonly string[] | undefined;
+  /** An endpoint that the Jobs must not reach before they give the anonymous user access. By default there is none. */
+  readonly closed?: ClosedEndpoint | undefined;
   /** The name prefixes whose ACLs are managed elsewhere. By default there are none. */
   readonly kept?: readonly string[];
   /** The endpoint and Secret for testing passwords. Defaults to the endpoint that the agent itself uses. */
@@ -145,6 +149,7 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
       passwords: PASSWORDS_DIR,
       kept: [...PLATFORM_USER_NAMES, ...(users.kept ?? [])],
       owned: users.owned,
+      ...(users.closed && { closed: users.closed }),
       saslEndpoint: sasl && { brokers: sasl.brokers, clientConfig: `${SASL_CREDENTIALS_DIR}/client.properties` },
     },
   };
@@ -170,7 +175,7 @@ export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "cluster
       },
     });
     return oneShotJobSpec(
-      labels,
+      users?.closed ? { ...labels, [POLICY_PROBE_LABEL]: "true" } : labels,
       pod,
       rebalance ? toSecondsRoundedUp(rebalance.timeout + JOB_OVERHEAD_MS) : deadlineSeconds(args.topics),
     );

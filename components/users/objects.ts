@@ -6,6 +6,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { Acl } from "../../kafka/access/acl.ts";
 import { type CertificateUser, certificatePrincipals } from "../../kafka/access/certificatePrincipals.ts";
+import { ANONYMOUS_MARKER_ACL } from "../../kafka/access/denials.ts";
 import { type CredentialSettings, usernameForGeneration, validPasswordGenerations } from "../../kafka/access/logins.ts";
 import type { PlatformPasswordRotation } from "../../kafka/access/platformLogins.ts";
 import { ANONYMOUS_USER } from "../../kafka/access/platformUsers.ts";
@@ -176,7 +177,7 @@ export function kafkaUsersObjects(args: Omit<KafkaUsersArgs, "namespace">, compo
     for (const { login, password } of validLogins) passwords[login] = password;
   }
   if (args.anonymous) {
-    const { acls, quotas } = args.anonymous;
+    const [acls, quotas] = [[...args.anonymous.acls, ANONYMOUS_MARKER_ACL], args.anonymous.quotas];
     const name = ANONYMOUS_USER;
     files[name] = renderUserFile({ name, logins: [], accounts: [name], state: "present", acls, quotas });
   }

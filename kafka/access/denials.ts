@@ -14,7 +14,7 @@ const isMarkerAcl = ({ permission, host }: Acl): boolean =>
 
 /** Adds a marker for each DENY ACL, which gives the list as it is stored in Kafka. */
 export const addMarkerForEachDenyAcl = (acls: readonly Acl[]): Acl[] =>
-  acls.flatMap((acl) => (acl.permission === "deny" ? [toMarkerAcl(acl), acl] : [acl]));
+  acls.flatMap((acl) => (acl.permission === "deny" && !isMarkerAcl(acl) ? [toMarkerAcl(acl), acl] : [acl]));
 
 /** Sorts ACLs into creation order, so that a DENY ACL never exists without its marker. */
 export const sortDenyMarkersFirst = (acls: readonly Acl[]): Acl[] => [
@@ -38,6 +38,18 @@ const denyAll = (resource: AclResourceType, name: string): Acl => ({
   resource,
   name,
 });
+
+/**
+ * Shows that the ACLs and quotas of the anonymous user belong to the stack. Without it, they were made by hand or by
+ * another tool, and a stack that has no listener without authentication leaves them alone.
+ */
+export const ANONYMOUS_MARKER_ACL: Acl = {
+  ...denyAll("cluster", ACL_CLUSTER_RESOURCE_NAME),
+  host: `${MARKER_HOST_PREFIX}declared`,
+};
+
+export const hasAnonymousMarker = (acls: readonly Acl[]): boolean =>
+  acls.some((acl) => formatAcl(acl) === formatAcl(ANONYMOUS_MARKER_ACL));
 
 /**
  * The ACLs that block everything a user does. They also affect open connections, because brokers check ACLs on every

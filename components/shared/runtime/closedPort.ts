@@ -29,6 +29,12 @@ export async function findNetworkObstacle(target: ClosedEndpoint, pauseMs = PAUS
   return undefined;
 }
 
+/** Returns why a listener without authentication would be open to every pod, or undefined if the policies are enforced. */
+export async function findUnprotectedListener(closed: ClosedEndpoint): Promise<string | undefined> {
+  if ((await findNetworkObstacle(closed)) !== undefined) return undefined;
+  return `this Job reached ${closed.host}:${closed.port}, although the network policies should block it, so any pod could use the listener without authentication; enable enforcement in the cluster's network plugin (docs/security/network-policies.md#enforcement)`;
+}
+
 function request({ host, port, path }: ClosedEndpoint): Promise<string | undefined> {
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   return new Promise((resolve) => {

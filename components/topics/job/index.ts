@@ -34,6 +34,8 @@ export interface ReconcileUsersInput {
   readonly kept: readonly string[];
   /** Names with these prefixes lose any ACL that no declared user grants them. By default there are none. */
   readonly owned?: readonly string[] | undefined;
+  /** See {@link DesiredAccess.closed}. */
+  readonly closed?: DesiredAccess["closed"];
   /**
    * The endpoint and client properties file for testing passwords. Defaults to the endpoint that the agent itself uses.
    */
@@ -74,7 +76,7 @@ export const reconcileCommand = defineJsonCommand<ReconcileInput>({
 
 async function readDesiredAccess(input: ReconcileUsersInput, context: AgentCommandContext): Promise<DesiredAccess> {
   const { readPasswordFolder, readUserFolder } = await import("../../users/job/userFolder.ts");
-  const { kept, owned = [], saslEndpoint } = input;
+  const { kept, owned = [], saslEndpoint, closed } = input;
   return rethrowAsUsageError(() => {
     const users = readUserFolder(input.files);
     const brokerEndpoint = {
@@ -83,6 +85,6 @@ async function readDesiredAccess(input: ReconcileUsersInput, context: AgentComma
     };
     const passwords = readPasswordFolder(input.passwords, users);
     // A stack that has removed its last listener without authentication no longer mentions the anonymous user.
-    return { users, passwords, kept: new Set(kept), owned, ownsAnonymous: true, brokerEndpoint };
+    return { users, passwords, kept: new Set(kept), owned, ownsAnonymous: true, closed, brokerEndpoint };
   });
 }

@@ -108,8 +108,8 @@ export interface ReconcilePlan<A extends ReconcileAction = ReconcileAction> {
    * not manage users.
    */
   readonly deniedUsers?: readonly string[];
-  /** The ACLs of `User:*` that give anonymous clients more than their roles, if there are any. */
-  readonly openToAnonymous?: readonly string[];
+  /** Why anonymous clients do not have exactly their roles after this plan, if that is the case. */
+  readonly anonymousProblem?: string;
 }
 
 /** The risky changes that a plan may contain. Any that are not enabled here are refused. */

@@ -5,9 +5,6 @@
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { formatAcl } from "../../../kafka/access/acl.ts";
-import { describeUndeclaredAnonymousAcls } from "../../../kafka/access/anonymousAcls.ts";
-import { EVERY_USER } from "../../../kafka/access/platformUsers.ts";
 import type { KafkaClusterClient } from "../../../kafka/client/connection.ts";
 import { backoffDelayMs, retryUntilDeadline } from "../../../kafka/client/retry.ts";
 import type { TopicSpec } from "../../../kafka/topicFile.ts";
@@ -123,7 +120,7 @@ export async function reconcileCluster(
     for (const action of planned.plan.actions) if (action.kind !== "refuse") out.line(formatReconcileAction(action));
     for (const line of formatReconcileSummary(planned.plan)) out.line(line);
     const result = options.check ? summarizeCheck(run, planned) : await applyChanges(run, planned, observed);
-    if (result !== "raced") return finish(planned, failIfOpenToAnonymous(result, planned.plan));
+    if (result !== "raced") return finish(planned, failOnAnonymousProblem(result, planned.plan));
     if (Date.now() > retry.deadline)
       return finish(planned, { outcome: "failed", summary: "failed: topics kept changing while they were reconciled" });
     out.progress("topics changed in the meantime; checking again");
@@ -131,10 +128,8 @@ export async function reconcileCluster(
   }
 }
 
-/** The run does not delete the ACLs of `User:*`, because users that log in may depend on them. */
-function failIfOpenToAnonymous(result: RunResult, { openToAnonymous }: ReconcilePlan): RunResult {
-  if (openToAnonymous === undefined) return result;
-  const problem = describeUndeclaredAnonymousAcls(EVERY_USER, openToAnonymous);
+function failOnAnonymousProblem(result: RunResult, { anonymousProblem: problem }: ReconcilePlan): RunResult {
+  if (problem === undefined) return result;
   const isFailure = EXIT_CODE_BY_OUTCOME[result.outcome] !== AGENT_EXIT_CODES.ok;
   return { ...result, outcome: isFailure ? result.outcome : "drift", summary: `${result.summary}; but ${problem}` };
 }
@@ -280,5 +275,5 @@ const withAccessActions = (plan: ReconcilePlan, users: AccessChangePlan | undefi
         unchanged: plan.unchanged + users.unchanged,
         unmanagedUsers: users.unmanaged,
         deniedUsers: users.denied,
-        ...(users.openToAnonymous && { openToAnonymous: users.openToAnonymous.map(formatAcl) }),
+        ...(users.anonymousProblem !== undefined && { anonymousProblem: users.anonymousProblem }),
       };

@@ -1,5 +1,6 @@
 /** Works out which changes the declared users need, by reading the cluster and testing the declared passwords. */
 import { AuthenticationError } from "@platformatic/kafka";
+import { ANONYMOUS_USER } from "../../../kafka/access/platformUsers.ts";
 import { activeUsernames, type UserSpec } from "../../../kafka/access/userFile.ts";
 import {
   createKafkaClusterClient,
@@ -7,8 +8,9 @@ import {
   type KafkaClusterClient,
   type KafkaClusterClientOptions,
 } from "../../../kafka/client/connection.ts";
+import { type ClosedEndpoint, findUnprotectedListener } from "../../shared/runtime/closedPort.ts";
 import { readActualAccess } from "./observe.ts";
-import { type AccessChangePlan, planAccessChanges } from "./plan.ts";
+import { type AccessAction, type AccessChangePlan, planAccessChanges } from "./plan.ts";
 
 export interface DesiredAccess {
   readonly users: readonly UserSpec[];
@@ -18,8 +20,10 @@ export interface DesiredAccess {
   readonly kept: ReadonlySet<string>;
   /** Name prefixes under which only declared users may have ACLs. Defaults to none. */
   readonly owned?: readonly string[];
-  /** Whether to revoke the access of the anonymous user if it is not declared. Defaults to false. */
+  /** Whether to revoke the access that the stack gave the anonymous user, if it is no longer declared. Defaults to false. */
   readonly ownsAnonymous?: boolean;
+  /** An endpoint that network policies must close to this pod before the anonymous user gains access. By default there is none. */
+  readonly closed?: ClosedEndpoint | undefined;
   /** The endpoint against which the declared passwords are tested. */
   readonly brokerEndpoint: KafkaClusterClientOptions;
 }
@@ -35,7 +39,27 @@ export async function computeAccessChanges(
   const { users, passwords, kept, owned, ownsAnonymous, brokerEndpoint } = access;
   const passwordWorks = (login: string) => canAuthenticate(brokerEndpoint, login, passwords.get(login) ?? "");
   const actual = await readActualAccess(cluster, activeUsernames(users), passwordWorks);
-  return planAccessChanges(users, actual, kept, owned, ownsAnonymous);
+  const plan = planAccessChanges(users, actual, kept, owned, ownsAnonymous);
+  return access.closed ? withholdUnprotectedAccess(plan, access.closed) : plan;
+}
+
+const grantsAnonymousAccess = (action: AccessAction): action is Extract<AccessAction, { kind: "rights" }> =>
+  action.kind === "rights" &&
+  action.login === ANONYMOUS_USER &&
+  action.add.some(({ permission }) => permission === "allow");
+
+/**
+ * Gives the anonymous user no new ACL while the network policies are not enforced. The preflight cannot test this in a
+ * new stack, because no broker runs yet.
+ */
+async function withholdUnprotectedAccess(plan: AccessChangePlan, closed: ClosedEndpoint): Promise<AccessChangePlan> {
+  const problem = plan.actions.some(grantsAnonymousAccess) ? await findUnprotectedListener(closed) : undefined;
+  if (problem === undefined) return plan;
+  const actions = plan.actions.flatMap((action): AccessAction[] => {
+    if (!grantsAnonymousAccess(action)) return [action];
+    return action.remove.length > 0 ? [{ ...action, add: [] }] : [];
+  });
+  return { ...plan, actions, anonymousProblem: `users.anonymous got no new ACLs, because ${problem}` };
 }
 
 /**

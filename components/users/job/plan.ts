@@ -4,10 +4,12 @@
  * manually. Everyone else's entries are only listed.
  */
 import { type Acl, formatAcl, uniqueSortedAcls } from "../../../kafka/access/acl.ts";
+import { describeUndeclaredAnonymousAcls } from "../../../kafka/access/anonymousAcls.ts";
 import { isCertificatePrincipal } from "../../../kafka/access/certificatePrincipals.ts";
 import {
   addMarkerForEachDenyAcl,
   findManualDenyAcls,
+  hasAnonymousMarker,
   sortDenyMarkersFirst,
   USER_LOCK_ACLS,
 } from "../../../kafka/access/denials.ts";
@@ -71,8 +73,8 @@ export interface AccessChangePlan {
   readonly unmanaged: readonly string[];
   /** The logins of declared users that have manually added DENY ACLs, which are left in place. */
   readonly denied: readonly string[];
-  /** The ALLOW ACLs of `User:*`, if they give anonymous clients more than their roles. They are left in place. */
-  readonly openToAnonymous?: readonly Acl[];
+  /** Why anonymous clients do not have exactly their roles after these actions, if that is the case. */
+  readonly anonymousProblem?: string;
 }
 
 type LoginAccess = Pick<UserSpec, "acls" | "quotas" | "lent">;
@@ -84,7 +86,7 @@ const ACTION_ORDER: Readonly<Record<AccessAction["kind"], number>> = { rights: 0
  * @param reserved names that belong to the platform but are not declared users, such as the brokers and the agent. A
  * name that ends in a colon is a prefix.
  * @param ownedPrefixes name prefixes under which only declared users may have ACLs
- * @param ownsAnonymous whether to revoke the access of the anonymous user if it is not declared
+ * @param ownsAnonymous whether to revoke the access that the stack gave the anonymous user, if that user is no longer declared
  */
 export function planAccessChanges(
   desired: readonly UserSpec[],
@@ -119,10 +121,7 @@ export function planAccessChanges(
   const isManaged = (login: string) =>
     declared.has(login) || reservedPrefixes.some((prefix) => login.startsWith(prefix));
   const undeclared = [...existing].filter((login) => !isManaged(login));
-  const allowedTo = (login: string) =>
-    (actual.acls.get(login) ?? []).filter(({ permission }) => permission === "allow");
-  // Quotas alone are left in place, because somebody may have set them for the plaintext listener of a change of mode.
-  const hasStaleAnonymous = ownsAnonymous && allowedTo(ANONYMOUS_USER).length > 0;
+  const hasStaleAnonymous = ownsAnonymous && hasAnonymousMarker(actual.acls.get(ANONYMOUS_USER) ?? []);
   const isOwned = (login: string) =>
     login === ANONYMOUS_USER ? hasStaleAnonymous : ownedPrefixes.some((prefix) => login.startsWith(prefix));
   const stale = undeclared
@@ -135,10 +134,21 @@ export function planAccessChanges(
   actions.push(...passwordsOfCertificates.map((login) => ({ kind: "credential", login, change: "lock" }) as const));
   const gone = new Set([...stale.map(([login]) => login), ...passwordsOfCertificates]);
   const unmanaged = [...undeclared.filter((login) => !gone.has(login)), ...actual.others].sort();
-  const anonymous = desired.find(({ name }) => name === ANONYMOUS_USER);
-  const openToAnonymous = anonymous ? aclsNotIn(allowedTo(EVERY_USER), anonymous.acls) : [];
   actions.sort((a, b) => ACTION_ORDER[a.kind] - ACTION_ORDER[b.kind]);
-  return { actions, unchanged, unmanaged, denied, ...(openToAnonymous.length > 0 && { openToAnonymous }) };
+  return { actions, unchanged, unmanaged, denied, ...findWildcardProblem(desired, actual) };
+}
+
+/** The ACLs of `User:*` are left in place, because users that log in may depend on them. */
+function findWildcardProblem(
+  desired: readonly UserSpec[],
+  actual: ActualAccess,
+): Pick<AccessChangePlan, "anonymousProblem"> {
+  const anonymous = desired.find(({ name }) => name === ANONYMOUS_USER);
+  const allowed = (actual.acls.get(EVERY_USER) ?? []).filter(({ permission }) => permission === "allow");
+  const extra = anonymous ? aclsNotIn(allowed, anonymous.acls) : [];
+  return extra.length === 0
+    ? {}
+    : { anonymousProblem: describeUndeclaredAnonymousAcls(EVERY_USER, extra.map(formatAcl)) };
 }
 
 /**

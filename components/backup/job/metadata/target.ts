@@ -3,9 +3,9 @@
  * newer, and the drift check would reapply them anyway.
  */
 
-import { formatAcl, parseAcl } from "../../../../kafka/access/acl.ts";
+import { type Acl, formatAcl, parseAcl } from "../../../../kafka/access/acl.ts";
 import { isCertificatePrincipal } from "../../../../kafka/access/certificatePrincipals.ts";
-import { addMarkerForEachDenyAcl, findManualDenyAcls } from "../../../../kafka/access/denials.ts";
+import { addMarkerForEachDenyAcl, findManualDenyAcls, hasAnonymousMarker } from "../../../../kafka/access/denials.ts";
 import { usernamesDeletedWithUser } from "../../../../kafka/access/logins.ts";
 import { ANONYMOUS_USER } from "../../../../kafka/access/platformUsers.ts";
 import { ANY_CLIENT_ID, DEFAULT_CLIENT_ID, type UserSpec } from "../../../../kafka/access/userFile.ts";
@@ -32,6 +32,11 @@ export function buildRestoreTarget(backup: MetadataSnapshot, { topics, users }: 
   const topicNames = new Set(topics.map(({ name }) => name));
   const logins = new Set(users.flatMap(({ name, accounts = [] }) => [...usernamesDeletedWithUser(name), ...accounts]));
   const present = users.filter(({ state }) => state === "present");
+  const managedAnonymous = backup.rights.some(
+    (entry) => loginOf(entry) === ANONYMOUS_USER && hasAnonymousMarker(aclsOf(entry)),
+  );
+  const isAccount = (login: string): boolean =>
+    login === ANONYMOUS_USER ? managedAnonymous : isCertificatePrincipal(login) || isTokenPrincipal(login);
   const followsDeclaration = (login: string | null | undefined) =>
     login != null && (logins.has(login) || isAccount(login));
   const withRights = [
@@ -60,8 +65,7 @@ export function buildRestoreTarget(backup: MetadataSnapshot, { topics, users }: 
   };
 }
 
-const isAccount = (login: string): boolean =>
-  login === ANONYMOUS_USER || isCertificatePrincipal(login) || isTokenPrincipal(login);
+const aclsOf = ({ acls }: AclBackupEntry): Acl[] => acls.flatMap((line) => parseAcl(line) ?? []);
 
 const loginOf = ({ principal }: AclBackupEntry): string => principal.slice(USER_PRINCIPAL_PREFIX.length);
 
@@ -82,14 +86,14 @@ const toAclEntries = ({ logins, accounts = [], acls }: UserSpec): AclBackupEntry
 /**
  * Keeps only the DENY entries that were added manually, so that a blocked user stays blocked in the restored cluster.
  */
-const keepManualDenials = ({ principal, acls }: AclBackupEntry): AclBackupEntry => ({
-  principal,
-  acls: findManualDenyAcls(acls.flatMap((line) => parseAcl(line) ?? [])).map(formatAcl),
+const keepManualDenials = (entry: AclBackupEntry): AclBackupEntry => ({
+  principal: entry.principal,
+  acls: findManualDenyAcls(aclsOf(entry)).map(formatAcl),
 });
 
 /** A user that was blocked in the backup may have got another password or certificate since. */
 function inheritedDenialEntries({ rights }: MetadataSnapshot, users: readonly UserSpec[]): AclBackupEntry[] {
-  const acls = new Map(rights.map((entry) => [loginOf(entry), entry.acls.flatMap((line) => parseAcl(line) ?? [])]));
+  const acls = new Map(rights.map((entry) => [loginOf(entry), aclsOf(entry)]));
   const inheritDenials = createDenialInheritance({ acls, credentials: new Map() });
   return users
     .flatMap((user) => [...inheritDenials(user)])

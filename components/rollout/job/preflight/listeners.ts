@@ -10,19 +10,21 @@ import {
   ResourceTypes,
 } from "@platformatic/kafka";
 import { describeUndeclaredAnonymousAcls } from "../../../../kafka/access/anonymousAcls.ts";
+import { ANONYMOUS_MARKER_ACL } from "../../../../kafka/access/denials.ts";
 import { ANONYMOUS_USER, EVERY_USER } from "../../../../kafka/access/platformUsers.ts";
 import { additionalListenerKafkaName } from "../../../../kafka/additionalListeners.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { describeErrorCode } from "../../../../kafka/client/retry.ts";
 import {
   canNodesHandshake,
+  clusterTlsOffer,
   describeTlsOffer,
   suggestTlsStep,
   TLS_PROPERTY_KEYS,
   TLS_PROTOCOL_VERSIONS,
   type TlsOffer,
 } from "../../../../kafka/security/listenerOptions.ts";
-import { type ClosedEndpoint, findNetworkObstacle } from "../../../shared/runtime/closedPort.ts";
+import { type ClosedEndpoint, findUnprotectedListener } from "../../../shared/runtime/closedPort.ts";
 
 export interface ListenerChecks {
   /** The TLS versions and cipher suites of the Kafka nodes. It is set only if the stack chooses them. */
@@ -31,10 +33,28 @@ export interface ListenerChecks {
   readonly anonymous?: AnonymousListenerCheck | undefined;
 }
 
+export interface ListenerPort {
+  /** The listener's name in Kafka. */
+  readonly name: string;
+  readonly port: number;
+  /** Whether it is an additional listener without authentication. */
+  readonly isAnonymous: boolean;
+  /** If this is false for an additional listener, load balancers lead to its port. */
+  readonly isInternal: boolean;
+}
+
 interface AnonymousListenerCheck {
+  /** All listeners of the next settings. */
+  readonly ports: readonly ListenerPort[];
   /** An endpoint that the network policies close to this Job. By default the policies are not tested. */
   readonly closed?: ClosedEndpoint | undefined;
 }
+
+interface RunningListener extends ListenerPort {
+  readonly protocol: string;
+}
+
+const REPLICATION_LISTENER_KEY = "inter.broker.listener.name";
 
 type BrokerProperties = ReadonlyMap<string, string | null | undefined>;
 
@@ -43,12 +63,21 @@ export async function findListenerBlocker(
   cluster: KafkaClusterClient,
   { tls, anonymous }: ListenerChecks,
 ): Promise<string | undefined> {
-  if (!tls && !anonymous) return undefined;
   const brokers = await readBrokerProperties(cluster);
-  const split = tls && brokers.map((broker) => findTlsSplit(broker, tls)).find((problem) => problem !== undefined);
-  // Once a listener is open, a refusal would only hold up the deployment that closes it or repairs the cluster.
-  if (split !== undefined || !anonymous || brokers.some(hasAnonymousListener)) return split;
-  return (await findUndeclaredAcls(cluster)) ?? (await findUnenforcedPolicies(anonymous));
+  // Without a choice, nodes that use TLS among each other return to the defaults.
+  const split = (tls ? brokers : brokers.filter(replicatesOverTls))
+    .map((broker) => findTlsSplit(broker, tls ?? clusterTlsOffer({})))
+    .find((problem) => problem !== undefined);
+  if (split !== undefined || !anonymous) return split;
+  const running = brokers.flatMap(listRunningListeners);
+  const handover = findPortHandover(running, anonymous.ports);
+  // Once a listener is open, any other refusal would only hold up the deployment that repairs the cluster.
+  if (handover !== undefined || running.some(({ isAnonymous }) => isAnonymous)) return handover;
+  return (
+    findPlaintextMode(running) ??
+    (await findUndeclaredAcls(cluster)) ??
+    (anonymous.closed && (await findUnprotectedListener(anonymous.closed)))
+  );
 }
 
 /** Skips a broker that does not answer, because the deployment may be what repairs it. */
@@ -83,12 +112,53 @@ function findTlsSplit(broker: BrokerProperties, next: TlsOffer): string | undefi
   return `a broker runs with ${describeTlsOffer(running)}, so it could not connect to a node with ${describeTlsOffer(next)}; ${suggestTlsStep(running, next)}`;
 }
 
-function hasAnonymousListener(broker: BrokerProperties): boolean {
-  return readList(broker, "listener.security.protocol.map").some((entry) => {
-    const [name = "", protocol = ""] = entry.split(":");
-    const needsCertificate = broker.get(`listener.name.${name.toLowerCase()}.ssl.client.auth`) === "required";
-    return name.startsWith(additionalListenerKafkaName("")) && !protocol.startsWith("SASL") && !needsCertificate;
+function protocolOf(broker: BrokerProperties, listener: string | null | undefined): string {
+  const entries = readList(broker, "listener.security.protocol.map").map((entry) => entry.split(":"));
+  return entries.find(([name]) => name === listener)?.[1] ?? "";
+}
+
+const replicatesOverTls = (broker: BrokerProperties): boolean =>
+  protocolOf(broker, broker.get(REPLICATION_LISTENER_KEY)).endsWith("SSL");
+
+/** Parses a list whose entries have the form `NAME://host:port`. */
+const readEndpoints = (broker: BrokerProperties, key: string) =>
+  readList(broker, key).map((entry) => {
+    const [, name = "", host, port] = /^(\w+):\/\/(.*):(.*)$/.exec(entry) ?? [];
+    return { name, host, port: Number(port) };
   });
+
+function listRunningListeners(broker: BrokerProperties): RunningListener[] {
+  const hosts = new Map(readEndpoints(broker, "advertised.listeners").map(({ name, host }) => [name, host]));
+  const podHost = hosts.get(broker.get(REPLICATION_LISTENER_KEY) ?? "");
+  return readEndpoints(broker, "listeners").map(({ name, port }) => {
+    const protocol = protocolOf(broker, name);
+    const needsCertificate = broker.get(`listener.name.${name.toLowerCase()}.ssl.client.auth`) === "required";
+    const isAnonymous =
+      name.startsWith(additionalListenerKafkaName("")) && !protocol.startsWith("SASL") && !needsCertificate;
+    return { name, port, protocol, isAnonymous, isInternal: hosts.get(name) === podHost };
+  });
+}
+
+/** The Services and network policies of both listeners lead to the port until all brokers have restarted. */
+function findPortHandover(running: readonly ListenerPort[], next: readonly ListenerPort[]): string | undefined {
+  const nextByPort = new Map(next.map((listener) => [listener.port, listener]));
+  const describe = ({ name, isAnonymous }: ListenerPort) => `${name}${isAnonymous ? " without authentication" : ""}`;
+  for (const before of running) {
+    const after = nextByPort.get(before.port);
+    if (after === undefined || !(before.isAnonymous || after.isAnonymous)) continue;
+    if (before.name === after.name && [before, after].every(({ isAnonymous, isInternal }) => isAnonymous || isInternal))
+      continue;
+    return `port ${before.port} would pass from the listener ${describe(before)} to the listener ${describe(after)}, so the sources of both could connect without a login; choose another port, or remove the old listener in a separate deployment first`;
+  }
+  return undefined;
+}
+
+function findPlaintextMode(running: readonly RunningListener[]): string | undefined {
+  const open = running.find(({ protocol }) => protocol === "PLAINTEXT");
+  return (
+    open &&
+    `a broker still has the listener ${open.name} of the plaintext mode, in which the anonymous user is a super user; close the plaintext mode in one deployment, and add the listener without authentication in the next`
+  );
 }
 
 /** The reconcile Job runs only after the brokers have restarted, so these ACLs would apply as soon as the port opens. */
@@ -101,16 +171,15 @@ async function findUndeclaredAcls(cluster: KafkaClusterClient): Promise<string |
       principal: `User:${user}`,
       host: null,
       operation: AclOperations.ANY,
-      permissionType: AclPermissionTypes.ALLOW,
+      permissionType: AclPermissionTypes.ANY,
     });
     if (errorCode !== 0) throw new Error(`ACLs of User:${user}: ${describeErrorCode(errorCode, errorMessage)}`);
-    const names = resources.map(({ resourceName }) => `on ${JSON.stringify(resourceName)}`);
+    // The drift check may already have applied `users.anonymous`, for example after a deployment that failed.
+    if (resources.some(({ acls }) => acls.some(({ host }) => host === ANONYMOUS_MARKER_ACL.host))) continue;
+    const names = resources
+      .filter(({ acls }) => acls.some(({ permissionType }) => permissionType === AclPermissionTypes.ALLOW))
+      .map(({ resourceName }) => `on ${JSON.stringify(resourceName)}`);
     if (names.length > 0) return describeUndeclaredAnonymousAcls(user, names);
   }
   return undefined;
-}
-
-async function findUnenforcedPolicies({ closed }: AnonymousListenerCheck): Promise<string | undefined> {
-  if (closed === undefined || (await findNetworkObstacle(closed)) !== undefined) return undefined;
-  return `this Job reached ${closed.host}:${closed.port}, although the network policies should block it, so any pod could use the listener without authentication; enable enforcement in the cluster's network plugin (docs/security/network-policies.md#enforcement)`;
 }

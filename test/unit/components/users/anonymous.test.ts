@@ -9,12 +9,19 @@ import { brokerProperties } from "../../../../components/brokers/config/serverPr
 import { networkPolicyObjects } from "../../../../components/networkPolicies/objects.ts";
 import { preflightCommand } from "../../../../components/rollout/job/index.ts";
 import { findListenerBlocker } from "../../../../components/rollout/job/preflight/listeners.ts";
+import { listenerChecks } from "../../../../components/rollout/listenerChecks.ts";
 import type { SettingsInput } from "../../../../components/schema.ts";
+import { POLICY_PROBE_LABEL } from "../../../../components/shared/labels.ts";
+import { filterByKind } from "../../../../components/shared/objects.ts";
+import type { ClosedEndpoint } from "../../../../components/shared/runtime/closedPort.ts";
 import { SettingsError } from "../../../../components/shared/settings/problem.ts";
+import { reconcileCommand } from "../../../../components/topics/job/index.ts";
+import { computeAccessChanges, type DesiredAccess } from "../../../../components/users/job/changes.ts";
 import { encodeAcl } from "../../../../components/users/job/codes.ts";
 import { planAccessChanges } from "../../../../components/users/job/plan.ts";
 import { policyProbeTarget } from "../../../../components/verify/policyProbe.ts";
 import { type Acl, allowAcls, formatAcl } from "../../../../kafka/access/acl.ts";
+import { ANONYMOUS_MARKER_ACL as MARKER } from "../../../../kafka/access/denials.ts";
 import { parseUserFile, type UserQuotas, type UserSpec } from "../../../../kafka/access/userFile.ts";
 import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { flattenProperties } from "../../../../kafka/properties.ts";
@@ -46,6 +53,19 @@ function plan(input: SettingsInput, acls: Record<string, Acl[]>, quotas: Record<
   const found = { acls: new Map(Object.entries(acls)), quotas: new Map(Object.entries(quotas)) };
   const actual = { credentials: new Map(), fitting: new Set<string>(), others: [], ...found };
   return planAccessChanges(declared(input), actual, new Set(), [], owns);
+}
+
+function accessOf(input: SettingsInput, closed?: ClosedEndpoint): DesiredAccess {
+  const brokerEndpoint = { brokers: [], security: { protocol: "PLAINTEXT" as const } };
+  return { users: declared(input), passwords: new Map(), kept: new Set(), brokerEndpoint, closed };
+}
+
+/** Runs a check while a port answers that the policies should close, and again when it no longer answers. */
+async function whileOpenAndClosed<T>(check: (closed: ClosedEndpoint) => Promise<T>): Promise<[T, T]> {
+  const server = createServer((_, response) => response.end()).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  const closed = { host: "127.0.0.1", port: (server.address() as AddressInfo).port, path: "/" };
+  return [await check(closed).finally(() => server.close()), await check(closed)];
 }
 
 describe("a listener without authentication", () => {
@@ -110,12 +130,21 @@ describe("a listener without authentication", () => {
   it("makes the Jobs fail in production if the policies are not enforced", () => {
     const checks = (["development", "production"] as const).map((profile) => {
       const settings = uncheckedSettings(withLegacy({}, { profile }));
-      const { listeners } = readCommandInput(preflightCommand, { inputs: componentSpecsForSettings(settings) });
-      return [listeners?.anonymous?.closed?.port, policyProbeTarget(settings)?.mustBeClosed];
+      const inputs = componentSpecsForSettings(settings);
+      const { listeners } = readCommandInput(preflightCommand, { inputs });
+      const reconcileJobs = [...filterByKind(inputs, "Job"), ...filterByKind(inputs, "CronJob")].filter(({ name }) =>
+        name.startsWith(settings.names.topicsJob),
+      );
+      return [
+        listeners?.anonymous?.closed?.port,
+        readCommandInput(reconcileCommand, { inputs: reconcileJobs[0] }).users?.closed?.port,
+        reconcileJobs.filter(({ body }) => JSON.stringify(body).includes(POLICY_PROBE_LABEL)).length,
+        policyProbeTarget(settings)?.mustBeClosed,
+      ];
     });
     assert.deepEqual(checks, [
-      [undefined, false],
-      [9080, true],
+      [undefined, undefined, 0, false],
+      [9080, 9080, 2, true],
     ]);
   });
 });
@@ -127,7 +156,7 @@ describe("the anonymous user", () => {
       quotas: { consumerRate: "1Ki" },
     };
     const { actions } = plan(withLegacy({}, { users: { anonymous }, topics: { deadLetter: "failed" } }), {});
-    const add = [...allowAcls(["Read"], "group", "meters"), ...allowAcls(["Read"], "topic", "orders")];
+    const add = [MARKER, ...allowAcls(["Read"], "group", "meters"), ...allowAcls(["Read"], "topic", "orders")];
     assert.deepEqual(actions, [
       { kind: "rights", login: "ANONYMOUS", add, remove: [] },
       {
@@ -141,38 +170,56 @@ describe("the anonymous user", () => {
 
   it("loses an ACL that somebody added, and all ACLs with the last listener", () => {
     const removal = (remove: Acl[]) => [{ kind: "rights", login: "ANONYMOUS", add: [], remove }];
-    assert.deepEqual(plan(withLegacy(), { ANONYMOUS: [...WRITE, ...READ_ALL] }).actions, removal(READ_ALL));
+    assert.deepEqual(plan(withLegacy(), { ANONYMOUS: [MARKER, ...WRITE, ...READ_ALL] }).actions, removal(READ_ALL));
     assert.deepEqual(
-      plan(withLegacy({ authentication: null, tls: true }), { ANONYMOUS: WRITE }).actions,
-      removal(WRITE),
+      plan(withLegacy({ authentication: null, tls: true }), { ANONYMOUS: [MARKER, ...WRITE] }).actions,
+      removal([...WRITE, MARKER]),
     );
   });
 
-  it("is left alone by a team's run, and keeps a quota from a change of mode", () => {
-    assert.deepEqual(plan(WITHOUT_LISTENER, { ANONYMOUS: WRITE }, {}, false).actions, []);
-    assert.deepEqual(plan(WITHOUT_LISTENER, {}, { ANONYMOUS: { "": { producer_byte_rate: 5 } } }).actions, []);
+  it("is left alone by a team's run", () => {
+    assert.deepEqual(plan(WITHOUT_LISTENER, { ANONYMOUS: [MARKER, ...WRITE] }, {}, false).actions, []);
+  });
+
+  it("keeps its ACLs and quotas in a stack that never had such a listener, also through a restore", () => {
+    const quotas = { producer_byte_rate: 5 };
+    const { actions, unmanaged } = plan(WITHOUT_LISTENER, { ANONYMOUS: WRITE }, { ANONYMOUS: { "": quotas } });
+    assert.deepEqual([actions, unmanaged], [[], ["ANONYMOUS"]]);
+    const rights = [{ principal: "User:ANONYMOUS", acls: WRITE.map(formatAcl) }];
+    const backup = { topics: [], rights, limits: [{ entity: { user: "ANONYMOUS" }, quotas }], users: [], groups: [] };
+    const target = buildRestoreTarget(backup, { topics: [], users: declared(WITHOUT_LISTENER) });
+    assert.deepEqual([target.rights, target.limits, target.revoked], [rights, backup.limits, undefined]);
   });
 
   it("makes the reconcile Job fail while an ACL for every user gives it more", async () => {
-    const reconcile = (input: SettingsInput) => {
+    const withWildcard = (input: SettingsInput) => {
       const kafka = fakeKafka();
       kafka.acls.push(...READ_ALL.map((acl) => ({ ...encodeAcl(acl), principal: "User:*" })));
-      const brokerEndpoint = { brokers: [], security: { protocol: "PLAINTEXT" as const } };
-      return run(kafka, [], {
-        access: { users: declared(input), passwords: new Map(), kept: new Set(), brokerEndpoint },
-      });
+      return run(kafka, [], { access: accessOf(input) });
     };
-    const [open, closed] = [await reconcile(withLegacy()), await reconcile(WITHOUT_LISTENER)];
+    const [open, closed] = [await withWildcard(withLegacy()), await withWildcard(WITHOUT_LISTENER)];
     assert.deepEqual([open.code === 0, closed.code === 0], [false, true]);
     assert.match(open.lines.join("\n"), /applied: 1 change; but .*User:\* has ALLOW ACLs \(allow Read on topic "\*"/);
   });
 
-  it("gets no ACL back from a backup", () => {
-    const rights = [{ principal: "User:ANONYMOUS", acls: READ_ALL.map(formatAcl) }];
+  it("gains no access, but still loses access, while the policies are not enforced", async () => {
+    const kafka = fakeKafka();
+    kafka.acls.push(...[MARKER, ...READ_ALL].map((acl) => ({ ...encodeAcl(acl), principal: "User:ANONYMOUS" })));
+    const [unenforced, enforced] = await whileOpenAndClosed((closed) =>
+      computeAccessChanges(kafka.cluster, accessOf(withLegacy(), closed)),
+    );
+    const rights = { kind: "rights", login: "ANONYMOUS", remove: READ_ALL };
+    assert.deepEqual([unenforced.actions, enforced.actions], [[{ ...rights, add: [] }], [{ ...rights, add: WRITE }]]);
+    assert.match(unenforced.anonymousProblem ?? "", /got no new ACLs, because this Job reached/);
+    assert.equal(enforced.anonymousProblem, undefined);
+  }).timeout(10_000);
+
+  it("gets no ACL of a former role back from a backup", () => {
+    const rights = [{ principal: "User:ANONYMOUS", acls: [MARKER, ...READ_ALL].map(formatAcl) }];
     const backup = { topics: [], rights, limits: [], users: [], groups: [] };
     const restored = (input: SettingsInput) =>
       buildRestoreTarget(backup, { topics: [], users: declared(input) }).rights.flatMap(({ acls }) => acls);
-    assert.deepEqual([restored(withLegacy()), restored(WITHOUT_LISTENER)], [WRITE.map(formatAcl), []]);
+    assert.deepEqual([restored(withLegacy()), restored(WITHOUT_LISTENER)], [[...WRITE, MARKER].map(formatAcl), []]);
   });
 
   it("appears in the plan when it gains or loses access", () => {
@@ -198,42 +245,65 @@ describe("the anonymous user", () => {
   });
 });
 
-describe("the preflight before a listener without authentication opens", () => {
-  /** A broker with these properties, on which one principal has an ALLOW ACL. */
-  function broker(properties: Record<string, string>, principal?: string): KafkaClusterClient {
-    const configs = Object.entries(properties).map(([name, value]) => ({ name, value }));
-    const call = (_target: unknown, _api: string, filter: { principal?: string }) => {
-      const resources = principal !== undefined && filter.principal === principal ? [{ resourceName: "payments" }] : [];
+describe("the preflight of a stack with a listener without authentication", () => {
+  /** Checks the next settings against a broker that runs with the previous settings, and has these ACLs. */
+  function check(
+    previous: SettingsInput,
+    next: SettingsInput,
+    acls: Record<string, Acl[]> = {},
+    closed?: ClosedEndpoint,
+  ) {
+    const configs = flattenProperties(brokerProperties(uncheckedSettings(previous))).map(([name, value]) => ({
+      name,
+      value,
+    }));
+    const call = (_target: unknown, api: string, filter: { principal?: string }) => {
+      const found = api === "DescribeAcls" ? (acls[filter.principal?.replace("User:", "") ?? ""] ?? []) : [];
+      const resources = found.map(encodeAcl).map((binding) => ({ ...binding, acls: [binding] }));
       return Promise.resolve({ brokers: [{ nodeId: 0 }], results: [{ configs }], errorCode: 0, resources });
     };
-    return { call } as unknown as KafkaClusterClient;
+    const { anonymous } = listenerChecks(uncheckedSettings(next)) ?? {};
+    assert.ok(anonymous);
+    return findListenerBlocker({ call } as unknown as KafkaClusterClient, { anonymous: { ...anonymous, closed } });
   }
-  const SECURED = {
-    "listener.security.protocol.map": "REPLICATION_TLS:SSL,EXTRA_APPS:SASL_SSL,EXTRA_CERTS:SSL",
-    "listener.name.extra_certs.ssl.client.auth": "required",
-  };
-  const OPEN = { "listener.security.protocol.map": "REPLICATION_TLS:SSL,EXTRA_LEGACY:SSL" };
+  const SECURED = withLegacy({ authentication: null, tls: true, clientCa: "platform" });
 
   it("refuses ACLs that would apply at once, unless such a listener is already open", async () => {
-    const check = (cluster: KafkaClusterClient) => findListenerBlocker(cluster, { anonymous: {} });
     assert.match(
-      (await check(broker(SECURED, "User:ANONYMOUS"))) ?? "",
-      /User:ANONYMOUS has ALLOW ACLs \(on "payments"/,
+      (await check(SECURED, withLegacy(), { ANONYMOUS: WRITE })) ?? "",
+      /User:ANONYMOUS has ALLOW ACLs \(on "orders"/,
     );
-    assert.match((await check(broker(SECURED, "User:*"))) ?? "", /User:\* has ALLOW ACLs/);
-    assert.deepEqual(
-      [await check(broker(SECURED)), await check(broker(OPEN, "User:ANONYMOUS"))],
-      [undefined, undefined],
-    );
+    assert.match((await check(SECURED, withLegacy(), { "*": WRITE })) ?? "", /User:\* has ALLOW ACLs/);
+    assert.equal(await check(SECURED, withLegacy()), undefined);
+    assert.equal(await check(withLegacy({ tls: true }), withLegacy(), { ANONYMOUS: WRITE }), undefined);
+  });
+
+  it("accepts the stack's own ACLs, which a drift check can create before the listener opens", async () => {
+    assert.equal(await check(SECURED, withLegacy(), { ANONYMOUS: [MARKER, ...WRITE] }), undefined);
   });
 
   it("refuses if it reaches a port that the policies close", async () => {
-    const server = createServer((_, response) => response.end()).listen(0, "127.0.0.1");
-    await once(server, "listening");
-    const closed = { host: "127.0.0.1", port: (server.address() as AddressInfo).port, path: "/" };
-    const check = () => findListenerBlocker(broker(SECURED), { anonymous: { closed } });
-    const whileOpen = await check().finally(() => server.close());
-    assert.match(whileOpen ?? "", /any pod could use the listener/);
-    assert.equal(await check(), undefined);
+    const [unenforced, enforced] = await whileOpenAndClosed((closed) => check(SECURED, withLegacy(), {}, closed));
+    assert.match(unenforced ?? "", /any pod could use the listener/);
+    assert.equal(enforced, undefined);
   }).timeout(10_000);
+
+  it("refuses to pass a port between such a listener and another listener", async () => {
+    const office = withOffice({ port: 9097 });
+    const balanced = { type: "loadBalancer" as const, port: 9097, hostTemplate: "b{id}.corp.test" };
+    const sameName = stackWithListeners({ legacy: balanced });
+    const moved = withLegacy({ port: 9099 }, { listeners: { additional: { office: balanced } } });
+    for (const [previous, next] of [
+      [office, withLegacy()],
+      [sameName, withLegacy()],
+      [withLegacy(), moved],
+    ] as const)
+      assert.match((await check(previous, next)) ?? "", /^port 9097 would pass from/);
+    assert.equal(await check(office, withLegacy({ port: 9099 })), undefined);
+  });
+
+  it("refuses to open such a listener while a broker still has the plaintext mode", async () => {
+    assert.match((await check({ security: { mode: "plaintext" } }, withLegacy())) ?? "", /super user/);
+    assert.equal(await check({ security: { mode: "scram" } }, withLegacy()), undefined);
+  });
 });

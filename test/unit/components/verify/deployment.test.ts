@@ -1,10 +1,15 @@
 /** Tests when the verify Job of a deployment runs, and how it differs from the `verify` command. */
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { SettingsInput } from "../../../../components/schema.ts";
 import { filterByKind } from "../../../../components/shared/objects.ts";
+import { AGENT_EXIT_CODES } from "../../../../components/shared/runtime/exit.ts";
+import type { Reporter } from "../../../../components/shared/runtime/reporter.ts";
 import { VERIFY_CHECKS } from "../../../../components/verify/job/checks.ts";
 import { verifyCommand } from "../../../../components/verify/job/index.ts";
 import { runVerifyChecks } from "../../../../components/verify/job/verify.ts";
@@ -14,6 +19,7 @@ import { readCommandInput } from "../../../support/agent/commandInputs.ts";
 import { stopBroker } from "../../../support/agent/replicaCommands.ts";
 import { runAgentCommand } from "../../../support/agent/runCommand.ts";
 import { fakeBrokers } from "../../../support/fakes/fakeBrokers.ts";
+import { withLegacy } from "../../../support/settings/additionalListeners.ts";
 import { uncheckedSettings } from "../../../support/settings/changes.ts";
 import { poolA } from "../../../support/settings/poolChanges.ts";
 
@@ -27,6 +33,14 @@ const SPEC: VerifySpec = {
 };
 const OPTIONS = { brokers: [], security: { protocol: "PLAINTEXT" as const } };
 const retry = () => ({ deadline: 0, say: () => undefined });
+
+const commandContext = (out: Reporter) => ({
+  ...{ out, retry, env: {}, brokers: [], clusterId: undefined, clientConfig: undefined },
+  timeout: 0,
+  deadline: 0,
+  login: () => "",
+  stopped: () => new AbortController().signal,
+});
 
 const objectsOf = (input: SettingsInput) => componentSpecsForSettings(uncheckedSettings(input));
 const jobName = (input: SettingsInput) =>
@@ -61,14 +75,7 @@ describe("the verify Job of a deployment", () => {
       const { lines } = await runAgentCommand((out) =>
         verifyCommand.run(
           { spec, toleratesDownNodes: toleratesDownNodes === true },
-          {
-            ...{ out, retry, env: {}, brokers: [], clusterId: undefined, clientConfig: undefined },
-            timeout: 0,
-            deadline: 0,
-            login: () => "",
-            stopped: () => new AbortController().signal,
-            connected: (body) => body(fake.cluster, OPTIONS),
-          },
+          { ...commandContext(out), connected: (body) => body(fake.cluster, OPTIONS) },
           { records: 1, health },
         ),
       );
@@ -80,6 +87,33 @@ describe("the verify Job of a deployment", () => {
     assert.match(deployment, /^warn +brokers registered[^]*^FAIL +a transaction written and read back/m);
     assert.match(command, /^FAIL +brokers registered/m);
   });
+
+  it("fails if it gets through the policies that must protect a listener without authentication", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "verify-"));
+    const spec = join(folder, "spec.json");
+    writeFileSync(spec, JSON.stringify(SPEC));
+    const server = createServer((_, response) => response.end()).listen(0, "127.0.0.1");
+    await once(server, "listening");
+    const { port } = server.address() as AddressInfo;
+    const run = (profile: "development" | "production") => {
+      const { closed } = readCommandInput(verifyCommand, { inputs: objectsOf(withLegacy({}, { profile })) });
+      assert.ok(closed);
+      return runAgentCommand((out) => {
+        const passAllChecks = () => {
+          out.document({});
+          return Promise.resolve(AGENT_EXIT_CODES.ok as never);
+        };
+        const input = { spec, closed: { ...closed, host: "127.0.0.1", port } };
+        return verifyCommand.run(input, { ...commandContext(out), connected: passAllChecks }, { records: 1 });
+      });
+    };
+    const [development, production] = await Promise.all([run("development"), run("production")]).finally(() => {
+      server.close();
+      rmSync(folder, { recursive: true });
+    });
+    assert.deepEqual([development.code, production.code], [AGENT_EXIT_CODES.ok, AGENT_EXIT_CODES.failed]);
+    assert.match(development.lines.join("\n"), /such as the listener legacy/);
+  }).timeout(10_000);
 
   it("does not run again after a mere restart, but does after a change that clients can notice", () => {
     const before = jobName(poolA(1));

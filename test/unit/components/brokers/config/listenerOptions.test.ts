@@ -101,6 +101,21 @@ describe("TLS options and connection limits", () => {
     assert.equal(await check([NEW_SUITE, OLD_SUITE]), undefined);
   });
 
+  it("are compared with the defaults if the next settings choose none", async () => {
+    const check = (input: SettingsInput) => {
+      const configs = flattenProperties(brokerProperties(uncheckedSettings(input))).map(([name, value]) => ({
+        name,
+        value,
+      }));
+      const call = () => Promise.resolve({ brokers: [{ nodeId: 0 }], results: [{ configs }] });
+      return findListenerBlocker({ call } as unknown as KafkaClusterClient, {});
+    };
+    const chacha = { tlsVersions: ["TLSv1.3" as const], cipherSuites: ["TLS_CHACHA20_POLY1305_SHA256"] };
+    assert.match((await check({ security: { mode: "scram-tls", ...chacha } })) ?? "", /could not connect/);
+    for (const mode of ["scram-tls", "scram", "plaintext"] as const)
+      assert.equal(await check({ security: { mode } }), undefined);
+  });
+
   it("count as a change that affects clients only if they become stricter", () => {
     const titles = (from: SettingsInput, to: SettingsInput) =>
       findRiskyChanges([settingsWith(from)], settingsWith(to)).map(({ title }) => title);
