@@ -50,7 +50,7 @@ export interface NetworkFlow {
   readonly withOutsideCertificate?: true;
   /** Limits the flow to stacks in which a listener takes its certificate from an existing Secret. */
   readonly withListenerSecret?: true;
-  /** Excludes the pods of the verify Job, which relies on this port being closed to them. */
+  /** Excludes the Jobs that test the policies, which rely on this port being closed to them. */
   readonly exceptPolicyProbe?: true;
   /**
    * Repeats the flow for each additional listener of these types, with only that listener's port. `<name>` in the
@@ -130,7 +130,7 @@ export const NETWORK_FLOWS: readonly NetworkFlow[] = [
     policy: PLATFORM_ACCESS_POLICY,
     withListenerSecret: true,
     exceptPolicyProbe: true,
-    why: "If a listener has `certificate.secret`, the exporter and all Jobs except the verify Job can ask whether the Secret is usable.",
+    why: "If a listener has `certificate.secret`, the exporter and Jobs can ask whether the Secret is usable. Jobs that test the policies cannot.",
   },
   {
     from: ["kafka"],
