@@ -80,13 +80,14 @@ function handshakeFindings(section: TlsSection): RuleFinding[] {
     usableCipherSuites(withRsaEquivalents(TLS_CIPHER_SUITES), version, key).slice(0, 1),
   );
   const working = offer.tlsVersions.filter((version) => !missing.some((one) => one.version === version));
+  const kept = section.own.cipherSuites ?? offer.cipherSuites.filter((suite) => canUseSuite(section, suite));
   const dropVersion = working.length > 0 ? `, or set ${path}.tlsVersions=${formatList(working)}` : "";
   return [
     {
       path: `${path}.${section.own.cipherSuites ? "cipherSuites" : "tlsVersions"}`,
       found: `${first.version}, with the suites ${offer.cipherSuites.join(", ")}`,
       expected: `a suite for ${first.version}${first.version === "TLSv1.2" ? ` and ${describeKey(first.key, section)}` : ""}`,
-      remedy: `set ${path}.cipherSuites=${formatList([...offer.cipherSuites, ...added])}${dropVersion}`,
+      remedy: `set ${path}.cipherSuites=${formatList([...kept, ...added])}${dropVersion}`,
     },
   ];
 }

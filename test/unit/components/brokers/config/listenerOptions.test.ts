@@ -18,6 +18,7 @@ import { flattenAppliedSettings } from "../../../../../stacks/state/appliedSetti
 import { planPodChanges } from "../../../../../stacks/state/restartPlan.ts";
 import { withApps } from "../../../../support/settings/additionalListeners.ts";
 import { uncheckedSettings } from "../../../../support/settings/changes.ts";
+import { settingsProblems } from "../../../../support/settings/load.ts";
 
 const BASE = withApps({}, { kafka: { replicas: 3 }, controllers: { mode: "dedicated" } });
 const settingsWith = (change: SettingsInput = {}) => uncheckedSettings(deepMergeSettings(BASE, change));
@@ -114,6 +115,12 @@ describe("TLS options and connection limits", () => {
     assert.match((await check({ security: { mode: "scram-tls", ...chacha } })) ?? "", /could not connect/);
     for (const mode of ["scram-tls", "scram", "plaintext"] as const)
       assert.equal(await check({ security: { mode } }), undefined);
+  });
+
+  it("get a remedy without the inherited suites that the listener cannot use", () => {
+    const security = { tlsVersions: ["TLSv1.3" as const], cipherSuites: [NEW_SUITE] };
+    const [problem] = settingsProblems(withApps({ tlsVersions: ["TLSv1.2"] }, { security }));
+    assert.match(problem?.remedy ?? "", /cipherSuites="\[TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384\]"/);
   });
 
   it("count as a change that affects clients only if they become stricter", () => {
