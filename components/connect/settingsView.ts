@@ -17,7 +17,7 @@ export interface ConnectSettingsView extends BaseSettings {
   readonly schemaRegistry: {
     readonly enabled: boolean;
     readonly applicationsRegister: boolean;
-    readonly schemas: Readonly<Record<string, unknown>>;
+    readonly schemas: Readonly<Record<string, string>>;
   };
   readonly ksqldb: { readonly enabled: boolean };
   readonly ui: { readonly enabled: boolean };

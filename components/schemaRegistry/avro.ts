@@ -21,8 +21,8 @@ const loadAvro = (): AvroLibrary => (library ??= createRequire(import.meta.url)(
 
 export interface AvroSchema {
   readonly type: avsc.Type;
-  /** The types that a referring schema can use, by full name. */
-  readonly namedTypes: ReadonlyMap<string, avsc.Type>;
+  /** The named types of the schema itself, and then of each schema that it refers to directly or indirectly. */
+  readonly definitions: readonly ReadonlyMap<string, avsc.Type>[];
 }
 
 /**
@@ -30,10 +30,16 @@ export interface AvroSchema {
  * @throws InvalidSchemaError
  */
 export function parseAvroSchema(text: string, references: ReadonlyMap<string, AvroSchema> = new Map()): AvroSchema {
-  const registry = Object.fromEntries([...references.values()].flatMap(({ namedTypes }) => [...namedTypes]));
+  const inherited = [...new Set([...references.values()].flatMap(({ definitions }) => definitions))];
+  const own: Record<string, avsc.Type> = {};
+  // The inherited types are looked up rather than copied, because many schemas can refer to one large schema.
+  const registry = new Proxy(own, {
+    get: (_, name: string) => own[name] ?? inherited.find((types) => types.has(name))?.get(name),
+  });
   try {
     const type = loadAvro().Type.forSchema(JSON.parse(text) as avsc.Schema, { registry });
-    return { type, namedTypes: new Map(Object.entries(registry).filter(([, { name }]) => name !== undefined)) };
+    const namedTypes = new Map(Object.entries(own).filter(([, { name }]) => name !== undefined));
+    return { type, definitions: [namedTypes, ...inherited] };
   } catch (error) {
     const why = getErrorMessage(error);
     // A name without a dot or a capital letter is more likely a misspelt primitive type, such as `string`.

@@ -84,7 +84,7 @@ export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySetting
     severity: ALWAYS_ERROR,
     overridable: false,
     summary:
-      "With Apicurio Registry, a Protobuf schema must not use editions, and a JSON Schema must contain `$schema` or `properties`.",
+      "With Apicurio Registry, a Protobuf schema must not reserve more than 100,000 field numbers, and a JSON Schema must contain `$schema` or `properties`.",
     check: ({ schemaRegistry: { enabled, schemas, distribution } }) =>
       enabled && distribution === "apicurio"
         ? findSchemasThatApicurioRejects(parseDeclaredSchemas(schemas)).map(([subject, problem]) => ({

@@ -9,7 +9,6 @@ import { SCHEMA_REGISTRY_KINDS } from "../shared/services.ts";
 import { defineSettingsSection, type SectionSettings, schemaWithEnabledFlag } from "../shared/settings/section.ts";
 import { countSchema, imageSchema, resourcesSchema } from "../shared/settings/values.ts";
 import { COMPATIBILITY_LEVELS } from "./distributions.ts";
-import type { DeclaredSchemas } from "./schemas/declaration.ts";
 import { schemaInputSchema } from "./schemas/input.ts";
 
 export const schemaRegistrySettings = defineSettingsSection({
@@ -63,10 +62,7 @@ export const schemaRegistrySettings = defineSettingsSection({
   resolve: (settings, stack) => ({ ...settings, replicas: settings.replicas ?? (countBrokers(stack) === 1 ? 1 : 2) }),
 });
 
-/** The schemas differ from the parsed section, because their files have been read. */
-export type SchemaRegistrySettings = Omit<SectionSettings<typeof schemaRegistrySettings>, "schemas"> & {
-  readonly schemas: DeclaredSchemas;
-};
+export type SchemaRegistrySettings = SectionSettings<typeof schemaRegistrySettings>;
 
 export interface SchemaRegistrySettingsView extends BaseSettings {
   readonly backup: BackupSettings;

@@ -6,7 +6,7 @@
 import { basename } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { DEFAULT_SETTINGS } from "../../components/defaults.ts";
-import { isSchemaPath } from "../../components/schemaRegistry/schemas/declaration.ts";
+import { isSchemaPath, parseSchemaMapping } from "../../components/schemaRegistry/schemas/declaration.ts";
 import { formatSettingPath, getAtPath, isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
 import { SettingsError } from "../../components/shared/settings/problem.ts";
 import { readStackFileSettings } from "../../stacks/settings/files/stackFile.ts";
@@ -38,7 +38,8 @@ export function checkProposed(stack: string, workDir: string, reviewed: string):
     const changed = Object.keys({ ...before, ...after }).filter((key) => !isDeepStrictEqual(before[key], after[key]));
     const declared = getAtPath(input, ["schemaRegistry", "schemas"]);
     const files = Object.entries(isJsonObject(declared) ? declared : {}).flatMap(([subject, value]) => {
-      const source = isJsonObject(value) ? value["schema"] : value;
+      const mapping = typeof value === "string" ? parseSchemaMapping(value) : value;
+      const source = isJsonObject(mapping) ? mapping["schema"] : value;
       return typeof source === "string" && isSchemaPath(source) ? [[subject, source] as const] : [];
     });
     const problems = [

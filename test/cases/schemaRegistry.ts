@@ -52,11 +52,11 @@ const RULES: CasesByRule = {
   ],
   "schema-unsupported": [
     {
-      what: "a Protobuf edition",
-      bad: schemas({ a: `edition = "2023"; ${MESSAGE}` }),
+      what: "a reserved range without an end",
+      bad: schemas({ a: `${PROTO3} message Open { reserved 2 to max; }` }),
       good: schemas({ a: PROTO3 }),
       at: "schemaRegistry.schemas.a",
-      says: "it uses edition 2023",
+      says: "Open reserves",
     },
   ],
   "schema-cannot-evolve": [

@@ -6,16 +6,22 @@
  * computes the descriptor. As a comment, it stays with its version in every backup, and Apicurio ignores it in lookups.
  */
 
+import { createHash } from "node:crypto";
 import { isBinaryProtobufSchema } from "../../backup/job/schemas/protobufText.ts";
 
 const PREFIX = "\n// kafka-platform descriptor: ";
 
+/** Ties a comment to its text, because the comment is still there if someone edits a copy of a registered schema. */
+const digestOf = (text: string): string => createHash("sha256").update(text.trimEnd()).digest("hex").slice(0, 16);
+
 export const withDescriptorComment = (text: string, descriptor: string): string =>
-  `${text.trimEnd()}\n${PREFIX}${descriptor}\n`;
+  `${text.trimEnd()}\n${PREFIX}${digestOf(text)} ${descriptor}\n`;
 
 /** Returns the descriptor of a registered schema in base64, or undefined if an application has registered only its text. */
 export function findProtobufDescriptor(registered: string): string | undefined {
+  if (isBinaryProtobufSchema(registered)) return registered;
   const start = registered.lastIndexOf(PREFIX);
-  const descriptor = start < 0 ? registered : registered.slice(start + PREFIX.length).trimEnd();
-  return isBinaryProtobufSchema(descriptor) ? descriptor : undefined;
+  if (start < 0) return undefined;
+  const [, digest, descriptor] = /^(\w+) (\S+)\s*$/.exec(registered.slice(start + PREFIX.length)) ?? [];
+  return digest === digestOf(registered.slice(0, start)) ? descriptor : undefined;
 }

@@ -4,7 +4,6 @@ import { defineJsonCommand } from "../../shared/runtime/agentCommand.ts";
 import { AGENT_EXIT_CODES } from "../../shared/runtime/exit.ts";
 import { readTextFile } from "../../shared/runtime/input.ts";
 import type { SchemaRegistryKind } from "../../shared/services.ts";
-import type { DeclaredSchemas } from "../schemas/declaration.ts";
 import type { ReconcileSchemasOptions } from "./schemas.ts";
 
 export interface SchemasCommandInput extends Pick<ReconcileSchemasOptions, "check" | "alone"> {
@@ -25,10 +24,11 @@ export const reconcileSchemasCommand = defineJsonCommand<SchemasCommandInput>({
   description: "Register the declared schemas that are missing from the registry, and list undeclared ones",
   async run({ schemas, url, kind, key: keyFile, check, alone }, { env, deadline, connected, out }) {
     const { reconcileSchemas } = await import("./schemas.ts");
+    const { parseSchemasFile } = await import("../schemas/declaration.ts");
     const { SchemaRegistryClient } = await import("./api.ts");
     const { readBucketFromEnv, openBackupStore } = await import("../../backup/job/variables.ts");
     const key = keyFile === undefined ? undefined : readKeyFile(keyFile);
-    const options = { check, alone, deadline, declared: JSON.parse(readTextFile(schemas)) as DeclaredSchemas };
+    const options = { check, alone, deadline, declared: parseSchemasFile(readTextFile(schemas)) };
     const api = new SchemaRegistryClient(url, key, kind);
     const bucket = readBucketFromEnv(env);
     if (bucket === undefined || check) return reconcileSchemas(api, options, out);

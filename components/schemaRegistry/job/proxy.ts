@@ -100,11 +100,25 @@ export function createRegistryProxy({ upstream, prefix, key }: RegistryProxyOpti
 
   /** Answers with the descriptor that is stored with a Protobuf schema, because Apicurio cannot serialize schemas. */
   const sendDescriptor = async (incoming: IncomingMessage, outgoing: ServerResponse, path: string): Promise<void> => {
-    const url = new URL(upstreamPath(path), upstream);
-    url.searchParams.delete("format");
-    const response = await fetch(url);
-    const text = await response.text();
-    const found = response.ok ? (JSON.parse(text) as { schema: string; schemaType?: string }) : undefined;
+    const [resource, query] = [path.slice(0, path.indexOf("?")), new URLSearchParams(path.slice(path.indexOf("?")))];
+    query.delete("format");
+    // The other headers are kept, because they can select the group that contains the subject.
+    const headers = omitHeaders(
+      incoming.headers,
+      "authorization",
+      "accept-encoding",
+      "content-length",
+      "transfer-encoding",
+    );
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      openUpstream(incoming, `${resource}?${query.toString()}`, headers)
+        .on("response", resolve)
+        .on("error", reject)
+        .end();
+    });
+    const text = (await buffer(response)).toString("utf8");
+    const found =
+      response.statusCode === 200 ? (JSON.parse(text) as { schema: string; schemaType?: string }) : undefined;
     const descriptor = found?.schemaType === "PROTOBUF" ? findProtobufDescriptor(found.schema) : undefined;
     if (descriptor === undefined) forward(incoming, outgoing, path);
     else

@@ -127,12 +127,19 @@ async function compareWithRegistry(
   }
   const others = [...known].filter((subject) => !declarations.has(subject)).sort();
   if (alone) drift.push(...others.map((subject) => `${subject}: not declared, left alone`));
-  return { missing: uncheckedFirst([...missing.values()], unchecked), drift, refusals, versions };
+  // A late refusal must leave as little as possible. A new subject is not checked either, but is less likely to be refused.
+  const newSubjects = sorted.filter((subject) => !known.has(subject));
+  return {
+    missing: moveToFront(moveToFront([...missing.values()], newSubjects), unchecked),
+    drift,
+    refusals,
+    versions,
+  };
 }
 
-/** Moves the unchecked schemas and their references to the front, so that a late refusal leaves as little as possible. */
-function uncheckedFirst(missing: readonly MissingSchema[], unchecked: ReadonlySet<string>): MissingSchema[] {
-  const first = new Set(unchecked);
+/** Moves some subjects to the front, together with the subjects that they refer to. */
+function moveToFront(missing: readonly MissingSchema[], subjects: Iterable<string>): MissingSchema[] {
+  const first = new Set(subjects);
   for (const { subject, waitsFor } of missing.toReversed())
     if (first.has(subject)) for (const other of waitsFor) first.add(other);
   return missing.toSorted((a, b) => Number(first.has(b.subject)) - Number(first.has(a.subject)));

@@ -6,16 +6,21 @@ import type { ParsedSchemas } from "./parsedSchemas.ts";
 
 type SubjectProblem = readonly [subject: string, problem: Required<Omit<SchemaProblem, "unresolved">>];
 
-/** Apicurio ignores the format of a request, and detects it from the text. */
+/**
+ * To compare two versions, Apicurio lists every number that a message reserves. With `reserved 10 to max`, it runs out of
+ * memory and exits.
+ */
+const MAX_RESERVED_NUMBERS = 100_000;
+
 export const findSchemasThatApicurioRejects = ({ protobuf, json }: ParsedSchemas): SubjectProblem[] => [
-  ...[...protobuf]
-    .filter(([, { syntax }]) => !syntax.startsWith("proto"))
-    .map(
-      ([subject, { syntax }]): SubjectProblem => [
-        subject,
-        { at: undefined, why: `it uses edition ${syntax}`, remedy: 'rewrite it with syntax = "proto3"' },
-      ],
-    ),
+  ...[...protobuf].flatMap(([subject, { reservedCounts }]): SubjectProblem[] => {
+    const counts = [...reservedCounts];
+    if (counts.reduce((sum, [, count]) => sum + count, 0) <= MAX_RESERVED_NUMBERS) return [];
+    const [message, count] = counts.reduce((a, b) => (b[1] > a[1] ? b : a));
+    const why = `${message} reserves ${count} field numbers, and Apicurio can run out of memory if a schema reserves more than ${MAX_RESERVED_NUMBERS} in total`;
+    return [[subject, { at: undefined, why, remedy: `in ${message}, reserve only the numbers of removed fields` }]];
+  }),
+  // Apicurio ignores the format of a request, and detects it from the text.
   ...[...json]
     .filter(([, { document }]) => !("$schema" in document || "properties" in document))
     .map(
@@ -33,12 +38,25 @@ export const findSchemasThatApicurioCannotCompare = ({ json }: ParsedSchemas): S
     return problem === undefined ? [] : [[subject, problem] as const];
   });
 
-function findComparisonObstacle({ draft, external }: JsonSchemaFile): SubjectProblem[1] | undefined {
+function findComparisonObstacle({
+  document,
+  draft,
+  external,
+  hasInternalReferences,
+}: JsonSchemaFile): SubjectProblem[1] | undefined {
   if (draft.startsWith("draft/"))
     return {
       at: "/$schema",
       why: `it uses ${draft.replace("/", " ")}`,
       remedy: `write it in draft 7, with "$schema": "${DRAFT_7_ADDRESS}"`,
+    };
+  const idKeyword = draft === "draft-04" ? "id" : "$id";
+  const id = document[idKeyword];
+  if (hasInternalReferences && typeof id === "string" && id.startsWith("urn:"))
+    return {
+      at: `/${idKeyword}`,
+      why: "it is identified by a URN, and has a $ref to one of its own parts",
+      remedy: `remove ${idKeyword}, or set it to an https address`,
     };
   // Apicurio only provides the schemas that the text itself refers to.
   const used = new Set(external.map(({ name }) => name));

@@ -17,7 +17,6 @@ export interface DeclaredReference {
   readonly subject: string;
 }
 
-/** Every key is always present, because a key that is missing from the stored settings would not count as a change. */
 export interface SchemaDeclaration {
   readonly format: SchemaFormat;
   /** The text of the schema. If its file could not be read, this is the path. */
@@ -27,16 +26,46 @@ export interface SchemaDeclaration {
   readonly file: string | null;
 }
 
-/** An Avro schema without references is just its text, which is also how earlier releases stored it. */
-export type DeclaredSchema = string | SchemaDeclaration;
+/**
+ * The text of an Avro schema without references, or the JSON text of a {@link SchemaDeclaration}. It is always a string,
+ * because released programs read the schemas in the settings as strings.
+ */
+export type DeclaredSchema = string;
 /** The declared schemas, keyed by subject. */
 export type DeclaredSchemas = Readonly<Record<string, DeclaredSchema>>;
 
-export const toSchemaDeclaration = (schema: DeclaredSchema): SchemaDeclaration =>
-  typeof schema === "string" ? { format: "avro", schema, references: [], file: null } : schema;
+/** Returns the mapping that a text contains if its first key is `schema`. It has no `type`, so it cannot be valid Avro. */
+export function parseSchemaMapping(text: string): Record<string, unknown> | undefined {
+  if (!text.startsWith('{"schema":')) return undefined;
+  try {
+    const mapping = JSON.parse(text) as Record<string, unknown>;
+    return "type" in mapping || "$schema" in mapping ? undefined : mapping;
+  } catch {
+    return undefined;
+  }
+}
+
+export const toDeclaredSchema = ({ schema, format, references, file }: SchemaDeclaration): DeclaredSchema =>
+  JSON.stringify({ schema, format, references, file });
+
+export const toSchemaDeclaration = (schema: DeclaredSchema): SchemaDeclaration => ({
+  schema,
+  format: "avro",
+  references: [],
+  file: null,
+  ...parseSchemaMapping(schema),
+});
 
 export const toSchemaDeclarations = (schemas: DeclaredSchemas): ReadonlyMap<string, SchemaDeclaration> =>
   new Map(Object.entries(schemas).map(([subject, schema]) => [subject, toSchemaDeclaration(schema)]));
+
+/** Parses the Job's input. That file contains the declarations as objects, because text in text would need more space. */
+export function parseSchemasFile(text: string): DeclaredSchemas {
+  const entries = Object.entries(JSON.parse(text) as Record<string, string | SchemaDeclaration>);
+  return Object.fromEntries(
+    entries.map(([subject, schema]) => [subject, typeof schema === "string" ? schema : toDeclaredSchema(schema)]),
+  );
+}
 
 /** Returns the subjects in an order in which they can be registered. */
 export const sortSubjectsByReferences = (schemas: ReadonlyMap<string, SchemaDeclaration>): DependencyOrder<string> =>

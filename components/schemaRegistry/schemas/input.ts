@@ -2,7 +2,7 @@
 
 import * as z from "zod";
 import { isJsonObject } from "../../shared/settings/path.ts";
-import { SCHEMA_FORMATS } from "./declaration.ts";
+import { parseSchemaMapping, SCHEMA_FORMATS } from "./declaration.ts";
 
 const EXPECTED = { error: "expected a schema, or the path of its file" };
 const textSchema = z.string().min(1);
@@ -34,19 +34,24 @@ const longFormSchema = z.strictObject({
 type LongForm = z.output<typeof longFormSchema>;
 
 /** A schema as the stack file declares it, before its file is read. */
-export type SchemaInput = string | (Omit<LongForm, "schema"> & { readonly schema: string });
+type SchemaInput = Omit<LongForm, "schema"> & { readonly schema: string };
+
+/** Decodes a result of {@link schemaInputSchema}. */
+export const toSchemaInput = (parsed: string): SchemaInput => ({ schema: parsed, ...parseSchemaMapping(parsed) });
 
 /** Tells the long form from an inline schema. Every Avro schema has a `type`, and `$schema` marks a JSON Schema. */
-export const isLongSchemaForm = (value: unknown): value is Record<string, unknown> =>
+const isLongSchemaForm = (value: unknown): value is Record<string, unknown> =>
   isJsonObject(value) && (!("type" in value || "$schema" in value) || "schema" in value) && !("fields" in value);
 
+/** The long form becomes JSON text, because released programs read the parsed schemas as strings. */
 export const schemaInputSchema = z
   .union([textSchema, longFormSchema, inlineSchema], EXPECTED)
-  .transform((value, context): SchemaInput => {
-    if (!isLongSchemaForm(value)) return toText(value);
+  .transform((input, context): string => {
+    const value = typeof input === "string" ? parseSchemaMapping(input) : input;
+    if (!isLongSchemaForm(value)) return toText(input);
     // The union accepts a faulty long form as an inline schema, so its mistakes are reported here.
     const { data, error } = longFormSchema.safeParse(value);
-    if (data) return { ...data, schema: toText(data.schema) };
+    if (data) return JSON.stringify({ schema: toText(data.schema), format: data.format, references: data.references });
     for (const issue of error.issues) {
       if (issue.code !== "unrecognized_keys") {
         context.addIssue({ ...issue });

@@ -45,6 +45,7 @@ export interface JsonSchemaFile {
   /** The names that a fragment such as `#street` can refer to. */
   readonly anchors: ReadonlySet<string>;
   readonly external: readonly ExternalJsonReference[];
+  readonly hasInternalReferences: boolean;
 }
 
 /**
@@ -142,6 +143,16 @@ function hasFragment({ document, anchors }: Pick<JsonSchemaFile, "document" | "a
   return true;
 }
 
+/** Other mistakes are ignored, because the registries use Java's regular expressions, which allow more than JavaScript's. */
+function assertBalancedPattern(pattern: string, at: string): void {
+  try {
+    RegExp(pattern);
+  } catch (error) {
+    if (/: Unterminated (?:group|character class)$/.test(getErrorMessage(error)))
+      throw new InvalidSchemaError({ at, why: "the pattern has an unclosed bracket", remedy: "close or escape it" });
+  }
+}
+
 /**
  * @param references the schemas that a `$ref` may lead to, by the name of their reference
  * @throws InvalidSchemaError
@@ -168,7 +179,8 @@ export function parseJsonSchema(text: string, references: ReadonlyMap<string, Js
 
   const external: ExternalJsonReference[] = [];
   for (const { schema, pointer, base } of all) {
-    const { $ref: address } = schema;
+    const { $ref: address, pattern } = schema;
+    if (typeof pattern === "string") assertBalancedPattern(pattern, `${pointer}/pattern`);
     if (typeof address !== "string") continue;
     const at = `${pointer}/$ref`;
     const { document: targetAddress, fragment } = resolveAddress(address, base);
@@ -186,5 +198,6 @@ export function parseJsonSchema(text: string, references: ReadonlyMap<string, Js
       });
     if (name !== undefined && referenced) external.push({ at, name, hasFragment: fragment !== "", target: referenced });
   }
-  return { document, draft, anchors, external };
+  const hasInternalReferences = all.some(({ schema: { $ref } }) => typeof $ref === "string" && $ref.startsWith("#"));
+  return { document, draft, anchors, external, hasInternalReferences };
 }

@@ -37,6 +37,9 @@ export interface ParsedSchemas {
 
 type Declarations = ReadonlyMap<string, SchemaDeclaration>;
 
+/** A schema can use the types of all schemas that it reaches, so longer chains would take quadratic time. */
+const MAX_REACHABLE_SCHEMAS = 500;
+
 export const parseDeclaredSchemas = memoizeByValue((schemas: DeclaredSchemas): ParsedSchemas => {
   const declarations = toSchemaDeclarations(schemas);
   const { sorted, blocked } = sortSubjectsByReferences(declarations);
@@ -46,10 +49,21 @@ export const parseDeclaredSchemas = memoizeByValue((schemas: DeclaredSchemas): P
     json: new Map<string, JsonSchemaFile>(),
   };
   const problems = new Map<string, SchemaProblem>();
+  const reachable = new Map<string, ReadonlySet<string>>();
   for (const subject of sorted) {
     const declaration = declarations.get(subject);
     if (declaration === undefined) continue;
     const { format, schema, references } = declaration;
+    if (references.some(({ subject: other }) => declarations.has(other) && !reachable.has(other))) continue;
+    const reached = new Set(references.flatMap(({ subject: other }) => [other, ...(reachable.get(other) ?? [])]));
+    if (reached.size > MAX_REACHABLE_SCHEMAS) {
+      problems.set(subject, {
+        why: `it refers to more than ${MAX_REACHABLE_SCHEMAS} schemas, directly or through other schemas`,
+        remedy: "combine some of these schemas into one",
+      });
+      continue;
+    }
+    reachable.set(subject, reached);
     const parseInto = <File>(files: Map<string, File>, parse: (text: string, used: Map<string, File>) => File) => {
       const used = references.flatMap(({ name, subject: other }) => {
         const file = files.get(other);
@@ -74,7 +88,7 @@ export const parseDeclaredSchemas = memoizeByValue((schemas: DeclaredSchemas): P
   const referenceProblems = [
     ...findWrongTargets(declarations, parsed.avro),
     ...findCycles(declarations, blocked),
-    ...findAmbiguousNames(declarations, sorted),
+    ...findAmbiguousNames(declarations, [...reachable.keys()]),
   ];
   return { ...parsed, problems, referenceProblems };
 });
@@ -115,8 +129,8 @@ function findWrongTargets(declarations: Declarations, avro: ParsedSchemas["avro"
         return [{ subject, index, found, expected: `a subject whose format is also ${title}`, remedy }];
       }
       const avroTarget = avro.get(other);
-      if (avroTarget === undefined || avroTarget.namedTypes.has(name)) return [];
-      const [typeName = avroTarget.type.name] = avroTarget.namedTypes.keys();
+      if (avroTarget === undefined || avroTarget.definitions.some((types) => types.has(name))) return [];
+      const [typeName = avroTarget.type.name] = avroTarget.definitions[0]?.keys() ?? [];
       const remedy = typeName === undefined ? "remove the reference" : `set the reference's name to ${typeName}`;
       return [{ subject, index, found: `the name ${name}`, expected: `the full name of a type in ${other}`, remedy }];
     }),

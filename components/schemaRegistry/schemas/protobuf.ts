@@ -4,6 +4,8 @@ import { createRequire } from "node:module";
 import type * as protobufjs from "protobufjs";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { InvalidSchemaError, lineAt } from "./declaration.ts";
+import { countReservedNumbers, findEnumMistake, findFieldMistake } from "./protobufChecks.ts";
+import { blankComments, simplifyProtobuf } from "./protobufSource.ts";
 
 const require = createRequire(import.meta.url);
 /** Loads the library lazily, because most stacks have no Protobuf schema. */
@@ -23,7 +25,7 @@ export interface ProtobufSymbol {
 type Symbols = ReadonlyMap<string, ProtobufSymbol>;
 
 export interface ProtobufFile {
-  /** `proto2`, `proto3` or an edition such as `2023`. */
+  /** `proto2` or `proto3`. */
   readonly syntax: string;
   readonly package: string | undefined;
   readonly imports: readonly { readonly path: string; readonly isPublic: boolean }[];
@@ -33,6 +35,8 @@ export interface ProtobufFile {
   readonly fieldTypes: ReadonlyMap<protobufjs.Field, ProtobufSymbol>;
   /** The types that a file can use if it imports this file. */
   readonly exported: Symbols;
+  /** How many field numbers each message reserves, by the message's full name. */
+  readonly reservedCounts: ReadonlyMap<string, number>;
 }
 
 /** The files outside `google/protobuf` that the registries and their clients include, with their types. */
@@ -58,12 +62,10 @@ const COMMON_TYPES: Readonly<Record<string, readonly string[]>> = {
 };
 const COMMON_ENUMS = new Set(["CalendarPeriod", "DayOfWeek", "Month"]);
 
-const MAX_FIELD_NUMBER = 2 ** 29 - 1;
-const isValidFieldNumber = (id: number): boolean => id >= 1 && id <= MAX_FIELD_NUMBER && (id < 19_000 || id > 19_999);
-
 function* descendants(parent: protobufjs.ReflectionObject): Generator<protobufjs.ReflectionObject> {
-  const { Namespace, Type } = loadProtobuf();
+  const { Namespace, Service, Type } = loadProtobuf();
   if (parent instanceof Type) yield* parent.fieldsArray;
+  if (parent instanceof Service) yield* parent.methodsArray;
   for (const child of parent instanceof Namespace ? parent.nestedArray : []) {
     yield child;
     yield* descendants(child);
@@ -95,12 +97,6 @@ function findSymbol(symbols: Symbols, scope: string, type: string): ProtobufSymb
   }
 }
 
-/** Replaces comments with spaces, so that a search finds only code, at its original position. */
-const blankComments = (text: string): string =>
-  text.replaceAll(/"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|\/\/.*|\/\*[\s\S]*?\*\//g, (token) =>
-    token.startsWith("/") ? token.replaceAll(/./g, " ") : token,
-  );
-
 function parseText(text: string): protobufjs.IParserResult {
   try {
     return loadProtobuf().parse(text, { keepCase: true });
@@ -123,8 +119,7 @@ function parseText(text: string): protobufjs.IParserResult {
  * @throws InvalidSchemaError
  */
 export function parseProtobufSchema(text: string, references: ReadonlyMap<string, ProtobufFile>): ProtobufFile {
-  const { Enum, Field, Namespace, types } = loadProtobuf();
-  const { root, package: packageName, imports: paths = [], weakImports = [] } = parseText(text);
+  const { Enum, Field, Method, Namespace, Type, types } = loadProtobuf();
   const code = blankComments(text);
   // The library keeps no positions, so the text is searched for the name.
   const lineOf = (...words: readonly string[]): string | undefined => {
@@ -132,20 +127,29 @@ export function parseProtobufSchema(text: string, references: ReadonlyMap<string
     const offset = code.search(new RegExp(`(?<!\\w)${escaped}(?!\\w)`));
     return offset < 0 ? undefined : `line ${lineAt(text, offset)}`;
   };
-  const syntax = /\b(?:syntax|edition)\s*=\s*["'](\w+)["']/.exec(code)?.[1] ?? "proto2";
-  if (!/^(?:proto[23]|\d{4})$/.test(syntax))
+  const [, keyword, syntax = "proto2"] = /^\s*(syntax|edition)\s*=\s*["'](\w+)["']/.exec(code) ?? [];
+  if (!/^proto[23]$/.test(syntax))
     throw new InvalidSchemaError({
       at: lineOf(syntax),
-      why: `unknown syntax ${syntax}`,
-      remedy: "use proto3 or proto2",
+      why: `it uses the ${keyword} ${syntax}, which neither registry supports`,
+      remedy: 'write it with syntax = "proto3" or syntax = "proto2"',
     });
+  const { root, package: packageName, imports: paths = [], weakImports = [] } = parseText(simplifyProtobuf(code));
   const publicPaths = new Set([...code.matchAll(/\bimport\s+public\s*["']([^"']*)/g)].map(([, path]) => path));
   const imports = [...paths, ...weakImports].map((path) => ({ path, isPublic: publicPaths.has(path) }));
 
   const own = definedSymbols(root);
   const visible = new Map(own.map((symbol) => [symbol.name, symbol]));
   const exported = new Map(visible);
+  const imported = new Set<string>();
   for (const { path, isPublic } of imports) {
+    if (imported.has(path))
+      throw new InvalidSchemaError({
+        at: lineOf(path),
+        why: `"${path}" is imported twice`,
+        remedy: "remove one import",
+      });
+    imported.add(path);
     const symbols = references.get(path)?.exported.values() ?? builtInSymbols(path);
     if (symbols === undefined)
       throw new InvalidSchemaError({
@@ -166,35 +170,37 @@ export function parseProtobufSchema(text: string, references: ReadonlyMap<string
     }
   }
 
+  const resolveType = (user: protobufjs.Field | protobufjs.Method, type: string): ProtobufSymbol => {
+    const symbol = findSymbol(visible, user.parent?.fullName ?? "", type);
+    if (symbol !== undefined) return symbol;
+    const [kind, start] = user instanceof Field ? ["field", type] : ["method", "rpc"];
+    throw new InvalidSchemaError({
+      at: lineOf(start, user.name),
+      why: `the type ${type} of the ${kind} ${user.name} is not defined in the schema or in its imports`,
+      remedy: "correct the type's name, or import the file that defines it",
+    });
+  };
   const fieldTypes = new Map<protobufjs.Field, ProtobufSymbol>();
+  const reservedCounts = new Map<string, number>();
+  const enumValues = new Set<string>();
   for (const item of descendants(root)) {
-    if (item instanceof Enum && syntax === "proto3" && Object.values(item.values)[0] !== 0)
-      throw new InvalidSchemaError({
-        at: lineOf("enum", item.name),
-        why: `the first value of the enum ${item.name} is not 0, which proto3 requires`,
-        remedy: `start the enum with ${item.name.toUpperCase()}_UNSPECIFIED = 0;`,
-      });
-    if (!(item instanceof Field)) continue;
-    if (!isValidFieldNumber(item.id))
-      throw new InvalidSchemaError({
-        at: lineOf(item.type, item.name),
-        why: `the field ${item.name} has the number ${item.id}`,
-        remedy: `use a number from 1 to ${MAX_FIELD_NUMBER}, but not from 19000 to 19999`,
-      });
-    if (Object.hasOwn(types.basic, item.type)) continue;
-    const symbol = findSymbol(visible, item.parent?.fullName ?? "", item.type);
-    if (symbol === undefined)
-      throw new InvalidSchemaError({
-        at: lineOf(item.type, item.name),
-        why: `the type ${item.type} of the field ${item.name} is not defined in the schema or in its imports`,
-        remedy: "correct the type's name, or import the file that defines it",
-      });
-    fieldTypes.set(item, symbol);
+    if (item instanceof Enum) {
+      const mistake = findEnumMistake(item, syntax, enumValues);
+      if (mistake) throw new InvalidSchemaError({ at: lineOf("enum", item.name), ...mistake });
+    } else if (item instanceof Field) {
+      const mistake = findFieldMistake(item, syntax);
+      if (mistake) throw new InvalidSchemaError({ at: lineOf(item.type, item.name), ...mistake });
+      if (!Object.hasOwn(types.basic, item.type)) fieldTypes.set(item, resolveType(item, item.type));
+    } else if (item instanceof Method) {
+      for (const type of [item.requestType, item.responseType]) resolveType(item, type);
+    } else if (item instanceof Type) {
+      reservedCounts.set(item.fullName.slice(1), countReservedNumbers(item));
+    }
   }
 
   const scope = packageName === undefined ? root : root.lookup(`.${packageName}`);
   const definitions = scope instanceof Namespace ? scope.nestedArray : [];
   if (definitions.length === 0 && imports.length === 0)
     throw new InvalidSchemaError({ why: "the schema defines nothing", remedy: "define a message" });
-  return { syntax, package: packageName, imports, definitions, fieldTypes, exported };
+  return { syntax, package: packageName, imports, definitions, fieldTypes, exported, reservedCounts };
 }

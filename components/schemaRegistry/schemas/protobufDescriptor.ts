@@ -48,15 +48,16 @@ function describeDefinitions(
 const isProto3Optional = (field: protobufjs.Field | undefined): boolean => field?.options?.["proto3_optional"] === true;
 const scalarType = (name: string): string => `TYPE_${name.toUpperCase()}`;
 const mapEntryName = ({ name }: protobufjs.Field): string =>
-  `${name.replaceAll(/(?:^|_+)(.?)/g, (_, letter: string) => letter.toUpperCase())}Entry`;
+  `${name.replaceAll(/(?:^_*|_+)(.?)/g, (_, letter: string) => letter.toUpperCase())}Entry`;
 
 function describeMessage(message: protobufjs.Type, file: ProtobufFile): object {
   const { MapField } = loadProtobuf();
   const { messages, enums } = describeDefinitions(message.nestedArray, file);
   // Each optional field of proto3 has its own oneof, and these must follow the declared ones.
-  const oneofs = message.oneofsArray.toSorted(
-    (a, b) => Number(isProto3Optional(a.fieldsArray[0])) - Number(isProto3Optional(b.fieldsArray[0])),
-  );
+  // The library also creates a oneof for an optional extension.
+  const oneofs = message.oneofsArray
+    .filter(({ fieldsArray }) => fieldsArray[0]?.extend === undefined)
+    .toSorted((a, b) => Number(isProto3Optional(a.fieldsArray[0])) - Number(isProto3Optional(b.fieldsArray[0])));
   const oneofIndexes = new Map(oneofs.map((oneof, index) => [oneof, index]));
   const valueType = (field: protobufjs.Field): object => {
     const symbol = file.fieldTypes.get(field);

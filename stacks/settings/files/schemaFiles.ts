@@ -6,28 +6,27 @@ import {
   type DeclaredSchemas,
   formatOfSchemaFile,
   isSchemaPath,
+  parseSchemaMapping,
   type SchemaFormat,
+  toDeclaredSchema,
 } from "../../../components/schemaRegistry/schemas/declaration.ts";
-import type { SchemaInput } from "../../../components/schemaRegistry/schemas/input.ts";
+import { toSchemaInput } from "../../../components/schemaRegistry/schemas/input.ts";
+import { isJsonObject } from "../../../components/shared/settings/path.ts";
 import { SettingsError } from "../../../components/shared/settings/problem.ts";
 import { PROJECT_ROOT } from "../../projectFolder.ts";
 import type { TextProblem } from "./limits.ts";
 import { findFileProblem } from "./textFile.ts";
 
 /** Reads the files of the declared schemas, and fills in their formats and the subjects of their references. */
-export const loadSchemas = (schemas: Readonly<Record<string, SchemaInput>>): DeclaredSchemas =>
+export const loadSchemas = (schemas: Readonly<Record<string, string>>): DeclaredSchemas =>
   Object.fromEntries(Object.entries(schemas).map(([subject, input]) => [subject, loadSchema(input)]));
 
 /**
  * The path of a file that cannot be read takes the place of its text, so that a rule can report it.
  * @throws SettingsError if the file is too large, a pipe or a device
  */
-export function loadSchema(input: SchemaInput): DeclaredSchema {
-  const {
-    schema: source,
-    format: declaredFormat,
-    references = [],
-  } = typeof input === "string" ? { schema: input } : input;
+export function loadSchema(parsed: string): DeclaredSchema {
+  const { schema: source, format: declaredFormat, references = [] } = toSchemaInput(parsed);
   const file = isSchemaPath(source) ? source : null;
   const text = (file === null ? source : readSchemaFile(file)).replace(/^\uFEFF/, "");
   const formatOfFile = file === null ? undefined : formatOfSchemaFile(file);
@@ -35,15 +34,18 @@ export function loadSchema(input: SchemaInput): DeclaredSchema {
   const schema = normalizeText(text, format);
   // A file with the wrong extension or without JSON keeps its path, which the rule's message shows.
   const isFaultyFile = file !== null && (formatOfFile === "protobuf" || (text !== file && !isJson(text)));
-  if (format === "avro" && references.length === 0 && !isFaultyFile) return schema;
-  return { format, schema, references: references.map(({ name, subject = name }) => ({ name, subject })), file };
+  if (format === "avro" && references.length === 0 && !isFaultyFile && !parseSchemaMapping(schema)) return schema;
+  const resolvedReferences = references.map(({ name, subject = name }) => ({ name, subject }));
+  return toDeclaredSchema({ format, schema, references: resolvedReferences, file });
 }
 
 function detectFormat(text: string): SchemaFormat {
   if (!/^\s*[{["]/.test(text))
     return /\b(?:syntax|edition)\s*=|\b(?:message|enum)\s+\w+\s*\{/.test(text) ? "protobuf" : "avro";
   // Avro allows any extra key, so its complex types are Avro whatever their `$schema` is.
-  const isAvro = /"type"\s*:\s*"(?:record|enum|fixed)"/.test(text);
+  const value: unknown = isJson(text) ? JSON.parse(text) : { $schema: null };
+  const isAvro =
+    !isJsonObject(value) || !("$schema" in value) || ["record", "enum", "fixed"].some((type) => type === value["type"]);
   return !isAvro && /"\$schema"\s*:\s*"https?:[\\/]+json-schema\.org/.test(text) ? "json" : "avro";
 }
 

@@ -22,12 +22,13 @@ function incompatibleSchemas(previous: AppliedSettings, next: Settings): RuleFin
   if (!hasRegistry(previous) || !hasRegistry(next)) return [];
   const { schemas, compatibility } = next.schemaRegistry;
   const applied = previous.schemaRegistry.schemas;
-  return Object.entries(schemas).flatMap(([subject, declared]): RuleFinding[] => {
-    // A schema with references is never equal here, because it also changes with the schemas that it refers to.
-    if (!Object.hasOwn(applied, subject) || applied[subject] === declared) return [];
+  return [...toSchemaDeclarations(schemas)].flatMap(([subject, { references }]): RuleFinding[] => {
+    // A schema also changes with the schemas that it refers to.
+    const isUnchanged = applied[subject] === schemas[subject] && references.length === 0;
+    if (!Object.hasOwn(applied, subject) || isUnchanged) return [];
     const [before, after] = [applied, schemas].map((all) => parseDeclaredSchemas(all).avro.get(subject));
     // An invalid schema cannot be compared. The registries differ on the other formats, so the Job asks them.
-    if (before === undefined || after === undefined) return [];
+    if (before === undefined || after === undefined || before === after) return [];
     return findAvroIncompatibilities(before, after, compatibility).map(({ field, why, remedy }) => ({
       message: `The new schema of ${subject} is not ${compatibility} compatible, so consumers could get records that they cannot read.`,
       path: formatSettingPath(["schemaRegistry", "schemas", subject]),

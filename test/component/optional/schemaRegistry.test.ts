@@ -132,7 +132,7 @@ describe("KafkaSchemaRegistry", () => {
       topics.map((topic) => `${topic}-value`),
     );
     assert.equal(topics.length, 9);
-    const event = JSON.parse(schemas("selfmonitor")["user.events-value"] as string) as { fields: { name: string }[] };
+    const event = JSON.parse(schemas("selfmonitor")["user.events-value"] ?? "") as { fields: { name: string }[] };
     assert.deepEqual(
       event.fields.map(({ name }) => name),
       ["event_id", "event_type", "user_id", "timestamp", "data"],

@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
+import { SettingsSchema } from "../../../../components/schema.ts";
 import { findProtobufDescriptor } from "../../../../components/schemaRegistry/job/descriptorComment.ts";
-import type { SchemaDeclaration } from "../../../../components/schemaRegistry/schemas/declaration.ts";
+import {
+  type SchemaDeclaration,
+  toSchemaDeclaration,
+} from "../../../../components/schemaRegistry/schemas/declaration.ts";
 import { formatSchemasFile } from "../../../../components/schemaRegistry/schemas/jobInput.ts";
 import { loadProtobuf, loadWellKnownFile } from "../../../../components/schemaRegistry/schemas/protobuf.ts";
 import { formatProblem, loadSettings, SettingsError } from "../../../../stacks/settings/load.ts";
@@ -65,6 +69,21 @@ const VALID: Record<string, Schemas> = {
       anyOf: [{ $ref: "#/definitions/a~1b" }, { $ref: "#top" }],
     }),
   },
+  "options that contain lists of messages, as Confluent's converters write for decimals": {
+    a: proto(
+      'import "confluent/meta.proto"; message A {',
+      '  bytes a = 1 [(confluent.field_meta) = { params: [{ key: "scale}", value: "2" }], tags: [] }];',
+      "}",
+    ),
+  },
+  "imports and a package after a message, and empty statements": {
+    a: proto(
+      ";message A {; google.protobuf.Any a = 1;; .p.A b = 2; };",
+      'import "google/protobuf/any.proto"; package p;',
+    ),
+  },
+  "negative reserved numbers in an enum": { a: proto("enum E { reserved -5 to -2, 8 to max; NONE = 0; }") },
+  "a JSON Schema with an example that looks like Avro": { a: json({ type: "object", examples: [{ type: "fixed" }] }) },
   "draft 4, in which exclusiveMinimum is a flag": {
     a: { $schema: "http://json-schema.org/draft-04/schema#", minimum: 1, exclusiveMinimum: true },
   },
@@ -96,6 +115,45 @@ const INVALID: Record<string, readonly [Schemas, RegExp]> = {
   ],
   "a reserved field number": [{ a: proto("message A { int32 a = 19000; }") }, /has the number 19000/],
   "a proto3 enum without zero": [{ a: proto("enum State { OPEN = 1; }") }, /STATE_UNSPECIFIED = 0/],
+  "the line of a mistake after an option of several lines": [
+    { a: proto("option (o) = {", "  a: [{}]", "};", "message A { string a = 1 }") },
+    /at line 5, /,
+  ],
+  "a value that two enums of one package share": [
+    { a: proto("enum A { UNKNOWN = 0; }", "enum B { UNKNOWN = 0; }") },
+    /at line 3, .*rename it to B_UNKNOWN/,
+  ],
+  "an enum without values": [{ a: "enum A {}" }, /has no values/],
+  "a field at the end of a reserved range": [{ a: proto("message A { reserved 2 to 5; int32 a = 5; }") }, /reserves/],
+  "a field whose name is reserved later": [{ a: proto('message A { int32 a = 1; reserved "a"; }') }, /reserves/],
+  "a default value in proto3": [{ a: proto("message A { int32 a = 1 [default = 2]; }") }, /remove the default/],
+  "a method with an unknown type": [
+    { a: proto("message A {}", "service S { rpc Get(A) returns (B); }") },
+    /at line 3, .*the type B of the method Get/,
+  ],
+  "a repeated import": [{ a: proto('import "google/type/date.proto";'.repeat(2)) }, /imported twice/],
+  "a reserved range that exhausts Apicurio's memory": [
+    { a: proto("message A { message B { reserved 40 to max; } }") },
+    /A\.B reserves 536870872 /,
+  ],
+  "a pattern with an unclosed bracket": [{ a: json({ items: { pattern: "[a" } }) }, /at \/items\/pattern/],
+  "a $ref that Apicurio cannot resolve against a URN": [
+    { a: json({ $id: "urn:shop:a", items: { $ref: "#/definitions/a" }, definitions: { a: {} } }) },
+    /at \/\$id, .*URN/,
+  ],
+  "a chain of too many references, once": [
+    Object.fromEntries(
+      Array.from({ length: 600 }, (_, index) => [
+        `T${index}`,
+        index === 0 ? record("T0", "int") : using(record(`T${index}`, `T${index - 1}`), `T${index - 1}`),
+      ]),
+    ),
+    /schemas\.T501[^]*more than 500 /,
+  ],
+  "a mistake in a mapping that is written as JSON text": [
+    { a: '{"schema":"a.proto","references":1}' },
+    /a\.references/,
+  ],
   "a syntax error in JSON": [
     { a: `{\n"$schema": "${DRAFT_7}",\n"type" "object"\n}` },
     /at line 3, .*valid JSON Schema/,
@@ -159,24 +217,38 @@ describe("declared schemas", () => {
       assert.match(problems[0] ?? "", expected);
     });
 
-  it("may use newer drafts and editions with Confluent's registry", () => {
+  it("may use newer drafts and open reserved ranges with Confluent's registry", () => {
     const schemas = {
       a: { $schema: "https://json-schema.org/draft/2020-12/schema", prefixItems: [{ type: "string" }] },
-      b: 'edition = "2023"; message A { int32 a = 1; }',
+      b: proto("message A { reserved 2 to max; }"),
     };
     assert.deepEqual(problemsOf(schemas, "confluent"), []);
     assert.equal(problemsOf(schemas).length, 2);
   });
 
+  it("may not use editions, which the parser of both registries rejects", () => {
+    for (const edition of ["2023", "2024"])
+      assert.match(problemsOf({ a: `edition = "${edition}"; message A {}` }, "confluent").join(), /neither registry/);
+  });
+
   it("keep the large numbers and the strings of a JSON Schema as written", () => {
     const text = `{ "$schema": "${DRAFT_7}",\n "title": "a \\" b", "maximum": 9223372036854775807 }`;
-    const { schema } = load({ a: text }).settings.schemaRegistry.schemas["a"] as SchemaDeclaration;
+    const { schema } = toSchemaDeclaration(load({ a: text }).settings.schemaRegistry.schemas["a"] ?? "");
     assert.equal(schema, `{"$schema":"${DRAFT_7}","title":"a \\" b","maximum":9223372036854775807}`);
   });
 
   it("stay plain text for Avro without references, so that existing stacks do not change", () => {
     const { schemas } = load({ a: { type: "string" }, b: { schema: '"int"', format: "avro" } }).settings.schemaRegistry;
     assert.deepEqual(JSON.parse(formatSchemasFile(schemas, "apicurio")), { a: '{"type":"string"}', b: '"int"' });
+  });
+
+  it("are strings in the parsed and the resolved settings, as the released types promise", () => {
+    const schemas = { a: { schema: MONEY, format: "protobuf" }, b: json({}) };
+    const { shape } = SettingsSchema.shape.schemaRegistry;
+    const parsed: Readonly<Record<string, string>> = shape.schemas.parse(schemas);
+    const resolved: Readonly<Record<string, string>> = load(schemas).settings.schemaRegistry.schemas;
+    for (const value of [parsed, resolved].flatMap((all) => Object.values(all))) assert.equal(typeof value, "string");
+    assert.deepEqual(load(parsed).settings.schemaRegistry.schemas, resolved);
   });
 
   it("carry their Protobuf descriptor for Apicurio only", () => {

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { buffer } from "node:stream/consumers";
+import { withDescriptorComment } from "../../../../components/schemaRegistry/job/descriptorComment.ts";
 import { createRegistryProxy } from "../../../../components/schemaRegistry/job/proxy.ts";
 
 const KEY = "k".repeat(32);
@@ -107,6 +108,37 @@ describe("the schema registry proxy", () => {
     const at = await proxy(undefined);
     const { asked: sent } = await ask(at, "POST", "/subjects/b/versions", '"long"');
     assert.deepEqual(sent, ["POST /apis/ccompat/v7/subjects/b/versions -"]);
+  });
+
+  describe("if a client asks Apicurio for a Protobuf descriptor", () => {
+    const declared = withDescriptorComment("message A {}", "IgMKAUE=");
+    let stored: string;
+    let url: URL;
+    const read = async (headers = {}) => ((await (await fetch(url, { headers })).json()) as { schema: string }).schema;
+    before(async () => {
+      const apicurio = createServer(({ url: path = "", headers }, response) => {
+        const text = headers["x-registry-groupid"] === undefined ? stored : "message Other {}";
+        response.end(JSON.stringify({ schemaType: "PROTOBUF", schema: path.includes("format=") ? "its own" : text }));
+      });
+      const server = createRegistryProxy({ upstream: await listen(apicurio), prefix: "/v7", key: undefined });
+      opened.push(apicurio, server);
+      url = new URL("/subjects/a/versions/1?format=serialized", await listen(server));
+    });
+
+    it("serves the descriptor from the comment", async () => {
+      stored = declared;
+      assert.equal(await read(), "IgMKAUE=");
+    });
+
+    it("ignores a comment that was copied to an edited schema", async () => {
+      stored = declared.replace("{}", "{ int32 a = 1; }");
+      assert.equal(await read(), "its own");
+    });
+
+    it("does not serve the descriptor of the same subject in another group", async () => {
+      stored = declared;
+      assert.equal(await read({ "x-registry-groupid": "other" }), "its own");
+    });
   });
 
   it("responds with 502 if the registry is unreachable", async () => {

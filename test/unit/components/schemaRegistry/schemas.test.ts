@@ -1,18 +1,19 @@
 import assert from "node:assert/strict";
 import type { SchemaRegistryClient, SchemaRequest } from "../../../../components/schemaRegistry/job/api.ts";
 import { type ReconcileSchemasOptions, reconcileSchemas } from "../../../../components/schemaRegistry/job/schemas.ts";
-import type { DeclaredSchemas, SchemaDeclaration } from "../../../../components/schemaRegistry/schemas/declaration.ts";
+import { type DeclaredSchemas, toDeclaredSchema } from "../../../../components/schemaRegistry/schemas/declaration.ts";
 import { createReporter } from "../../../../components/shared/runtime/reporter.ts";
 
 /** Writes a version as its text and references, as in `1 b@2`. */
 const stored = ({ schema, references }: SchemaRequest): string =>
   [schema, ...references.map(({ subject, version }) => `${subject}@${version}`)].join(" ");
-const referring = (schema: string, ...subjects: string[]): SchemaDeclaration => ({
-  format: "avro",
-  schema,
-  references: subjects.map((subject) => ({ name: subject, subject })),
-  file: null,
-});
+const referring = (schema: string, ...subjects: string[]): string =>
+  toDeclaredSchema({
+    format: "avro",
+    schema,
+    references: subjects.map((subject) => ({ name: subject, subject })),
+    file: null,
+  });
 
 /**
  * Creates a registry that treats every schema as compatible unless it starts with `bad`. It cannot check a schema that
@@ -57,7 +58,7 @@ describe("reconciling schemas", () => {
     const { api, registered } = registry({ a: ["1"] });
     const declared = { a: "2", b: "1" };
     assert.equal((await run(api, declared)).code, 0);
-    assert.deepEqual(registered, ["a 2", "b 1"]);
+    assert.deepEqual(registered, ["b 1", "a 2"]);
     assert.equal((await run(api, declared)).code, 0);
     assert.equal(registered.length, 2);
   });
@@ -106,9 +107,18 @@ describe("reconciling schemas", () => {
     assert.deepEqual(registered, []);
   });
 
+  it("changes no existing subject if the registry rejects a new subject", async () => {
+    const { api, registered } = registry({ a: ["1"] });
+    assert.match((await run(api, { a: "2", b: "bad" })).text, /^refused: b: .*nothing was registered$/m);
+    assert.deepEqual(registered, []);
+  });
+
   it("refuses another format", async () => {
     const { api, registered } = registry({ a: ["1"] });
-    const { text } = await run(api, { b: "1", a: { ...referring("2"), format: "json" } });
+    const { text } = await run(api, {
+      b: "1",
+      a: toDeclaredSchema({ schema: "2", format: "json", references: [], file: null }),
+    });
     assert.match(text, /^refused: a: the declared schema is JSON, but version 1 is AVRO/m);
     assert.deepEqual(registered, []);
   });

@@ -147,6 +147,7 @@ describe("deploy: in a project's folder", () => {
       ["  kafka-platform:schemaRegistry: { schemas: { a: /a.avsc } }", "schemaRegistry.schemas.a"],
       ["  kafka-platform:schemaRegistry: { schemas: { a: index.mjs } }", "schemaRegistry.schemas.a"],
       ["  kafka-platform:schemaRegistry: { schemas: { a: { schema: /a.proto } } }", "schemaRegistry.schemas.a"],
+      [`  kafka-platform:schemaRegistry: { schemas: { a: '{"schema":"/a.proto"}' } }`, "schemaRegistry.schemas.a"],
       ["  kafka-platform:schemaRegistry: { schemas: { a: package.json } }", "schemaRegistry.schemas.a"],
       ["  kafka-platform:preset: none", "preset"],
     ] as const) {

@@ -22,14 +22,14 @@ const amount = (type: string): Field => ({ name: "amount", type });
 const within = (...fields: Field[]): Field => ({ name: "price", type: record("Price", fields) });
 const state = (...symbols: string[]): Field => ({ name: "state", type: { type: "enum", name: "State", symbols } });
 /** Declares an order whose price is in one of two subjects with different versions of the same type. */
-const pricedBy = (subject: string): SettingsInput =>
+const pricedBy = (subject: string, old = [ID]): SettingsInput =>
   order([], {
     schemas: {
       "orders-value": {
         schema: record("Order", [{ name: "price", type: "Price" }]),
         references: [{ name: "Price", subject }],
       },
-      old: record("Price", [ID]),
+      old: record("Price", old),
       required: record("Price", [ID, amount("long")]),
       optional: record("Price", [ID, { ...amount("long"), default: 0 }]),
     },
@@ -53,6 +53,14 @@ export const SCHEMAS: ChangeCases = {
       from: pricedBy("old"),
       bad: pricedBy("required"),
       good: pricedBy("optional"),
+      at: AT,
+      says: "field price.amount is new and has no default",
+    },
+    {
+      what: "an unchanged schema whose reference can no longer read the previous type",
+      from: pricedBy("old"),
+      bad: pricedBy("old", [ID, amount("long")]),
+      good: pricedBy("old", [ID, { ...amount("long"), default: 0 }]),
       at: AT,
       says: "field price.amount is new and has no default",
     },
