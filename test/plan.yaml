@@ -49,6 +49,9 @@ clouds/repair:
   class: rotation
   folders: [components/repair, stacks/objectList.ts, stacks/fieldManagers.ts]
   last: {passed: 2, seconds: 80, date: 2027-01-01, commit: "892bd957"}
+clouds/routes:
+  class: rotation
+  folders: [components/externalAccess, components/repair, deploy/cluster, stacks/clusterCheck]
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/nodeSet.ts, components/shared/statefulSets.ts]
@@ -182,6 +185,9 @@ endurance/affected:
 endurance/alerts:
   class: release
   last: {passed: 7, seconds: 1339, date: 2026-12-30, commit: "61bd6848"}
+endurance/anonymousListener:
+  class: rotation
+  folders: [components/users, components/networkPolicies, components/brokers/config, kafka/security/listenerOptions.ts]
 endurance/archive:
   class: rotation
   folders: [components/backup/job/archive, deploy/backup]
@@ -238,6 +244,9 @@ endurance/connect:
   class: rotation
   folders: [components/connect]
   last: {passed: 5, seconds: 184, date: 2027-01-01, commit: 6ac12ba0}
+endurance/connectAuthentication:
+  class: rotation
+  folders: [components/connect, components/verify, deploy/cluster/restart, local/build/images]
 endurance/connectToS3:
   class: rotation
   folders: [components/connect]
@@ -323,6 +332,12 @@ endurance/hosts:
 endurance/installedPackage:
   class: release
   last: {passed: 2, seconds: 981, date: 2026-12-29, commit: "4b29258f"}
+endurance/jsonLogLayouts:
+  class: rotation
+  folders: [components/shared/logs]
+endurance/jsonLogs:
+  class: rotation
+  folders: [components/shared/logs, components/logging, deploy/cluster/logs]
 endurance/keycloak:
   class: rotation
   folders: [components/brokers/subjects]
@@ -524,6 +539,9 @@ endurance/scale:
   class: rotation
   folders: [components/rollout/job/reassign, components/rollout/job/planner]
   last: {passed: 5, seconds: 585, date: 2026-12-31, commit: 1a194681}
+endurance/schemaFormats:
+  class: rotation
+  folders: [components/schemaRegistry, components/backup/job/schemas]
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
