@@ -9,7 +9,7 @@ import { LISTENER_SETTING_KEYS } from "../../kafka/listeners.ts";
 import { assignUnique } from "./assignUnique.ts";
 import type { OptionalSetting } from "./source.ts";
 
-/** A listener of the source that uses TLS, with either SCRAM or client certificates. */
+/** A listener of the source that becomes an entry of `listeners.additional`. */
 export interface SourceListener {
   /** How messages refer to the listener. */
   readonly source: string;

@@ -7,6 +7,7 @@ import { describeErrorCode } from "../../kafka/client/retry.ts";
 import { managedBrokerKeyReason } from "../../kafka/managedKeys.ts";
 import { redactPropertyValue } from "../../kafka/values/redaction.ts";
 import { BROKER_PROPERTY_MAPPINGS } from "./brokerSettings.ts";
+import { isTlsOptionProperty } from "./listenerOptions.ts";
 
 export interface SharedBrokerConfig {
   readonly config: Readonly<Record<string, string>>;
@@ -68,7 +69,10 @@ export function mergeBrokerConfigs(brokers: readonly Properties[]): SharedBroker
   for (const key of new Set(brokers.flatMap((entry) => [...entry.keys()]))) {
     const values = new Set(brokers.map((entry) => entry.get(key)));
     const [value] = values;
-    const isOwned = managedBrokerKeyReason(key) !== undefined && !Object.hasOwn(BROKER_PROPERTY_MAPPINGS, key);
+    const isOwned =
+      managedBrokerKeyReason(key) !== undefined &&
+      !Object.hasOwn(BROKER_PROPERTY_MAPPINGS, key) &&
+      !isTlsOptionProperty(key);
     // Any value will do for a property that the stack manages, because only its name is reported.
     if (isOwned) config[key] = brokers.map((entry) => entry.get(key)).find((entry) => entry != null) ?? "";
     else if (values.size > 1)

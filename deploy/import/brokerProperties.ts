@@ -9,6 +9,7 @@ import { mayBeSecret } from "../../kafka/values/redaction.ts";
 import { defaultKafkaVersion, KAFKA_VERSION_LINES } from "../../kafka/versions.ts";
 import { BROKER_PROPERTY_MAPPINGS, describeUnreadableValue } from "./brokerSettings.ts";
 import type { FieldReader } from "./fields.ts";
+import { isTlsOptionProperty } from "./listenerOptions.ts";
 import { findPlaceholder } from "./placeholders.ts";
 import { PLUGIN_PROPERTY_PREFIX } from "./tieredStorage.ts";
 
@@ -44,6 +45,7 @@ export const KAFKA_3_DEFAULT_PROPERTIES: SourceBrokerProperties = { [OLD_TIMESTA
 export const isValueImported = (key: string): boolean =>
   [REPLICATION_FACTOR_KEY, "listener.security.protocol.map"].includes(key) ||
   Object.hasOwn(BROKER_PROPERTY_MAPPINGS, key) ||
+  isTlsOptionProperty(key) ||
   (managedBrokerKeyReason(key) === undefined && isKnownKey(key) && !mayBeSecret(key, "value"));
 
 const isKnownKey = (key: string): boolean =>

@@ -31,6 +31,15 @@ export const expandProperties = (text: string, properties: ReadonlyMap<string, s
 /** log4j itself resolves a name such as `${kafka.logs.dir}`, so it is not a placeholder. */
 export const withoutLog4jReferences = (text: string): string => text.replaceAll(/\$\{[a-z]\w*\.[\w.]+\}/g, "");
 
+const JSON_LAYOUT = /\b(?:Json\w{0,20}|Ecs|Logstash)Layout|pattern\s{0,9}[=:]\s{0,9}'?\{\s?"/i;
+
+/** Returns `logging.format` if a log4j file, in any of its syntaxes, has a layout that writes JSON. */
+export function convertLogFormat(source: string, file: string): OptionalSetting[] {
+  if (!file.split("\n").some((line) => JSON_LAYOUT.test(line.replace(/(?:^\s*!|#).*/, "")))) return [];
+  const change = `${source} has a JSON layout, so logging.format is json; its fields are those in docs/json-logs.md, and your log collector may expect others`;
+  return [{ source, path: ["logging", "format"], value: "json", changes: [change] }];
+}
+
 /** @param version the stack's Kafka version, in which a logger may have another name */
 export function convertLoggers(loggers: readonly SourceLogger[], version: string): ImportedLogLevels {
   const [optionalSettings, notes, changes]: [OptionalSetting[], string[], string[]] = [[], [], []];

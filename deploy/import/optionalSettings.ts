@@ -31,7 +31,7 @@ const SECRET_VALUE = /\buser_[\w.-]{1,100}=["']|^Basic \S+$/;
 /**
  * Returns the settings with the optional ones that are accepted, and adds a note for each of the others.
  * @param findErrors validates settings
- * @throws Error if there are far more settings than any pod has, or if a setting contains a placeholder
+ * @throws Error if there are far more settings than any pod has
  */
 export function withOptionalSettings(
   settings: JsonObject,
@@ -46,7 +46,6 @@ export function withOptionalSettings(
     );
   const reasons = new Map(optional.filter(holdsSecret).map((setting) => [setting, SECRET_REASON]));
   const remaining = () => optional.filter((setting) => !reasons.has(setting));
-  assertNoFieldProblems(new Set(remaining().flatMap(describeTemplate)));
   for (let round = 0, known = -1; round < MAX_ROUNDS && reasons.size > known; round++) {
     known = reasons.size;
     for (const volume of findUnmountedVolumes(remaining())) reasons.set(volume, "no imported container mounts it");
@@ -59,6 +58,11 @@ export function withOptionalSettings(
     notes.push(`${[...new Set(entries.map(([{ source }]) => source))].join(", ")}: ${reason}`);
   changes.push(...remaining().flatMap((setting) => setting.changes ?? []));
   return merge(settings, remaining()).merged;
+}
+
+/** @throws Error if a setting that could be imported contains a placeholder */
+export function assertNoPlaceholders(optional: readonly OptionalSetting[]): void {
+  assertNoFieldProblems(new Set(optional.filter((setting) => !holdsSecret(setting)).flatMap(describeTemplate)));
 }
 
 function describeTemplate({ source, path, value }: OptionalSetting): string[] {

@@ -36,8 +36,8 @@ const CERTAIN_PLACEHOLDER = new RegExp([...CERTAIN_FORMS, "^<[A-Za-z_][^<>\\n]{0
 /** Returns the first placeholder in a name, a number or another value with a fixed syntax. */
 export const findPlaceholder = (text: string): string | undefined => ANY_PLACEHOLDER.exec(text)?.[0];
 
-/** A shell in the container expands these fields, and Vault's agent renders these annotations. */
-const EVALUATED_IN_POD = /^(?:command|args|vault\.hashicorp\.com\/.*)$/;
+/** A shell in the container expands these fields, and Vault's and Elastic's agents render these annotations. */
+const EVALUATED_IN_POD = /^(?:command|args|vault\.hashicorp\.com\/.*|co\.elastic\..*)$/;
 /** Kubernetes expands `$(NAME)` in variables and sub-paths. */
 const FREE_TEXT = /^(?:env|annotations|subPathExpr)$/;
 

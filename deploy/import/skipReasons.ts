@@ -1,6 +1,8 @@
 /** The reasons why a field is not imported, as far as they apply to every kind of source. */
 
 export const SKIP_REASONS = {
+  anonymous:
+    "for clients that cannot log in, add an internal listener with authentication: none and their namespaces to listeners.additional, and give them roles in users.anonymous (docs/listeners.md#clients-that-cannot-log-in)",
   certificates: "use certificates for the issuer and the durations",
   clientCertificates: "use a listener with clientCa in listeners.additional for client certificates",
   images: "images follow kafka.version; use kafka.image for your own image",
@@ -9,7 +11,7 @@ export const SKIP_REASONS = {
     "they depend on the Java release; add the flags that you need to kafka.jvmOptions or controllers.jvmOptions",
   listeners:
     "use listeners for the ports, listeners.additional for further listeners, and externalAccess for external clients",
-  logLevels: "write the levels that you need in kafka.logLevels",
+  logLevels: "write the levels that you need in kafka.logLevels, and set logging.format=json for logs as JSON",
   metrics: "use monitoring.enabled for metrics, alerts and dashboards",
   networkPolicies: "security.networkPolicies admits the namespaces of clients",
   objects: "the stack creates its own Kubernetes objects; use labels to label all of them, and additions for pods",

@@ -42,6 +42,13 @@ export interface OptionalSetting {
   readonly changes?: readonly string[];
 }
 
+/** The section of the stack file that replaces a listener of the source. */
+export interface ListenerSection {
+  /** The listener's name in broker properties. */
+  readonly name: string;
+  readonly path: readonly string[];
+}
+
 export interface SourceCluster {
   /** A human-readable description of where the cluster was read from. */
   readonly from: string;
@@ -56,6 +63,10 @@ export interface SourceCluster {
   /** The settings under `tieredStorage` that do not follow from broker properties. */
   readonly tieredStorage?: JsonObject;
   readonly optionalSettings?: readonly OptionalSetting[];
+  /** The listeners for which the source applies `listener.name.*` properties. Defaults to none. */
+  readonly listenerSections?: readonly ListenerSection[];
+  /** Whether the source was exported from Kubernetes, so that text which looks like a placeholder is the real value. */
+  readonly isExport?: boolean;
   readonly topics: readonly SourceTopic[];
   readonly users: readonly SourceUser[];
   /** One line for each item that cannot be imported, with the reason. */

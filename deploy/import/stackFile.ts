@@ -18,10 +18,11 @@ import { formatProblem, loadSettings, SettingsError, type SettingsProblem } from
 import { convertBrokerProperties, type ImportedBrokerSettings } from "./brokerProperties.ts";
 import { describeUnreadableValue, TOPIC_PROPERTY_MAPPINGS } from "./brokerSettings.ts";
 import { withCertificateLogins } from "./certificateUsers.ts";
+import { convertListenerOptions } from "./listenerOptions.ts";
 import { formatVolumeSize } from "./nodeSizes.ts";
-import { withOptionalSettings } from "./optionalSettings.ts";
+import { assertNoPlaceholders, withOptionalSettings } from "./optionalSettings.ts";
 import { convertAclsToRoles, type ExplicitUserAcl } from "./roles.ts";
-import type { SourceCluster, SourceTopic, SourceUser } from "./source.ts";
+import type { OptionalSetting, SourceCluster, SourceTopic, SourceUser } from "./source.ts";
 import { convertTieredStorage, convertTieredTopic } from "./tieredStorage.ts";
 
 export interface ImportedStackFile {
@@ -45,11 +46,13 @@ export function generateImportedStackFile(
   source: SourceCluster,
   today = new Date().toISOString().slice(0, 10),
 ): ImportedStackFile {
-  const notes = [...source.notes];
+  const listenerOptions = convertListenerOptions(source);
+  const notes = [...source.notes, ...listenerOptions.notes];
   const changes = [...(source.changes ?? [])];
   const problems = [...(source.problems ?? [])];
+  const built = buildSettings({ ...source, config: listenerOptions.otherProperties }, { notes, changes, problems });
   // The JSON round trip drops undefined values.
-  const required = JSON.parse(JSON.stringify(buildSettings(source, { notes, changes, problems }))) as SettingsObject;
+  const required = JSON.parse(JSON.stringify(built)) as SettingsObject;
   const validate = (input: SettingsObject): readonly SettingsProblem[] => {
     try {
       loadSettings(input, { today });
@@ -59,12 +62,20 @@ export function generateImportedStackFile(
       return error.problems.filter(({ severity }) => severity === "error");
     }
   };
-  const accepted = withOptionalSettings(
-    required,
-    source.optionalSettings ?? [],
-    (input) => validate({ ...input, environment: "prod", profile: "development" }),
-    { notes, changes },
-  );
+  const addAccepted = (base: SettingsObject, optional: readonly OptionalSetting[]): SettingsObject =>
+    withOptionalSettings(
+      base,
+      optional,
+      (input) => validate({ ...input, environment: "prod", profile: "development" }),
+      {
+        notes,
+        changes,
+      },
+    );
+  const { optionalSettings = [], isExport } = source;
+  if (!isExport) assertNoPlaceholders(optionalSettings);
+  const withListeners = addAccepted(required, optionalSettings);
+  const accepted = addAccepted(withListeners, listenerOptions.settingsFor(withListeners));
   const settings: SettingsObject = withCertificateLogins(accepted, source.users, changes);
   if (
     /"(?:configMap|secret|configMapKeyRef|secretKeyRef|persistentVolumeClaim)":/.test(

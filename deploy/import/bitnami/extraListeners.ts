@@ -5,7 +5,8 @@
 import { PLATFORM_CLIENT_CA } from "../../../kafka/access/certificatePrincipals.ts";
 import { assertListenerCount, importAdditionalListeners, type SourceListener } from "../additionalListeners.ts";
 import type { FieldReader } from "../fields.ts";
-import type { OptionalSetting } from "../source.ts";
+import { SKIP_REASONS } from "../skipReasons.ts";
+import type { ListenerSection, OptionalSetting } from "../source.ts";
 import type { Chart } from "./chart.ts";
 
 /** With one of these values, an entry no longer shows the listener's port, host or protocol. */
@@ -22,9 +23,26 @@ const WITH_CERTIFICATES = {
 };
 
 /** @param otherPorts ports that the stack uses in addition to its default ports */
-export function convertExtraListeners(chart: Chart, otherPorts: readonly number[]): OptionalSetting[] {
-  if (OVERRIDES.some((key) => !chart.values.field("listeners").field(key).isEmpty)) return [];
-  return importAdditionalListeners([...readExtraListeners(chart), ...readClientListener(chart)], otherPorts);
+export function convertExtraListeners(
+  chart: Chart,
+  otherPorts: readonly number[],
+): { optionalSettings: OptionalSetting[]; listenerSections: ListenerSection[] } {
+  const listeners = chart.values.field("listeners");
+  const nameOf = (key: string): string => listeners.field(key).peek("name") ?? key;
+  const isOverridden = OVERRIDES.some((key) => !listeners.field(key).isEmpty);
+  const extra = isOverridden ? [] : readExtraListeners(chart);
+  const client = isOverridden ? [] : readClientListener(chart);
+  const optionalSettings = importAdditionalListeners([...extra, ...client], otherPorts);
+  return {
+    optionalSettings,
+    listenerSections: [
+      { name: nameOf("client"), path: ["listeners", "client"] },
+      ...(chart.values.field("externalAccess").flag("enabled")
+        ? [{ name: nameOf("external"), path: ["externalAccess"] }]
+        : []),
+      ...optionalSettings.map(({ path }, index) => ({ name: extra[index]?.name ?? nameOf("client"), path })),
+    ],
+  };
 }
 
 /** The stack's client listener takes only passwords, so clients with certificates need another listener. */
@@ -72,7 +90,9 @@ function findObstacle(entry: FieldReader, values: FieldReader): string | undefin
   if (protocol === "SSL")
     return readClientAuth(entry, values) === "required"
       ? undefined
-      : "every client of the stack must log in, but this listener has no SASL, and sslClientAuth is not required";
+      : `it has no SASL, and sslClientAuth is not required; ${SKIP_REASONS.anonymous}`;
+  if (protocol === "PLAINTEXT")
+    return `the values do not show who may connect without a login; ${SKIP_REASONS.anonymous}`;
   if (protocol !== "SASL_SSL")
     return "only a listener with the protocol SASL_SSL or SSL becomes an entry of listeners.additional";
   if (["required", "requested"].includes(clientAuth.toLowerCase()))

@@ -46,9 +46,10 @@ export function readClusterFromBitnami(files: readonly string[], chartVersion?: 
   const { version, isBeforeKafka4 } = chooseKafkaVersion(chart, parseKafkaBoolean(config[TIERED_STORAGE_KEYS.system]));
   const { mode, users } = convertBitnamiSecurity(chart, config);
   const topics = readTopics(chart);
-  const optional = [...convertBitnamiPods(chart, pools.kafka), ...convertBitnamiServices(chart, pools.kafka)];
+  const pods = convertBitnamiPods(chart, pools.kafka);
+  const services = convertBitnamiServices(chart, pools.kafka);
   const optionalSettings = [
-    ...withoutChartDependencies(optional, chart.notes),
+    ...withoutChartDependencies([...pods, ...services.optionalSettings], chart.notes),
     ...convertBitnamiLogging(chart, version),
   ];
   const rackAwareness = usesZones(chart) ? { rackAwareness: { enabled: true } } : {};
@@ -69,6 +70,7 @@ export function readClusterFromBitnami(files: readonly string[], chartVersion?: 
       ...config,
     },
     optionalSettings,
+    listenerSections: services.listenerSections,
     topics,
     users,
     notes: [

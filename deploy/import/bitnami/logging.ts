@@ -1,12 +1,18 @@
 /**
- * Reads the log levels from the values `log4j` and `log4j2`, each of which is a whole configuration file. A value that
+ * Reads the log levels and the format from the values `log4j` and `log4j2`, each of which is a whole configuration file. A value that
  * cannot be understood stays unread, so that it is reported.
  */
 import { parseDocument } from "yaml";
 import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { ROOT_LOGGER } from "../../../kafka/logLevels.ts";
 import { defaultKafkaVersion } from "../../../kafka/versions.ts";
-import { convertLoggers, expandProperties, log4j1LoggerName, withoutLog4jReferences } from "../logLevels.ts";
+import {
+  convertLogFormat,
+  convertLoggers,
+  expandProperties,
+  log4j1LoggerName,
+  withoutLog4jReferences,
+} from "../logLevels.ts";
 import type { OptionalSetting } from "../source.ts";
 import type { Chart } from "./chart.ts";
 
@@ -34,7 +40,8 @@ export function convertBitnamiLogging(
   const loggers = text.includes("{{")
     ? []
     : read(text).map((logger) => ({ ...logger, source: `${key}[${logger.name}]` }));
-  if (loggers.length === 0) return [];
+  const logFormat = convertLogFormat(key, text);
+  if (loggers.length === 0) return logFormat;
   values.field(key).markAsRead();
   for (const { name, level, isSeparate } of loggers)
     if (!isSeparate) values.field(key).reportPlaceholder(name, withoutLog4jReferences(level));
@@ -47,7 +54,7 @@ export function convertBitnamiLogging(
   if (separate.length > 0)
     notes.push(`${separate.join(", ")}: these loggers have their own appenders, and would fill the stack's main log`);
   changes.push(...converted.changes);
-  return converted.optionalSettings;
+  return [...converted.optionalSettings, ...logFormat];
 }
 
 function readPropertiesLoggers(text: string): FileLogger[] {

@@ -28,7 +28,7 @@ export function convertBitnamiSecurity(
   if (mode === "plaintext") return { mode, users: [] };
   if (protocols.some((protocol) => !protocol.hasLogin))
     changes.push(
-      "clients must log in with a password (security.mode) unless their listener has clientCa, but the source has a listener without SASL",
+      `clients must log in with a password (security.mode) unless their listener has clientCa, but the source has a listener without SASL${hasTls ? `; ${SKIP_REASONS.anonymous}` : ""}`,
     );
   if (hasTls && protocols.some((protocol) => !protocol.hasTls))
     changes.push("all clients must use TLS (security.mode), but the source has a listener without it");

@@ -4,7 +4,7 @@ import type { FieldReader } from "../fields.ts";
 import { findHostTemplate } from "../hostTemplate.ts";
 import { importEntries, importValue } from "../podSettings.ts";
 import { SKIP_REASONS } from "../skipReasons.ts";
-import type { OptionalSetting } from "../source.ts";
+import type { ListenerSection, OptionalSetting } from "../source.ts";
 import { type Chart, plainText, sectionAt } from "./chart.ts";
 import { hasChartDefault } from "./defaults.ts";
 import { convertExtraListeners } from "./extraListeners.ts";
@@ -17,23 +17,28 @@ const FIRST_POLICY_MAJOR = 28;
 const importUnlessDefault = (field: FieldReader, path: readonly string[]): OptionalSetting[] =>
   hasChartDefault(field) ? [] : importValue(field, path);
 
-export function convertBitnamiServices(chart: Chart, pools: readonly Pool[]): OptionalSetting[] {
+export function convertBitnamiServices(
+  chart: Chart,
+  pools: readonly Pool[],
+): { optionalSettings: OptionalSetting[]; listenerSections: ListenerSection[] } {
   const { values } = chart;
   const clientPorts = ["service.port", "service.ports.client"].flatMap((path) =>
     importUnlessDefault(values.field(path), ["listeners", "client", "port"]),
   );
-  return [
+  const extra = convertExtraListeners(
+    chart,
+    clientPorts.map(({ value }) => Number(value)),
+  );
+  const optionalSettings = [
     ...importUnlessDefault(values.field("clusterDomain"), ["namespace", "clusterDomain"]),
     ...importEntries(values.field("commonLabels"), "mapping", ["labels"]),
     ...clientPorts,
-    ...convertExtraListeners(
-      chart,
-      clientPorts.map(({ value }) => Number(value)),
-    ),
+    ...extra.optionalSettings,
     ...readExternalAccess(chart, pools),
     ...readMetrics(chart),
     ...readNetworkPolicy(chart),
   ];
+  return { optionalSettings, listenerSections: extra.listenerSections };
 }
 
 /**

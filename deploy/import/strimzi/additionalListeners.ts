@@ -1,5 +1,6 @@
-/** Converts Strimzi listeners with TLS, and with SCRAM or client certificates, to entries of `listeners.additional`. */
+/** Converts Strimzi listeners to entries of `listeners.additional`, or to `externalAccess` if they use Routes. */
 import type { JsonObject } from "../../../components/shared/settings/path.ts";
+import { CONNECTION_LIMIT_PROPERTY_KEYS } from "../../../kafka/security/listenerOptions.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { importAdditionalListeners, type SourceListener } from "../additionalListeners.ts";
 import type { FieldReader } from "../fields.ts";
@@ -7,6 +8,7 @@ import { SKIP_REASONS } from "../skipReasons.ts";
 import type { OptionalSetting } from "../source.ts";
 import { convertLoadBalancers, type LoadBalancerContext } from "./loadBalancers.ts";
 import { readPeerNamespaces, readPeerRanges } from "./peers.ts";
+import { convertRoutes } from "./routes.ts";
 
 export interface StrimziListener {
   /** How messages refer to the listener. */
@@ -14,6 +16,9 @@ export interface StrimziListener {
   readonly name: string;
   readonly type: string;
   readonly fields: FieldReader;
+  readonly tls: boolean;
+  /** The authentication type, or undefined if the listener is unauthenticated. */
+  readonly authentication: string | undefined;
   /** The CA whose client certificates the listener takes in the stack. It is absent if clients use passwords. */
   readonly clientCa?: string;
 }
@@ -26,6 +31,9 @@ const NETWORK_POLICIES: OptionalSetting = {
     "security.networkPolicies is enabled, because a listener has networkPolicyPeers; the client listener, and each internal listener without namespaces, then admits only clients.namespaces",
   ],
 };
+
+/** Strimzi's resources cannot contain ACLs for the anonymous user, and a stack has no anonymous super user. */
+const WITHOUT_ROLES = "its clients can neither write nor read until you give them roles in users.anonymous.roles";
 
 /** The first row that matches a field's path applies, and the match is what the report shows. */
 const REASONS: readonly (readonly [pattern: RegExp, why: string])[] = [
@@ -53,8 +61,32 @@ export function convertAdditionalListeners(
   };
 }
 
+export function convertRouteListener(
+  listener: StrimziListener,
+  context: LoadBalancerContext,
+): { optionalSettings: OptionalSetting[]; notes: string[] } {
+  const { label, name, fields } = listener;
+  const configuration = fields.at("configuration");
+  const [routes, certificate] = [convertRoutes(name, configuration, context), readCertificate(configuration, false)];
+  const value = { enabled: true, type: "route", ...routes.settings, ...certificate.settings, ...readLimits(fields) };
+  const changes = [`${label}: ${["it becomes externalAccess", ...routes.changes, ...certificate.changes].join("; ")}`];
+  return {
+    optionalSettings: [{ source: label, path: ["externalAccess"], value, changes }],
+    notes: describeUnreadFields(listener),
+  };
+}
+
+/** Returns the listener's connection limits, which have the same keys in Strimzi and in a stack. */
+export const readLimits = (listener: FieldReader): Record<string, number> =>
+  Object.fromEntries(
+    Object.keys(CONNECTION_LIMIT_PROPERTY_KEYS).flatMap((key) => {
+      const limit = listener.at("configuration").count(key);
+      return limit === undefined ? [] : [[key, limit]];
+    }),
+  );
+
 function convertListener(
-  { label, name, type, fields, clientCa }: StrimziListener,
+  { label, name, type, fields, tls, authentication, clientCa }: StrimziListener,
   context: LoadBalancerContext,
 ): SourceListener {
   const configuration = fields.at("configuration");
@@ -65,8 +97,17 @@ function convertListener(
     // A stack's brokers always advertise their full names.
     if (configuration.field("useServiceDnsDomain").value === true) configuration.flag("useServiceDnsDomain");
     const namespaces = readPeerNamespaces(fields);
-    const settings = { clientCa, ...(namespaces.length > 0 ? { namespaces } : {}), ...certificate.settings };
-    return { ...listener, type: "internal", settings, changes: certificate.changes };
+    const isAnonymous = authentication === undefined;
+    const settings = {
+      clientCa,
+      ...(isAnonymous ? { authentication: "none" } : {}),
+      ...(tls ? {} : { tls }),
+      ...(namespaces.length > 0 ? { namespaces } : {}),
+      ...certificate.settings,
+      ...readLimits(fields),
+    };
+    const changes = [...(isAnonymous ? [WITHOUT_ROLES] : []), ...certificate.changes];
+    return { ...listener, type: "internal", settings, changes };
   }
   const loadBalancers = convertLoadBalancers(name, configuration, context);
   const trafficPolicy = configuration.text("externalTrafficPolicy");
@@ -83,6 +124,7 @@ function convertListener(
       sourceRanges: sourceRanges.length > 0 ? sourceRanges : undefined,
       trafficPolicy,
       ...certificate.settings,
+      ...readLimits(fields),
     },
     changes: [...loadBalancers.changes, ...certificate.changes],
   };

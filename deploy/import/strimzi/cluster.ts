@@ -1,5 +1,6 @@
 /** Selects the Strimzi cluster to import, and finds its resources by the label strimzi.io/cluster. */
 import { isDeepStrictEqual } from "node:util";
+import { getAtPath } from "../../../components/shared/settings/path.ts";
 import { describePlaceholder, findPlaceholder } from "../placeholders.ts";
 import { createAutoRestartAdvice } from "./autoRestart.ts";
 import { CLUSTER_LABEL, EXPORT_COMMAND, isImportedKind, type StrimziKind } from "./kinds.ts";
@@ -15,6 +16,7 @@ interface SelectedCluster {
 
 /** Strimzi generates resources of this kind itself. */
 const GENERATED_KIND = "StrimziPodSet";
+const BASIC_AUTH_EXTENSION = "BasicAuthSecurityRestExtension";
 const SETTING_BY_KIND: Readonly<Record<string, string>> = {
   KafkaConnect: "connect",
   KafkaConnector: "connect.connectors",
@@ -67,7 +69,7 @@ export function selectStrimziCluster(
       ...unsupported.map((resource) => {
         const setting = SETTING_BY_KIND[resource.kind];
         const advice = setting === undefined ? "the stack has no equivalent" : `use ${setting} instead`;
-        return `${describeResource(resource)}: ${[advice, ...autoRestartAdvice(resource)].join("; ")}`;
+        return `${describeResource(resource)}: ${[advice, ...loginAdvice(resource), ...autoRestartAdvice(resource)].join("; ")}`;
       }),
     ],
     changes:
@@ -77,6 +79,13 @@ export function selectStrimziCluster(
           ]
         : [],
   };
+}
+
+function loginAdvice({ kind, spec }: StrimziResource): string[] {
+  const extensions = getAtPath(spec, ["config", "rest.extension.classes"]);
+  return kind === "KafkaConnect" && typeof extensions === "string" && extensions.includes(BASIC_AUTH_EXTENSION)
+    ? ["for the login to its REST API, set connect.authentication=true"]
+    : [];
 }
 
 const describeResource = ({ kind, name }: StrimziResource): string => `${kind} ${name}`;

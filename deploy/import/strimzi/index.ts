@@ -30,7 +30,7 @@ const MAX_NODE_POOLS = 200;
  */
 export function readClusterFromStrimzi(paths: string | readonly string[], clusterName?: string): SourceCluster {
   const path = [paths].flat().join(", ");
-  const { resources, clientsCaSecrets, notes: others } = readStrimziResources([paths].flat());
+  const { resources, clientsCaSecrets, configMaps, notes: others } = readStrimziResources([paths].flat());
   const { cluster, resourcesOfKind: ofKind, notes, changes } = selectStrimziCluster(path, resources, clusterName);
   const problems: FieldProblems = new Set();
   const fields = (resource: StrimziResource) =>
@@ -56,6 +56,7 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
     // A rule reports a higher number, and each broker gets an entry before that.
     brokerIds: nodes.brokerIds ?? Array.from({ length: Math.min(nodes.brokers, MAX_BROKERS) }, (_, id) => id),
     sourceIds: nodes.sourceIds,
+    bootstrapHosts: cluster.bootstrapHosts ?? new Map<string, string>(),
     ...findServiceTemplates(kafka, nodes.usedPools, nodes.sourcePools),
   };
   const listeners = convertStrimziListeners(kafka, users.length > 0, loadBalancers, () =>
@@ -68,7 +69,10 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
     ({ name }, index) => !isSourceInternalTopic(name) && firstIndexes.get(name) === index,
   );
   const templates = convertStrimziTemplates(kafka, nodes.usedPools, nodes.poolNames);
-  const logging = convertStrimziLogging(kafka);
+  const logging = convertStrimziLogging(
+    kafka,
+    configMaps.filter(({ namespace }) => !namespace || !cluster.namespace || namespace === cluster.namespace),
+  );
   const release = readKafkaVersion(kafka);
   const unreadFields = [
     { kind: "Kafka" as const, name: cluster.name, paths: clusterSpec.unreadPaths() },
@@ -84,6 +88,7 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
     config: { ...KAFKA_DEFAULT_PROPERTIES, ...release.config, ...config, ...templates.config },
     tieredStorage: templates.tieredStorage,
     optionalSettings: [...listeners.optionalSettings, ...templates.optionalSettings, ...logging.optionalSettings],
+    isExport: [cluster, ...pools].every(({ isExport }) => isExport),
     topics: importedTopics,
     users: userImport.users,
     notes: [

@@ -1,12 +1,19 @@
 /** Reads a Strimzi cluster's listeners, and maps them to a stack's security mode and additional listeners. */
+import { ANONYMOUS_USER } from "../../../kafka/access/platformUsers.ts";
 import type { SecurityMode } from "../../../kafka/security/modes.ts";
 import { assertListenerCount } from "../additionalListeners.ts";
 import type { FieldReader } from "../fields.ts";
 import { SKIP_REASONS } from "../skipReasons.ts";
 import type { OptionalSetting } from "../source.ts";
-import { convertAdditionalListeners, type StrimziListener } from "./additionalListeners.ts";
+import {
+  convertAdditionalListeners,
+  convertRouteListener,
+  readLimits,
+  type StrimziListener,
+} from "./additionalListeners.ts";
 import type { ImportedClientsCa } from "./clientsCa.ts";
 import type { LoadBalancerContext } from "./loadBalancers.ts";
+import { hasPeerNamespaces } from "./peers.ts";
 
 export interface ImportedListeners {
   readonly mode: SecurityMode;
@@ -17,9 +24,6 @@ export interface ImportedListeners {
 
 interface Listener extends StrimziListener {
   readonly port: string;
-  readonly tls: boolean;
-  /** The authentication type, or undefined if the listener is unauthenticated. */
-  readonly authentication: string | undefined;
 }
 
 const INTERNAL_TYPES = ["internal", "cluster-ip"];
@@ -47,15 +51,18 @@ export function convertStrimziListeners(
   const mode = (): SecurityMode => {
     if (authenticated.length > 0) return tls(authenticated) ? "scram-tls" : "scram";
     // An encrypted listener stays encrypted, even though that adds authentication.
-    if (hasUsers || (anonymous.length > 0 && anonymous.every((listener) => listener.tls)))
+    if (hasUsers || limitsAnonymousUser(kafka) || (anonymous.length > 0 && anonymous.every((listener) => listener.tls)))
       return tls(anonymous) ? "scram-tls" : "scram";
     return "plaintext";
   };
   const chosen = mode();
   // The mappings of Strimzi 0.22 have other fields for hosts and annotations.
-  const convertible = kafka.field("listeners").isList ? listeners.filter(canBeAdditional) : [];
-  // The client listener always presents the nodes' certificate, and takes no client certificates.
-  const mustBeAdditional = convertible.filter((listener) => hasOwnCertificate(listener) || takesCertificates(listener));
+  const current = kafka.field("listeners").isList && chosen === "scram-tls" ? listeners : [];
+  const convertible = current.filter((listener) => canBeAdditional(listener) || canStayAnonymous(listener));
+  // The client listener always presents the nodes' certificate, and takes only passwords.
+  const mustBeAdditional = convertible.filter(
+    (listener) => hasOwnCertificate(listener) || listener.authentication !== "scram-sha-512",
+  );
   const main = findMainListener(
     listeners.filter((listener) => !mustBeAdditional.includes(listener)),
     chosen,
@@ -66,23 +73,37 @@ export function convertStrimziListeners(
     further.map((listener) => (ca && takesCertificates(listener) ? { ...listener, clientCa: ca.name } : listener)),
     context,
   );
-  const skipped = listeners.filter((listener) => !further.includes(listener));
+  const route = current.find(canBeRoute);
+  const external = route && convertRouteListener(route, context);
+  const skipped = listeners.filter((listener) => !further.includes(listener) && listener !== route);
+  // Any other listener without authentication has its own line.
+  const losesAnonymousAccess = anonymous.some(
+    (listener) => listener === main || (authenticated.length === 0 && skipped.includes(listener)),
+  );
   return {
     mode: chosen,
-    optionalSettings: [...additional.optionalSettings, ...(ca?.optionalSettings ?? [])],
+    optionalSettings: [
+      ...(main ? convertClientLimits(main) : []),
+      ...additional.optionalSettings,
+      ...(external?.optionalSettings ?? []),
+      ...(ca?.optionalSettings ?? []),
+    ],
     notes: [
       ...skipped.flatMap((listener) => {
         const why = describeSkippedListener(listener, chosen, listener === main);
         return why.length === 0 ? [] : [`${listener.label}: ${why.join("; ")}`];
       }),
       ...additional.notes,
+      ...(external?.notes ?? []),
     ],
     changes: [
       ...(main && main.port !== CLIENT_PORT
         ? [`clients connect to port ${CLIENT_PORT} (listeners.client.port) instead of ${main.port}`]
         : []),
-      ...(authenticated.length === 0 && chosen !== "plaintext"
-        ? ["clients must log in (security.mode), but the source has no authentication"]
+      ...(chosen !== "plaintext" && losesAnonymousAccess
+        ? [
+            `clients must log in (security.mode), but the source has a listener without authentication${chosen === "scram-tls" ? `; ${SKIP_REASONS.anonymous}` : ""}`,
+          ]
         : []),
       ...(ca?.changes ?? []),
     ],
@@ -91,6 +112,30 @@ export function convertStrimziListeners(
 
 const canBeAdditional = ({ type, tls, authentication }: Listener): boolean =>
   ADDITIONAL_TYPES.includes(type) && tls && USER_AUTH_TYPES.includes(authentication);
+
+/** Without peers, the source admits every pod, and only the user can decide which namespaces the stack admits. */
+const canStayAnonymous = ({ type, authentication, fields }: Listener): boolean =>
+  type === "internal" && authentication === undefined && hasPeerNamespaces(fields);
+
+const canBeRoute = ({ type, tls, authentication }: Listener): boolean =>
+  type === "route" && tls && authentication === "scram-sha-512";
+
+/** In the plaintext mode every client may do everything, which would be more than such a source allows. */
+function limitsAnonymousUser(kafka: FieldReader): boolean {
+  const authorization = kafka.at("authorization");
+  return (
+    !authorization.isEmpty &&
+    !authorization.texts("superUsers").includes(ANONYMOUS_USER) &&
+    kafka.rawProperties("config")["allow.everyone.if.no.acl.found"]?.toLowerCase() !== "true"
+  );
+}
+
+const convertClientLimits = ({ label, fields }: Listener): OptionalSetting[] =>
+  Object.entries(readLimits(fields)).map(([key, value]) => ({
+    source: `configuration.${key} of ${label}`,
+    path: ["listeners", "client", key],
+    value,
+  }));
 
 const takesCertificates = ({ authentication }: Listener): boolean => authentication === "tls";
 
@@ -118,6 +163,7 @@ function describeSkippedListener(
       : [
           "external clients need externalAccess or a loadBalancer entry of listeners.additional, with addresses that the old cluster does not use",
         ]),
+    ...(type === "route" ? ["only the first route listener with TLS and SCRAM becomes externalAccess"] : []),
     ...(login === "tls"
       ? [
           "only an internal or loadBalancer entry of listeners.additional takes client certificates, and users need a password on other listeners",
@@ -135,8 +181,12 @@ function describeSkippedListener(
 }
 
 function describeExtraListener(tls: boolean, login: string | undefined, mode: SecurityMode): string {
-  if (mode === "plaintext" && tls) return "for encryption, use security.mode scram-tls, which also requires a login";
-  if (mode !== "plaintext" && login === undefined) return "every client of the stack must log in";
+  if (mode === "plaintext" && tls)
+    return `for encryption, use security.mode scram-tls, which also requires a login; then, ${SKIP_REASONS.anonymous}`;
+  if (mode === "scram" && login === undefined)
+    return `every client must log in, unless you use security.mode scram-tls; then, ${SKIP_REASONS.anonymous}`;
+  if (mode === "scram-tls" && login === undefined)
+    return `only a listener of type internal whose networkPolicyPeers select namespaces by name is imported without a login; ${SKIP_REASONS.anonymous}`;
   return `the client listener has security.mode ${mode}, and only internal and loadbalancer listeners with TLS and SCRAM or client certificates become additional listeners`;
 }
 

@@ -12,16 +12,20 @@ import { findHostTemplate } from "../hostTemplate.ts";
 
 type Annotations = Readonly<Record<string, string>>;
 
-/** The parts of the cluster that apply to the load balancers of all listeners. */
+export type ExposedKind = "Service" | "Route";
+
+/** The parts of the cluster that apply to the load balancers and Routes of all listeners. */
 export interface LoadBalancerContext {
   /** The ids of the stack's brokers, in ascending order. */
   readonly brokerIds: readonly number[];
   /** The id that each of these brokers has in the source, if that is known. */
   readonly sourceIds: readonly number[] | undefined;
-  /** The templates of the Services. Their annotations override those of a listener. */
-  readonly bootstrapTemplate: FieldReader;
+  /** The bootstrap host that the status of the Kafka resource shows for each listener. */
+  readonly bootstrapHosts: ReadonlyMap<string, string>;
+  /** Annotations in the template of a Service override those of a listener. For a Route, it is the other way round. */
+  readonly bootstrapTemplate: (kind: ExposedKind) => FieldReader;
   /** @param index the broker's position in `brokerIds` */
-  readonly brokerTemplate: (index: number) => FieldReader;
+  readonly brokerTemplate: (kind: ExposedKind, index: number) => FieldReader;
 }
 
 interface Broker {
@@ -33,8 +37,8 @@ interface Broker {
 }
 
 /** The prefix goes into the first label, so that a wildcard certificate still covers the host. */
-const PREFIX = "new-";
-const PLACEHOLDER_DOMAIN = "example.com";
+export const PREFIX = "new-";
+export const PLACEHOLDER_DOMAIN = "example.com";
 
 export function convertLoadBalancers(
   name: string,
@@ -60,13 +64,9 @@ export function convertLoadBalancers(
       `it lacks ${[...new Set(addressKeys)].join(", ")}, because the old cluster still uses these addresses`,
     );
   if (!bootstrap) changes.push("it also has a bootstrap load balancer");
-  const ports = [...new Set(brokers.map(({ port }) => port))];
-  const advertisedPort = ports.length === 1 && /^\d+$/.test(ports[0] ?? "") ? Number(ports[0]) : undefined;
-  if (advertisedPort === undefined && ports.some((port) => port !== undefined))
-    changes.push("all brokers advertise the same port, instead of the source's advertised ports");
   return {
     settings: {
-      advertisedPort,
+      advertisedPort: findAdvertisedPort(brokers, changes),
       hostTemplate,
       bootstrapHost: bootstrap?.host === undefined ? undefined : PREFIX + bootstrap.host,
       ...groupAnnotations(
@@ -79,8 +79,20 @@ export function convertLoadBalancers(
   };
 }
 
-/** Returns one entry for each of the stack's brokers, in the order of their ids. */
-function readBrokers(configuration: FieldReader, context: LoadBalancerContext, changes: string[]): Broker[] {
+export function findAdvertisedPort(brokers: readonly Pick<Broker, "port">[], changes: string[]): number | undefined {
+  const ports = [...new Set(brokers.map(({ port }) => port))];
+  const advertisedPort = ports.length === 1 && /^\d+$/.test(ports[0] ?? "") ? Number(ports[0]) : undefined;
+  if (advertisedPort === undefined && ports.some((port) => port !== undefined))
+    changes.push("all brokers advertise the same port, instead of the source's advertised ports");
+  return advertisedPort;
+}
+
+/** Returns the source's id and entry for each of the stack's brokers, in the order of their ids. */
+export function matchBrokerEntries(
+  configuration: FieldReader,
+  context: LoadBalancerContext,
+  changes: string[],
+): { id: number; entry: FieldReader | undefined }[] {
   const { brokerIds, sourceIds } = context;
   const entries = new Map(configuration.list("brokers").map((entry) => [entry.count("broker") ?? -1, entry]));
   const listed = [...entries.keys()].filter((id) => id >= 0).sort((a, b) => a - b);
@@ -94,18 +106,21 @@ function readBrokers(configuration: FieldReader, context: LoadBalancerContext, c
     changes.push(
       `the entries of brokers ${used.map(({ from }) => from).join(", ")} apply to brokers ${used.map(({ to }) => to).join(", ")}`,
     );
+  return ids.map((id, index) => ({ id: id ?? index, entry: id === undefined ? undefined : entries.get(id) }));
+}
+
+function readBrokers(configuration: FieldReader, context: LoadBalancerContext, changes: string[]): Broker[] {
   const host = configuration.text("advertisedHostTemplate");
   const port = configuration.text("advertisedPortTemplate");
   const perBroker = Object.entries(configuration.properties("perBrokerAnnotationsTemplate"));
   const byTemplate = Object.fromEntries(perBroker.map(([key, value]) => [key, translatePlaceholders(value)]));
-  return ids.map((id, index) => {
-    const overrides = context.brokerTemplate(index).at("metadata").properties("annotations");
-    const entry = id === undefined ? undefined : entries.get(id);
+  return matchBrokerEntries(configuration, context, changes).map(({ id, entry }, index) => {
+    const overrides = context.brokerTemplate("Service", index).at("metadata").properties("annotations");
     const own = entry?.properties("annotations") ?? {};
     // In Strimzi, a broker's own annotations replace the whole template.
     const annotations = { ...(Object.keys(own).length > 0 ? own : byTemplate), ...overrides };
     return {
-      id: id ?? index,
+      id,
       host: entry?.text("advertisedHost") ?? (host ? translatePlaceholders(host) : findAnnotatedHost(annotations)),
       port: entry?.text("advertisedPort") ?? port,
       annotations,
@@ -122,7 +137,7 @@ function readBootstrap(
   const bootstrap = configuration.at("bootstrap");
   const annotations = {
     ...bootstrap.properties("annotations"),
-    ...bootstrapTemplate.at("metadata").properties("annotations"),
+    ...bootstrapTemplate("Service").at("metadata").properties("annotations"),
   };
   const names = bootstrap.list("alternativeNames");
   const host =
@@ -132,7 +147,7 @@ function readBootstrap(
   return { host, annotations };
 }
 
-const translatePlaceholders = (text: string): string =>
+export const translatePlaceholders = (text: string): string =>
   text.replaceAll("{nodeId}", "{id}").replaceAll("{nodePodName}", "kafka-{id}");
 
 /** A DNS name may end with a dot. */
@@ -144,7 +159,11 @@ function findAnnotatedHost(annotations: Annotations): string | undefined {
 }
 
 /** Returns the annotations without anything that identifies a load balancer, DNS record or address of the source. */
-function renameIdentities({ id, host, annotations }: Omit<Broker, "id" | "port"> & { id?: number }): Annotations {
+export function renameIdentities({
+  id,
+  host,
+  annotations,
+}: Omit<Broker, "id" | "port"> & { id?: number }): Annotations {
   const render = (text: string | undefined) => text?.replaceAll("{id}", String(id));
   const rename = (name: string) => (render(name) === render(host) ? "{host}" : PREFIX + name);
   const entries = Object.entries(annotations).flatMap(([key, value]) => {
@@ -160,7 +179,7 @@ function renameIdentities({ id, host, annotations }: Omit<Broker, "id" | "port">
  * Moves what all Services have in common to `annotations`, so that it also applies to a broker that is added later. If
  * the source has no bootstrap Service, the stack's follows the brokers', for example by being internal too.
  */
-function groupAnnotations(
+export function groupAnnotations(
   brokers: readonly Annotations[],
   bootstrap: Annotations | undefined,
   brokerIds: readonly number[],

@@ -1,9 +1,10 @@
-/** Reads the inline `logging` of a Kafka resource, whose keys are those of log4j 1 up to Kafka 3.9, and of log4j 2 after. */
+/** Reads the `logging` of a Kafka resource. Inline keys are those of log4j 1 up to Kafka 3.9, and of log4j 2 after. */
 import { ROOT_LOGGER } from "../../../kafka/logLevels.ts";
 import { parseLog4jLevel } from "../../../kafka/values/log4jLevels.ts";
 import { defaultKafkaVersion } from "../../../kafka/versions.ts";
 import type { FieldReader } from "../fields.ts";
 import {
+  convertLogFormat,
   convertLoggers,
   expandProperties,
   type ImportedLogLevels,
@@ -12,6 +13,7 @@ import {
   type SourceLogger,
   withoutLog4jReferences,
 } from "../logLevels.ts";
+import type { ConfigMap } from "./resources.ts";
 
 /** The loggers of Strimzi's default log4j 2 file by their ids, for which a resource only needs to give the level. */
 const DEFAULT_LOGGER_NAMES: ReadonlyMap<string, string> = new Map([
@@ -38,9 +40,26 @@ function log4j2Name(key: string, properties: Properties): string | undefined {
   return id && (properties.get(`logger.${id}.name`) ?? DEFAULT_LOGGER_NAMES.get(id));
 }
 
-/** Leaves external logging unread, so that it is reported with the other skipped fields. */
-export function convertStrimziLogging(kafka: FieldReader): ImportedLogLevels {
+/** Imports only the format. Without the ConfigMap, the field stays unread and is reported with the other skipped fields. */
+function convertExternalLogging(logging: FieldReader, configMaps: readonly ConfigMap[]): ImportedLogLevels {
+  const reference = logging.field("valueFrom.configMapKeyRef");
+  // Before v1beta2, the resource could give only the name of the ConfigMap.
+  const name = reference.peekRaw("name") ?? logging.peekRaw("name");
+  const key = reference.peekRaw("key") ?? "log4j.properties";
+  const [file, ...others] = new Set(configMaps.filter((one) => one.name === name).map(({ data }) => data[key]));
+  if (typeof file !== "string" || others.length > 0) return NO_LOG_LEVELS;
+  logging.markAsRead();
+  return {
+    optionalSettings: convertLogFormat(`ConfigMap ${name}`, file),
+    notes: [`the levels and appenders in ConfigMap ${name}: write the levels that you need in kafka.logLevels`],
+    changes: [],
+  };
+}
+
+/** @param configMaps the ConfigMaps that may be in the cluster's namespace */
+export function convertStrimziLogging(kafka: FieldReader, configMaps: readonly ConfigMap[]): ImportedLogLevels {
   const logging = kafka.field("logging");
+  if (logging.peek("type") === "external") return convertExternalLogging(logging, configMaps);
   if (logging.peek("type") !== "inline") return NO_LOG_LEVELS;
   logging.text("type");
   const properties: Properties = new Map(Object.entries(logging.rawProperties("loggers")));

@@ -6,17 +6,22 @@ import type { FieldReader } from "../fields.ts";
 const NAME_LABEL = "kubernetes.io/metadata.name";
 
 /** Returns the namespaces of the peers that select whole namespaces by name. The other peers stay unread. */
-export const readPeerNamespaces = (listener: FieldReader): string[] =>
-  readPeers(listener, (peer) => {
-    const name = getAtPath(peer, ["namespaceSelector", "matchLabels", NAME_LABEL]);
-    const values = getAtPath(peer, ["namespaceSelector", "matchExpressions", 0, "values"]);
-    const selects = (namespaceSelector: object) =>
-      [{ namespaceSelector }, { namespaceSelector, podSelector: {} }].some((form) => isDeepStrictEqual(peer, form));
-    if (selects({ matchLabels: { [NAME_LABEL]: name } })) return [name];
-    return Array.isArray(values) && selects({ matchExpressions: [{ key: NAME_LABEL, operator: "In", values }] })
-      ? values
-      : [];
-  });
+export const readPeerNamespaces = (listener: FieldReader): string[] => readPeers(listener, toNamespaces);
+
+/** Checks whether {@link readPeerNamespaces} would find a namespace, without reading the peers. */
+export const hasPeerNamespaces = (listener: FieldReader): boolean =>
+  listener.list("networkPolicyPeers").some(({ value }) => toNamespaces(value).length > 0);
+
+function toNamespaces(peer: unknown): readonly unknown[] {
+  const name = getAtPath(peer, ["namespaceSelector", "matchLabels", NAME_LABEL]);
+  const values = getAtPath(peer, ["namespaceSelector", "matchExpressions", 0, "values"]);
+  const selects = (namespaceSelector: object) =>
+    [{ namespaceSelector }, { namespaceSelector, podSelector: {} }].some((form) => isDeepStrictEqual(peer, form));
+  if (selects({ matchLabels: { [NAME_LABEL]: name } })) return [name];
+  return Array.isArray(values) && selects({ matchExpressions: [{ key: NAME_LABEL, operator: "In", values }] })
+    ? values
+    : [];
+}
 
 /** Returns the networks of the peers that have no exceptions. The other peers stay unread. */
 export const readPeerRanges = (listener: FieldReader): string[] =>

@@ -27,6 +27,10 @@ export interface StrimziResource {
   readonly labels: Readonly<Record<string, unknown>>;
   readonly annotations: Readonly<Record<string, unknown>>;
   readonly spec: unknown;
+  /** Whether the resource was exported from a Kubernetes cluster. */
+  readonly isExport?: boolean;
+  /** The bootstrap host of each listener in the status of a Kafka resource. */
+  readonly bootstrapHosts?: ReadonlyMap<string, string>;
   /** The ids in the status of a KafkaNodePool. */
   readonly nodeIds?: readonly number[];
   /** The KafkaNodePools in the status of a Kafka resource. */
@@ -40,11 +44,18 @@ export interface ClientsCaSecret {
   readonly pem: string;
 }
 
+export interface ConfigMap {
+  readonly name: unknown;
+  readonly namespace: unknown;
+  readonly data: Readonly<Record<string, unknown>>;
+}
+
 export const CLIENTS_CA_SECRET_SUFFIX = "-clients-ca-cert";
 
 export interface StrimziResourceScan {
   readonly resources: readonly StrimziResource[];
   readonly clientsCaSecrets: readonly ClientsCaSecret[];
+  readonly configMaps: readonly ConfigMap[];
   /** One line for each unreadable file, and a line that counts the resources that are not Strimzi's. */
   readonly notes: string[];
 }
@@ -107,7 +118,13 @@ export function readStrimziResources(paths: readonly string[]): StrimziResourceS
     notes.push(
       `resources that are not Strimzi's: ${[...others].map(([kind, count]) => `${count} ${kind}`).join(", ")}`,
     );
-  return { resources, clientsCaSecrets, notes };
+  const configMaps = files
+    .flatMap(({ objects }) => objects.filter(({ kind }) => kind === "ConfigMap"))
+    .map(({ metadata, data }) => {
+      const { name, namespace } = asMapping(metadata);
+      return { name, namespace, data: asMapping(data) };
+    });
+  return { resources, clientsCaSecrets, configMaps, notes };
 }
 
 /** Lists each file once, even if several paths lead to it. */
@@ -134,7 +151,9 @@ function findProblem({ problem, template }: YamlFile, objects: readonly YamlMapp
     typeof value === "object" && value !== null
       ? Object.entries(value).some((entry) => entry[0] !== "annotations" && entry.some(hasBraces))
       : typeof value === "string" && /\{\{|\{%/.test(value);
-  const reason = problem ?? (objects.filter(isImported).some(hasBraces) ? template : undefined);
+  const reason =
+    problem ??
+    (objects.some((object) => isImported(object) && !isExport(object) && hasBraces(object)) ? template : undefined);
   return reason !== undefined && reason === template ? `${reason}. ${RENDER_HINT}` : reason;
 }
 
@@ -158,7 +177,12 @@ function describeGap(
     const label = `${String(kind)}${typeof name === "string" ? ` ${name}` : ""}`;
     if (isImportedKind(kind) && apiVersion === undefined && metadata !== undefined)
       return `${label} without apiVersion, expected a whole resource`;
-    if (isImported(object) && (spec === undefined || spec === null))
+    // In v1beta2, a topic or user needs no spec. A status or a whole list shows that the spec was not cut off.
+    const needsNoSpec =
+      (kind === "KafkaTopic" || kind === "KafkaUser") &&
+      isExport(object) &&
+      (documents.some(isList) || "status" in object);
+    if (isImported(object) && (spec === undefined || spec === null) && !needsNoSpec)
       return `${label} without spec, expected a whole resource, with "spec: {}" if it has only defaults`;
     if (typeof kind === "string" && !isStrimzi(object) && containsResource(object))
       return `Strimzi's resources inside ${label}, expected them at the top level, as they are applied`;
@@ -188,6 +212,9 @@ function flattenLists(value: unknown): YamlMapping[] {
 const isStrimzi = ({ apiVersion }: YamlMapping): boolean =>
   typeof apiVersion === "string" && apiVersion.startsWith(STRIMZI_API_GROUP);
 
+/** Only the API server gives a resource its uid. */
+const isExport = ({ metadata }: YamlMapping): boolean => typeof asMapping(metadata)["uid"] === "string";
+
 const isImported = (object: YamlMapping): boolean => isStrimzi(object) && isImportedKind(object["kind"]);
 
 function toClientsCaSecret({ kind, metadata, data, stringData }: YamlMapping): ClientsCaSecret | undefined {
@@ -199,13 +226,25 @@ function toClientsCaSecret({ kind, metadata, data, stringData }: YamlMapping): C
   return { name, namespace: typeof namespace === "string" ? namespace : undefined, pem };
 }
 
-function toResource({ apiVersion, kind, metadata, spec, status }: YamlMapping, file: string): StrimziResource {
+/** Older operators identify a listener by `type`, which then contains its name. */
+function readBootstrapHosts(listeners: readonly unknown[]): Map<string, string> {
+  return new Map(
+    listeners.flatMap((listener): [string, string][] => {
+      const { name, type } = asMapping(listener);
+      const host = getAtPath(listener, ["addresses", 0, "host"]);
+      return typeof host === "string" ? [[String(name ?? type), host]] : [];
+    }),
+  );
+}
+
+function toResource(object: YamlMapping, file: string): StrimziResource {
+  const { apiVersion, kind, metadata, spec, status } = object;
   const { name, namespace, labels, annotations } = asMapping(metadata);
   if (typeof kind !== "string" || (typeof name !== "string" && typeof name !== "bigint"))
     throw new Error(
       `${file}: found a Strimzi resource without kind or metadata.name, expected both. Add the missing field.`,
     );
-  const { nodeIds, kafkaNodePools } = asMapping(status);
+  const { nodeIds, kafkaNodePools, listeners } = asMapping(status);
   return {
     file,
     apiVersion: String(apiVersion),
@@ -214,6 +253,8 @@ function toResource({ apiVersion, kind, metadata, spec, status }: YamlMapping, f
     labels: asMapping(labels),
     annotations: asMapping(annotations),
     spec,
+    isExport: isExport(object),
+    ...(Array.isArray(listeners) ? { bootstrapHosts: readBootstrapHosts(listeners) } : {}),
     ...(typeof namespace === "string" ? { namespace } : {}),
     ...(Array.isArray(nodeIds) && nodeIds.every((id) => typeof id === "bigint")
       ? { nodeIds: nodeIds.map(Number) }

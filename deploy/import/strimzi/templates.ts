@@ -1,4 +1,5 @@
 /** Converts the pod templates and the tiered storage of a Strimzi cluster to stack settings. */
+
 import { posix } from "node:path";
 import { getAtPath, type JsonObject } from "../../../components/shared/settings/path.ts";
 import { TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
@@ -10,6 +11,7 @@ import { convertPlacement } from "../placement.ts";
 import { importEntries, importTerminationGrace, importValue, mergePodSettings, NODE_APPS } from "../podSettings.ts";
 import type { OptionalSetting } from "../source.ts";
 import { PLUGIN_PROPERTY_PREFIX } from "../tieredStorage.ts";
+import type { ExposedKind } from "./loadBalancers.ts";
 import {
   findTemplateSection,
   readPlacement,
@@ -110,11 +112,11 @@ export function findServiceTemplates(
 ) {
   const brokerPools = pools.filter((pool) => readRoles(pool).includes("broker"));
   return {
-    bootstrapTemplate: kafka.field("template.externalBootstrapService"),
-    brokerTemplate: (index: number): FieldReader =>
+    bootstrapTemplate: (kind: ExposedKind): FieldReader => kafka.field(`template.externalBootstrap${kind}`),
+    brokerTemplate: (kind: ExposedKind, index: number): FieldReader =>
       (sourcePools?.slice(index, index + 1) ?? brokerPools)
-        .map(({ spec }) => spec.field("template.perPodService"))
-        .find(({ isPresent }) => isPresent) ?? kafka.field("template.perPodService"),
+        .map(({ spec }) => spec.field(`template.perPod${kind}`))
+        .find(({ isPresent }) => isPresent) ?? kafka.field(`template.perPod${kind}`),
   };
 }
 

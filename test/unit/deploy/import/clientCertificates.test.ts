@@ -104,7 +104,7 @@ describe("import --bitnami: client certificates", () => {
     const listeners = { client: { protocol: "SSL" }, extraListeners };
     const { at, report } = imported({ listeners, tls: { sslClientAuth: "requested" } });
     assert.deepEqual(Object.keys(at("listeners.additional") as Tree), ["own"]);
-    assert.match(report, /extraListeners\[CERTS\]: every client of the stack must log in/);
+    assert.match(report, /extraListeners\[CERTS\]: it has no SASL, .*authentication: none/);
   });
 
   it("imports mtls from an old chart, unless its Kafka release does not support additional listeners", () => {

@@ -17,7 +17,7 @@ const FIELDS: Readonly<Record<keyof Specs, Readonly<Record<string, string>>>> = 
   Kafka: {
     kafka:
       "version=3.7.0 metadataVersion image config.num.io.threads=24 brokerRackInitImage livenessProbe readinessProbe jmxOptions metricsConfig metrics logging affinity tolerations template tieredStorage quotas tlsSidecar replicas=5",
-    "kafka.listeners.0": "port=9095 type=route configuration networkPolicyPeers tls=false",
+    "kafka.listeners.0": "port=9095 type=route configuration.maxConnections=5 networkPolicyPeers tls=false",
     "kafka.listeners.0.authentication": "type=oauth validIssuerUri listenerConfig",
     "kafka.authorization": "type=opa superUsers=[admin] url authorizerClass supportsAdminApi tokenEndpointUri",
     "kafka.rack": "envVarName topologyKey=topology.kubernetes.io/zone type=environment-variable",

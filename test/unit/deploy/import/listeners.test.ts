@@ -197,7 +197,7 @@ describe("import --strimzi: additional listeners", () => {
     const others: Tree[] = [
       { ...OFFICE, tls: false },
       { ...OFFICE, authentication: undefined },
-      ...["nodeport", "route", "ingress", "tlsroute"].map((type) => ({ ...OFFICE, type })),
+      ...["nodeport", "ingress", "tlsroute"].map((type) => ({ ...OFFICE, type })),
     ];
     for (const other of others) {
       const { at, notes } = fromStrimzi([other, MAIN]);
@@ -213,7 +213,7 @@ describe("import --strimzi: additional listeners", () => {
   });
 
   it("reports every other field of Strimzi's listener configuration", () => {
-    const fields = `ipFamilyPolicy ipFamilies finalizers maxConnections maxConnectionCreationRate publishNotReadyAddresses
+    const fields = `ipFamilyPolicy ipFamilies finalizers publishNotReadyAddresses
       perBrokerLabelsTemplate allocateLoadBalancerNodePorts hostTemplate parentRefs preferredNodePortAddressType unheard`;
     const names = fields.split(/\s+/);
     const { report } = office({
@@ -244,7 +244,7 @@ describe("import --bitnami: additional listeners", () => {
     ];
     const { at, report } = fromBitnami({ listeners: { extraListeners } });
     assert.deepEqual(at("listeners.additional"), { vpna: { type: "internal", port: 9097 } });
-    assert.match(report, /extraListeners\[OPEN\]: only a listener with the protocol SASL_SSL/);
+    assert.match(report, /extraListeners\[OPEN\]: .*authentication: none/);
     assert.match(report, /extraListeners\[MUTUAL\]: .* either passwords or client certificates/);
   });
 
