@@ -18,12 +18,17 @@ export class FieldReader {
   readonly #readPaths: Set<string>;
   readonly #location: string;
   readonly #problems: FieldProblems;
+  readonly #isLiteral: boolean;
 
-  /** @param location the text that precedes a field's path in messages */
+  /**
+   * @param location the text that precedes a field's path in messages
+   * @param isLiteral whether the value cannot be a template, so that nothing in it is a placeholder
+   */
   constructor(
     value: unknown,
     location: string,
     problems: FieldProblems,
+    isLiteral = false,
     path: readonly string[] = [],
     readPaths = new Set<string>(),
   ) {
@@ -32,6 +37,7 @@ export class FieldReader {
     this.#readPaths = readPaths;
     this.#location = location;
     this.#problems = problems;
+    this.#isLiteral = isLiteral;
   }
 
   get isPresent(): boolean {
@@ -198,7 +204,14 @@ export class FieldReader {
       typeof this.#value === "object" && this.#value !== null && Object.hasOwn(this.#value, key)
         ? (this.#value as Record<string, unknown>)[key]
         : undefined;
-    return new FieldReader(value, this.#location, this.#problems, [...this.#path, key], this.#readPaths);
+    return new FieldReader(
+      value,
+      this.#location,
+      this.#problems,
+      this.#isLiteral,
+      [...this.#path, key],
+      this.#readPaths,
+    );
   }
 
   #scalar(): string | undefined {
@@ -232,7 +245,7 @@ export class FieldReader {
   /** Reports the first placeholder in texts that belong to this field, and returns whether there is one. */
   reportPlaceholder(...texts: readonly string[]): boolean {
     const placeholder = texts.map(findPlaceholder).find((found) => found !== undefined);
-    if (placeholder === undefined) return false;
+    if (placeholder === undefined || this.#isLiteral) return false;
     this.#problems.add(`${this.#location}${this.path}: ${describePlaceholder(placeholder)}`);
     return true;
   }

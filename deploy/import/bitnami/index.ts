@@ -10,7 +10,7 @@ import { convertBitnamiLogging } from "./logging.ts";
 import { convertBitnamiNodes } from "./nodes.ts";
 import { assertBitnamiValues } from "./otherCharts.ts";
 import { convertBitnamiPods, withoutChartDependencies } from "./pods.ts";
-import { readPools } from "./pools.ts";
+import { type Pool, readPools } from "./pools.ts";
 import { readBitnamiProperties } from "./properties.ts";
 import { convertBitnamiSecurity } from "./security.ts";
 import { convertBitnamiServices } from "./services.ts";
@@ -82,8 +82,29 @@ export function readClusterFromBitnami(files: readonly string[], chartVersion?: 
       ]),
     ],
     changes: [...new Set([...chart.changes, ...nodes.changes])],
-    problems: [...read.problems, ...chart.problems, ...nodes.problems],
+    problems: [...read.problems, ...chart.problems, ...nodes.problems, ...describeHiddenValues(pools.kafka)],
   };
+}
+
+/** Without these lines, the brokers would get default retention and volumes instead of those of the release. */
+function describeHiddenValues(pools: readonly Pool[]): string[] {
+  const lines = pools
+    .filter(({ roles }) => roles.includes("broker"))
+    .flatMap(({ sections, values }) => {
+      const configMap = sections.map((section) => section.field("existingConfigmap")).find(({ isEmpty }) => !isEmpty);
+      const claim = values.field("persistence.existingClaim");
+      return [
+        ...(configMap
+          ? [
+              `${configMap.path}: the values do not show the broker properties; set kafka.retention, kafka.config and the other settings as in that ConfigMap, or use import --brokers`,
+            ]
+          : []),
+        ...(!claim.isEmpty && values.field("persistence.size").isEmpty
+          ? [`${claim.path}: the values do not show the size of the claim; set kafka.storage.data to that size`]
+          : []),
+      ];
+    });
+  return [...new Set(lines)];
 }
 
 function readTopics({ values, notes, unusedSections }: Chart): SourceTopic[] {

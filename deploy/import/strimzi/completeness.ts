@@ -4,6 +4,7 @@ import { CLUSTER_LABEL, EXPORT_COMMAND } from "./kinds.ts";
 import type { StrimziNodePool } from "./nodePool.ts";
 import type { StrimziResource } from "./resources.ts";
 
+export const NODE_POOLS_ANNOTATION = "strimzi.io/node-pools";
 const INCOMPLETE = "add it, or import the whole resource if this file is a patch or was cut off";
 
 function requireFields(parent: FieldReader, expected: Readonly<Record<string, string>>): void {
@@ -38,6 +39,11 @@ export function reportMissingFields(spec: FieldReader, pools: readonly StrimziNo
   }
 }
 
+/** The releases of Strimzi that support ZooKeeper use node pools only if the Kafka resource opts in. */
+export const ignoresPools = ({ annotations }: StrimziResource, spec: FieldReader): boolean =>
+  annotations[NODE_POOLS_ANNOTATION] !== "enabled" &&
+  ["zookeeper", "kafka.replicas", "kafka.storage"].every((path) => spec.field(path).isPresent);
+
 /** @throws Error if the cluster has KafkaNodePools that are not in the input */
 export function assertPoolsArePresent(
   cluster: StrimziResource,
@@ -66,7 +72,7 @@ function describeMissingPools(
       !kafka.field("replicas").isPresent ||
       apiVersion.endsWith("/v1") ||
       Number.parseInt(kafka.peek("version") ?? "", 10) >= 4 ||
-      ["strimzi.io/node-pools", "strimzi.io/kraft"].some((key) => annotations[key] === "enabled");
+      [NODE_POOLS_ANNOTATION, "strimzi.io/kraft"].some((key) => annotations[key] === "enabled");
     return needsPools ? "no KafkaNodePool" : undefined;
   }
   // A pool without valid roles is reported with its other fields.

@@ -8,7 +8,7 @@ import { describeSkippedInternalTopics, isSourceInternalTopic } from "../interna
 import type { SourceCluster, SourceTopic } from "../source.ts";
 import { convertClientsCa, describeUnusedCaSecrets } from "./clientsCa.ts";
 import { selectStrimziCluster } from "./cluster.ts";
-import { assertPoolsArePresent, reportMissingFields } from "./completeness.ts";
+import { assertPoolsArePresent, ignoresPools, NODE_POOLS_ANNOTATION, reportMissingFields } from "./completeness.ts";
 import type { StrimziKind } from "./kinds.ts";
 import { convertStrimziListeners } from "./listeners.ts";
 import { convertStrimziLogging } from "./logging.ts";
@@ -34,14 +34,16 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
   const { cluster, resourcesOfKind: ofKind, notes, changes } = selectStrimziCluster(path, resources, clusterName);
   const problems: FieldProblems = new Set();
   const fields = (resource: StrimziResource) =>
-    new FieldReader(resource.spec, `${resource.file}: ${resource.kind} ${resource.name}: spec.`, problems);
+    new FieldReader(
+      resource.spec,
+      `${resource.file}: ${resource.kind} ${resource.name}: spec.`,
+      problems,
+      resource.isExport,
+    );
   const read = (kind: StrimziKind) => ofKind(kind).map((resource) => ({ ...resource, spec: fields(resource) }));
-  const [clusterSpec, pools, topics, users] = [
-    fields(cluster),
-    read("KafkaNodePool"),
-    read("KafkaTopic"),
-    read("KafkaUser"),
-  ];
+  const [clusterSpec, topics, users] = [fields(cluster), read("KafkaTopic"), read("KafkaUser")];
+  const ignoredPools = ignoresPools(cluster, clusterSpec) ? ofKind("KafkaNodePool") : [];
+  const pools = ignoredPools.length > 0 ? [] : read("KafkaNodePool");
   if (pools.length > MAX_NODE_POOLS)
     throw new Error(
       `${path}: found ${pools.length} KafkaNodePools, expected at most ${MAX_NODE_POOLS}. Check the files.`,
@@ -49,7 +51,10 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
   const kafka = clusterSpec.at("kafka");
   assertPoolsArePresent(cluster, clusterSpec, pools);
   reportMissingFields(clusterSpec, pools);
-  const config = withoutPlaceholders(Object.entries(kafka.rawProperties("config")), kafka.field("config"), others);
+  const properties = kafka.rawProperties("config");
+  const config = cluster.isExport
+    ? properties
+    : withoutPlaceholders(Object.entries(properties), kafka.field("config"), others);
   const { isSpread, changes: rackChanges } = readRack(kafka);
   const nodes = convertStrimziNodes(kafka, pools, isSpread);
   const loadBalancers = {
@@ -92,6 +97,10 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
     topics: importedTopics,
     users: userImport.users,
     notes: [
+      ...ignoredPools.map(
+        ({ name }) =>
+          `KafkaNodePool ${name}: Strimzi ignores it, because the Kafka resource lacks the annotation ${NODE_POOLS_ANNOTATION}: enabled`,
+      ),
       ...nodes.notes,
       ...userImport.notes,
       ...listeners.notes,

@@ -8,6 +8,7 @@ import { readClusterFromBitnami } from "../../../../deploy/import/bitnami/index.
 import type { SourceCluster } from "../../../../deploy/import/source.ts";
 import { runCommandInProcess } from "../../../support/processes/inProcessCommand.ts";
 import { type ImportedFile, importedFile } from "./importedFile.ts";
+import { fromBitnami } from "./sources.ts";
 import { inFolder } from "./strimziFixtures.ts";
 
 type Values = string | object;
@@ -163,7 +164,7 @@ describe("import --bitnami: properties and topics", () => {
 
   it("applies no properties if an existing ConfigMap replaces them", () => {
     for (const values of [{ logRetentionHours: 1 }, { extraConfig: "log.retention.hours=1" }]) {
-      const file = imported({ ...values, existingConfigmap: "own" });
+      const file = fromBitnami({ ...values, existingConfigmap: "own" });
       assertSettings(file, { "kafka.retention": undefined, "kafka.retentionBytes": undefined });
       assert.match(file.report, /the chart ignores it if existingConfigmap is set/);
     }

@@ -1,12 +1,12 @@
 /** Imports what `kubectl get -o yaml` prints, and the resources that accompany a Kafka resource. */
 import assert from "node:assert/strict";
 import { clusterWithKafka, fromBitnami, fromStrimzi } from "./sources.ts";
-import { cluster, documents, resource, type Tree } from "./strimziFixtures.ts";
+import { cluster, documents, resource, specs, type Tree } from "./strimziFixtures.ts";
 
 /** Adds what the API server, kubectl, Argo CD, Flux and the operator add to the resources. */
 function exported(text: string): Tree {
   const items = text.split("\n---\n").map((applied, index) => {
-    const object = JSON.parse(applied) as { metadata: { labels: Tree } };
+    const object = JSON.parse(applied) as { metadata: { labels: Tree; annotations?: Tree } };
     const metadata = {
       ...object.metadata,
       namespace: "data",
@@ -16,7 +16,11 @@ function exported(text: string): Tree {
         "kustomize.toolkit.fluxcd.io/name": "kafka",
         "app.kubernetes.io/instance": "kafka",
       },
-      annotations: { "kubectl.kubernetes.io/last-applied-configuration": applied, "argocd.argoproj.io/sync-wave": "1" },
+      annotations: {
+        ...object.metadata.annotations,
+        "kubectl.kubernetes.io/last-applied-configuration": applied,
+        "argocd.argoproj.io/sync-wave": "1",
+      },
       managedFields: [{ manager: "kustomize-controller", fieldsV1: { "f:spec": { ".": {} } } }],
     };
     return { ...object, metadata, status: { conditions: [{ type: "Warning", message: "Unknown key {{ old }}" }] } };
@@ -39,9 +43,43 @@ describe("import --strimzi: an export", () => {
     assert.throws(() => fromStrimzi(text), /template/);
   });
 
+  it("may contain a topic whose name looks like a placeholder", () => {
+    const text = documents(
+      cluster(),
+      resource("KafkaTopic", { topicName: "__audit__", partitions: 2 }, { name: "audit" }),
+    );
+    assert.match(fromStrimzi({ "all.json": exported(text) }).text, /__audit__/);
+  });
+
+  it("may contain node pools that a cluster with ZooKeeper does not use", () => {
+    const kafka = { ...specs().Kafka.kafka, replicas: 5, storage: { type: "persistent-claim", size: "2Ti" } };
+    const imported = (annotations: Tree) => {
+      const text = documents(
+        resource("Kafka", { kafka, zookeeper: { replicas: 3 } }, { annotations }),
+        resource("KafkaNodePool", specs().KafkaNodePool),
+      );
+      return fromStrimzi({ "all.json": exported(text.replaceAll("io/v1", "io/v1beta2")) });
+    };
+    const { at, report } = imported({});
+    assert.deepEqual([at("kafka.replicas"), at("kafka.storage.data")], [5, "2048Gi"]);
+    assert.match(report, /^KafkaNodePool main: Strimzi ignores/m);
+    assert.equal(imported({ "strimzi.io/node-pools": "enabled" }).at("kafka.replicas"), 3);
+  });
+
   it("may contain a topic without a spec", () => {
     const text = documents(cluster(), resource("KafkaTopic", undefined, { name: "bare" }));
     assert.equal(fromStrimzi({ "all.json": exported(text) }).at("topics.items.bare.partitions"), 1);
+  });
+});
+
+describe("import --bitnami: values that refer to other objects", () => {
+  it("asks for the broker properties and the volume size that the values do not show", () => {
+    assert.match(fromBitnami({ existingConfigmap: "own" }).errors.join(), /^existingConfigmap: .*kafka\.retention/);
+    const persistence = { existingClaim: "data" };
+    const errors = (more: Tree) =>
+      fromBitnami({ controller: { replicaCount: 1, persistence: { ...persistence, ...more } } }).errors;
+    assert.match(errors({}).join(), /^controller\.persistence\.existingClaim: .*kafka\.storage\.data/);
+    assert.deepEqual(errors({ size: "500Gi" }), []);
   });
 });
 
