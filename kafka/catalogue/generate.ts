@@ -181,6 +181,8 @@ try {
     "The valid values of each broker or topic property by release line, unless it accepts any text.",
     onlyLimited(formatTable(values)),
   );
+  // The committed files are formatted, so this leaves only real changes in the diff.
+  execFileSync("npx", ["biome", "format", "--write", here], { stdio: "inherit" });
 } finally {
   rmSync(workDir, { recursive: true });
 }
