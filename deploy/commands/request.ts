@@ -23,7 +23,7 @@ import { extractTeamRequestTexts, type TeamRequestText } from "./requestTexts.ts
 import { loadSettingsFromFlags } from "./settingsFlags.ts";
 
 /** Matches the path of a problem in a team's file, such as `teams/shop.yaml:2 topics["shop.orders"]`. */
-const IN_TEAM_FILE = /^\S+\/(?!Pulumi\.)[^/\s]+\.ya?ml\b/i;
+const IN_TEAM_FILE = /^\S+\/(?!Pulumi\.)[^/\s]+\.ya?ml\b/;
 
 interface TeamCheckInput extends CommandInput, OutputFlags {
   readonly file: string;

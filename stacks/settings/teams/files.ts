@@ -18,6 +18,8 @@ export interface TeamFile {
   readonly unknownStack?: string;
   /** Set if the file is in a subfolder, where it is not read. */
   readonly isInSubfolder?: true;
+  /** Set if the file is not read, because its extension has capital letters. */
+  readonly hasCapitalExtension?: true;
   /** The reason why the file could not be read. */
   readonly unreadable?: {
     readonly line: number;
@@ -31,7 +33,10 @@ export interface TeamFile {
  * Captures the team and the optional stack. The first dot separates the two, because only a stack's name may contain
  * dots.
  */
-const FILE_NAME = /^([^.]+)(?:\.(.+))?\.ya?ml$/i;
+const FILE_NAME = /^([^.]+)(?:\.(.+))?\.ya?ml$/;
+
+/** A file such as `shop.YAML` has never been read. Reading it now could change or delete the team's topics. */
+const hasCapitalExtension = (name: string): boolean => !FILE_NAME.test(name) && FILE_NAME.test(name.toLowerCase());
 
 /** Reads the team files in the folder that `teams.folder` specifies. */
 export type TeamFileReader = (folder: string) => readonly TeamFile[];
@@ -49,6 +54,8 @@ export const createTeamFileReader = (dir: string, stack: string): TeamFileReader
 
 function readTeamFiles(dir: string, folder: string, stack: string, isStack: (name: string) => boolean): TeamFile[] {
   return listFolder(dir).flatMap((name): TeamFile[] => {
+    if (hasCapitalExtension(name))
+      return [{ path: `${folder}/${name}`, team: "", ofStack: false, text: "", hasCapitalExtension: true }];
     const [, team, ofStack] = FILE_NAME.exec(name) ?? [];
     if (team === undefined) return filesInSubfolder(join(dir, name), `${folder}/${name}`, name);
     if (ofStack !== undefined && ofStack !== stack) {

@@ -56,7 +56,8 @@ interface ParsedTeamFile extends ParsedTeamRequest {
  */
 export function buildTeamLayers(parsed: ParsedSettings, allFiles: readonly TeamFile[]): TeamLayers {
   const files = allFiles.filter(
-    ({ unknownStack: noStack, isInSubfolder: inFolder }) => noStack === undefined && !inFolder,
+    ({ unknownStack, isInSubfolder, hasCapitalExtension }) =>
+      unknownStack === undefined && !isInSubfolder && !hasCapitalExtension,
   );
   const settings = resolveTeams(parsed.teams);
   const teams = Object.values(settings?.items ?? {});
@@ -132,6 +133,7 @@ export function buildTeamLayers(parsed: ParsedSettings, allFiles: readonly TeamF
       ...unknownTeamProblems,
       ...allFiles.flatMap(unknownStackProblems),
       ...allFiles.flatMap((file) => subfolderProblems(file, teams)),
+      ...allFiles.flatMap(extensionProblems),
       ...known.flatMap(duplicateFileProblems),
       ...parsedFiles.flatMap(fileProblems),
       ...validated.flatMap(({ problems }) => problems),
@@ -170,6 +172,13 @@ function unknownStackProblems({ path, team, unknownStack: noStack }: TeamFile): 
   return [
     { rule: "team-file-unused", severity: "warning", path, found, expected: `a stack that team ${team} has`, remedy },
   ];
+}
+
+function extensionProblems({ path, hasCapitalExtension }: TeamFile): SettingsProblem[] {
+  if (!hasCapitalExtension) return [];
+  const found = "a file whose extension has capital letters, which is not read";
+  const remedy = `to use it, rename it to ${path.replace(/\.\w+$/, ".yaml")}`;
+  return [{ rule: "team-file-unused", severity: "warning", path, found, expected: "the extension .yaml", remedy }];
 }
 
 function subfolderProblems({ path, team, isInSubfolder }: TeamFile, teams: readonly Team[]): SettingsProblem[] {

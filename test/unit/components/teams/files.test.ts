@@ -138,6 +138,16 @@ describe("team files", () => {
     );
   });
 
+  it("are not read if their extension has capital letters, but get a warning", () => {
+    const ignored = { "shop.prod.YAML": "topics: { shop.orders: { state: absent } }", "old.Yml": "{" };
+    const { settings, warnings } = load({ ...FILES, ...ignored });
+    assert.deepEqual(settings, load(FILES).settings);
+    assert.deepEqual(
+      warnings.filter(({ rule }) => rule === "team-file-unused").map(({ remedy }) => remedy),
+      ["to use it, rename it to teams/old.yaml", "to use it, rename it to teams/shop.prod.yaml"],
+    );
+  });
+
   it("get no error for using a topic that is invalid in its owner's file", () => {
     const problems = problemsOf({ ...FILES, "shop.yaml": "topics: { shop.orders: { readers: [billing] } }" });
     const errors = problems.filter(({ severity }) => severity === "error");
