@@ -37,9 +37,10 @@ const aws: Detector = (annotations, port) => {
   );
 };
 
-/** With a certificate and no list of ports, DigitalOcean ends TLS on port 443. */
+/** With a certificate and no list of ports, DigitalOcean ends TLS on port 443. Its network load balancers never do. */
 const digitalOcean: Detector = (annotations, port) => {
   const read = (suffix: string): string | undefined => annotations[`${BETA}do-loadbalancer-${suffix}`];
+  if (read("type") === "REGIONAL_NETWORK") return false;
   const suffix = ["certificate-id", "certificate-name"].find((each) => isSet(read(each)));
   const isSelected =
     isHttps(read("protocol")) || hasPort(read("tls-ports") ?? "443", port) || hasPort(read("http2-ports"), port);
@@ -68,7 +69,12 @@ const oracle: Detector = (annotations, port) => {
 const scaleway: Detector = (annotations, port) => {
   const key = `${BETA}scw-loadbalancer-certificate-ids`;
   const entries = (annotations[key] ?? "").split(";").map((entry) => entry.split(":"));
-  return entries.some(([first, ids]) => (ids === undefined ? isSet(first) : hasPort(first, port))) && { key };
+  // Despite its name, this annotation is also applied to a backend that uses TCP.
+  const backendTls = annotations[`${BETA}scw-loadbalancer-http-backend-tls`] ?? "";
+  const encryptsAgain = /^(?:true|\*)$/i.test(backendTls) || hasPort(backendTls, port);
+  return (
+    entries.some(([first, ids]) => (ids === undefined ? isSet(first) : hasPort(first, port))) && { key, encryptsAgain }
+  );
 };
 
 /** A port's own annotation is a JSON object, whose protocol replaces the default. */
