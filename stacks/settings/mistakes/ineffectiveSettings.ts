@@ -18,7 +18,7 @@ interface Dependency {
   readonly at: string;
   readonly keys: readonly string[];
   /** @param at the path of the mapping, with the name of the entry */
-  readonly isUnused: (settings: Settings, at: readonly string[], own: SettingsRuleContext["own"]) => boolean;
+  readonly isUnused: (settings: Settings, at: readonly string[], context: SettingsRuleContext) => boolean;
   /** Completes "has no effect, because". */
   readonly reason: string;
   /** What would make the keys take effect, in which `{at}` stands for the mapping. */
@@ -37,12 +37,17 @@ const NO_TLS = {
 const NO_QUORUM = {
   isUnused: ({ coordination }: Settings) => coordination.mode === "zookeeper" && coordination.phase === "zookeeper",
   reason: "a stack with ZooKeeper has no controllers until it migrates to KRaft",
+  alternative: "start the migration (docs/guides/zookeeper-to-kraft.md)",
 };
 const NO_ARCHIVE = {
   isUnused: ({ backup }: Settings) => backup.enabled && backup.topics.length === 0,
   reason: "no topic is archived",
   alternative: "list topics in backup.topics",
 };
+
+/** The last step of a migration must keep ZooKeeper's settings, because the change rules still compare them. */
+const hasNoZooKeeper: Dependency["isUnused"] = ({ coordination }, _at, { running }) =>
+  coordination.mode === "kraft" && running()?.coordination.mode !== "zookeeper";
 
 const mirrorProtocolIs =
   (pattern: RegExp): Dependency["isUnused"] =>
@@ -75,20 +80,20 @@ const DEPENDENCIES: readonly Dependency[] = [
     at: "zookeeper",
     keys: ["version", "image", "replicas", "heap", "chroot", "resources", "storage"],
     // Without an explicit mode, the rule `ensemble-not-used` reports them.
-    isUnused: ({ coordination }, _at, own) =>
-      coordination.mode === "kraft" && own(["coordination", "mode"]) === "kraft",
+    isUnused: (settings, at, context) =>
+      context.own(["coordination", "mode"]) === "kraft" && hasNoZooKeeper(settings, at, context),
     reason: "a stack with KRaft has no ZooKeeper",
   },
   {
     at: "names",
     keys: ["zookeeper", "zookeeperClient"],
-    isUnused: ({ coordination }) => coordination.mode === "kraft",
+    isUnused: hasNoZooKeeper,
     reason: "the stack has no ZooKeeper",
   },
   {
     at: "rackAwareness",
     keys: ["strict"],
-    isUnused: ({ rackAwareness: { enabled, strict } }, at, own) =>
+    isUnused: ({ rackAwareness: { enabled, strict } }, at, { own }) =>
       strict === true && !enabled && own([...at, "enabled"]) === undefined,
     reason: "rack awareness is disabled by default",
     alternative: "set rackAwareness.enabled=true",
@@ -102,14 +107,15 @@ const DEPENDENCIES: readonly Dependency[] = [
   {
     at: "maintenance",
     keys: ["timeZone"],
-    isUnused: ({ maintenance }, at, own) => maintenance.windows.length === 0 && own([...at, "windows"]) === undefined,
+    isUnused: ({ maintenance }, at, { own }) =>
+      maintenance.windows.length === 0 && own([...at, "windows"]) === undefined,
     reason: "there are no maintenance windows",
     alternative: "add maintenance.windows",
   },
   {
     at: "users.items.*",
     keys: ["passwordFrom"],
-    isUnused: (_settings, at, own) => own([...at, "password"]) === false,
+    isUnused: (_settings, at, { own }) => own([...at, "password"]) === false,
     reason: "the user has no password",
     alternative: "set {at}.password=true",
   },
@@ -193,7 +199,8 @@ function listMappings({ at }: Dependency, own: SettingsRuleContext["own"]): stri
   return Object.keys(isJsonObject(map) ? map : {}).map((name) => path.with(-1, name));
 }
 
-export function findIneffectiveSettings(settings: Settings, { own, preset }: SettingsRuleContext): RuleFinding[] {
+export function findIneffectiveSettings(settings: Settings, context: SettingsRuleContext): RuleFinding[] {
+  const { own, preset } = context;
   const isChanged = (path: readonly string[]): boolean => {
     const value = own(path) ?? null;
     if (isJsonObject(value)) return Object.keys(value).some((key) => isChanged([...path, key]));
@@ -203,7 +210,7 @@ export function findIneffectiveSettings(settings: Settings, { own, preset }: Set
     listMappings(dependency, own).flatMap((at) => {
       const { keys, isUnused, reason, alternative } = dependency;
       const written = keys.filter((key) => isChanged([...at, key]));
-      if (written.length === 0 || !isUnused(settings, at, own)) return [];
+      if (written.length === 0 || !isUnused(settings, at, context)) return [];
       const remedy = `remove it${alternative === undefined ? "" : `, or ${alternative}`}`;
       return written.map((key) => ({
         message: `${formatSettingPath([...at, key])} has no effect, because ${reason}.`,

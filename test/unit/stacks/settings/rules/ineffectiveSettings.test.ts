@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { type JsonObject, withValueAtPath } from "../../../../../components/shared/settings/path.ts";
-import { settingsProblems } from "../../../../support/settings/load.ts";
+import { loadSettings } from "../../../../../stacks/settings/load.ts";
+import { loadTestSettings, settingsProblems, TODAY } from "../../../../support/settings/load.ts";
 
 const TLS = { security: { mode: "scram-tls" } };
 const ZOOKEEPER = { coordination: { mode: "zookeeper" } };
@@ -65,6 +66,17 @@ describe("a setting without effect", () => {
       assert.deepEqual(pathsWith(unused), [path]);
       assert.deepEqual(pathsWith(used), []);
     });
+
+  it("is not reported in the last step of a migration to KRaft, in which the change rules refuse to remove it", () => {
+    const ensemble = { zookeeper: { replicas: 5 }, names: { zookeeper: "ensemble" } };
+    const pathsAfter = (coordination: JsonObject) =>
+      loadSettings(
+        { ...ensemble, coordination: { mode: "kraft" } },
+        { today: TODAY, running: () => loadTestSettings({ ...ensemble, coordination }).settings },
+      ).warnings.map(({ path }) => path);
+    assert.deepEqual(pathsAfter({ mode: "zookeeper", phase: "kraft" }), []);
+    assert.deepEqual(pathsAfter({ mode: "kraft" }), ["zookeeper.replicas", "names.zookeeper"]);
+  });
 
   it("is not reported if it comes from a preset, or repeats the default", () => {
     assert.deepEqual(reportedPaths({ preset: "amazon-api", coordination: { mode: "kraft" } }), []);
