@@ -8,7 +8,7 @@ import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
 
 /** The provisioners of NFS, Amazon EFS, Azure Files, Google Filestore and SMB. */
 const NETWORK_FILE_SYSTEM = /nfs|\befs\b|file\.csi\.azure|azure-file|filestore|\bsmb\b/i;
-const STATIC_PROVISIONER = "kubernetes.io/no-provisioner";
+export const STATIC_PROVISIONER = "kubernetes.io/no-provisioner";
 const MAX_LISTED_CLASSES = 12;
 
 /** The claims whose class one setting decides. */

@@ -4,7 +4,7 @@ import type { Settings } from "../../../components/settings.ts";
 import type { ClaimSet } from "../needs.ts";
 import { ZONES_NEEDED } from "../placements.ts";
 import type { ClusterProblem, ClusterRuleInput } from "./rule.ts";
-import { findStorageClass, isSuitableClass } from "./storage.ts";
+import { findStorageClass, isSuitableClass, STATIC_PROVISIONER } from "./storage.ts";
 
 type Shortfall = Pick<ClusterProblem, "severity" | "expected">;
 
@@ -34,13 +34,17 @@ function findShortfall(
     : { severity: "warning", expected: `a class for ${wanted} zones, so that ${name} survives the loss of a zone` };
 }
 
-export function storageZoneProblems({ settings, needs, facts: { storage } }: ClusterRuleInput): ClusterProblem[] {
+export function storageZoneProblems({ settings, needs, facts }: ClusterRuleInput): ClusterProblem[] {
+  const { storage, claimAdmission } = facts;
   if (storage === undefined) return [];
   const bound = new Set(storage.claims?.filter(({ isPending }) => !isPending).map(({ name }) => name));
   const sets = listNodeSetPlacements(settings);
   return needs.claimSets.flatMap(({ section, pool, className, names, isNewSet }): ClusterProblem[] => {
     const set = sets.find((each) => each.section === section && each.pool?.name === pool);
-    const used = findStorageClass(storage.classes, className);
+    const admitted = claimAdmission?.dryRuns.find((dryRun) => dryRun.names.some((name) => name === names[0]));
+    const used = findStorageClass(storage.classes, admitted?.admittedClass ?? className);
+    // Kubernetes applies `allowedTopologies` only to the volumes that a provisioner creates.
+    if (used?.provisioner === STATIC_PROVISIONER) return [];
     const claims = { names: names.filter((name) => !bound.has(name)), isNewSet };
     if (set === undefined || used?.allowedZones === undefined || claims.names.length === 0) return [];
     const shortfall = findShortfall(set, claims, used.allowedZones, settings);
@@ -53,9 +57,11 @@ export function storageZoneProblems({ settings, needs, facts: { storage } }: Clu
     return [
       {
         ...shortfall,
+        // Without the list of claims, the pods may already have the volumes of an earlier stack.
+        ...(storage.claims === undefined && { severity: "warning" }),
         rule: "storage-class-zones",
         path,
-        found: `${className ?? `the default class ${used.name}`}, whose allowedTopologies include only ${used.allowedZones.join(", ")}`,
+        found: `${className === null && used.isDefault ? "the default class " : ""}${used.name}, whose allowedTopologies include only ${used.allowedZones.join(", ")}`,
         remedy: isNewSet
           ? choose
           : `create the StorageClass ${used.name} again with these zones, because an existing StatefulSet keeps its class`,

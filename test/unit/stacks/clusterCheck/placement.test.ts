@@ -51,6 +51,19 @@ describe("the check of a StorageClass's zones", () => {
     assert.equal(await check(controllers(true), { storage: { classes, claims } }), "");
   });
 
+  it("ignores a class that creates no volumes, and a class that an admission policy replaces", async () => {
+    const local = classes.map((each) => ({ ...each, provisioner: "kubernetes.io/no-provisioner" }));
+    assert.equal(await check(controllers(true), { storage: { classes: local, claims: [] } }), "");
+    const names = ["data-kafka-controller-0"];
+    const dryRuns = [{ template: {}, names, grownNames: [], path: "controllers.storage", admittedClass: "any" }];
+    const claimAdmission = { isElsewhere: false, dryRuns, growths: [], quotas: [] };
+    assert.equal(await check(controllers(true), { ...facts, claimAdmission }), "");
+  });
+
+  it("only warns if it cannot tell whether the claims have volumes", async () => {
+    assert.match(await check(controllers(true), { storage: { classes } }), /^warning \[storage-class-zones\] .*$/);
+  });
+
   it("reads the terms of allowedTopologies as alternatives", async () => {
     const term = (key: string, ...values: string[]) => ({ matchLabelExpressions: [{ key, values }] });
     const items = [
