@@ -38,8 +38,10 @@ export interface NodeSetPlacement extends StatefulNodeSet {
   readonly zoneLimit: ZoneLimit | undefined;
 }
 
+export type PlacementSettings = Omit<Settings, "kubernetes">;
+
 /** Returns the sets that have pods. */
-export function listNodeSetPlacements(settings: Settings): NodeSetPlacement[] {
+export function listNodeSetPlacements(settings: PlacementSettings): NodeSetPlacement[] {
   const { controllers, kafka, rackAwareness, scheduling } = settings;
   const pools = new Map(listBrokerPools(settings).map((pool) => [pool.path, pool.scheduling]));
   return listStatefulNodeSets(settings)

@@ -4,6 +4,7 @@
  * later deployments keep that value unless the stack file specifies one.
  */
 
+import { findZoneLimitConflicts } from "../../components/brokers/rules/selectors.ts";
 import type { Settings } from "../../components/settings.ts";
 import { shortDigest } from "../../components/shared/digest.ts";
 import type { GeneratedValues } from "../../components/shared/generatedValues.ts";
@@ -76,13 +77,19 @@ const impliedStorageClass = ({ kafka }: Settings, markers: GeneratedValues): str
 export const podDefaultsOverride = (stackFile: JsonObject, value: unknown): Readonly<Record<string, unknown>> =>
   value === null || (stackFile["podDefaults"] ?? "") !== "" ? {} : { podDefaults: value };
 
+const selectorsAllowStrictZones = (settings: Settings): boolean =>
+  findZoneLimitConflicts({ ...settings, rackAwareness: { ...settings.rackAwareness, strict: true } }).length === 0;
+
 /** Chooses the values for a first deployment without existing volumes. */
 export function chooseAutomaticSettings(
   settings: Settings,
   { isRendered, isOpenShift, zones }: ClusterTraits,
 ): AutomaticSettings {
   // A production stack stays strict with too few zones, so that the check of the cluster makes the user decide.
-  const isStrict = settings.profile === "production" || zones === undefined || zones.length >= ZONES_NEEDED;
+  const isStrict =
+    zones === undefined
+      ? selectorsAllowStrictZones(settings)
+      : settings.profile === "production" || zones.length >= ZONES_NEEDED;
   return onlyUnset(settings, {
     ...(isOpenShift === true ? { "namespace.podUser": "assigned" } : {}),
     ...(settings.rackAwareness.enabled ? { "rackAwareness.strict": isStrict } : {}),

@@ -5,6 +5,7 @@ import {
   countRequiredZones,
   listNodeSetPlacements,
   type NodeSetPlacement,
+  type PlacementSettings,
   ZONE_NAME_LABELS,
 } from "../../nodePlacement.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../rule.ts";
@@ -46,6 +47,11 @@ function findContradiction(set: NodeSetPlacement, { scheduling }: Settings): Rul
       expected: `a selector for at least ${replicas} Kubernetes nodes`,
       remedy: "remove the label, or set scheduling.antiAffinity=preferred",
     };
+  return findZoneLimitConflict(set);
+}
+
+function findZoneLimitConflict(set: NodeSetPlacement): RuleFinding | undefined {
+  const { name, path, pool, selectedZone } = set;
   const label = findOneZoneLabel(set);
   const zones = countRequiredZones(set);
   if (label === undefined || zones === 1) return undefined;
@@ -57,6 +63,10 @@ function findContradiction(set: NodeSetPlacement, { scheduling }: Settings): Rul
     remedy: `remove the label${orPin}; to run in one zone, set rackAwareness.strict=false`,
   };
 }
+
+/** Reports the selectors that allow one zone, although `rackAwareness.strict` requires several. */
+export const findZoneLimitConflicts = (settings: PlacementSettings): RuleFinding[] =>
+  oncePerPath(listNodeSetPlacements(settings).flatMap((set) => findZoneLimitConflict(set) ?? []));
 
 function findRacksInOneZone(settings: Settings): RuleFinding[] {
   const { enabled, zones } = settings.rackAwareness;

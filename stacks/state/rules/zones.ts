@@ -1,5 +1,7 @@
 /** Change rules for zones. Replicas were placed by zone, and they don't move when a broker reports a different zone. */
 
+import { isDeepStrictEqual } from "node:util";
+import { findZoneLimitConflicts } from "../../../components/brokers/rules/selectors.ts";
 import { controllerScheduling } from "../../../components/nodePlacement.ts";
 import type { Settings } from "../../../components/settings.ts";
 import { zoneLimitFor } from "../../../components/shared/scheduling/zoneLimit.ts";
@@ -117,6 +119,18 @@ type NodeSelector = Readonly<Record<string, string>>;
 const newSelectorLabels = (before: NodeSelector, after: NodeSelector): string[] =>
   Object.keys(after).filter((label) => before[label] !== after[label]);
 
+function stricterControllerPaths(previous: AppliedSettings, next: Settings): string[] {
+  if (![previous, next].every(hasDedicatedControllers)) return [];
+  const [before, after] = [controllerScheduling(previous), controllerScheduling(next)];
+  const isStricter = {
+    nodeSelector: newSelectorLabels(before.nodeSelector, after.nodeSelector).length > 0,
+    tolerations: before.tolerations.some((old) => !after.tolerations.some((kept) => isDeepStrictEqual(kept, old))),
+  };
+  return (["nodeSelector", "tolerations"] as const)
+    .filter((key) => isStricter[key] && (previous.controllers[key] ?? next.controllers[key]) !== undefined)
+    .map((key) => `controllers.${key}`);
+}
+
 /** Returns the paths of the settings that have become stricter. They may stop a pod from running where its volume is. */
 function stricterSchedulingPaths(previous: AppliedSettings, next: Settings): string[] {
   const [before, after] = [previous.scheduling, next.scheduling];
@@ -133,13 +147,9 @@ function stricterSchedulingPaths(previous: AppliedSettings, next: Settings): str
         return hasOwnSelector ? [`${pool.path}.nodeSelector`] : [];
       }),
     );
-  const narrowsControllers =
-    [previous, next].every(hasDedicatedControllers) &&
-    (previous.controllers.nodeSelector ?? next.controllers.nodeSelector) !== undefined &&
-    newSelectorLabels(controllerScheduling(previous).nodeSelector, controllerScheduling(next).nodeSelector).length > 0;
   return [
     ...[...stricter, ...(hasNewSelector ? ["nodeSelector"] : [])].map((key) => `scheduling.${key}`),
-    ...(narrowsControllers ? ["controllers.nodeSelector"] : []),
+    ...stricterControllerPaths(previous, next),
     ...new Set(poolPaths),
   ];
 }
@@ -171,7 +181,24 @@ function narrowedZoneLimits(previous: AppliedSettings, next: Settings): RuleFind
   }));
 }
 
+/** The rule `selector-too-narrow` sees only the stack file, and so not the `strict` that the first deployment chose. */
+function newZoneLimitConflicts(previous: AppliedSettings, next: Settings): RuleFinding[] {
+  const conflicts = findZoneLimitConflicts(next);
+  if (conflicts.length === 0 || next.allowUnsafe.some(({ rule }) => rule === "selector-too-narrow")) return [];
+  const known = new Set(findZoneLimitConflicts(previous).map(({ path }) => path));
+  return conflicts.filter(({ path }) => !known.has(path));
+}
+
 export const ZONE_CHANGE_RULES: readonly ChangeRule[] = [
+  {
+    ...CHANGE_RULE_DEFAULTS,
+    id: "selector-against-zone-limit",
+    severity: ALWAYS_ERROR,
+    ignoresInterrupted: true,
+    summary:
+      "If the first deployment has enabled `rackAwareness.strict`, a new node selector must allow several zones. Otherwise a restarted pod stays Pending.",
+    check: newZoneLimitConflicts,
+  },
   {
     ...CHANGE_RULE_DEFAULTS,
     id: "placement-narrowed",

@@ -9,8 +9,29 @@ const controllers = (replicas: number): SettingsInput => ({
   controllers: { mode: "dedicated", replicas },
 });
 
+const ZONE = "topology.kubernetes.io/zone";
+const TOLERANT: SettingsInput = { scheduling: { tolerations: [{ key: "workload", value: "kafka" }] } };
+
 export const ZONES: ChangeCases = {
+  "selector-against-zone-limit": [
+    {
+      what: "moving the controllers of a strict stack into one zone",
+      from: strict({}),
+      bad: strict({ controllers: { nodeSelector: { [ZONE]: "north" } } }),
+      good: strict({}),
+      at: `controllers.nodeSelector["${ZONE}"]`,
+      says: "rackAwareness.strict=false",
+    },
+  ],
   "placement-narrowed": [
+    {
+      what: "tolerations for the controllers that replace the shared ones",
+      from: TOLERANT,
+      bad: { ...TOLERANT, controllers: { tolerations: [{ key: "quorum" }] } },
+      good: { ...TOLERANT, controllers: { tolerations: [{ key: "quorum" }, { key: "workload", value: "kafka" }] } },
+      at: "controllers.tolerations",
+      says: "each pod where it is now",
+    },
     {
       what: "a first node selector for the controllers",
       from: {},
