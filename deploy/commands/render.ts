@@ -21,16 +21,15 @@ interface RenderInput extends SettingsFlags, OutputFlags {
 }
 
 export async function runRender(input: RenderInput): Promise<void> {
-  const { out } = input;
+  const { out, clusterId } = input;
   const { settings, warnings } = loadSettingsFromFlags(input);
-  const clusterId = input.clusterId ?? settings.coordination.clusterId;
   if (warnings.length > 0) printStderr(formatProblemsFor(process.stderr, warnings));
   const title = `The ${settings.preset} platform, ${settings.environment}; written by \`kafka-platform render\`.`;
   // The import is lazy because it loads the Pulumi SDK, and invalid settings should be reported without that delay.
   const { renderStackManifests } = await import("../render/objects.ts");
   const rendered = await renderStackManifests(settings, clusterId);
   const files = writeManifests(out, rendered, title);
-  const notes = listNotes(settings, lacksClusterId(rendered));
+  const notes = listNotes(settings, clusterId, lacksClusterId(rendered));
   const applyAfterStart = filesToApplyAfterStart(rendered);
   const lines = [
     `Wrote ${files.length} files to ${out}.`,
@@ -42,11 +41,16 @@ export async function runRender(input: RenderInput): Promise<void> {
 }
 
 /** Returns the choices that a deployment would make by itself, and that the user has to make for manifests. */
-function listNotes(settings: Settings, needsClusterId: boolean): string[] {
+function listNotes(settings: Settings, clusterId: string | undefined, needsClusterId: boolean): string[] {
   const choices = firstDeploymentChoices(settings);
+  const declaredId = settings.coordination.clusterId;
   return [
     needsClusterId &&
       `No Kafka node starts without a cluster id. For a new cluster, you can use --cluster-id=${randomBytes(16).toString("base64url")}`,
+    // Manifests have never used the setting, so the nodes may run with another id, and would refuse to start with this one.
+    declaredId !== undefined &&
+      declaredId !== clusterId &&
+      `coordination.clusterId has no effect on manifests. If the nodes' volumes belong to that cluster, use --cluster-id=${declaredId}`,
     canUseDynamicQuorum(settings) &&
       "The quorum is static, because the cluster may already be running. For a new cluster, set coordination.quorum=dynamic, " +
         "so that you can change the number of controllers and replace a lost volume.",
@@ -68,11 +72,12 @@ function canUseDynamicQuorum({ coordination, kafka }: Settings): boolean {
 
 /** Returns the unset settings that a first deployment would choose, as assignments. */
 function firstDeploymentChoices(settings: Settings): string[] {
-  const { podDefaults, rackAwareness, namespace } = settings;
-  const classes = inheritedStorageClasses(settings, chooseAutomaticSettings(settings, { isRendered: true }));
+  const { podDefaults, namespace } = settings;
+  const automatic = chooseAutomaticSettings(settings, { isRendered: true });
+  const classes = inheritedStorageClasses(settings, automatic);
   return [
     ...(podDefaults === null ? [`podDefaults=${LATEST_POD_DEFAULTS}`] : []),
-    ...(rackAwareness.enabled && rackAwareness.strict === null ? ["rackAwareness.strict=true"] : []),
+    ...(automatic["rackAwareness.strict"] === true ? ["rackAwareness.strict=true"] : []),
     ...Object.entries(classes).map(([path, className]) => `${path}=${className}`),
     ...(namespace.podUser === null
       ? ["namespace.podUser=assigned on OpenShift or namespace.podUser=1000 elsewhere"]

@@ -111,11 +111,24 @@ describe("the commands that read a stack file", () => {
     );
   });
 
-  it("render the cluster id of the stack file", async function () {
+  it("do not render the cluster id of the stack file, because running nodes may have another id", async function () {
     this.timeout(60_000);
     const id = "A".repeat(22);
-    await runCommandInProcess("render", [stackFile(`coordination: { clusterId: ${id} }`), "--out", join(folder, "id")]);
-    assert.ok(readFileSync(join(folder, "id/statefulset-kafka-kafka.yaml"), "utf8").includes(id));
+    const args = [stackFile(`coordination: { clusterId: ${id} }`), "--out", join(folder, "id")];
+    const hasId = () => readFileSync(join(folder, "id/statefulset-kafka-kafka.yaml"), "utf8").includes(id);
+    const { stdout } = await runCommandInProcess("render", args);
+    assert.equal(hasId(), false);
+    const [, option = ""] = /^coordination\.clusterId has no effect.* (--cluster-id=\S+)$/m.exec(stdout) ?? [];
+    assert.doesNotMatch((await runCommandInProcess("render", [...args, option])).stdout, /clusterId/);
+    assert.equal(hasId(), true);
+  });
+
+  it("do not suggest a strict limit that the node selector cannot meet when they render", async function () {
+    this.timeout(60_000);
+    const args = [stackFile("rackAwareness: { enabled: true }"), "--out", join(folder, "zones")];
+    const oneZone = ["--set", "controllers.nodeSelector.topology.kubernetes.io/zone=north"];
+    assert.match((await runCommandInProcess("render", args)).stdout, /strict=true/);
+    assert.doesNotMatch((await runCommandInProcess("render", [...args, ...oneZone])).stdout, /strict=true/);
   });
 });
 
