@@ -49,7 +49,7 @@ config:
     default: {}
   controllers:
     type: object
-    description: "KRaft controllers: mode, joining, replicas, heap, jvmOptions, resources, storage"
+    description: "KRaft controllers: mode, joining, replicas, heap, jvmOptions, resources, storage, nodeSelector, tolerations"
     default: {}
   zookeeper:
     type: object
@@ -65,7 +65,7 @@ config:
     default: {}
   security:
     type: object
-    description: "Authentication, encryption and network policies: mode, betweenNodes, alongside, platformPasswords, tokens, networkPolicies"
+    description: "Authentication, encryption and network policies: mode, betweenNodes, alongside, platformPasswords, tlsVersions, cipherSuites, tokens, networkPolicies"
     default: {}
   certificates:
     type: object
@@ -73,7 +73,7 @@ config:
     default: {}
   users:
     type: object
-    description: "Users with their roles, ACLs, quotas and passwords: items"
+    description: "Users with their roles, ACLs, quotas and passwords: items, anonymous"
     default: {}
   teams:
     type: object
@@ -81,7 +81,7 @@ config:
     default: {}
   externalAccess:
     type: object
-    description: "Access from outside the Kubernetes cluster: enabled, type, gateway, port, advertisedPort, hostTemplate, bootstrapHost, sharedHost, mirrorPort, closed, certificate, loadBalancerClass, annotations, bootstrapAnnotations, brokerAnnotations, sourceRanges, addresses, addressTimeout, nodePorts, trafficPolicy, tlsVersions, cipherSuites, maxConnections, maxConnectionCreationRate"
+    description: "Access from outside the Kubernetes cluster: enabled, type, gateway, routeLabels, port, advertisedPort, hostTemplate, bootstrapHost, sharedHost, mirrorPort, closed, certificate, loadBalancerClass, annotations, bootstrapAnnotations, brokerAnnotations, sourceRanges, addresses, addressTimeout, nodePorts, trafficPolicy, tlsVersions, cipherSuites, maxConnections, maxConnectionCreationRate"
     default: {}
   rackAwareness:
     type: object
@@ -101,11 +101,11 @@ config:
     default: {}
   connect:
     type: object
-    description: "Kafka Connect: enabled, replicas, heap, jvmOptions, logLevels, autoRestart, resources, aliases, accountAnnotations, config, plugins, connectors"
+    description: "Kafka Connect: enabled, replicas, heap, jvmOptions, logLevels, autoRestart, authentication, resources, aliases, accountAnnotations, config, plugins, connectors"
     default: {}
   mirrorMaker:
     type: object
-    description: "MirrorMaker 2: enabled, alias, replicas, heap, jvmOptions, logLevels, autoRestart, resources, tasks, topics, groups, config, clusters"
+    description: "MirrorMaker 2: enabled, alias, replicas, heap, jvmOptions, logLevels, autoRestart, authentication, resources, tasks, topics, groups, config, clusters"
     default: {}
   ksqldb:
     type: object
