@@ -139,6 +139,7 @@ describe("listeners without authentication, with TLS options and connection limi
         runScript(
           "reach",
           [
+            "exec 2>/dev/null",
             `knock() { timeout "$2" bash -c "exec 3<>/dev/tcp/${host()}/$1" && echo "$1 open" || echo "$1 closed"; }`,
             `knock ${open} 30; knock ${closed} 4`,
           ],
