@@ -121,7 +121,7 @@ cluster/plaintext/:
   last: {passed: 36, seconds: 457, date: 2026-12-31, commit: 0dbe782d}
 cluster/readLogins:
   class: rotation
-  folders: [kafka/security, kafka/propertiesFile.ts, components/clients, components/brokers/config]
+  folders: [kafka/security, kafka/values/propertiesFile.ts, components/clients, components/brokers/config]
   last: {passed: 2, seconds: 4, date: 2026-12-30, commit: "d7b0b6bb"}
 cluster/reassign:
   class: rotation
