@@ -21,14 +21,15 @@ import { type GatewayListener, type RunningGateway, startGateway } from "../supp
 import { pollUntil } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { renewCertificate } from "../support/cluster/renewCertificate.ts";
-import { findCodeBlocks } from "../support/pages/codeBlocks.ts";
+import { findSectionBlocks } from "../support/pages/codeBlocks.ts";
 import { recordEvent } from "../support/reporting/reliability.ts";
 import { createTestCa } from "../support/security/certificates.ts";
 import { tryHandshake } from "../support/security/handshakes.ts";
 import { SELFMONITOR_STAGING } from "../support/settings/selfMonitor.ts";
 
 const PAGE = readFileSync(join(import.meta.dirname, "../../docs/external-access.md"), "utf8");
-const [ofGateway = "", ofListeners = "", ofBalancers = ""] = findCodeBlocks(PAGE, "yaml");
+const [ofGateway = "", ofListeners = ""] = findSectionBlocks(PAGE, "Through a gateway", "yaml");
+const [ofBalancers = ""] = findSectionBlocks(PAGE, "Through load balancers", "yaml");
 const settingsIn = (block: string) => parse(block.replaceAll("kafka-platform:", "")) as SettingsInput;
 const listenersFor = (namespace: string) =>
   (

@@ -3,18 +3,14 @@ import { readFileSync } from "node:fs";
 import { parse } from "yaml";
 import type { SettingsInput } from "../../../components/schema.ts";
 import { projectPath } from "../paths.ts";
-import { findCodeBlocks } from "./codeBlocks.ts";
+import { findSectionBlocks } from "./codeBlocks.ts";
 
 /** The client namespace that the page uses. */
 export const PAGE_CLIENT_NAMESPACE = "shop-apps";
 
-/** Returns the code blocks of one language in a section, including its subsections. */
 export function readPageBlocks(heading: string, language: "yaml" | "sh" | "python" | "properties"): string[] {
   const page = readFileSync(projectPath("docs/security/client-certificates.md"), "utf8");
-  const section = page.split(/^## /m).find((text) => text.startsWith(`${heading}\n`)) ?? "";
-  const blocks = findCodeBlocks(section, language);
-  if (blocks.length === 0) throw new Error(`the section "${heading}" has no ${language} block`);
-  return blocks;
+  return findSectionBlocks(page, heading, language);
 }
 
 /**
