@@ -17,7 +17,7 @@ engine/released:
   last: {passed: 2, seconds: 135, date: 2026-12-30, commit: "d7b0b6bb"}
 engine/jars:
   class: always
-  last: {passed: 2, seconds: 15, date: 2026-12-31, commit: c624c0f6}
+  last: {passed: 3, seconds: 11, date: 2027-01-01, commit: "4e70aa57"}
 clouds/clusterCheck:
   class: rotation
   folders: [stacks/clusterCheck, stacks/apiServer]
@@ -52,6 +52,7 @@ clouds/repair:
 clouds/routes:
   class: rotation
   folders: [components/externalAccess, components/repair, deploy/cluster, stacks/clusterCheck]
+  last: {passed: 8, seconds: 193, date: 2027-01-01, commit: "5e72e2a7"}
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/nodeSet.ts, components/shared/statefulSets.ts]
@@ -188,6 +189,7 @@ endurance/alerts:
 endurance/anonymousListener:
   class: rotation
   folders: [components/users, components/networkPolicies, components/brokers/config, kafka/security/listenerOptions.ts]
+  last: {passed: 8, seconds: 215, date: 2027-01-01, commit: "4e70aa57"}
 endurance/archive:
   class: rotation
   folders: [components/backup/job/archive, deploy/backup]
@@ -247,6 +249,7 @@ endurance/connect:
 endurance/connectAuthentication:
   class: rotation
   folders: [components/connect, components/verify, deploy/cluster/restart, local/build/images]
+  last: {passed: 5, seconds: 162, date: 2027-01-01, commit: "5e72e2a7"}
 endurance/connectToS3:
   class: rotation
   folders: [components/connect]
@@ -317,7 +320,7 @@ endurance/fullShutdown:
 endurance/gateway:
   class: rotation
   folders: [components/externalAccess]
-  last: {passed: 8, seconds: 337, date: 2027-01-01, commit: acd08f9b}
+  last: {passed: 8, seconds: 348, date: 2027-01-01, commit: "8f6333c0"}
 endurance/growth:
   class: rotation
   folders: [components/rollout, stacks/state/rules]
@@ -335,9 +338,11 @@ endurance/installedPackage:
 endurance/jsonLogLayouts:
   class: rotation
   folders: [components/shared/logs]
+  last: {passed: 5, seconds: 17, date: 2027-01-01, commit: "4e70aa57"}
 endurance/jsonLogs:
   class: rotation
   folders: [components/shared/logs, components/logging, deploy/cluster/logs]
+  last: {passed: 4, seconds: 210, date: 2027-01-01, commit: "65945844"}
 endurance/keycloak:
   class: rotation
   folders: [components/brokers/subjects]
@@ -542,10 +547,11 @@ endurance/scale:
 endurance/schemaFormats:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
+  last: {passed: 4, seconds: 254, date: 2027-01-01, commit: "5e72e2a7"}
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
-  last: {passed: 8, seconds: 217, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 8, seconds: 183, date: 2027-01-01, commit: "4e70aa57"}
 endurance/secrets:
   class: release
   last: {passed: 3, seconds: 1173, date: 2026-12-29, commit: "31a2eec2"}
@@ -594,7 +600,7 @@ engine/backupBucket:
 engine/dryRun:
   class: rotation
   folders: [components, stacks/presets]
-  last: {passed: 11, seconds: 23, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 11, seconds: 14, date: 2027-01-01, commit: "4e70aa57"}
 engine/fullVolume:
   class: rotation
   folders: [components/brokers/start]
@@ -639,11 +645,11 @@ engine/package:
 engine/podSecurity:
   class: rotation
   folders: [components]
-  last: {passed: 8, seconds: 8, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 8, seconds: 8, date: 2027-01-01, commit: "4e70aa57"}
 engine/shell:
   class: rotation
   folders: [components, .ci]
-  last: {passed: 1, seconds: 5, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 1, seconds: 1, date: 2027-01-01, commit: "4e70aa57"}
 engine/status:
   class: rotation
   folders: [deploy/status]
