@@ -1,5 +1,6 @@
 /** Runs every check that can refuse a deployment, before anything in the cluster is changed. */
 
+import { setImmediate as nextTurn } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import { certManager } from "../components/certificates/index.ts";
 import type { CertManagerRelease } from "../components/certificates/release.ts";
@@ -8,6 +9,7 @@ import { deploymentMarker } from "../components/repair/index.ts";
 import type { Settings } from "../components/settings.ts";
 import { formatProblemBlock, SettingsError, type SettingsProblem } from "../components/shared/settings/problem.ts";
 import { isUnitTest } from "../components/shared/testing/pulumiMocks.ts";
+import { awaitLater } from "../kafka/values/awaitLater.ts";
 import { planLosses } from "./approvals/plannedLosses.ts";
 import { findClusterProblems } from "./clusterCheck/index.ts";
 import { loadDeploymentSettings } from "./deploymentSettings.ts";
@@ -143,7 +145,11 @@ async function runChecks(
 
   const claims = queriesCluster ? identity.claims : undefined;
   const hasVolumes = (claims?.length ?? 0) > 0;
-  const ownershipWarnings = await assertOwnCluster(state, location, settings, lookups.findOccupants, hasVolumes);
+  // The following checks change nothing and need no result of each other, so they all start before the first is awaited.
+  const pendingOwnership = awaitLater(assertOwnCluster(state, location, settings, lookups.findOccupants, hasVolumes));
+  const listing = awaitLater(previous.applied === undefined ? Promise.resolve([]) : lookups.listLiveObjects(settings));
+  // Let those requests leave, so that the API server answers them while the next checks generate the objects.
+  if (queriesCluster) await nextTurn();
   const checkOptions = {
     readFacts: lookups.readFacts,
     chosen,
@@ -157,26 +163,30 @@ async function runChecks(
     ...(queriesCluster ? [findClusterProblems(previous, next, checkOptions)] : []),
   ];
   // A change that the cluster cannot run is refused now, and not in the window, when nobody may be watching.
-  if (held) {
-    const expiring = findExpiringOverrides(wanted, await assertNoErrors(checkCluster(wanted)), held.startDay);
-    if (expiring.length > 0) throw new SettingsError(expiring, "with the change");
-  }
+  const pendingHeldWarnings = awaitLater(assertNoErrors(held ? checkCluster(wanted) : []));
   const mayBePaused = previous.applied !== undefined && (queriesCluster || overrides.findPause !== undefined);
-  const clusterWarnings = await assertNoErrors([
-    Promise.resolve(losses.problems),
-    ...(mayBePaused
-      ? [
-          findPauseProblems(settings, lookups.findPause, {
-            stack: pulumi.getStack(),
-            isPreview: checkOptions.isPreview,
-          }),
-        ]
-      : []),
-    ...checkCluster(settings),
-    ...(queriesCluster && !options.kubernetes ? [findContextWarnings(settings)] : []),
-  ]);
+  const pendingClusterWarnings = awaitLater(
+    assertNoErrors([
+      Promise.resolve(losses.problems),
+      ...(mayBePaused
+        ? [
+            findPauseProblems(settings, lookups.findPause, {
+              stack: pulumi.getStack(),
+              isPreview: checkOptions.isPreview,
+            }),
+          ]
+        : []),
+      ...checkCluster(settings),
+      ...(queriesCluster && !options.kubernetes ? [findContextWarnings(settings)] : []),
+    ]),
+  );
+
+  // The wrong cluster is reported first, because it makes all other findings meaningless.
+  const ownershipWarnings = await pendingOwnership;
+  const expiring = held ? findExpiringOverrides(wanted, await pendingHeldWarnings, held.startDay) : [];
+  if (expiring.length > 0) throw new SettingsError(expiring, "with the change");
+  const clusterWarnings = await pendingClusterWarnings;
   const stored = readStoredWorkloads(state, location);
-  const listing = previous.applied === undefined ? Promise.resolve([]) : lookups.listLiveObjects(settings);
   // `findManualChanges` reports a failure.
   const live = await listing.catch(() => []);
   const rolledOut = readRolledOutTemplates(live, stored);

@@ -1,9 +1,10 @@
 /**
  * The Kubernetes API client that the CLI and the Pulumi program share. Every request has a timeout and is retried after
  * a transient failure. If the response to an earlier attempt was lost, a `create` may therefore return 409 and a
- * `delete` may return 404.
+ * `delete` may return 404. Creating a client is cheap, because all clients share their connections and credentials.
  */
 import {
+  ApiException,
   AppsV1Api,
   BatchV1Api,
   type ConfigurationOptions,
@@ -17,7 +18,8 @@ import {
   type RequestContext,
   type ResponseContext,
 } from "@kubernetes/client-node";
-import { METADATA_ONLY_ACCEPT } from "../../components/shared/runtime/apiServer.ts";
+import { METADATA_ONLY_ACCEPT } from "../../components/shared/runtime/https.ts";
+import { discardCredential } from "./credentials.ts";
 import { type KubeconfigSource, loadKubeconfig } from "./kubeconfig.ts";
 import { type ApiRetryOptions, ApiTimeoutError, retryApiRequest } from "./retry.ts";
 
@@ -32,6 +34,11 @@ export interface KubernetesClient {
   readonly custom: CustomObjectsApi;
   /** Lists objects with nothing but their metadata. The API server leaves out the rest, so no Secret's data is sent. */
   readonly metadata: Pick<CoreV1Api, "listNamespacedSecret" | "listNamespacedConfigMap" | "listNamespacedService">;
+  /**
+   * Requests the row that `kubectl get` prints for a Secret, without the object. Even the metadata alone could contain
+   * the data, because `kubectl apply` copies the whole Secret into an annotation.
+   */
+  readonly readSecretRow: (secret: { readonly namespace: string; readonly name: string }) => Promise<unknown>;
 }
 
 export interface KubernetesClientOptions extends ApiRetryOptions {
@@ -40,20 +47,28 @@ export interface KubernetesClientOptions extends ApiRetryOptions {
 }
 
 type Method = (parameters: unknown, options: ConfigurationOptions) => Promise<unknown>;
+type RequestEdit = (request: RequestContext) => void;
 
 export function createKubernetesClient(
   access: KubeconfigSource,
   { timeoutMs = 60_000, ...retries }: KubernetesClientOptions = {},
 ): KubernetesClient {
   const kubeconfig = loadKubeconfig(access);
-  const withRetries = <Api extends object>(api: Api, accept?: string): Api =>
+  const withRetries = <Api extends object>(api: Api, edit?: RequestEdit): Api =>
     new Proxy(api, {
       get: (_, name) => (parameters: unknown) => {
         const method = (api[name as keyof Api] as Method).bind(api);
-        return retryApiRequest(() => withTimeout((options) => method(parameters, options), timeoutMs, accept), retries);
+        const send = () => withTimeout((options) => method(parameters, options), timeoutMs, edit);
+        return retryApiRequest(() => withRenewedCredential(kubeconfig, send), retries);
       },
     });
-  const metadataOnly = withRetries(kubeconfig.makeApiClient(CoreV1Api), METADATA_ONLY_ACCEPT);
+  const metadataOnly = withRetries(kubeconfig.makeApiClient(CoreV1Api), (request) => {
+    request.setHeaderParam("Accept", METADATA_ONLY_ACCEPT);
+  });
+  const rowsOnly = withRetries(kubeconfig.makeApiClient(CoreV1Api), (request) => {
+    request.setHeaderParam("Accept", "application/json;as=Table;g=meta.k8s.io;v=v1");
+    request.setQueryParam("includeObject", "None");
+  });
   return {
     kubeconfig,
     core: withRetries(kubeconfig.makeApiClient(CoreV1Api)),
@@ -68,7 +83,17 @@ export function createKubernetesClient(
       listNamespacedConfigMap: (query) => metadataOnly.listNamespacedConfigMap(query).then(withItems),
       listNamespacedService: (query) => metadataOnly.listNamespacedService(query).then(withItems),
     },
+    readSecretRow: (secret) => rowsOnly.readNamespacedSecret(secret),
   };
+}
+
+/** A 401 means that the API server has not acted on the request, so even a write can be sent again. */
+function withRenewedCredential<T>(kubeconfig: KubeConfig, send: () => Promise<T>): Promise<T> {
+  const sentAt = performance.now();
+  return send().catch((error: unknown) => {
+    if (error instanceof ApiException && error.code === 401 && discardCredential(kubeconfig, sentAt)) return send();
+    throw error;
+  });
 }
 
 /** In a metadata-only response, the API server writes an empty list as null. */
@@ -76,19 +101,18 @@ const withItems = <List extends { readonly items: unknown }>(list: List): List =
   Object.assign(list, { items: list.items ?? [] });
 
 /**
- * Aborts a request after a timeout. The abort also closes the connection, because an open connection would keep the
- * process alive. The timeout includes the time that a credential plugin takes, in case the plugin hangs.
- * @param accept replaces the request's Accept header
+ * Aborts a request after a timeout, because an open request would keep the process alive. The timeout includes the time
+ * that a credential plugin takes, in case the plugin hangs.
  */
 function withTimeout<T>(
   request: (options: ConfigurationOptions) => Promise<T>,
   timeoutMs: number,
-  accept?: string,
+  edit?: RequestEdit,
 ): Promise<T> {
   const signal = AbortSignal.timeout(timeoutMs);
   const pre = (context: RequestContext) => {
     context.setSignal(signal);
-    if (accept !== undefined) context.setHeaderParam("Accept", accept);
+    edit?.(context);
     return new Observable(Promise.resolve(context));
   };
   const post = (context: ResponseContext) => new Observable(Promise.resolve(context));

@@ -7,6 +7,8 @@ import { homedir } from "node:os";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
 import { type Cluster, KubeConfig, type User } from "@kubernetes/client-node";
 import { parseDocument } from "yaml";
+import { shareConnections } from "./connections.ts";
+import { shareCredentials } from "./credentials.ts";
 import { proxyForServer } from "./proxy.ts";
 import { SocksAwareKubeConfig } from "./socks.ts";
 
@@ -132,5 +134,7 @@ export function loadKubeconfig({ kubeconfig, context, cluster, env }: Kubeconfig
     contexts: cluster === undefined ? contexts : contexts.map((entry) => ({ ...entry, cluster })),
     currentContext: context ?? files.map((file) => file.currentContext).find(Boolean) ?? "",
   });
+  shareConnections(merged);
+  shareCredentials(merged);
   return merged;
 }

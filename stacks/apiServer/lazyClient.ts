@@ -28,6 +28,12 @@ export async function loadKubernetesClient(
   return { ...createKubernetesClient(resolveKubeconfigSource(kubernetes), SHORT_TIMEOUTS), ignoreStatus };
 }
 
+/** Loads the client's modules in a process that has nothing else to do yet. */
+export async function preloadKubernetesClient(): Promise<void> {
+  assertSupportedNodeJs();
+  await import("./client.ts");
+}
+
 /** Returns the kubeconfig that {@link loadKubernetesClient} uses. */
 export async function loadKubeconfigLazily(kubernetes: Settings["kubernetes"]): Promise<KubeConfig> {
   assertSupportedNodeJs();

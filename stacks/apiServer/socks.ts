@@ -32,7 +32,9 @@ async function connectThroughSocks(proxy: URL, server: URL, tls: ConnectionOptio
     throw new Error(`SOCKS proxy ${proxy.host}: ${getErrorMessage(error)}`);
   });
   socket.setKeepAlive(true, KEEP_ALIVE_MS);
-  const secured = connect({ ...(isIP(host) === 0 ? { servername: host } : {}), ...tls, host, socket });
+  // With HTTP/2, concurrent requests share one tunnel.
+  const ALPNProtocols = ["h2", "http/1.1"];
+  const secured = connect({ ...(isIP(host) === 0 ? { servername: host } : {}), ...tls, host, socket, ALPNProtocols });
   await once(secured, "secureConnect");
   return secured;
 }
@@ -40,6 +42,8 @@ async function connectThroughSocks(proxy: URL, server: URL, tls: ConnectionOptio
 export class SocksAwareKubeConfig extends KubeConfig {
   override createDispatcherOptions(cluster: Cluster | null, agentOptions: AgentOptions): DispatcherOptions {
     const options = super.createDispatcherOptions(cluster, agentOptions);
+    // Without TLS options, the client would use the global dispatcher, whose connections cannot be replaced.
+    if (options.type === "none") return { type: "agent", connect: { keepAliveInitialDelay: KEEP_ALIVE_MS } };
     if (options.type !== "socks" || !options.uri.startsWith("socks5") || !cluster?.server.startsWith("https:"))
       return options;
     const connector = callbackify(() =>

@@ -260,8 +260,7 @@ export const findOwnersInCluster: OwnerLookup = async (settings, objects) => {
     if (found === undefined && object.kind === "Namespace") missingNamespaces.add(object.name);
     return found;
   };
-  // Send the first request alone, so that the others can reuse its token. Otherwise each parallel request would start
-  // the kubeconfig's credential plugin, for example on EKS.
+  // Send the first request alone, because it may show that the namespace of the other objects is missing.
   const found = await Promise.all(objects.slice(0, 1).map(readOwnership));
   for (let start = 1; start < objects.length; start += MAX_PARALLEL_REQUESTS)
     found.push(...(await Promise.all(objects.slice(start, start + MAX_PARALLEL_REQUESTS).map(readOwnership))));

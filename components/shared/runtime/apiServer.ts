@@ -2,7 +2,7 @@
 
 import { TransientError } from "../../../kafka/client/retry.ts";
 import { API_TOKEN_DIR } from "../../../kafka/paths.ts";
-import { buildApiServerRequest, readServiceAccountFile, sendHttpsRequest } from "./https.ts";
+import { buildApiServerRequest, METADATA_ONLY_ACCEPT, readServiceAccountFile, sendHttpsRequest } from "./https.ts";
 
 /** A reference to one object, or to all objects of a kind. */
 export interface ApiObjectRef {
@@ -42,7 +42,6 @@ export interface ApiServerClient {
 }
 
 const TIMEOUT_MS = 10_000;
-export const METADATA_ONLY_ACCEPT = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 /** The content type of the request body for each HTTP method. */
 const CONTENT_TYPE_BY_METHOD = {
   GET: undefined,

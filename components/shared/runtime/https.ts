@@ -6,6 +6,9 @@ import { readFileSync } from "node:fs";
 import type { RequestOptions } from "node:https";
 import { join } from "node:path";
 
+/** Asks the API server for a list whose objects have nothing but their metadata. */
+export const METADATA_ONLY_ACCEPT = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
+
 export interface HttpsRequest extends Pick<RequestOptions, "method" | "ca"> {
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string | undefined;

@@ -10,7 +10,6 @@ import { readNodes } from "./nodes.ts";
 import { isClusterAdmin, readPermissions } from "./permissions.ts";
 import { type ApiClient, isUnauthorized, mapInParallel, readApiError, withTimeLimit } from "./requests.ts";
 import { readRouteFacts } from "./routes.ts";
-import { hasSecret } from "./secrets.ts";
 import { readStorage } from "./storage.ts";
 import { readRequestedTieredTopics } from "./tieredTopics.ts";
 
@@ -22,10 +21,13 @@ export async function readFactsOfCluster(
   needs: ClusterNeeds,
   timeLimitMs = TIME_LIMIT_MS,
 ): Promise<ClusterFacts> {
-  const client = withTimeLimit(await loadKubernetesClient(settings.kubernetes), timeLimitMs);
-  // Send the first request alone. It fails if the cluster is unreachable, and the other requests can reuse its token
-  // instead of each starting the kubeconfig's credential plugin.
-  const isAdmin = await isClusterAdmin(client);
+  const unreachable = new AbortController();
+  const client = withTimeLimit(await loadKubernetesClient(settings.kubernetes), timeLimitMs, unreachable.signal);
+  // If this request fails, the cluster is unreachable, and the remaining requests would only keep the process alive.
+  const pendingIsAdmin = isClusterAdmin(client).catch((error: unknown) => {
+    unreachable.abort();
+    throw error;
+  });
 
   const skipped: SkippedCheck[] = [];
   const skip =
@@ -35,9 +37,9 @@ export async function readFactsOfCluster(
     };
   const { claimSets, claimTemplates, localPorts, placements, rights, routeHosts, workloads } = needs;
   const home = settings.namespace.name;
-  const pendingNamespaces = readNamespaces(
-    client,
-    needs.namespaces.map(({ name }) => name),
+  const namespaceNames = needs.namespaces.map(({ name }) => name);
+  const pendingNamespaces = Promise.all([readNamespaces(client, namespaceNames), pendingIsAdmin]).then(
+    ([exists]) => exists,
   );
   const pendingClaims = pendingNamespaces.then((exists) =>
     claimTemplates.length > 0
@@ -73,7 +75,9 @@ export async function readFactsOfCluster(
     placements.length + claimSets.length > 0
       ? readNodes(client, settings, placements).catch(placements.length > 0 ? skip("nodes and zones") : () => undefined)
       : undefined,
-    rights.length > 0 && !isAdmin ? readPermissions(client, home, rights).catch(skip("permissions")) : undefined,
+    pendingIsAdmin.then((isAdmin) =>
+      rights.length > 0 && !isAdmin ? readPermissions(client, home, rights).catch(skip("permissions")) : undefined,
+    ),
     workloads.length > 0
       ? pendingNamespaces.then((exists) =>
           readAdmission(client, home, needs, exists[home] === false, skip("admission of pods")),
@@ -108,6 +112,12 @@ async function readEach<T>(
   const readEntry = async (key: string) => [key, await read(key).catch(() => undefined)] as const;
   return Object.fromEntries(await mapInParallel([...new Set(keys)], readEntry));
 }
+
+const hasSecret = async (
+  { readSecretRow, ignoreStatus }: ApiClient,
+  namespace: string,
+  name: string,
+): Promise<boolean> => (await readSecretRow({ namespace, name }).catch(ignoreStatus(404))) !== undefined;
 
 const readNamespaces = (
   { core, ignoreStatus }: ApiClient,

@@ -4,14 +4,18 @@ import type { loadKubernetesClient } from "../../apiServer/lazyClient.ts";
 
 export type ApiClient = Awaited<ReturnType<typeof loadKubernetesClient>>;
 
-const MAX_PARALLEL_REQUESTS = 16;
+/** A workload needs two dry runs at a time, and one connection carries up to 100 requests. */
+const MAX_PARALLEL_REQUESTS = 32;
 
-/** Returns a client that sends no more requests once the time is up. Requests that are under way may still finish. */
-export function withTimeLimit(client: ApiClient, timeLimitMs: number): ApiClient {
+/**
+ * Returns a client that sends no more requests once the time is up or `signal` is aborted. Requests that are under way
+ * may still finish.
+ */
+export function withTimeLimit(client: ApiClient, timeLimitMs: number, signal: AbortSignal): ApiClient {
   const deadline = Date.now() + timeLimitMs;
   const reject = (): Promise<never> => Promise.reject(new Error("the API server is too slow"));
   const limit = <Api extends object>(api: Api): Api =>
-    new Proxy(api, { get: (_, name) => (Date.now() < deadline ? api[name as keyof Api] : reject) });
+    new Proxy(api, { get: (_, name) => (Date.now() < deadline && !signal.aborted ? api[name as keyof Api] : reject) });
   return { ...client, core: limit(client.core), custom: limit(client.custom) };
 }
 

@@ -84,7 +84,7 @@ const REQUIRED_KINDS: readonly string[] = [
   "Service",
   "ConfigMap",
 ];
-const PARALLEL_REQUESTS = 16;
+const PARALLEL_REQUESTS = 32;
 
 /** Lists the platform's running objects and pods, with one request for each kind and namespace. */
 export const listLiveObjectsInCluster: LiveObjectLookup = async (settings) => {
@@ -108,10 +108,8 @@ export const listLiveObjectsInCluster: LiveObjectLookup = async (settings) => {
   const pods = { kind: "Pod", name: "", namespace: settings.namespace.name, manifest, ignoredPaths: [] };
   const waiting: DesiredObject[] = [...samples.values(), pods];
   const objects: LiveKubernetesObject[] = [];
-  // Send the first request alone, so that the others can reuse its token. Otherwise each parallel request would start
-  // the kubeconfig's credential plugin.
-  for (let count = 1; waiting.length > 0; count = PARALLEL_REQUESTS)
-    objects.push(...(await Promise.all(waiting.splice(0, count).map(list))).flat());
+  while (waiting.length > 0)
+    objects.push(...(await Promise.all(waiting.splice(0, PARALLEL_REQUESTS).map(list))).flat());
   return objects;
 };
 

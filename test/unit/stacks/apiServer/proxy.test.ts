@@ -150,10 +150,9 @@ describe("the Kubernetes client behind a proxy", () => {
       paths.map((path) => path.split("/").at(-1)),
       ["pods", "log", "nodes", "exec"],
     );
-    assert.deepEqual(
-      tunnels,
-      paths.map(() => `env:p@ss@${HOST}:${portOf(api)}`),
-    );
+    // The first two requests may share a tunnel, but the watch and the exec have their own.
+    assert.deepEqual(new Set(tunnels), new Set([`env:p@ss@${HOST}:${portOf(api)}`]));
+    assert.ok(tunnels.length >= 3);
   });
 
   it("reports that the proxy rejects the login, without the password", async () => {
