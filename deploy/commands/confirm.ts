@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { basename } from "node:path";
 import { createInterface } from "node:readline/promises";
 import type { CommandInput } from "../cli/definition.ts";
+import { pauseCommandTime } from "../progress/commandTime.ts";
 
 export interface ConfirmationFlags extends CommandInput {
   readonly yes?: boolean;
@@ -32,9 +33,8 @@ async function ask(question: string, isAccepted: (answer: string) => boolean): P
     throw new NotConfirmedError("Nothing was changed, because there is no terminal to ask on. To confirm, add --yes.");
   const terminal = createInterface({ input: process.stdin, output: process.stderr });
   // Ctrl-C, Ctrl-D and the end of the input all mean no.
-  const answer = await Promise.race([terminal.question(question), once(terminal, "close").then(() => "")]).catch(
-    () => "",
-  );
+  const typed = Promise.race([terminal.question(question), once(terminal, "close").then(() => "")]);
+  const answer = await pauseCommandTime(typed).catch(() => "");
   terminal.close();
   if (!isAccepted(answer.trim())) throw new NotConfirmedError("Nothing was changed.");
 }

@@ -12,8 +12,8 @@ import {
 } from "@pulumi/pulumi/automation/index.js";
 import { parse, stringify } from "yaml";
 import { EXECUTABLE_SUFFIX } from "../../local/host.ts";
-import { NOW_ENV, WHILE_PAUSED_ENV } from "../../stacks/maintenance/switches.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
+import { engineEnvironment } from "../engineEnvironment.ts";
 import { SettingsNotFoundError } from "./errors.ts";
 
 export interface EngineOptions {
@@ -111,28 +111,6 @@ async function createStackInTempProject(
     rmSync(scratch, { recursive: true, force: true });
   }
 }
-
-/** Returns the environment variables that the engine runs with unless the caller overrides them. */
-export function defaultEngineEnvironment(env: Readonly<Record<string, string | undefined>>): Record<string, string> {
-  const noProxyHosts = env["no_grpc_proxy"] ?? env["no_proxy"] ?? env["NO_PROXY"];
-  return {
-    PULUMI_SKIP_UPDATE_CHECK: "true",
-    NODE_NO_WARNINGS: "1",
-    // Keeps the stack's secrets provider if the stack file specifies none. By default the engine would switch to the
-    // backend's provider.
-    PULUMI_FALLBACK_TO_STATE_SECRETS_MANAGER: "true",
-    // The program connects to the engine on this machine, so that connection must bypass any proxy (pulumi#3274).
-    no_grpc_proxy: [...(noProxyHosts ? [noProxyHosts] : []), "127.0.0.1", "localhost"].join(","),
-  };
-}
-
-/** Returns the variables that the engine and the program get in addition to those of this process. */
-export const engineEnvironment = ({ env, now, whilePaused }: EngineOptions): Record<string, string> => ({
-  ...defaultEngineEnvironment({ ...process.env, ...env }),
-  ...env,
-  ...(now ? { [NOW_ENV]: "true" } : {}),
-  ...(whilePaused ? { [WHILE_PAUSED_ENV]: "true" } : {}),
-});
 
 export interface OpenedPulumiStack {
   readonly stack: Stack;

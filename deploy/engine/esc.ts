@@ -10,14 +10,9 @@ import { isJsonObject } from "../../components/shared/settings/path.ts";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { defaultEngineEnvironment } from "../engineEnvironment.ts";
 import { extractEngineStderr, stripErrorLabel } from "../errorText.ts";
-import {
-  defaultEngineEnvironment,
-  type EngineOptions,
-  getPulumiCli,
-  type PulumiCliRunner,
-  stackFilePath,
-} from "./engine.ts";
+import { type EngineOptions, getPulumiCli, type PulumiCliRunner, stackFilePath } from "./engine.ts";
 import { redactEngineOutput } from "./redact.ts";
 
 /**

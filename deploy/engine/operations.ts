@@ -20,7 +20,7 @@ import { findRunningDeploymentWarnings } from "../status/deploymentProgress.ts";
 import type { WatchOptions } from "./clusterWatchers.ts";
 import { type EngineOptions, requireStackFile } from "./engine.ts";
 import { DataLossError, NotApprovedError, RefusedByRuleError } from "./errors.ts";
-import { cancelKilledOperation, prepareStackForDeployment } from "./killed/cleanup.ts";
+import { cancelKilledOperation, type PreparedStack, prepareStackForDeployment } from "./killed/cleanup.ts";
 import { withProgramProcess } from "./programProcess.ts";
 import type { OperationResult, Outputs, UpResult } from "./results.ts";
 import { type DeployOptions, type EngineCall, findCachedPreview, runOperation } from "./runOperation.ts";
@@ -59,7 +59,7 @@ function assertStackFileExists(stack: string, { workDir, configFile }: DeployOpt
   if (workDir === undefined || configFile !== undefined) requireStackFile(stack, configFile);
 }
 
-async function runPreview(stack: string, options: DeployOptions): Promise<PreviewRun> {
+async function runPreview(stack: string, options: DeployOptions, prepared: PreparedStack): Promise<PreviewRun> {
   const recorder = createSettingsRecorder();
   const call = (opened: Stack, engine: EngineCall) => {
     const onEvent = (event: EngineEvent): void => {
@@ -68,19 +68,29 @@ async function runPreview(stack: string, options: DeployOptions): Promise<Previe
     };
     return opened.preview({ ...engine, onEvent });
   };
-  const { result } = await runOperation(stack, "preview", options, call);
+  const { result } = await runOperation(stack, "preview", options, call, prepared.opened);
   return { result, settings: recorder.settings() };
 }
 
-const previewAgainstKafka = (stack: string, options: DeployOptions): Promise<PreviewRun> =>
-  previewWithLiveTopics(options, (liveOptions) => runPreview(stack, liveOptions));
+/** A second preview has other variables, so it cannot use the stack that was opened with the original variables. */
+const previewAgainstKafka = (stack: string, options: DeployOptions, prepared: PreparedStack): Promise<PreviewRun> =>
+  previewWithLiveTopics(options, (liveOptions) =>
+    runPreview(stack, liveOptions, liveOptions.env === options.env ? prepared : {}),
+  );
 
-/** Returns what a deployment would do, without changing anything. */
-export async function preview(stack: string, options: DeployOptions = {}): Promise<OperationResult> {
+/**
+ * Returns what a deployment would do, without changing anything.
+ * @param prepared is passed only by the `up` command, which has already opened the stack and read its state
+ */
+export async function preview(
+  stack: string,
+  options: DeployOptions = {},
+  prepared: PreparedStack = {},
+): Promise<OperationResult> {
   assertStackFileExists(stack, options);
-  const runningDeployment = findRunningDeploymentWarnings(stack, options);
+  const runningDeployment = findRunningDeploymentWarnings(stack, options, prepared.state);
   const { result, settings } = await withProgramProcess(options, (programOptions) =>
-    previewAgainstKafka(stack, programOptions),
+    previewAgainstKafka(stack, programOptions, prepared),
   );
   // The fingerprint is already complete, so an approval does not depend on who happens to be connected.
   const affected = await findAffected(stack, settings, options);
@@ -117,25 +127,27 @@ async function deployApprovedPlan(stack: string, options: UpOptions): Promise<Up
 async function previewForChecks(
   stack: string,
   options: UpOptions,
+  prepared: PreparedStack,
 ): Promise<{ readonly result: OperationResult; readonly value: boolean }> {
   // Kafka's values can add losses to a plan, so they are read only for a plan that somebody has seen.
-  if (options.approved !== undefined) return { ...(await previewAgainstKafka(stack, options)), value: true };
-  return runOperation(stack, "preview", options, async (opened, engine, isNew) => {
+  if (options.approved !== undefined) return { ...(await previewAgainstKafka(stack, options, prepared)), value: true };
+  const call = async (opened: Stack, engine: EngineCall, isNew: boolean): Promise<boolean> => {
     // A newly created stack has no data to lose.
     const needsPreview = !isNew || options.expectNoChanges === true;
     if (needsPreview) await opened.preview(engine);
     return needsPreview;
-  });
+  };
+  return runOperation(stack, "preview", options, call, prepared.opened);
 }
 
 async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResult> {
   // A plan that the caller has already shown must not change, and the engine reports a lock at once.
-  if (options.plan === undefined) await prepareStackForDeployment(stack, options);
+  const prepared = options.plan === undefined ? await prepareStackForDeployment(stack, options) : {};
   // The engine detects unexpected changes only after making them, so a preview checks for them first.
   let { plan } = options;
   const { approved } = options;
   if (options.dataLoss !== "allow" || options.expectNoChanges || approved !== undefined) {
-    const previewed = await previewForChecks(stack, { ...options, onEvent: () => undefined });
+    const previewed = await previewForChecks(stack, { ...options, onEvent: () => undefined }, prepared);
     const { result } = previewed;
     const differs = approved === undefined ? [] : diffFingerprints(approved, result.fingerprint ?? "");
     if (differs.length > 0) throw new NotApprovedError(stack, differs, result);
@@ -161,7 +173,13 @@ async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResu
   const deployment = live
     ? withLiveTopics(live, upOptions, (liveOptions) => runOperation(stack, "up", liveOptions, call))
     : withProgramProcess(upOptions, (programOptions) =>
-        runOperation(stack, "up", programOptions, call, keepsWaiting ? undefined : previewed?.opened),
+        runOperation(
+          stack,
+          "up",
+          programOptions,
+          call,
+          keepsWaiting ? undefined : (previewed?.opened ?? prepared.opened),
+        ),
       );
   const { result, ...deployed } = await deployment.catch((error: unknown) => {
     const isChanged =

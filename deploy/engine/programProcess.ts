@@ -1,12 +1,16 @@
-/** Runs the program in a separate process, which the engine reuses for a preview and the deployment that follows it. */
-import { spawn } from "node:child_process";
+/**
+ * Runs the program in a separate process, which the engine reuses for a preview and the deployment that follows it. This
+ * file must import only types from Pulumi, so that a command can start the process before it loads the SDK.
+ */
+import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { parseDocument } from "yaml";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { type EngineOptions, engineEnvironment, type PulumiCliRunner } from "./engine.ts";
+import { engineEnvironment } from "../engineEnvironment.ts";
+import type { EngineOptions, PulumiCliRunner } from "./engine.ts";
 
 /** The entry file of a project that `kafka-platform init` created. */
 export const PROGRAM_ENTRY_FILE = "index.mjs";
@@ -38,6 +42,62 @@ export async function withProgramProcess<
   }
 }
 
+interface StartedProcess {
+  readonly child: ChildProcess;
+  readonly workDir: string;
+  readonly env: NodeJS.ProcessEnv;
+  readonly address: ProgramProcess["address"];
+}
+
+/** A process that is already loading the program, and that no operation uses yet. */
+let spare: StartedProcess | undefined;
+
+/**
+ * The variables that a command adds while it prepares. They can be passed to a running process, because neither Node.js
+ * nor a module reads them before the program runs.
+ */
+const LATE_VARIABLE =
+  /^(PATH|KUBECONFIG|NO_PROXY|no_grpc_proxy|KAFKA_PLATFORM_(NOW|WHILE_PAUSED|CLUSTER_IS_SELECTED|KEEPS_TO_PREVIEW)|PULUMI_(HOME|BACKEND_URL|CONFIG_PASSPHRASE|DISABLE_AUTOMATIC_PLUGIN_ACQUISITION))$/;
+
+const programEnvironment = (options: EngineOptions): NodeJS.ProcessEnv => ({
+  ...process.env,
+  ...engineEnvironment(options),
+  PULUMI_NODEJS_ROOT_DIRECTORY: options.workDir ?? PROJECT_ROOT,
+});
+
+/**
+ * Starts a process for the next call of {@link startProgramProcess}, so that the program loads while a command prepares.
+ * @returns a function that stops the process, unless an operation has taken it over
+ */
+export function startSpareProgramProcess(): () => void {
+  try {
+    if (runsOnlyThisPackage(PROJECT_ROOT)) spare ??= spawnProgram(PROJECT_ROOT, programEnvironment({}));
+  } catch {
+    // The operation tries again, and reports the error.
+  }
+  return stopSpare;
+}
+
+function stopSpare(): void {
+  spare?.child.kill();
+  spare = undefined;
+}
+
+/** Returns the spare process if it will behave like a process that was started in this folder with these variables. */
+function takeSpare(workDir: string, env: NodeJS.ProcessEnv): StartedProcess | undefined {
+  const candidate = spare;
+  if (candidate === undefined) return undefined;
+  const canBeSet = (name: string): boolean =>
+    env[name] === candidate.env[name] || (env[name] !== undefined && LATE_VARIABLE.test(name));
+  const isUsable =
+    candidate.child.connected &&
+    candidate.workDir === workDir &&
+    Object.keys({ ...candidate.env, ...env }).every(canBeSet);
+  if (isUsable) spare = undefined;
+  else stopSpare();
+  return isUsable ? candidate : undefined;
+}
+
 /**
  * Starts the program process.
  * @returns undefined if the project's program may contain more than this package
@@ -45,13 +105,20 @@ export async function withProgramProcess<
 export function startProgramProcess(options: EngineOptions): ProgramProcess | undefined {
   const { workDir = PROJECT_ROOT } = options;
   if (!runsOnlyThisPackage(workDir)) return undefined;
+  const env = programEnvironment(options);
+  const { child, address: listening } = takeSpare(workDir, env) ?? spawnProgram(workDir, env);
+  const address = listening.then((found) => {
+    // The process does not run the program until it has these variables. If it has died, the engine reports that.
+    if (found !== undefined) child.send(env, () => undefined);
+    return found;
+  });
+  return { address, stop: () => child.kill() };
+}
+
+function spawnProgram(workDir: string, env: NodeJS.ProcessEnv): StartedProcess {
   const child = spawn(process.execPath, [SERVER_SCRIPT], {
     cwd: workDir,
-    env: {
-      ...process.env,
-      ...engineEnvironment(options),
-      PULUMI_NODEJS_ROOT_DIRECTORY: workDir,
-    },
+    env,
     stdio: ["ignore", "ignore", "inherit", "ipc"],
     // The process is detached so that Ctrl-C reaches only the engine, which then finishes the running steps.
     detached: true,
@@ -65,7 +132,7 @@ export function startProgramProcess(options: EngineOptions): ProgramProcess | un
         resolveAddress(undefined);
       });
   });
-  return { address, stop: () => child.kill() };
+  return { child, workDir, env, address };
 }
 
 /**

@@ -13,6 +13,14 @@ let program: Promise<{ readonly handleRunRequest: (call: unknown, callback: Grpc
 /** If loading fails, every run reports the error. */
 const loadProgram = () => (program ??= import("./programRun.ts"));
 
+/** The process may have been started before the command knew the cluster and the state. */
+const environment = new Promise<void>((resolve) => {
+  process.once("message", (env: NodeJS.ProcessEnv) => {
+    Object.assign(process.env, env);
+    resolve();
+  });
+});
+
 const service = {
   // The list is empty, because the engine loads plugins when resources request them.
   getRequiredPlugins: (_call: unknown, callback: GrpcCallback): void => {
@@ -24,7 +32,7 @@ const service = {
     callback(undefined, info);
   },
   run: (call: unknown, callback: GrpcCallback): void => {
-    loadProgram().then(({ handleRunRequest }) => {
+    Promise.all([loadProgram(), environment]).then(([{ handleRunRequest }]) => {
       handleRunRequest(call, callback);
     }, callback);
   },
@@ -41,10 +49,15 @@ server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, port
   if (error) throw error;
   // The program is loaded only after the port is sent, because loading modules blocks the event loop.
   process.send?.(port, () => {
-    loadProgram().catch(() => undefined);
+    loadProgram()
+      // Every run queries the API server, so its client is loaded while the command and the engine are still starting.
+      .then(async () => (await import("../../stacks/apiServer/lazyClient.ts")).preloadKubernetesClient())
+      .catch(() => undefined);
   });
 });
 process.on("disconnect", () => process.exit());
+// The parent may have been interrupted while this module was loading.
+if (!process.connected) process.exit();
 // Standard error closes if the parent is killed. The SDK would then loop forever, trying to report the write error on
 // it.
 process.stderr.on("error", () => process.exit(1));

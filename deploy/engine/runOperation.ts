@@ -100,13 +100,13 @@ const previews = new WeakMap<OperationResult, PreviewCacheEntry>();
 
 export const findCachedPreview = (plan: OperationResult): PreviewCacheEntry | undefined => previews.get(plan);
 
-/** @param openedStack the stack, if a preview has already opened it */
+/** @param openedStack the stack, if an earlier step has already opened it */
 export async function runOperation<T>(
   name: string,
   operation: Operation | "outputs" | "cancel" | "state",
   options: DeployOptions,
   call: (stack: Stack, engine: EngineCall, isNew: boolean) => Promise<T>,
-  openedStack?: OpenedPulumiStack,
+  openedStack?: OpenedPulumiStack | Promise<OpenedPulumiStack>,
 ): Promise<{ readonly value: T; readonly result: OperationResult; readonly outputs: Outputs | undefined }> {
   const env = { ...process.env, ...options.env };
   const clean = (text: string): string => redactEngineOutput(text, env);
@@ -126,7 +126,7 @@ export async function runOperation<T>(
   let opened = false;
   try {
     options.signal?.throwIfAborted();
-    const found = openedStack ?? (await openPulumiStack(name, options));
+    const found = await (openedStack ?? openPulumiStack(name, options));
     const { isNew } = found;
     // The shared process is not used with ESC, because only a program that the engine starts inherits the ESC
     // variables.

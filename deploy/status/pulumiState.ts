@@ -4,9 +4,10 @@ import { promisify } from "node:util";
 import { getErrorMessage } from "../../kafka/values/messageText.ts";
 import { formatDuration } from "../../kafka/values/units.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { defaultEngineEnvironment, type EngineOptions } from "../engine/engine.ts";
+import type { EngineOptions } from "../engine/engine.ts";
 import { StackNotFoundError } from "../engine/errors.ts";
 import { redactEngineOutput } from "../engine/redact.ts";
+import { defaultEngineEnvironment } from "../engineEnvironment.ts";
 
 /** The state of a stack exceeds the default of 1 MiB. */
 const MAX_OUTPUT_BYTES = 2 ** 29;

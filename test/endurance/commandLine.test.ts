@@ -72,10 +72,10 @@ describe("the command line on a user's own backend and kubeconfig", function () 
     });
   });
 
-  it("prints the target stack and context first, and deploys only after a confirmation", async () => {
+  it("prints the target stack and context before the plan, and deploys only after a confirmation", async () => {
     const { stderr } = await run("up <stack>", 2);
     assert.equal(
-      stderr.split("\n")[0],
+      stderr.split("\n")[1],
       `Stack ${STACK}, context ${context}, namespace kafka-${STACK}, state file://${folder}.`,
     );
     assert.match(stderr, /To confirm, add --yes/);

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { CoreV1Api, KubeConfig } from "@kubernetes/client-node";
-import { defaultEngineEnvironment } from "../../deploy/engine/engine.ts";
+import { defaultEngineEnvironment } from "../../deploy/engineEnvironment.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
 import manifest from "../../package.json" with { type: "json" };
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";

@@ -43,7 +43,7 @@ const preview: CommandDefinition = {
   ],
   examples: ["preview shop", "preview shop --set kafka.replicas=5", "preview shop --refresh --expect-no-changes"],
   page: "deploying.md",
-  load: async () => (await import("../../commands/engine/preview.ts")).runPreview,
+  load: async () => (await import("../../commands/engine/launch.ts")).launchPreview,
 };
 
 const up: CommandDefinition = {
@@ -61,7 +61,7 @@ const up: CommandDefinition = {
   ],
   examples: ["up shop", "up shop --local", "up shop --context eks-prod --yes"],
   page: "deploying.md",
-  load: async () => (await import("../../commands/engine/up.ts")).runUp,
+  load: async () => (await import("../../commands/engine/launch.ts")).launchUp,
 };
 
 const refresh: CommandDefinition = {

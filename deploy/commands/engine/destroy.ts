@@ -6,6 +6,7 @@ import * as operations from "../../engine/operations.ts";
 import { destroyedData } from "../../index.ts";
 import { formatOperationSummary } from "../../plan/progress.ts";
 import { formatDestroyClosing } from "../../progress/closing.ts";
+import { commandSeconds } from "../../progress/commandTime.ts";
 import { confirmDataLoss, DryRunEnd } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
 import { formatPlanFor, type OperationInput, prepareOperation, withLiveProgress } from "./operation.ts";
@@ -26,6 +27,6 @@ export async function runDestroy(input: OperationInput & Pick<ClusterGuardOption
   const warning = colorsFor(process.stderr).danger(`This deletes all of stack "${stack}" in context ${context}.`);
   await confirmDataLoss(stack, `\n${warning}`, input);
   const result = await withLiveProgress(input, (display) => operations.destroy(stack, { ...options, ...display }));
-  const closing = formatDestroyClosing(result, colorsFor(process.stdout));
+  const closing = formatDestroyClosing({ ...result, seconds: commandSeconds() }, colorsFor(process.stdout));
   printResult(result, input.isReleasedForm ? formatOperationSummary(result) : closing, input);
 }

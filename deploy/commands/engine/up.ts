@@ -22,6 +22,7 @@ import { DataLossError, losesData, type OperationResult, type UpOptions, type Up
 import { formatPlanDataLosses, losses } from "../../plan/notices.ts";
 import { formatOperationSummary, formatStackOutputs } from "../../plan/progress.ts";
 import { formatDeployClosing } from "../../progress/closing.ts";
+import { commandSeconds } from "../../progress/commandTime.ts";
 import { loadStackSettings } from "../../stackSettings.ts";
 import { confirmDataLoss, DataLossNotAllowedError, DryRunEnd, requireConfirmation } from "../confirm.ts";
 import { printResult, printStderr } from "../output.ts";
@@ -55,10 +56,10 @@ function snapshotSettings(stack: string, options: UpOptions): string | undefined
 /** Prints the plan and asks the user to confirm it. */
 async function previewAndConfirm(input: UpInput, { options, context }: PreparedOperation): Promise<OperationResult> {
   const { stack, dryRun } = input;
-  if (!dryRun) await prepareStackForDeployment(stack, { ...options, onEvent: printMessageEvent });
+  const prepared = dryRun ? {} : await prepareStackForDeployment(stack, { ...options, onEvent: printMessageEvent });
   assertNotStopped(stack, options.signal);
   const previewedSettings = snapshotSettings(stack, options);
-  const plan = await operations.preview(stack, options);
+  const plan = await operations.preview(stack, options, prepared);
   assertNotStopped(stack, options.signal);
   const stream = dryRun ? process.stdout : process.stderr;
   const text = formatPlanFor(stream, plan, input);
@@ -95,16 +96,21 @@ export function assertDataLossAllowed(plan: OperationResult, input: Omit<UpInput
 
 async function printDeployment(input: UpInput, options: UpOptions, result: UpResult): Promise<void> {
   const { stack } = input;
+  const [failing, networkWarnings, jobWarnings] = await Promise.all([
+    findFailingComponents(stack, options),
+    findNetworkWarnings(stack, options, result, printStderr),
+    readReconcileWarnings(stack, options, result.steps),
+  ]);
   // The warnings are printed last, because the start of a long run has scrolled out of sight.
   const warnings = [
     ...selectBlockedComponentWarnings(result.warnings.map(({ text }) => text)),
-    ...(await findFailingComponents(stack, options)),
-    ...(await findNetworkWarnings(stack, options, result, printStderr)),
+    ...failing,
+    ...networkWarnings,
   ];
-  const jobWarnings = await readReconcileWarnings(stack, options, result.steps);
   for (const { text } of jobWarnings)
     printStderr(wrapProse(colorsFor(process.stderr).warning(`Warning: ${text}`), process.stderr));
   const colors = colorsFor(process.stdout);
+  const closing = formatDeployClosing({ ...result, seconds: commandSeconds() }, colors, formatClusterFlags(input));
   const lines = [
     // Scripts may read the outputs from the released form.
     ...(input.isReleasedForm || input.verbose
@@ -112,7 +118,7 @@ async function printDeployment(input: UpInput, options: UpOptions, result: UpRes
       : []),
     // Somebody who was asked has just read the losses.
     ...(input.isReleasedForm || input.yes || input.approved ? formatPlanDataLosses(result, colors) : []),
-    ...(input.isReleasedForm ? [] : [formatDeployClosing(result, colors, formatClusterFlags(input))]),
+    ...(input.isReleasedForm ? [] : [closing]),
   ];
   printResult(
     { ...losses(result), ...result, warnings: [...result.warnings, ...jobWarnings], waiting: warnings },

@@ -65,6 +65,14 @@ describe("the commands that run the engine", () => {
     });
   });
 
+  for (const line of ["preview shop", "up shop --yes"]) {
+    it(`${line} prints a line before it resolves its target, except in the released form`, async () => {
+      const { stderr } = await workstation.run(line);
+      assert.match(stderr, /^Preparing the plan for stack "shop" …\nStack shop, /);
+      assert.match((await workstation.run(`deploy ${line}`)).stderr, /^Stack shop, /);
+    });
+  }
+
   it("migrate volumes prints its plan as one JSON document in a dry run", async () => {
     const stdout = mock.method(process.stdout, "write", () => true);
     const stderr = mock.method(process.stderr, "write", () => true);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { defaultEngineEnvironment } from "../../../../deploy/engine/engine.ts";
 import { forwardFirstAbortSignal } from "../../../../deploy/engine/stopOnce.ts";
+import { defaultEngineEnvironment } from "../../../../deploy/engineEnvironment.ts";
 import { preview, SettingsNotFoundError, up } from "../../../../deploy/index.ts";
 
 const event = (message: string) => ({ sequence: 0, timestamp: 0, stdoutEvent: { message, color: "never" } });

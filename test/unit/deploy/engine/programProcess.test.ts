@@ -1,15 +1,21 @@
 /** Tests the process that runs the Pulumi program for a preview and the following deployment. */
 import assert from "node:assert/strict";
+import childProcess, { type ChildProcess } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { mock } from "node:test";
 import {
   connectStackToProgram,
   PROGRAM_ENTRY_SOURCE,
   startProgramProcess,
+  startSpareProgramProcess,
 } from "../../../../deploy/engine/programProcess.ts";
 import { pollUntil } from "../../../support/cluster/kube.ts";
+import { projectPath } from "../../../support/paths.ts";
 
 const answers = (address: string): Promise<boolean> =>
   new Promise((resolve) => {
@@ -34,6 +40,65 @@ describe("deploy: the program's process", function () {
     assert.equal(await answers(address), true);
     program.stop();
     await pollUntil("it has ended", 10, async () => !(await answers(address)));
+  });
+
+  describe("that was started before the command knew its target", () => {
+    let children: ChildProcess[];
+    const nodeOptions = process.env["NODE_OPTIONS"];
+    beforeEach(() => {
+      children = [];
+      const { spawn } = childProcess;
+      mock.method(childProcess, "spawn", (...args: Parameters<typeof spawn>) => {
+        children.push(spawn(...args));
+        return children.at(-1);
+      });
+      syncBuiltinESMExports();
+    });
+    afterEach(() => {
+      for (const child of children) child.kill();
+      if (nodeOptions === undefined) delete process.env["NODE_OPTIONS"];
+      else process.env["NODE_OPTIONS"] = nodeOptions;
+      mock.restoreAll();
+      syncBuiltinESMExports();
+    });
+
+    it("is taken over, and receives the operation's variables", async () => {
+      const reportVariables = 'process.on("message", () => setImmediate(() => process.send({ ...process.env })))';
+      process.env["NODE_OPTIONS"] = `--import=data:text/javascript,${encodeURIComponent(reportVariables)}`;
+      const stopSpare = startSpareProgramProcess();
+      const program = startProgramProcess({ env: { KUBECONFIG: "chosen-later" }, now: true });
+      stopSpare();
+      assert.ok(await program?.address);
+      assert.equal(children.length, 1);
+      const [env] = (await once(children[0] as ChildProcess, "message")) as [NodeJS.ProcessEnv];
+      assert.deepEqual([env["KUBECONFIG"], env["KAFKA_PLATFORM_NOW"]], ["chosen-later", "true"]);
+    });
+
+    it("is replaced if a variable differs that Node.js reads at its start", () => {
+      startSpareProgramProcess();
+      startProgramProcess({ env: { NODE_OPTIONS: "--max-old-space-size=999" } });
+      assert.deepEqual(
+        children.map(({ killed }) => killed),
+        [true, false],
+      );
+    });
+
+    it("ends if the command is interrupted while the process is still loading", async () => {
+      startSpareProgramProcess();
+      const [child = assert.fail("No process was started.")] = children;
+      child.disconnect();
+      assert.deepEqual(await once(child, "exit"), [0, null]);
+    });
+
+    it("can be started without loading Pulumi or the Kubernetes client", () => {
+      const script = `import { registerHooks } from "node:module";
+        registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
+        await import("./deploy/commands/engine/launch.ts");
+        await import("./deploy/engine/programProcess.ts");`;
+      const options = { cwd: projectPath("."), encoding: "utf8" } as const;
+      const loaded = childProcess.execFileSync(process.execPath, ["--input-type=module", "--eval", script], options);
+      assert.deepEqual([...new Set(loaded.match(/(?<=node_modules\/)[^/]+/g))], ["yaml"]);
+    });
   });
 
   it("starts only if the project's program consists of this package's entry file alone", async () => {

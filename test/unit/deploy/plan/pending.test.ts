@@ -1,8 +1,8 @@
 /** Tests how the commands report a change that waits for a maintenance window. */
 import assert from "node:assert/strict";
 import { assertNothingPending } from "../../../../deploy/commands/engine/steps.ts";
-import { engineEnvironment } from "../../../../deploy/engine/engine.ts";
 import type { OperationResult } from "../../../../deploy/engine/results.ts";
+import { engineEnvironment } from "../../../../deploy/engineEnvironment.ts";
 import { reviewMarkdown } from "../../../../deploy/plan/markdown.ts";
 import { planParts } from "../../../../deploy/plan/planParts.ts";
 import { formatDeployPlan } from "../../../../deploy/plan/planText.ts";
