@@ -84,6 +84,8 @@ describe("deploy: the program's process", function () {
     });
 
     it("ends if the command is interrupted while the process is still loading", async () => {
+      const loadSlowly = 'await new Promise((resolve) => process.once("disconnect", resolve))';
+      process.env["NODE_OPTIONS"] = `--import=data:text/javascript,${encodeURIComponent(loadSlowly)}`;
       startSpareProgramProcess();
       const [child = assert.fail("No process was started.")] = children;
       child.disconnect();
