@@ -3,7 +3,7 @@ import { colorsFor } from "../../cli/colors.ts";
 import type { ClusterGuardOptions } from "../../engine/clusterGuard.ts";
 import { assertStackUnlocked } from "../../engine/killed/stackLock.ts";
 import * as operations from "../../engine/operations.ts";
-import { destroyedData } from "../../index.ts";
+import { destroyedData } from "../../plan/dataLoss.ts";
 import { formatOperationSummary } from "../../plan/progress.ts";
 import { formatDestroyClosing } from "../../progress/closing.ts";
 import { commandSeconds } from "../../progress/commandTime.ts";

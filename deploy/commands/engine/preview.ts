@@ -4,9 +4,11 @@ import { NOW_ENV, WHILE_PAUSED_ENV } from "../../../stacks/maintenance/switches.
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 import { EXIT_CODES } from "../../cli/exitCodes.ts";
 import { requireStackFile } from "../../engine/engine.ts";
+import { CancelledError } from "../../engine/errors.ts";
 import * as operations from "../../engine/operations.ts";
-import { CancelledError, review, reviewMarkdown } from "../../index.ts";
+import { reviewMarkdown } from "../../plan/markdown.ts";
 import { losses } from "../../plan/notices.ts";
+import { review } from "../../plan/review.ts";
 import { formatReleasePreview, previewRelease, releasePreviewToJson } from "../../release/preview.ts";
 import { withOverriddenSettings } from "../../settingsOverrides.ts";
 import { printResult, printStderr } from "../output.ts";
