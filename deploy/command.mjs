@@ -2,11 +2,13 @@
 /** The `kafka-platform` executable. It must run on any Node version, so that it can say which version it needs. */
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { load } from "./load.mjs";
+import { load, loadLinked } from "./load.mjs";
 
 const pathOf = (file) => fileURLToPath(new URL(`../${file}`, import.meta.url));
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 const words = process.argv.slice(2);
+// Pressing Tab must not wait for packages to be installed, or for a checkout to be linked.
+const isCompletion = words[0] === "__complete";
 // `npx kafka-platform` can be the first command in a clone. It installs the packages, which include a recent Node.
 const isFreshCheckout =
   !import.meta.url.includes("/node_modules/") &&
@@ -14,7 +16,7 @@ const isFreshCheckout =
   !existsSync(pathOf("node_modules"));
 if (words[0] === "--version") {
   console.log(JSON.parse(readFileSync(pathOf("package.json"), "utf8")).version);
-} else if (isFreshCheckout) {
+} else if (isFreshCheckout && !isCompletion) {
   await import("./bootstrap.mjs");
   const { spawnSync } = await import("node:child_process");
   const bin = pathOf("node_modules/.bin");
@@ -31,6 +33,6 @@ if (words[0] === "--version") {
   process.stdout.on("error", (error) => {
     if (error.code !== "EPIPE") throw error;
   });
-  const { runCommandLine } = await load("deploy/cli/main");
+  const { runCommandLine } = await (isCompletion ? load : loadLinked)("deploy/cli/main");
   await runCommandLine(words);
 }

@@ -1,6 +1,7 @@
 /** Loads the program's modules in a form that the running Node version supports. */
-import { existsSync } from "node:fs";
+import { existsSync, realpathSync } from "node:fs";
 import module from "node:module";
+import { fileURLToPath, pathToFileURL } from "node:url";
 
 const isPackage = import.meta.url.includes("/node_modules/");
 /**
@@ -28,6 +29,31 @@ export async function load(path) {
     process.setSourceMapsEnabled(false);
   }
   return import(useCompiled ? compiled.href : new URL(`../${path}.ts`, import.meta.url).href);
+}
+
+/**
+ * Imports an entry module in its linked form (tools/link), or like {@link load} if there is none. Call it only in a
+ * process that runs no code of the user, because it patches Pulumi's SDK, and because a module that the user imports
+ * would exist twice.
+ */
+export async function loadLinked(path) {
+  module.enableCompileCache?.();
+  (await import("./engine/deferSdkModules.mjs")).deferSdkModules();
+  const folder = process.env.KAFKA_PLATFORM_SOURCES === "1" ? undefined : await findLinkedFolder();
+  return folder === undefined ? load(path) : import(pathToFileURL(`${folder}/${path.split("/").at(-1)}.mjs`).href);
+}
+
+async function findLinkedFolder() {
+  const pathOf = (file) => fileURLToPath(new URL(`../${file}`, import.meta.url));
+  // A package that was installed from git is not linked.
+  if (!isCheckout) return existsSync(pathOf("linked/program")) ? pathOf("linked/program") : undefined;
+  if (isPackage || !process.features.typescript) return undefined;
+  try {
+    return await (await import("../tools/link/cache.ts")).ensureLinked(realpathSync(pathOf("")));
+  } catch {
+    // The sources work without a writable cache, and Node.js reports any syntax error in them.
+    return undefined;
+  }
 }
 
 /**

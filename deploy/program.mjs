@@ -1,5 +1,6 @@
 /** The entry point that `pulumi` runs. It loads index.ts. */
-import { load } from "./load.mjs";
+import { quietRunnerSdk, runsOnlyThisPackage } from "./engine/pulumiRunner.mjs";
+import { load, loadLinked } from "./load.mjs";
 import { exposeDefaultExportToPulumi } from "./requiredEntry.mjs";
 
 if (Number.parseInt(process.versions.node, 10) < 20) {
@@ -14,4 +15,8 @@ for (const stream of [process.stdout, process.stderr]) stream.on("error", () => 
 
 exposeDefaultExportToPulumi();
 
-export default async () => (await load("index")).default();
+// A user's own program gets the unpatched SDK, and the same modules as from `import "kafka-platform"`.
+const isAlone = runsOnlyThisPackage();
+if (isAlone) quietRunnerSdk();
+
+export default async () => (await (isAlone ? loadLinked : load)("index")).default();

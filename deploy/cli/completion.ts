@@ -30,5 +30,6 @@ function candidates(before: readonly string[], current: string): readonly string
  */
 export function complete(words: readonly string[]): string[] {
   const current = words.at(-1) ?? "";
-  return candidates(words.slice(0, -1), current).filter((candidate) => candidate.startsWith(current));
+  // Stack names come from file names, and bash would insert a name such as `$(command)` without quoting it.
+  return candidates(words.slice(0, -1), current).filter((word) => word.startsWith(current) && /^[\w./-]+$/.test(word));
 }

@@ -1,6 +1,6 @@
 /**
  * Disables the Pulumi SDK's promise tracking, which captures a stack trace for each of its promises in order to report
- * those that never settle. This is the only patch of the SDK, and docs/performance.md shows what it saves.
+ * those that never settle, and its debug messages. docs/performance.md shows what this patch saves.
  *
  * Import this file only in a process that this project owns, because the patch affects every program in the process.
  */
@@ -10,3 +10,7 @@ const debuggable = createRequire(import.meta.url)("@pulumi/pulumi/runtime/debugg
   debuggablePromise: (promise: Promise<unknown>) => Promise<unknown>;
 };
 debuggable.debuggablePromise = (promise) => promise;
+
+// Each resource would send three debug messages to the engine, one after another.
+const log = createRequire(import.meta.url)("@pulumi/pulumi/log/index.js") as { debug: () => Promise<void> };
+log.debug = () => Promise.resolve();

@@ -1,4 +1,7 @@
 /** The entry point of the process that deploy/engine/programProcess.ts starts. */
-import { load } from "../load.mjs";
+import { loadLinked } from "../load.mjs";
 
-await load("deploy/engine/programServer");
+// The parent ends this process with SIGTERM, and Node.js writes its compile cache only if a process exits normally.
+process.on("SIGTERM", () => process.exit());
+
+await loadLinked("deploy/engine/programServer");

@@ -8,6 +8,7 @@ import { GENERATED_FOLDER } from "../../compat/modules.ts";
 import { groupBy } from "../../kafka/values/lists.ts";
 import { INLINED_LIBRARIES } from "../../tools/release/inline.ts";
 import { ARCHIVE, EMBEDDED, ROOT, usePackage } from "../support/processes/installedPackage.ts";
+import { listLoadedFiles, packagesOf } from "../support/processes/loadedFiles.ts";
 import { RELEASED_PREFIX, readReleasedExports } from "../support/releasedModules.ts";
 
 const run = promisify(execFile);
@@ -88,6 +89,23 @@ describe("the package", function () {
       await rendered("of-archive", folder, script),
       await rendered("of-checkout", ROOT, "deploy/command.mjs"),
     );
+  });
+
+  it("runs `check` from its linked files, and can load all of them", () => {
+    const folder = folderOf("components");
+    const installed = join(folder, "node_modules", "kafka-platform");
+    const files = listLoadedFiles(
+      [join(installed, "deploy", "command.mjs"), "check", "--preset", "selfmonitor"],
+      folder,
+    );
+    assert.deepEqual(packagesOf(files), ["kafka-platform"]);
+    assert.deepEqual(
+      files.filter((url) => !url.endsWith(".mjs")),
+      [],
+    );
+    const linked = globSync(join(installed, "linked", "**", "*.mjs"));
+    const code = `for (const file of ${JSON.stringify(linked)}) await import(file); process.exit();`;
+    assert.ok(listLoadedFiles(["--input-type=module", "--eval", code], folder).length > linked.length);
   });
 
   it("provides types with which the example programs compile", async () => {

@@ -5,6 +5,7 @@
 import { globSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build, type Plugin } from "esbuild";
+import { packageFoldersOf, REQUIRE_BANNER } from "../link/bundle.ts";
 
 /**
  * These libraries are safe to inline because no public type refers to them, and none of their objects is exchanged with
@@ -54,21 +55,20 @@ export async function inlineLibraries(folder: string): Promise<void> {
     metafile: true,
     logLevel: "error",
     plugins: [externalizeOthers],
-    // The CommonJS libraries need `require`.
-    banner: {
-      js: 'import { createRequire as __createRequire } from "node:module"; const require = __createRequire(import.meta.url);',
-    },
+    banner: { js: REQUIRE_BANNER },
   });
   const remaining = findImporters();
   if (remaining.length > 0)
     throw new Error(
       `${remaining.join(", ")}: found one of ${INLINED_LIBRARIES.join(", ")} loaded at run time, expected an import.`,
     );
-  const libraries = Object.keys(metafile.inputs).flatMap(
-    (file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file) ?? [],
-  );
-  const notices = [...new Set(libraries)].sort().map((library) => licenseNotice(resolve(folder, library)));
-  writeFileSync(join(folder, "vendor", "LICENSES.txt"), notices.join("\n\n"));
+  const inputs = Object.keys(metafile.inputs).map((file) => resolve(folder, file));
+  writeLicenseNotices(join(folder, "vendor"), inputs);
+}
+
+/** Writes the licences of the libraries that the bundled files belong to. */
+export function writeLicenseNotices(folder: string, bundledFiles: readonly string[]): void {
+  writeFileSync(join(folder, "LICENSES.txt"), packageFoldersOf(bundledFiles).sort().map(licenseNotice).join("\n\n"));
 }
 
 function licenseNotice(library: string): string {

@@ -2,11 +2,12 @@
  * `npm run pack` creates the archives of both packages in dist/. The main package omits the code that builds the
  * embedded cluster, because users who have Kubernetes do not need it. That code is in kafka-platform-embedded.
  */
-import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bundlePrograms, PREBUILT_PROGRAMS_FILE } from "../../agent/bundle.ts";
 import { runNpm } from "../../deploy/release/run.ts";
-import { INLINED_LIBRARIES, inlineLibraries } from "./inline.ts";
+import { linkProgram } from "../link/bundle.ts";
+import { INLINED_LIBRARIES, inlineLibraries, writeLicenseNotices } from "./inline.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 const checkout = { cwd: ROOT };
@@ -25,6 +26,22 @@ async function pack(name: string, fill: (folder: string) => Promise<object>): Pr
   rmSync(folder, { recursive: true, force: true });
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(await fill(folder), null, 2)}\n`);
   console.log(await runNpm(checkout, "pack", "--pack-destination", "dist", folder));
+}
+
+/** Writes the files that `loadLinked` in deploy/load.mjs imports. Users' programs import the separate modules instead. */
+async function writeLinkedProgram(root: string): Promise<void> {
+  const { modules, libraries, inputs } = await linkProgram({
+    root,
+    extension: ".js",
+    rootUrl: "../../",
+    libraries: INLINED_LIBRARIES,
+    missingModules: ["/embedded.js"],
+  });
+  const folder = join(root, "linked");
+  mkdirSync(join(folder, "program"), { recursive: true });
+  for (const [name, code] of modules) writeFileSync(join(folder, "program", name), code);
+  for (const [name, code] of libraries) writeFileSync(join(folder, name), code);
+  writeLicenseNotices(folder, inputs);
 }
 
 await pack("kafka-platform-embedded", async (folder) => {
@@ -55,10 +72,11 @@ await pack("kafka-platform", async (folder) => {
   for (const { path } of files)
     if (isNotTypeScript(path) || /^(?:examples|types)\//.test(path)) cpSync(join(ROOT, path), join(folder, path));
   writeFileSync(join(folder, "agent", PREBUILT_PROGRAMS_FILE), JSON.stringify(await bundlePrograms()));
+  await writeLinkedProgram(folder);
   await inlineLibraries(folder);
   return {
     ...manifest,
-    files: [...manifest.files, "vendor"],
+    files: [...manifest.files, "linked", "vendor"],
     // The package is already compiled and bundled, so it does not need the build tools.
     dependencies: dependencies((name) => ![...INLINED_LIBRARIES, "esbuild", "tsx"].includes(name)),
     // Pulumi runs `npm install` in the folder of a plugin, which would act on these.

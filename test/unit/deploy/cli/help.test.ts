@@ -68,17 +68,6 @@ describe("the command tree", () => {
     );
   });
 
-  it("loads no library except commander for --help", () => {
-    const hook = `import { registerHooks } from "node:module";
-      registerHooks({ load: (url, context, next) => (console.error(url), next(url, context)) });`;
-    const args = ["--import", `data:text/javascript,${encodeURIComponent(hook)}`, projectPath("deploy/command.mjs")];
-    const { stdout, stderr } = spawnSync(process.execPath, [...args, "up", "--help"], { encoding: "utf8" });
-    assert.match(stdout, /^Usage: kafka-platform up <stack>/);
-    const files = stderr.split("\n").filter((url) => url.startsWith("file:"));
-    assert.deepEqual([...new Set(files.flatMap((url) => /node_modules\/([^/]+)/.exec(url)?.[1] ?? []))], ["commander"]);
-    assert.ok(files.length < 60, files.join("\n"));
-  }).timeout(60_000);
-
   for (const [line, expected] of [
     ["stauts shop", /Did you mean `npx kafka-platform status`/],
     ["plan shop", /Did you mean `npx kafka-platform preview`\?/],

@@ -1,7 +1,7 @@
 /** Pulumi's runner must call a project's program regardless of the contents of its package.json. */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../../../../deploy/engine/programProcess.ts";
@@ -14,16 +14,19 @@ describe("the entry file that init writes", () => {
     // The package has the real loader, and a program that only prints a line.
     const installed = join(folder, "node_modules", "kafka-platform");
     mkdirSync(installed, { recursive: true });
-    for (const file of ["package.json", "deploy/program.mjs", "deploy/load.mjs", "deploy/requiredEntry.mjs"])
+    for (const file of ["package.json", ...globSync("deploy/**/*.mjs", { cwd: PROJECT_ROOT })])
       cpSync(join(PROJECT_ROOT, file), join(installed, file));
-    writeFileSync(join(installed, "index.js"), 'export default () => console.log("the program ran");');
+    mkdirSync(join(installed, "linked", "program"), { recursive: true });
+    for (const file of ["index.js", "linked/program/index.mjs"])
+      writeFileSync(join(installed, file), `export default () => console.log("the program ran from ${file}");`);
   });
   after(() => {
     rmSync(folder, { recursive: true });
   });
 
-  /** Runs an entry file with Pulumi's runner, and returns how often the program ran. */
-  function countRuns(manifest: string, file: string, source: string): number {
+  /** Runs an entry file with Pulumi's runner, and returns the output. */
+  function runEntry(manifest: string, file: string, source: string): string {
+    writeFileSync(join(folder, "Pulumi.yaml"), `name: shop\nruntime: nodejs\nmain: ${file}\n`);
     writeFileSync(join(folder, "package.json"), manifest);
     writeFileSync(join(folder, file), source);
     const sdk = join(PROJECT_ROOT, "node_modules", "@pulumi", "pulumi");
@@ -32,14 +35,28 @@ describe("the entry file that init writes", () => {
       const nothing = () => {};
       // The runner imports its command line, which would exit for lack of an engine.
       require.cache[${JSON.stringify(join(sdk, "cmd", "run", "index.js"))}] = { loaded: true, exports: {} };
+      const { log } = require(${JSON.stringify(sdk)});
+      const { debug } = log;
       require(${JSON.stringify(sdk)}).runtime.setMocks(mocks).then(() =>
         require(${JSON.stringify(join(sdk, "cmd", "run", "run.js"))})
           .run({ _: [${JSON.stringify(join(folder, file))}] }, nothing, nothing, nothing))
-        .then(() => console.log("the runner finished"));`;
+        .then(() => console.log("the runner finished", log.debug === debug ? "unpatched" : "patched"));`;
     const { stdout, stderr } = spawnSync(process.execPath, ["--eval", script], { cwd: folder, encoding: "utf8" });
     assert.match(stdout, /the runner finished/, stderr);
-    return stdout.split("the program ran").length - 1;
+    return stdout;
   }
+  const countRuns = (...args: Parameters<typeof runEntry>) => runEntry(...args).split("the program ran").length - 1;
+
+  it("gets the linked program and the patched SDK", () => {
+    assert.match(runEntry("{}", PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE), /from linked\/.*finished patched/s);
+  });
+
+  it("gets the separate modules and the unpatched SDK once the user has added code, or runs another file", () => {
+    const expected = /from index\.js.*finished unpatched/s;
+    assert.match(runEntry("{}", PROGRAM_ENTRY_FILE, `import "node:os";\n${PROGRAM_ENTRY_SOURCE}`), expected);
+    writeFileSync(join(folder, PROGRAM_ENTRY_FILE), PROGRAM_ENTRY_SOURCE);
+    assert.match(runEntry("{}", "own.mjs", `export { default } from "./${PROGRAM_ENTRY_FILE}";`), expected);
+  });
 
   for (const manifest of ["{}", '{ "type": "module" }'])
     it(`is run once with the package.json ${manifest}`, () => {
