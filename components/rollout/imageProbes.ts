@@ -9,7 +9,7 @@ import { type Labels, requestsInjection } from "../shared/labels.ts";
 import { splitLogWrapper } from "../shared/logs/wrapper.ts";
 import { getAtPath } from "../shared/settings/path.ts";
 import { imageSettingPath } from "./job/preflight/containerState.ts";
-import { splitWords } from "./job/preflight/imageContents.ts";
+import { splitWords } from "./job/preflight/splitWords.ts";
 
 /** The fields of a pod template that the image check reads. */
 interface CheckedPodTemplate {

@@ -3,6 +3,7 @@ import type { V1Pod } from "@kubernetes/client-node";
 import type { ApiJson } from "../../../shared/runtime/apiObjects.ts";
 import { type ApiServerClient, responseBodyOrThrow } from "../../../shared/runtime/apiServer.ts";
 import type { ContainerStatus } from "./containerState.ts";
+import { splitWords } from "./splitWords.ts";
 
 /** One container of the image check. */
 export interface ImageToCheck {
@@ -21,9 +22,6 @@ export interface ReadyContainer {
   readonly image: string | undefined;
   readonly words: readonly string[];
 }
-
-/** Splits a command, a script or an error message, so that a path is never mistaken for a part of a longer path. */
-export const splitWords = (text: string): string[] => text.split(/[\s"'`‘’\\=:,]+/);
 
 /** A pod that the images are meant for. */
 export interface CheckedPod {
