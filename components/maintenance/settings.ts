@@ -5,7 +5,9 @@ import { WEEKDAYS } from "./windows.ts";
 
 /** JavaScript also accepts `PST`, `+01:00` and `europe/berlin`, which Kubernetes rejects in a CronJob. */
 function isTimeZone(name: string): boolean {
-  if (!/^(?:UTC|[A-Z][A-Za-z]+(?:\/[A-Z][\w+-]*)+)$/.test(name)) return false;
+  // The default needs no lookup, which would load the locale data for every command.
+  if (name === "UTC") return true;
+  if (!/^[A-Z][A-Za-z]+(?:\/[A-Z][\w+-]*)+$/.test(name)) return false;
   try {
     const { timeZone } = new Intl.DateTimeFormat("en-US", { timeZone: name }).resolvedOptions();
     return timeZone === name || timeZone.toLowerCase() !== name.toLowerCase();

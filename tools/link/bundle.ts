@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { relative, resolve, sep } from "node:path";
+import { basename, relative, resolve, sep } from "node:path";
 import { type BuildOptions, build, type Metafile, type Plugin, transform } from "esbuild";
 import type { BuildResult } from "../../agent/bundleCache.ts";
 
@@ -106,11 +106,16 @@ const preserveModuleBehaviour = ({ root, extension }: LinkOptions): Plugin => ({
   },
 });
 
-const metaBanner = (rootUrl: string): string => `function __metaOf(file) {
+/** Adds the helpers only to the files that use them, because a command loads more than a hundred files. */
+function withHelpers(code: string, rootUrl: string): string {
+  const metaHelper = `function __metaOf(file) {
   const url = new URL(file, new URL(${JSON.stringify(rootUrl)}, import.meta.url));
   const filename = require("node:url").fileURLToPath(url);
   return { url: url.href, filename, dirname: require("node:path").dirname(filename) };
 }`;
+  if (code.includes("__metaOf(")) return `${REQUIRE_BANNER}\n${metaHelper}\n${code}`;
+  return code.includes("typeof require") ? `${REQUIRE_BANNER}\n${code}` : code;
+}
 
 /** Returns a module that exports the names that the code imports from a library, so that the rest can be left out. */
 function reexportImportedNames(library: string, code: string): string {
@@ -157,10 +162,9 @@ export async function linkProgram(options: LinkOptions): Promise<LinkedProgram> 
     outExtension: { ".js": ".mjs" },
     splitting: true,
     external: missingModules.map((path) => `*${path}`),
-    banner: { js: `${REQUIRE_BANNER}\n${metaBanner(rootUrl)}` },
     plugins: [selectLibraries(options), preserveModuleBehaviour(options)],
   });
-  const modules = new Map(outputFiles.map(({ path, text }) => [relative(resolve(root, "linked"), path), text]));
+  const modules = new Map(outputFiles.map(({ path, text }) => [basename(path), withHelpers(text, rootUrl)]));
   const allCode = [...modules.values()].join("\n");
   const libraries = new Map<string, string>();
   const inputs = inputFiles(root, metafile);

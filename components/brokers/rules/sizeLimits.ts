@@ -24,7 +24,8 @@ const MAX_PARTITIONS = 5_000_000;
 
 const APPLICATIONS = ["connect", "mirrorMaker", "schemaRegistry", "ksqldb"] as const;
 
-const format = (count: number): string => count.toLocaleString("en-US");
+/** Summaries are formatted when this module loads, and `toLocaleString` would load the locale data for every command. */
+const format = (count: number): string => String(count).replace(/\B(?=(?:\d{3})+$)/g, ",");
 
 const overLimit = (path: string, count: number, limit: number, remedy: string): RuleFinding[] =>
   count <= limit ? [] : [{ path, found: String(count), expected: `at most ${format(limit)}`, remedy }];
