@@ -19,8 +19,8 @@ describe("the packages that a process loads", function () {
 
   for (const [name, args, expected] of [
     ["--help", ["deploy/command.mjs", "up", "--help"], ["commander"]],
-    ["check", CHECK, ["commander", "yaml", "zod"]],
-    ["the program", script(LOAD_PROGRAM), [...PULUMI_PACKAGES, "protobufjs", "yaml", "zod"]],
+    ["check", CHECK, ["avsc", "commander", "yaml", "zod"]],
+    ["the program", script(LOAD_PROGRAM), [...PULUMI_PACKAGES, "commander", "fflate", "yaml", "zod"]],
     [
       "the program's Kubernetes client",
       script('await import("./stacks/apiServer/client.ts");'),
@@ -42,10 +42,11 @@ describe("the packages that a process loads", function () {
     assert.ok(files.length < 60, files.join("\n"));
   });
 
-  it("are all linked for check, as are the modules of the checkout", () => {
+  it("are linked for check, as are the modules of the checkout", () => {
     execFileSync(process.execPath, ["deploy/command.mjs", "--help"], { cwd: PROJECT_ROOT });
     const files = listLoadedFiles(CHECK, PROJECT_ROOT).filter((url) => !url.endsWith("/esbuild/lib/main.js"));
-    assert.deepEqual(packagesOf(files), []);
+    // The stack has an Avro schema, whose library is loaded on demand.
+    assert.deepEqual(packagesOf(files), ["avsc"]);
     assert.deepEqual(
       files.filter((url) => url.endsWith(".ts") && !/\/(?:tools\/link\/\w+|agent\/bundleCache)\.ts$/.test(url)),
       [],
