@@ -1,4 +1,5 @@
 /** Loads a stack's settings for all commands: the stack file, then the teams' files, then any `--set` overrides. */
+
 import { basename } from "node:path";
 import type { Settings } from "../components/settings.ts";
 import { getAtPath, type JsonObject } from "../components/shared/settings/path.ts";
@@ -7,7 +8,8 @@ import { errorInStackFile, inStackFile } from "../stacks/settings/files/problemF
 import { readStackFileSettings } from "../stacks/settings/files/stackFile.ts";
 import { readYamlFile } from "../stacks/settings/files/yamlFile.ts";
 import { listSettingOverrides, type SettingOverrides } from "../stacks/settings/layers.ts";
-import { type LoadedSettings, loadSettings } from "../stacks/settings/load.ts";
+import type { LoadedSettings } from "../stacks/settings/load.ts";
+import { loadSettingsOnce } from "../stacks/settings/loadOnce.ts";
 import { createTeamFileReader } from "../stacks/settings/teams/files.ts";
 import type { AppliedSettingsByPath } from "../stacks/state/appliedSettings.ts";
 import { keepAutomaticSettings } from "../stacks/state/automaticSettings.ts";
@@ -68,7 +70,7 @@ export function loadStackSettings(
   try {
     const stackFile = readStackFileSettings(dir, basename(stack), file, isNew);
     const { set: overrides, chosenPaths } = addChosenSettings(stackFile, set, choose);
-    const loaded = loadSettings(stackFile, {
+    const loaded = loadSettingsOnce(stackFile, {
       today: currentIsoDate(),
       set: overrides,
       running: (next) => (isNew ? undefined : next),

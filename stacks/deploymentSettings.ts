@@ -2,12 +2,14 @@
  * Determines the settings of a deployment. Some values that the stack file omits, such as the Kafka version or the kind
  * of quorum, come from the running stack, from its existing volumes or from the Kubernetes cluster.
  */
+
 import * as pulumi from "@pulumi/pulumi";
 import type { SettingsInput } from "../components/schema.ts";
 import type { Settings } from "../components/settings.ts";
 import type { JsonObject } from "../components/shared/settings/path.ts";
 import type { KubernetesClusterLookups } from "./embedding/lookups.ts";
-import { type LoadedSettings, loadSettings } from "./settings/load.ts";
+import type { LoadedSettings } from "./settings/load.ts";
+import { loadSettingsOnce } from "./settings/loadOnce.ts";
 import { createTeamFileReader } from "./settings/teams/files.ts";
 import { readAppliedValue, restoreAppliedSettings } from "./state/appliedSettings.ts";
 import {
@@ -50,7 +52,7 @@ export async function loadDeploymentSettings(
   const stackFile = typeof input === "function" ? input(applied === undefined) : input;
   // Other defaults depend on `podDefaults`, so the value must be known before the settings are loaded.
   const load = (podDefaults: unknown): LoadedSettings =>
-    loadSettings(stackFile, {
+    loadSettingsOnce(stackFile, {
       today: new Date().toISOString().slice(0, 10),
       set: { ...pinKafkaReleaseLine(stackFile, applied), ...podDefaultsOverride(stackFile, podDefaults) },
       running: (next) => runningSettings(previous, next),

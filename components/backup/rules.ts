@@ -1,6 +1,6 @@
 /** The rules that check the backup and archive settings. */
 
-import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
+import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { formatDuration, MINUTE_MS, parseDurationMs } from "../../kafka/values/units.ts";
 import { formatGlobMatches } from "../../kafka/values/wildcards.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
@@ -78,9 +78,10 @@ export const BACKUP_RULES: readonly ComponentRule<BackupSettingsView>[] = [
     summary: "Archived topics must be declared, because a misspelt topic would never be archived.",
     check: ({ backup: settings, topics: { items } }) => {
       const names = items.map(({ name }) => name);
+      const known = createNameIndex(names);
       return settings.topics.flatMap((name, index) => {
-        if (!settings.enabled || names.includes(name)) return [];
-        const [suggestion] = suggestSimilarWords(name, names);
+        if (!settings.enabled || known.has(name)) return [];
+        const suggestion = known.findClosest(name);
         const starred = name.includes("*") ? (formatGlobMatches(name, names) ?? "the name of each topic") : undefined;
         const declare =
           suggestion === undefined

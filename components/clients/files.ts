@@ -1,6 +1,9 @@
 /** Builds the connection settings for applications, as environment variables and properties files. */
+
 import type { SecurityProtocol } from "../../kafka/listeners.ts";
 import { formatPropertyLine } from "../../kafka/properties.ts";
+import { groupBy } from "../../kafka/values/lists.ts";
+import { memoizeByValue } from "../shared/memoize.ts";
 import { shardConfigMapFiles } from "../shared/shards.ts";
 
 export interface ClientConnection {
@@ -58,8 +61,9 @@ export function clientConfigMapData(
  * Splits the topic variables into shards. Thousands of topics need several shards, which then become separate
  * ConfigMaps.
  */
-export const topicConfigMapShards = (topics: readonly string[]): Record<string, string>[] =>
-  shardConfigMapFiles(Object.entries(topicEnvVariables(topics)));
+export const topicConfigMapShards = memoizeByValue((topics: readonly string[]): Record<string, string>[] =>
+  shardConfigMapFiles(Object.entries(topicEnvVariables(topics))),
+);
 
 /**
  * Returns the data of the Secret, which is a properties file that command-line tools and libraries can use directly.
@@ -74,8 +78,7 @@ const MAX_KEY_LENGTH = 253;
 /** Returns a variable for each topic, such as `KAFKA_TOPIC_ORDER_CREATED=order.created`. */
 export function topicEnvVariables(topics: readonly string[]): Record<string, string> {
   const variable = (topic: string) => `KAFKA_TOPIC_${topic.toUpperCase().replaceAll(/[^A-Z0-9]/g, "_")}`;
-  const owners = new Map<string, string[]>();
-  for (const topic of [...topics].sort()) owners.set(variable(topic), [...(owners.get(variable(topic)) ?? []), topic]);
+  const owners = groupBy([...topics].sort(), variable);
   return Object.fromEntries(
     [...owners].flatMap(([key, [topic, ...others]]) =>
       topic && !others.length && key.length <= MAX_KEY_LENGTH ? [[key, topic]] : [],

@@ -3,6 +3,7 @@
  * all topics could take megabytes in each namespace.
  */
 
+import { groupBy } from "../../kafka/values/lists.ts";
 import type { Settings } from "../settings.ts";
 import type { ClientNamespaceSettings } from "./objects.ts";
 
@@ -13,8 +14,9 @@ export function allClientNamespaces({
   users,
 }: Settings): Record<string, ClientNamespaceSettings> {
   const presentTopics = new Set(topics.items.filter(({ state }) => state === "present").map(({ name }) => name));
+  const usersByTeam = groupBy(Object.values(users.items), ({ team }) => team);
   const teamNamespaces = Object.values(teams?.items ?? {}).flatMap((team) => {
-    const grants = Object.values(users.items).flatMap((user) => (user.team === team.name ? user.grants : []));
+    const grants = (usersByTeam.get(team.name) ?? []).flatMap((user) => user.grants);
     const referencedTopics = new Set([
       ...Object.keys(team.topics),
       ...grants.flatMap((grant) => [...grant.topics, ...grant.outputs]),

@@ -3,6 +3,8 @@
  * manual configuration. A client namespace is created only if the stack asks for it.
  */
 
+import { groupBy } from "../../kafka/values/lists.ts";
+import { memoize } from "../shared/memoize.ts";
 import { renderClientProperties, scramClientProperties } from "../../kafka/access/loginProperties.ts";
 import { formatPropertyLine } from "../../kafka/properties.ts";
 import type { JavaTrustStoreData } from "../certificates/objects.ts";
@@ -122,8 +124,15 @@ function listenerFiles(
   return Object.fromEntries(files);
 }
 
-const namespaceLogins = ({ logins = [] }: KafkaClientsArgs, namespace: string): UserLoginSpec[] =>
-  logins.filter(({ namespaces }) => namespaces.includes(namespace));
+const groupLoginsByNamespace = memoize(({ logins = [] }: KafkaClientsArgs) =>
+  groupBy(
+    logins.flatMap((login) => [...new Set(login.namespaces)].map((namespace) => ({ namespace, login }))),
+    ({ namespace }) => namespace,
+  ),
+);
+
+const namespaceLogins = (args: KafkaClientsArgs, namespace: string): UserLoginSpec[] =>
+  (groupLoginsByNamespace(args).get(namespace) ?? []).map(({ login }) => login);
 
 /** Returns the objects for one client namespace. */
 function clientNamespaceObjects(

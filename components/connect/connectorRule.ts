@@ -1,6 +1,6 @@
 /** Building blocks for the rules that check connectors. */
 
-import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
+import type { NameIndex } from "../../kafka/values/nameIndex.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import type { DeclaredConnector } from "./settings.ts";
@@ -13,11 +13,11 @@ export const connectorSettingPath = (connector: string, key: string): string =>
 export function unknownReferenceFinding(
   path: string,
   found: string,
-  known: readonly string[],
+  known: NameIndex,
   description: string,
   remedy: string,
 ): RuleFinding {
-  const [similar] = suggestSimilarWords(found, known);
+  const similar = known.findClosest(found);
   return {
     path,
     found: JSON.stringify(found),

@@ -3,6 +3,8 @@
  * converters.
  */
 
+import { groupBy } from "../../kafka/values/lists.ts";
+import { memoize } from "../shared/memoize.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import {
@@ -35,11 +37,19 @@ const effectiveConverter = (
 const topicKeyPath = (topic: string, key: string): string =>
   /^[\w-]+$/.test(topic) ? `topics.items.${topic}.${key}` : `topics.items["${topic}"].${key}`;
 
+const groupWritersByTopic = memoize(({ connectors }: ConnectSettingsView["connect"]) =>
+  groupBy(
+    Object.entries(connectors).flatMap((writer) => {
+      const [, { writes, state }] = writer;
+      return state === "absent" ? [] : [...new Set(writes)].map((topic) => ({ topic, writer }));
+    }),
+    ({ topic }) => topic,
+  ),
+);
+
 /** Returns the source connectors that write to a topic, with their names. */
 const findTopicWriters = ({ connect }: ConnectSettingsView, topic: string) =>
-  Object.entries(connect.connectors).filter(
-    ([, { writes = [], state }]) => state !== "absent" && writes.includes(topic),
-  );
+  (groupWritersByTopic(connect).get(topic) ?? []).map(({ writer }) => writer);
 
 /** Returns whether a sink takes table columns from the record key. */
 const usesRecordKeyColumns = ({ config = {} }: DeclaredConnector): boolean =>

@@ -1,7 +1,10 @@
 /** Rules for the plugins, topics and Secrets that connectors refer to, and for their other keys. */
 
+import { groupBy } from "../../kafka/values/lists.ts";
+import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { exposesSecret, mayBeSecret, REDACTED_PLACEHOLDER } from "../../kafka/values/redaction.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
+import { memoize } from "../shared/memoize.ts";
 import { ALWAYS_WARNING } from "../shared/rule.ts";
 import { AUTO_RESTART_RULE } from "./autoRestartRule.ts";
 import {
@@ -15,6 +18,14 @@ import { reservedWorkerKeyReason } from "./config/workerSettings.ts";
 import { connectorSettingPath, defineConnectorRule, unknownReferenceFinding } from "./connectorRule.ts";
 import type { ConnectSettingsView } from "./settingsView.ts";
 
+const indexPresentTopics = memoize(({ items }: ConnectSettingsView["topics"]) =>
+  createNameIndex(items.filter(({ state }) => state === "present").map(({ name }) => name)),
+);
+const indexKeys = memoize((map: object) => createNameIndex(Object.keys(map)));
+const groupConnectorsByPlugin = memoize(({ connectors }: ConnectSettingsView["connect"]) =>
+  groupBy(Object.keys(connectors), (name) => connectors[name]?.plugin),
+);
+
 export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
   {
     id: "connect-plugin-waits",
@@ -24,9 +35,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
     check: ({ connect, environment }, { own }) =>
       Object.entries(connect.plugins).flatMap(([name, plugin]) => {
         if (!connect.enabled || hasPluginSource(plugin)) return [];
-        const waiting = Object.entries(connect.connectors).flatMap(([connector, { plugin: wanted }]) =>
-          wanted === name ? [connector] : [],
-        );
+        const waiting = groupConnectorsByPlugin(connect).get(name) ?? [];
         const isUserDefined = own(["connect", "plugins", name]) !== undefined;
         // Do not warn about the preset's own connector on a dev stack, because nobody has asked for it yet.
         if (
@@ -52,9 +61,9 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
       summary: "A connector's topics must be declared, because a misspelt topic would never have records.",
     },
     (name, connector, { topics }) => {
-      const known = topics.items.filter(({ state }) => state === "present").map((topic) => topic.name);
+      const known = indexPresentTopics(topics);
       return connectorTopicReferences(connector)
-        .filter(({ topic }) => !known.includes(topic))
+        .filter(({ topic }) => !known.has(topic))
         .map(({ topic, key }) =>
           unknownReferenceFinding(
             connectorSettingPath(name, key),
@@ -76,7 +85,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
             unknownReferenceFinding(
               connectorSettingPath(name, "plugin"),
               plugin,
-              Object.keys(connect.plugins),
+              indexKeys(connect.plugins),
               "a plugin that is declared in connect.plugins",
               `set connect.plugins.${plugin}.image=<image>`,
             ),
@@ -96,7 +105,7 @@ export const CONNECT_RULES: readonly ComponentRule<ConnectSettingsView>[] = [
             unknownReferenceFinding(
               connectorSettingPath(name, `config["${key}"]`),
               secret,
-              Object.keys(secrets),
+              indexKeys(secrets),
               "one of the connector's secrets",
               `set ${connectorSettingPath(name, `secrets.${secret}`)}=<Secret>`,
             ),

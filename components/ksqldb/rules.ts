@@ -1,7 +1,7 @@
 /** The rules that check the ksqlDB settings. */
 
 import { usesSasl } from "../../kafka/security/modes.ts";
-import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
+import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { formatGlobMatches } from "../../kafka/values/wildcards.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
@@ -31,15 +31,16 @@ function findUndeclaredTopics(
 ): { key: "reads" | "writes"; topic: string; similar: string | undefined }[] {
   const { ksqldb, topics, mirrorMaker } = stack;
   if (!ksqldb.enabled || !usesSasl(stack)) return [];
-  const known = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
+  const present = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
+  const known = createNameIndex(present, { isExhaustive: true });
   const mirrorPrefixes = Object.entries(mirrorMaker.enabled ? mirrorMaker.clusters : {})
     .filter(([, { direction = "to" }]) => direction !== "to")
     .map(([alias]) => `${alias}.`);
   return (["reads", "writes"] as const).flatMap((key) =>
     ksqldb[key]
-      .filter((topic) => topic !== "*" && !known.includes(topic) && !INTERNAL_TOPIC_PATTERN.test(topic))
+      .filter((topic) => topic !== "*" && !known.has(topic) && !INTERNAL_TOPIC_PATTERN.test(topic))
       .filter((topic) => !mirrorPrefixes.some((prefix) => topic.startsWith(prefix)))
-      .map((topic) => ({ key, topic, similar: suggestSimilarWords(topic, known)[0] })),
+      .map((topic) => ({ key, topic, similar: known.findClosest(topic) })),
   );
 }
 

@@ -1,8 +1,8 @@
 /** Rules that validate replication to and from other clusters. */
 
 import { DEFAULT_MAX_MESSAGE_BYTES, MAX_MESSAGE_BYTES_KEYS } from "../../kafka/recordSizes.ts";
+import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { formatRedacted } from "../../kafka/values/redaction.ts";
-import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
 import { requireKafkaVersionInfo } from "../../kafka/versions.ts";
 import { splitPatternList } from "../connect/config/patternLists.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
@@ -175,12 +175,13 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
       "Topics that are listed by name should be spelt as they are declared, because a misspelt topic would never be copied.",
     check: (stack) => {
       const { mirrorMaker, topics } = stack;
-      const known = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
+      const present = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
+      const known = createNameIndex(present, { isExhaustive: true });
       const findings = listNonAbsentMirrors(stack).flatMap(([alias, cluster]) => {
         // The topics of a remote source are unknown to this stack, so their names cannot be checked.
         if (!mirrorMaker.enabled || isMirrorSource(cluster)) return [];
         return literalTopicNames(splitPatternList(cluster.topics ?? mirrorMaker.topics)).flatMap((name) => {
-          const [similar] = known.includes(name) ? [] : suggestSimilarWords(name, known);
+          const similar = known.has(name) ? undefined : known.findClosest(name);
           if (similar === undefined) return [];
           const expected = `a topic that is declared in topics.items, such as ${similar}`;
           return [

@@ -1,6 +1,6 @@
 /** The rules that check the declared schemas. */
 
-import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
+import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, WARN_IN_DEV_ERROR_IN_PROD } from "../shared/rule.ts";
 import { formatSettingPath } from "../shared/settings/path.ts";
@@ -138,11 +138,11 @@ export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySetting
     summary:
       "A schema's subject should refer to a declared topic, because producers look up the subjects `<topic>-value` and `<topic>-key`.",
     check: ({ schemaRegistry: { enabled, schemas }, topics }) => {
-      const names = topics.items.map(({ name }) => name);
+      const names = createNameIndex(topics.items.map(({ name }) => name));
       return Object.keys(schemas).flatMap((subject) => {
         const topic = /^(.+)-(?:key|value)$/.exec(subject)?.[1];
-        if (!enabled || topic === undefined || names.includes(topic)) return [];
-        const [guess] = suggestSimilarWords(topic, names);
+        if (!enabled || topic === undefined || names.has(topic)) return [];
+        const guess = names.findClosest(topic);
         return [
           {
             path: schemaKeyPath(subject),

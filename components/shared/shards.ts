@@ -2,6 +2,7 @@
  * Spreads files, such as one per topic or user, over as many ConfigMaps as their size requires. One is almost always
  * enough.
  */
+import { memoize } from "./memoize.ts";
 import { createHash } from "node:crypto";
 
 /**
@@ -9,6 +10,8 @@ import { createHash } from "node:crypto";
  * the managed fields of server-side apply.
  */
 const MAX_SHARD_BYTES = 600_000;
+
+const hashFileName = memoize(([name]: readonly [string, string]) => createHash("sha256").update(name).digest().readUInt32BE());
 
 /**
  * Assigns each file to a shard by a hash of its name. A new topic therefore changes only one ConfigMap, and other
@@ -19,8 +22,9 @@ export function shardConfigMapFiles(files: readonly (readonly [string, string])[
   const bytes = files.reduce((sum, [name, text]) => sum + Buffer.byteLength(name) + Buffer.byteLength(text), 0);
   const count = Math.max(1, Math.ceil(bytes / MAX_SHARD_BYTES));
   const shards = Array.from({ length: count }, (): Record<string, string> => ({}));
-  for (const [name, text] of [...files].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    const shard = createHash("sha256").update(name).digest().readUInt32BE() % count;
+  for (const file of [...files].sort((a, b) => (a[0] < b[0] ? -1 : 1))) {
+    const [name, text] = file;
+    const shard = count === 1 ? 0 : hashFileName(file) % count;
     (shards[shard] ?? {})[name] = text;
   }
   return shards;

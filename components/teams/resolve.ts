@@ -1,5 +1,6 @@
 /** Resolves the team settings by filling in the defaults and attaching each team's topic descriptions. */
 
+import { groupBy } from "../../kafka/values/lists.ts";
 import type { ParsedSettings } from "../schema.ts";
 import type { DeepReadonly } from "../shared/settings/section.ts";
 import type { TopicDescription } from "./request/items.ts";
@@ -37,9 +38,7 @@ export function resolveTeams(
   { topics }: TeamDeclarations = NO_TEAM_DECLARATIONS,
 ): ResolvedTeamsSettings | undefined {
   if (Object.keys(items).length === 0) return undefined;
-  const topicsByTeam = new Map<string, [string, TopicDescription][]>();
-  for (const [topic, { team, says }] of topics)
-    topicsByTeam.set(team, [...(topicsByTeam.get(team) ?? []), [topic, says]]);
+  const topicsByTeam = groupBy(topics, ([, { team }]) => team);
   const teams = Object.entries(items).map(([name, team]): [string, ResolvedTeam] => [
     name,
     {
@@ -50,7 +49,7 @@ export function resolveTeams(
       names: team.names ?? [],
       limits: { ...defaults.limits, ...team.limits },
       configs: [...defaults.configs, ...(team.configs ?? [])],
-      topics: Object.fromEntries(topicsByTeam.get(name) ?? []),
+      topics: Object.fromEntries((topicsByTeam.get(name) ?? []).map(([topic, { says }]) => [topic, says])),
       ...(team.requests === true ? { requests: true } : {}),
     },
   ]);

@@ -30,18 +30,17 @@ export const SELF_SERVICE_RULES: readonly ComponentRule<TeamRequestsSettingsView
     overridable: false,
     summary:
       "A team must declare its topics and users either with requests in its namespaces or in a team file, but not in both.",
-    check: (stack) =>
-      selfServiceTeams(stack)
-        .filter(
-          ({ name, topics }) =>
-            Object.keys(topics).length > 0 || Object.values(stack.users.items).some(({ team }) => team === name),
-        )
+    check: (stack) => {
+      const teamsWithUsers = new Set(Object.values(stack.users.items).map(({ team }) => team));
+      return selfServiceTeams(stack)
+        .filter(({ name, topics }) => Object.keys(topics).length > 0 || teamsWithUsers.has(name))
         .map((team) => ({
           path: requestsPath(team),
           found: `true, while team ${team.name} also has a file`,
           expected: "either requests or a file",
           remedy: `move the file's contents into a ConfigMap of the team, or remove ${requestsPath(team)}`,
-        })),
+        }));
+    },
   },
   {
     id: "service-account-of-team",

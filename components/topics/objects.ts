@@ -4,6 +4,7 @@
  * list never deletes it from the cluster.
  */
 
+import { memoize } from "../shared/memoize.ts";
 import type * as pulumi from "@pulumi/pulumi";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import { renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
@@ -116,9 +117,12 @@ export interface TopicJobObjects {
   readonly digest: string;
 }
 
+/** The objects are built once for the rules and once more for the deployment, from the same topics. */
+const toTopicFile = memoize((topic: TopicSpec) => [topic.name, renderTopicFile(topic)] as const);
+
 export function topicsObjects(args: Omit<KafkaTopicsArgs, "namespace" | "clusterId">): TopicJobObjects {
   const { name, labels, users, copies, drift, approvals } = args;
-  const shards = shardConfigMapFiles(args.topics.map((topic) => [topic.name, renderTopicFile(topic)]));
+  const shards = shardConfigMapFiles(args.topics.map(toTopicFile));
   const shardSuffix = (index: number) => (index === 0 ? "" : `-${index + 1}`);
   const configMap = (id: string, mapName: string, data: Record<string, string>) =>
     ({ kind: "ConfigMap", id, name: mapName, labels, body: { data } }) as const;

@@ -14,6 +14,7 @@ import {
   topicSettingPath,
 } from "../rule.ts";
 import type { Settings, TopicSettings } from "../settings.ts";
+import { memoize } from "../shared/memoize.ts";
 import { formatSettingPath } from "../shared/settings/path.ts";
 import { formatRedacted } from "../shared/settings/problem.ts";
 
@@ -46,10 +47,14 @@ const IDEMPOTENCE_REQUIREMENTS: Readonly<
 };
 
 /** Returns the topics in which connectors store the schema history of a database. These topics stay small. */
-const historyTopics = (settings: Settings): (string | undefined)[] =>
-  Object.entries(settings.connect.enabled ? settings.connect.connectors : {}).map(([name, connector]) =>
-    schemaHistoryTopic(name, connector, settings),
-  );
+const historyTopics = memoize(
+  (settings: Settings): ReadonlySet<string | undefined> =>
+    new Set(
+      Object.entries(settings.connect.enabled ? settings.connect.connectors : {}).map(([name, connector]) =>
+        schemaHistoryTopic(name, connector, settings),
+      ),
+    ),
+);
 
 export const TOPIC_RULES: readonly SettingsRule[] = [
   {
@@ -187,7 +192,7 @@ export const TOPIC_RULES: readonly SettingsRule[] = [
     check: (settings) =>
       listNonAbsentTopics(settings)
         .filter(({ config }) => config["cleanup.policy"]?.includes("delete") && config["retention.ms"] === "-1")
-        .filter(({ name }) => !historyTopics(settings).includes(name))
+        .filter(({ name }) => !historyTopics(settings).has(name))
         .filter(
           ({ config }) =>
             (config["retention.bytes"] ?? settings.kafka.retentionBytes) === "unlimited" ||

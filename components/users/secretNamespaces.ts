@@ -2,19 +2,33 @@
  * Chooses the client namespaces that a remedy may suggest for a user's Secret. Team namespaces are avoided, because a
  * team can read every Secret in them.
  */
+import { summarizeList } from "../../kafka/values/messageText.ts";
 import { userSettingPath } from "../rule.ts";
 import type { Settings } from "../settings.ts";
+import { memoize } from "../shared/memoize.ts";
 
 type NamespaceSettings = Pick<Settings, "clients" | "teams">;
 
+/** A message lists at most this many namespaces, because it may be repeated for thousands of users. */
+export const MAX_LISTED_NAMESPACES = 10;
+
+const teamsByNamespace = memoize(
+  ({ items }: NonNullable<Settings["teams"]>) =>
+    new Map(
+      Object.values(items)
+        .toReversed()
+        .flatMap(({ name, namespaces }) => namespaces.map((namespace) => [namespace, name] as const)),
+    ),
+);
+
 /** Returns the name of the team that owns a namespace, if any. */
 export function findNamespaceTeam({ teams }: NamespaceSettings, namespace: string): string | undefined {
-  return Object.values(teams?.items ?? {}).find(({ namespaces }) => namespaces.includes(namespace))?.name;
+  return teams && teamsByNamespace(teams).get(namespace);
 }
 
-export function namespacesWithoutTeam(settings: NamespaceSettings): string[] {
-  return Object.keys(settings.clients.namespaces).filter((name) => findNamespaceTeam(settings, name) === undefined);
-}
+export const namespacesWithoutTeam = memoize((settings: NamespaceSettings): readonly string[] =>
+  Object.keys(settings.clients.namespaces).filter((name) => findNamespaceTeam(settings, name) === undefined),
+);
 
 /**
  * Returns the remedy for a user's namespaces. If there are several candidates, it lists them all, because only the
@@ -27,5 +41,5 @@ export function userNamespacesRemedy(settings: NamespaceSettings, user: string):
     return `add the namespace of its applications to clients.namespaces, and list only that namespace in ${path}`;
   }
   if (candidates.length === 1) return `set ${path}=[${candidates.join()}]`;
-  return `list in ${path} only the namespaces where its applications run, out of ${candidates.join(", ")}`;
+  return `list in ${path} only the namespaces where its applications run, out of ${summarizeList(candidates, MAX_LISTED_NAMESPACES)}`;
 }

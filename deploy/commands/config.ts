@@ -1,6 +1,8 @@
 /** Implements `check` and `explain`, which validate the settings or show where each value comes from. */
+
 import type { Settings } from "../../components/settings.ts";
 import { formatSettingPath, parseSettingPath } from "../../components/shared/settings/path.ts";
+import { omitSimilarProblems } from "../../components/shared/settings/similarProblems.ts";
 import { alignTableRows, pluralize } from "../../kafka/values/messageText.ts";
 import { suggestSimilarWords } from "../../kafka/values/suggestions.ts";
 import { formatBytes } from "../../kafka/values/units.ts";
@@ -64,7 +66,8 @@ function formatReport(problems: readonly SettingsProblem[]): string[] {
   const warnings = pluralize(problems.length - errors, "warning");
   const summary =
     errors === 0 ? `The settings are valid, with ${warnings}.` : `Found ${pluralize(errors, "error")} and ${warnings}.`;
-  return [formatProblemsFor(process.stdout, problems), "", summary];
+  const hint = omitSimilarProblems(problems).length < problems.length ? " To list all of them, add --json." : "";
+  return [formatProblemsFor(process.stdout, problems), "", summary + hint];
 }
 
 function formatImages(settings: Settings): string[] {

@@ -10,7 +10,7 @@ const ERROR_BLOCK = new RegExp(
     String.raw` *\[([a-z][a-z0-9.-]*)\] (.*?)(?: in ((?:(?! in ).)+\.ya?ml))?`,
     " *Found: *(.*)",
     " *Expected: *(.*)",
-    " *Fix: *(.*)$",
+    String.raw` *Fix: *(.*)(?:\n *Also: *(\d+) more errors? like this one, for example at (.*))?$`,
   ].join("\n"),
   "gm",
 );
@@ -33,7 +33,8 @@ function parseErrorBlocks(text: string): RefusedProblem[] {
     override: parseOverride(key, list),
   }));
   return [...text.matchAll(ERROR_BLOCK)].map((match) => {
-    const [, message = "", rule = "", path = "", file, found = "", expected = "", remedy = ""] = match;
+    const [, message = "", rule = "", path = "", file, found = "", expected = "", remedy = "", count, examples = ""] =
+      match;
     const override = overrides.find(({ index }) => index > match.index)?.override;
     return {
       rule,
@@ -43,6 +44,7 @@ function parseErrorBlocks(text: string): RefusedProblem[] {
       remedy,
       message,
       ...(file === undefined ? {} : { file }),
+      ...(count === undefined ? {} : { omitted: { count: Number(count), examples } }),
       ...(override?.entries.some((entry) => entry.rule === rule) ? { override } : {}),
     };
   });

@@ -2,7 +2,9 @@
  * Organises a plan into sections for terminals, web pages and comments. Refusals and losses come first, then restarts
  * and their causes, topics, users and other settings, then warnings, and the Kubernetes objects last.
  */
+
 import { formatOverride, formatProblemBlock } from "../../components/shared/settings/problem.ts";
+import { omitSimilarProblems } from "../../components/shared/settings/similarProblems.ts";
 import { commandLine } from "../../kafka/values/commandLine.ts";
 import type { Connection } from "../cluster/connections.ts";
 import type { RefusedProblem } from "../engine/errors.ts";
@@ -125,7 +127,7 @@ export function planParts(plan: OperationResult, closing: readonly Connection[] 
 export function problemParts(problems: readonly RefusedProblem[]): PlanPart[] {
   const override = formatOverride(problems);
   return [
-    ...problems.map(
+    ...omitSimilarProblems(problems).map(
       (problem): PlanPart => ({
         kind: "danger",
         title: `Refused by rule ${problem.rule}`,

@@ -2,6 +2,7 @@
  * Sorts a plan's warnings for an approver. A stack repeats its warnings about settings in every plan, and they would
  * otherwise bury a warning about the change itself.
  */
+import { groupBy } from "../../kafka/values/lists.ts";
 import { CONTEXT_RULE_ID } from "../../stacks/ownership/fixedContext.ts";
 import { SETTINGS_RULES } from "../../stacks/settings/rules/index.ts";
 import { isLossNotice } from "../../stacks/state/noticeText.ts";
@@ -17,26 +18,29 @@ export interface WarningGroups {
 const RULE_AND_PATH = /^.*\n\s*\[([a-z][a-z\d.-]*)\] ((?:[^\s"]|"(?:[^"\\]|\\.)*")+)/;
 const CHANGED_PATH = /^(?:[^\s"]|"(?:[^"\\]|\\.)*")+(?=: )/;
 
-const isAtOrBelow = (path: string, parent: string): boolean =>
-  path === parent || path.startsWith(`${parent}.`) || path.startsWith(`${parent}[`);
+/** Returns a path and the paths of the settings that contain it. */
+const withParents = (path: string): string[] => [...path.matchAll(/[.[]|$/g)].map(({ index }) => path.slice(0, index));
 
 /** Prints a sentence that several warnings share only once, followed by the details of each warning. */
 function toLines(warnings: readonly string[]): string[] {
-  const bySentence = new Map<string, string[]>();
-  for (const warning of warnings) {
-    const [sentence = "", ...details] = warning.split(/\n\s*/);
-    bySentence.set(sentence, [...(bySentence.get(sentence) ?? []), ...details.map((line) => `  ${line}`)]);
-  }
-  return [...bySentence].flatMap(([sentence, details]) => [sentence, ...details]);
+  const bySentence = groupBy(
+    warnings.map((warning) => warning.split(/\n\s*/)),
+    ([sentence = ""]) => sentence,
+  );
+  return [...bySentence].flatMap(([sentence, group]) => [
+    sentence,
+    ...group.flatMap(([, ...details]) => details.map((line) => `  ${line}`)),
+  ]);
 }
 
 export function groupWarnings({ warnings, settingsPlan = [], steps }: OperationResult): WarningGroups {
   const isNewStack = steps.some(({ op, type }) => op === "create" && type === "pulumi:pulumi:Stack");
-  const changed = settingsPlan.flatMap((line) => CHANGED_PATH.exec(line)?.[0] ?? []);
+  const changed = new Set(settingsPlan.flatMap((line) => CHANGED_PATH.exec(line)?.[0] ?? []));
+  const changedOrAbove = new Set([...changed].flatMap(withParents));
   const isAboutUnchangedSetting = (warning: string): boolean => {
     const [, rule, path = ""] = RULE_AND_PATH.exec(warning) ?? [];
     if (isNewStack || !(rule === CONTEXT_RULE_ID || SETTINGS_RULES.some(({ id }) => id === rule))) return false;
-    return !changed.some((other) => isAtOrBelow(path, other) || isAtOrBelow(other, path));
+    return !changedOrAbove.has(path) && !withParents(path).some((parent) => changed.has(parent));
   };
   const texts = [...new Set(warnings.map(({ text }) => text))].filter((text) => !isLossNotice(text));
   return {

@@ -2,7 +2,7 @@
  * Writes rendered objects to a folder, with one YAML file each and a kustomization.yaml for `kubectl apply
  * --server-side -k` and GitOps tools.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { AFTER_FIRST_START_ANNOTATION } from "../../components/brokers/votersObjects.ts";
 import { RENDERED_ROLLOUT_LABEL } from "../../components/rollout/names.ts";
@@ -21,6 +21,12 @@ const FILE_LIST = ".rendered";
  */
 export function writeManifests(folder: string, rendered: readonly RenderedManifest[], title: string): string[] {
   const fileList = join(folder, FILE_LIST);
+  const files = new Map([
+    ...rendered.map(({ file, object }) => [file, formatManifestYaml(object)] as const),
+    ["kustomization.yaml", buildKustomization(rendered, title)],
+  ]);
+  // Most files are the same as in the last render, and comparing a file is much cheaper than replacing it.
+  const unchanged = new Set<string>();
   if (existsSync(folder) && readdirSync(folder).length > 0) {
     if (!existsSync(fileList)) {
       throw new Error(
@@ -30,17 +36,20 @@ export function writeManifests(folder: string, rendered: readonly RenderedManife
     }
     const earlier = readFileSync(fileList, "utf8").split("\n");
     for (const file of earlier.map((line) => basename(line)))
-      if (file !== "") rmSync(join(folder, file), { force: true });
+      if (hasText(join(folder, file), files.get(file))) unchanged.add(file);
+      else if (file !== "") rmSync(join(folder, file), { force: true });
   }
   mkdirSync(folder, { recursive: true });
-  const files: readonly (readonly [string, string])[] = [
-    ...rendered.map(({ file, object }) => [file, formatManifestYaml(object)] as const),
-    ["kustomization.yaml", buildKustomization(rendered, title)],
-  ];
-  for (const [file, text] of files) writeFileSync(join(folder, file), text);
-  const names = files.map(([file]) => file);
+  for (const [file, text] of files) if (!unchanged.has(file)) writeFileSync(join(folder, file), text);
+  const names = [...files.keys()];
   writeFileSync(fileList, `${names.join("\n")}\n`);
   return names;
+}
+
+function hasText(path: string, text: string | undefined): boolean {
+  if (text === undefined) return false;
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  return stats?.isFile() === true && stats.size === Buffer.byteLength(text) && readFileSync(path, "utf8") === text;
 }
 
 /** Checks whether a manifest lacks values that only a cluster or a secret store can provide. */

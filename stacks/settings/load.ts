@@ -13,6 +13,7 @@ import {
 } from "../../components/shared/settings/path.ts";
 import { type RuleFinding, SettingsError, type SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { NO_TEAM_DECLARATIONS } from "../../components/teams/resolve.ts";
+import type { loadSchemas } from "./files/schemaFiles.ts";
 import { buildSettingsLayers, isUserWrittenLayer, type SettingOverrides } from "./layers.ts";
 import { layerNamesByPath, mergeSettingsLayers, type SettingsLayer } from "./merge.ts";
 import { hasRejectedPool, type ParsedLayers, parseSettingsLayers } from "./parse.ts";
@@ -34,6 +35,8 @@ export interface LoadSettingsOptions {
   readonly running?: (next: Settings) => Settings | undefined;
   /** Reads the teams' files. By default there are none. */
   readonly teamFiles?: TeamFileReader | undefined;
+  /** Reads the files of the declared schemas. By default they are read from the project's folder. */
+  readonly schemaFiles?: typeof loadSchemas;
 }
 
 export interface LoadedSettings {
@@ -70,7 +73,9 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
     parseSettingsLayers(buildSettingsLayers(stackFile, options.set)),
     options.teamFiles,
   );
-  const settings = deepFreeze(withoutExpiredOverrides(resolveSettings(parsed, declared), options.today));
+  const settings = deepFreeze(
+    withoutExpiredOverrides(resolveSettings(parsed, declared, options.schemaFiles), options.today),
+  );
   let applied: Settings | undefined;
   const running = () => (applied ??= options.running?.(settings));
   const context = { parsed, today: options.today, running, ...layerLookups(layers) };
@@ -79,13 +84,18 @@ export function loadSettings(stackFile: SettingsInput | JsonObject, options: Loa
   );
   if (blockers.length > 0) throw new SettingsError([...problems.map(withParseSummary), ...blockers.map(located)]);
   const failures: Error[] = [];
+  const lacksPool = hasRejectedPool(problems, tree);
+  const parentsOfErrors = new Set(
+    problems.flatMap(({ severity, path }) =>
+      severity === "error" ? [...path.matchAll(/\./g)].map(({ index }) => path.slice(0, index)) : [],
+    ),
+  );
   const isConsequence = ({ rule, path, found }: SettingsProblem): boolean =>
     // A refused topic has already been reported, so don't also report references to it as unknown.
     (/unknown/.test(rule) && refused.has(found.replace(/^"|"$/g, ""))) ||
-    (RULES_THAT_NEED_ALL_POOLS.has(rule) && hasRejectedPool(problems, tree)) ||
+    (RULES_THAT_NEED_ALL_POOLS.has(rule) && lacksPool) ||
     // A certificate may lack its source only because the schema rejected that source.
-    (rule === "listener-certificate-source" &&
-      problems.some((problem) => problem.severity === "error" && problem.path.startsWith(`${path}.`)));
+    (rule === "listener-certificate-source" && parentsOfErrors.has(path));
   const ruleProblems = checkSettingsRules(settings, context, (error) => failures.push(error)).filter(
     (problem) => !isConsequence(problem),
   );

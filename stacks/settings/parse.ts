@@ -8,16 +8,17 @@ import { type ParsedSettings, SettingsSchema } from "../../components/schema.ts"
 import {
   formatSettingPath,
   getAtPath,
+  isJsonObject,
   type JsonObject,
-  listLeafValues,
-  omitAtPath,
+  listNullPaths,
   parseSettingPath,
   type SettingPathSegment,
-  withValueAtPath,
+  type TreeEdit,
+  withEdits,
 } from "../../components/shared/settings/path.ts";
 import type { SettingsProblem } from "../../components/shared/settings/problem.ts";
 import { isUserWrittenLayer } from "./layers.ts";
-import { hasSettingPath, mergeSettingsLayers, type SettingsLayer } from "./merge.ts";
+import { indexLayers, type LayerIndex, mergeSettingsLayers, type SettingsLayer } from "./merge.ts";
 import { guessValueForIssue, type SchemaIssue, schemaIssueToProblem } from "./mistakes/issue.ts";
 import { canBeUnsetWithNull, isMapEntryPath } from "./schemaKeys.ts";
 
@@ -32,9 +33,9 @@ export interface ParsedLayers {
 
 /** Parses the layers. Mistakes in a stack file are returned as problems, never thrown. */
 export function parseSettingsLayers(layers: readonly SettingsLayer[]): ParsedLayers {
-  const { current: withMappings, problems } = withoutMisplacedScalars(layers);
+  const { current: withMappings, problems: misplaced } = withoutMisplacedScalars(layers);
   const { current: nonEmpty, warnings } = withoutEmptyValues(withMappings);
-  problems.push(...warnings);
+  const problems = [...misplaced, ...warnings];
   let current = nonEmpty;
   // A path gets one guess. If the schema rejects that too, the value is removed, so the loop always ends.
   const guessed = new Set<string>();
@@ -45,25 +46,30 @@ export function parseSettingsLayers(layers: readonly SettingsLayer[]): ParsedLay
     const result = SettingsSchema.safeParse(tree);
     if (result.success)
       return { parsed: result.data, layers: attempt, tree, problems: [...problems, ...protoKeyProblems(tree)] };
+    const edits = attempt.map((): TreeEdit[] => []);
+    const valuesAt = indexLayers(attempt);
+    const reportedPaths = new Set(problems.map(({ path }) => path));
     for (const issue of result.error.issues) {
       for (const path of issuePaths(issue)) {
         const value = getAtPath(tree, path);
         const problem = schemaIssueToProblem(issue, path, tree);
         // Don't report a value again if it is missing only because an earlier round removed it.
-        const isRepeated = value === undefined && problems.some((reported) => reported.path === problem.path);
+        const isRepeated = value === undefined && reportedPaths.has(problem.path);
         // The stack may be left without brokers only because an earlier round removed its pools.
         const lostItsPools = problem.path === "kafka.replicas" && value === 0 && hasRejectedPool(problems, tree);
-        if (!isRepeated && !lostItsPools) problems.push(problem);
-        const { index, keys } = findDefiningLayer(attempt, path);
+        if (!isRepeated && !lostItsPools) {
+          problems.push(problem);
+          reportedPaths.add(problem.path);
+        }
+        const { index, keys } = findDefiningLayer(attempt, valuesAt, path);
         const source = JSON.stringify([index, keys]);
         const mayGuess = keys.length === path.length && !guessedEarlier.has(source);
         const intended = mayGuess ? guessValueForIssue(issue, path, value) : undefined;
         if (intended !== undefined) guessed.add(source);
-        const repair = (layerTree: JsonObject) =>
-          intended === undefined ? omitAtPath(layerTree, keys) : withValueAtPath(layerTree, keys, intended);
-        current = current.map((layer, i) => (i === index ? { ...layer, tree: repair(layer.tree) } : layer));
+        edits[index]?.push({ path: keys, value: intended });
       }
     }
+    current = attempt.map((layer, index) => ({ ...layer, tree: withEdits(layer.tree, edits[index] ?? []) }));
   }
 }
 
@@ -94,11 +100,12 @@ function withoutMisplacedScalars(layers: readonly SettingsLayer[]): {
         issue.path.every((segment) => typeof segment === "string") &&
         (getAtPath(layer.tree, issue.path) ?? null) !== null,
     );
-    return wrong.reduce((result, issue) => {
+    const edits = wrong.map((issue) => {
       const path = issue.path.map(String);
       problems.push(schemaIssueToProblem(issue, path, layer.tree));
-      return { ...result, tree: omitAtPath(result.tree, path) };
-    }, layer);
+      return { path };
+    });
+    return { ...layer, tree: withEdits(layer.tree, edits) };
   });
   return { current, problems };
 }
@@ -112,14 +119,14 @@ function withoutEmptyValues(layers: readonly SettingsLayer[]): {
   warnings: SettingsProblem[];
 } {
   const warnings: SettingsProblem[] = [];
+  const valuesAt = indexLayers(layers);
   const current = layers.map((layer, index) => {
     if (!isUserWrittenLayer(layer)) return layer;
-    const isSetEarlier = (path: readonly string[]) =>
-      layers.slice(0, index).some(({ tree }) => hasSettingPath(tree, path));
-    const empty = listLeafValues(layer.tree).filter(
-      ([path, value]) => value === null && !isMapEntryPath(path) && canBeUnsetWithNull(path) && !isSetEarlier(path),
+    const isSetEarlier = (path: readonly string[]) => (valuesAt(path)[0]?.layer ?? index) < index;
+    const empty = listNullPaths(layer.tree).filter(
+      (path) => !isMapEntryPath(path) && canBeUnsetWithNull(path) && !isSetEarlier(path),
     );
-    return empty.reduce((result, [path]) => {
+    const edits = empty.map((path) => {
       const name = formatSettingPath(path);
       const remedy = `write a value, or remove ${name} to use the default`;
       const expected = "a value";
@@ -132,8 +139,9 @@ function withoutEmptyValues(layers: readonly SettingsLayer[]): {
         expected,
         remedy,
       });
-      return { ...result, tree: omitAtPath(result.tree, path) };
-    }, layer);
+      return { path };
+    });
+    return { ...layer, tree: withEdits(layer.tree, edits) };
   });
   return { current, warnings };
 }
@@ -141,11 +149,13 @@ function withoutEmptyValues(layers: readonly SettingsLayer[]): {
 /** Reports map entries named `__proto__`, which zod drops silently because no object can safely hold them. */
 function protoKeyProblems(tree: JsonObject): SettingsProblem[] {
   const name = "__proto__";
-  const paths = listLeafValues(tree).flatMap(([path]) => {
-    const index = path.indexOf(name);
-    return index === -1 ? [] : [formatSettingPath(path.slice(0, index + 1))];
-  });
-  return [...new Set(paths)].map((path) => ({
+  const find = (mapping: JsonObject, parent: readonly string[]): string[] =>
+    Object.keys(mapping).flatMap((key) => {
+      if (key === name) return formatSettingPath([...parent, key]);
+      const child = mapping[key];
+      return isJsonObject(child) ? find(child, [...parent, key]) : [];
+    });
+  return find(tree, []).map((path) => ({
     severity: "error",
     rule: "invalid-value",
     path,
@@ -172,6 +182,7 @@ function issuePaths(issue: SchemaIssue): SettingPathSegment[][] {
  */
 function findDefiningLayer(
   layers: readonly SettingsLayer[],
+  valuesAt: LayerIndex,
   path: readonly SettingPathSegment[],
 ): { index: number; keys: string[] } {
   const listIndex = path.findIndex((segment) => typeof segment === "number");
@@ -180,7 +191,7 @@ function findDefiningLayer(
     keys.length > 0;
     keys = keys.slice(0, -1)
   ) {
-    const index = layers.findLastIndex(({ tree }) => hasSettingPath(tree, keys));
+    const index = valuesAt(keys).at(-1)?.layer ?? -1;
     const isMissing = listIndex === -1 && keys.length < path.length;
     if (isMissing && layers[index]?.name === "defaults") break;
     if (index >= 0) return { index, keys };

@@ -23,7 +23,11 @@ import { loadSchemas } from "./files/schemaFiles.ts";
  * Returns the settings in the form that the program uses.
  * @param declared the topics and users that teams have declared
  */
-export function resolveSettings(parsed: ParsedSettings, declared: TeamDeclarations = NO_TEAM_DECLARATIONS): Settings {
+export function resolveSettings(
+  parsed: ParsedSettings,
+  declared: TeamDeclarations = NO_TEAM_DECLARATIONS,
+  readSchemas: typeof loadSchemas = loadSchemas,
+): Settings {
   const kafka = resolveKafka(parsed);
   const { teams: teamSettings, ...others } = resolveSettingsSections(parsed);
   const { clients, security, topics } = parsed;
@@ -39,7 +43,7 @@ export function resolveSettings(parsed: ParsedSettings, declared: TeamDeclaratio
       namespaces: { ...Object.fromEntries(teamNamespaces.map((name) => [name, {}])), ...clients.namespaces },
     },
     kafka,
-    schemaRegistry: { ...others.schemaRegistry, schemas: loadSchemas(parsed.schemaRegistry.schemas) },
+    schemaRegistry: { ...others.schemaRegistry, schemas: readSchemas(parsed.schemaRegistry.schemas) },
     security: resolveSecurity(parsed, security),
     topics: { ...topics, items: resolveTopics(parsed, kafka) },
     users: {

@@ -1,9 +1,11 @@
 /** Describes the changes to users, so that the plan shows who gains or loses access. */
+
 import type { Settings, UserSettings } from "../../components/settings.ts";
-import { type Acl, type AclPermission, formatAcl } from "../../kafka/access/acl.ts";
+import type { Acl, AclPermission } from "../../kafka/access/acl.ts";
 import { listCertificateSubjects, openCertificateGenerations } from "../../kafka/access/certificatePrincipals.ts";
 import { validPasswordGenerations } from "../../kafka/access/logins.ts";
 import { ANONYMOUS_USER } from "../../kafka/access/platformUsers.ts";
+import { groupBy } from "../../kafka/values/lists.ts";
 import type { AppliedSettings } from "./appliedSettings.ts";
 import { appliedUsers } from "./rules/rule.ts";
 
@@ -65,15 +67,17 @@ function formatByResource(acls: readonly Acl[]): string[] {
   return [...operations].map(([target, names]) => `${names.join(", ")} on ${target}`);
 }
 
-/**
- * Describes the ACLs that no ACL in `others` covers. Identical ACLs are ruled out first with a set lookup, because
- * comparing every pair is slow for a user with thousands of ACLs.
- */
+/** Describes the ACLs that no ACL in `others` covers. A user can have thousands, so not every pair is compared. */
 function notCovered(acls: readonly Acl[], others: readonly Acl[]): string[] {
-  const equal = new Set(others.map(formatAcl));
-  return formatByResource(
-    acls.filter((acl) => !equal.has(formatAcl(acl)) && !others.some((other) => covers(other, acl))),
-  );
+  const byName = groupBy(others, ({ name }) => name);
+  const prefixLengths = [
+    ...new Set(others.flatMap(({ pattern, name }) => (pattern === "prefixed" ? name.length : []))),
+  ];
+  const isCovered = (acl: Acl): boolean =>
+    [acl.name, "*", ...prefixLengths.map((length) => acl.name.slice(0, length))].some((name) =>
+      byName.get(name)?.some((other) => covers(other, acl)),
+    );
+  return formatByResource(acls.filter((acl) => !isCovered(acl)));
 }
 
 /**

@@ -54,14 +54,24 @@ function idFindings(settings: Settings): RuleFinding[] {
   const pools = listPoolRanges(settings);
   // The ids that one remedy suggests must not be suggested for another pool.
   const suggested: IdRange[] = [];
+  const poolsPerId = Array.from({ length: MAX_BROKERS }, (_, firstId) => {
+    const id = { firstId, replicas: 1 };
+    return { id, count: pools.filter((pool) => overlaps(pool, id)).length };
+  });
+  // The pools are sorted, so a pool that ends below one of them also ends below all later pools.
+  let lowest = 0;
+  const endsBelow = (other: IdRange | undefined, { firstId }: IdRange): boolean =>
+    other !== undefined && (other.replicas === 0 || lastId(other) < firstId);
   return pools.flatMap((pool, index) => {
     // The rule `too-many-brokers` checks the default pool.
     if (pool.name === undefined) return [];
-    const lower = pools.slice(0, index).find((other) => overlaps(pool, other));
+    while (lowest < index && endsBelow(pools[lowest], pool)) lowest += 1;
+    const lower = lowest < index && pool.replicas > 0 ? pools[lowest] : undefined;
     if (lower === undefined && lastId(pool) < MAX_BROKERS) return [];
 
-    const firstId = findFreeFirstId(pool.replicas, [...pools.toSpliced(index, 1), ...suggested]);
-    if (firstId !== undefined) suggested.push({ firstId, replicas: pool.replicas });
+    const usedByOthers = poolsPerId.filter(({ id, count }) => count > (overlaps(pool, id) ? 1 : 0)).map(({ id }) => id);
+    const firstId = findFreeFirstId(pool.replicas, [...usedByOthers, ...suggested]);
+    if (firstId !== undefined && pool.replicas > 0) suggested.push({ firstId, replicas: pool.replicas });
     const path = `${pool.path}.firstId`;
     const addPool = "restore its size and add another pool";
     return [

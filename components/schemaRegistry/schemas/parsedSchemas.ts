@@ -1,6 +1,6 @@
 /** Parses all declared schemas together, so that each can use the schemas that it refers to. */
 
-import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { createNameIndex } from "../../../kafka/values/nameIndex.ts";
 import { memoizeByValue } from "../../shared/memoize.ts";
 import { type AvroSchema, parseAvroSchema } from "../avro.ts";
 import {
@@ -109,13 +109,12 @@ function assertFileFitsFormat({ format, schema, file }: SchemaDeclaration): void
 }
 
 function findWrongTargets(declarations: Declarations, avro: ParsedSchemas["avro"]): ReferenceProblem[] {
-  let suggestions = 0;
+  const subjects = createNameIndex(declarations.keys());
   return [...declarations].flatMap(([subject, { format, references }]) =>
     references.flatMap(({ name, subject: other }, index): ReferenceProblem[] => {
       const target = declarations.get(other);
       if (target === undefined) {
-        // A suggestion compares all subjects, so only the first few mistakes get one.
-        const [guess] = (suggestions += 1) > 10 ? [] : suggestSimilarWords(other, [...declarations.keys()]);
+        const guess = subjects.findClosest(other);
         const remedy =
           guess === undefined || guess === subject
             ? `declare ${JSON.stringify(other)} in schemaRegistry.schemas, or set the reference's subject`

@@ -62,6 +62,49 @@ export function listLeafValues(tree: unknown): [path: string[], value: unknown][
   return found;
 }
 
+/** Like {@link listLeafValues} for the leaves that are null, without building a path for every other leaf. */
+export function listNullPaths(tree: JsonObject, path: string[] = [], found: string[][] = []): string[][] {
+  for (const key of Object.keys(tree)) {
+    const child = tree[key];
+    if (child === null) found.push([...path, key]);
+    else if (isJsonObject(child)) listNullPaths(child, [...path, key], found);
+  }
+  return found;
+}
+
+/** Removes the value at a path, or sets it if there is a `value`. */
+export interface TreeEdit {
+  readonly path: readonly string[];
+  readonly value?: unknown;
+}
+
+/**
+ * Gives the same result as {@link omitAtPath} or {@link withValueAtPath} for each edit, including the order of the
+ * keys. It copies each mapping once, so 10,000 edits do not copy the mapping of all topics 10,000 times.
+ */
+export function withEdits(tree: JsonObject, edits: readonly TreeEdit[]): JsonObject {
+  const copies = new Set<JsonObject>();
+  const edit = (mapping: JsonObject, [head, ...rest]: readonly string[], value: unknown): JsonObject => {
+    if (head === undefined) return mapping;
+    const child = mapping[head];
+    if (value === undefined && (!Object.hasOwn(mapping, head) || (rest.length > 0 && !isJsonObject(child))))
+      return mapping;
+    const next = rest.length === 0 ? value : edit(isJsonObject(child) ? child : {}, rest, value);
+    const copy = copies.has(mapping) ? mapping : { ...mapping };
+    copies.add(copy);
+    Reflect.deleteProperty(copy, head);
+    if (next !== undefined) setOwnKey(copy, head, next);
+    return copy;
+  };
+  return edits.reduce((result, { path, value }) => edit(result, path, value), tree);
+}
+
+/** Like `mapping[key] = value`, but treats the key `__proto__` as ordinary data. */
+export function setOwnKey(mapping: JsonObject, key: string, value: unknown): void {
+  if (key !== "__proto__") mapping[key] = value;
+  else Object.defineProperty(mapping, key, { value, enumerable: true, configurable: true, writable: true });
+}
+
 /** Like `{ ...tree, [key]: value }`, but treats a key such as `__proto__` as ordinary data. */
 function withKey(tree: JsonObject, key: string, value: unknown): JsonObject {
   return Object.fromEntries([...Object.entries(tree).filter(([other]) => other !== key), [key, value]]);

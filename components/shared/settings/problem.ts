@@ -1,7 +1,9 @@
 /** Defines the common format in which the schema, the rules and the file readers report problems in a stack file. */
+
 import { stringify } from "yaml";
 import { pluralize } from "../../../kafka/values/messageText.ts";
 import { redactSecrets } from "../../../kafka/values/redaction.ts";
+import { type OmittedProblems, omitSimilarProblems } from "./similarProblems.ts";
 
 export { formatRedacted } from "../../../kafka/values/redaction.ts";
 
@@ -39,6 +41,8 @@ export interface SettingsProblem extends Omit<RuleFinding, "severity"> {
   readonly file?: string;
   /** The value of `allowUnsafe` that lets this error pass. It includes the entries that the stack already has. */
   readonly override?: { readonly key: string; readonly entries: readonly RuleOverride[] };
+  /** Set only in a problem that was read back from a printed report, which shows a few of many similar problems. */
+  readonly omitted?: OmittedProblems;
 }
 
 /** A problem without a severity is an error. */
@@ -79,7 +83,7 @@ export function wrap(prefix: string, text: string, indent: number, width: number
 }
 
 function formatDetails(problem: PrintableProblem, { colors, width }: ProblemFormatOptions): string[] {
-  const { rule, path, file, found, expected, remedy, message, severity } = problem;
+  const { rule, path, file, found, expected, remedy, message, severity, omitted } = problem;
   const field = (label: string, text: string): string => wrap(`  ${label.padEnd(10)}`, text, 12, width);
   // Warnings are repeated in every deployment, so they omit the values if their message already states them.
   const isBrief = severity === "warning" && message !== undefined;
@@ -88,6 +92,14 @@ function formatDetails(problem: PrintableProblem, { colors, width }: ProblemForm
     ...(isBrief ? [] : [field("Found:", found), field("Expected:", expected)]),
     // The remedy of an overridden error is the override's reason.
     field(/^allowed(?: until \S+)?: /.test(remedy) ? "Status:" : "Fix:", remedy),
+    ...(omitted
+      ? [
+          field(
+            "Also:",
+            `${pluralize(omitted.count, `more ${severity ?? "error"}`)} like this one, for example at ${omitted.examples}`,
+          ),
+        ]
+      : []),
   ];
 }
 
@@ -101,10 +113,12 @@ export function formatOverride(problems: readonly PrintableProblem[], width?: nu
   const overridable = problems.filter(({ override, severity }) => override !== undefined && severity !== "warning");
   const key = overridable[0]?.override?.key;
   if (key === undefined) return [];
-  const entries = new Map(overridable.flatMap(({ override }) => override?.entries ?? []).map((one) => [one.rule, one]));
+  // All problems of a rule have the same entries.
+  const listsByRule = new Map(overridable.map(({ rule, override }) => [rule, override?.entries ?? []]));
+  const entries = new Map([...listsByRule.values()].flat().map((one) => [one.rule, one]));
   // An expired entry of another problem's list must not replace the new entry for this problem's rule.
-  for (const { rule, override } of overridable) {
-    const entry = override?.entries.find((candidate) => candidate.rule === rule);
+  for (const [rule, list] of listsByRule) {
+    const entry = list.find((candidate) => candidate.rule === rule);
     if (entry) entries.set(rule, entry);
   }
   const place = key === "allowUnsafe" ? "in the platform's settings" : "under `config:` in the stack file";
@@ -126,7 +140,10 @@ function formatOverrideEntry({ rule, reason, until }: RuleOverride): string {
 
 const isWarning = ({ severity }: PrintableProblem): boolean => severity === "warning";
 
-/** Formats problems for a terminal: the errors, the YAML that overrides them, and then the warnings. */
+/**
+ * Formats problems for a terminal: the errors, the YAML that overrides them, and then the warnings. Of many similar
+ * problems, it prints a few and counts the others.
+ */
 export function formatProblems(problems: readonly PrintableProblem[], options: ProblemFormatOptions = {}): string {
   const format = (problem: PrintableProblem): string => {
     const label = isWarning(problem) ? "warning:" : "error:";
@@ -134,10 +151,11 @@ export function formatProblems(problems: readonly PrintableProblem[], options: P
     const sentence = wrap(`${label} `, problemSentence(problem), label.length + 1, options.width);
     return [styled + sentence.slice(label.length), ...formatDetails(problem, options)].join("\n");
   };
+  const shown = omitSimilarProblems(problems);
   return [
-    ...problems.filter((problem) => !isWarning(problem)).map(format),
+    ...shown.filter((problem) => !isWarning(problem)).map(format),
     formatOverride(problems, options.width).join("\n"),
-    ...problems.filter(isWarning).map(format),
+    ...shown.filter(isWarning).map(format),
   ]
     .filter((paragraph) => paragraph !== "")
     .join("\n\n");

@@ -3,6 +3,8 @@
  * names in `names`. An individual name wins over a prefix, so that a topic can move between teams although Kafka cannot
  * rename it.
  */
+import { groupBy } from "../../../kafka/values/lists.ts";
+import { memoize } from "../../shared/memoize.ts";
 
 /** The most that a team may use. A field that is omitted has no limit. */
 export interface TeamLimits {
@@ -53,12 +55,13 @@ export const pickTeamFields = ({ name, contact, namespaces, prefixes, names, lim
  * are equal.
  */
 const toMetricName = (name: string): string => name.replaceAll(".", "_");
-const hasPrefix = (name: string, prefix: string): boolean => toMetricName(name).startsWith(toMetricName(prefix));
+const listBeginnings = (text: string): string[] =>
+  Array.from({ length: text.length + 1 }, (_, end) => text.slice(0, end));
 
 /** Returns the team that owns a name, or undefined if the name belongs to the platform. */
 export type TeamOwnerLookup = (name: string) => Team | undefined;
 
-export function createTeamOwnerLookup(teams: readonly Team[]): TeamOwnerLookup {
+export const createTeamOwnerLookup = memoize((teams: readonly Team[]): TeamOwnerLookup => {
   const index = (key: "names" | "prefixes") =>
     new Map(teams.toReversed().flatMap((team) => team[key].map((value) => [toMetricName(value), team] as const)));
   const [names, prefixes] = [index("names"), index("prefixes")];
@@ -68,25 +71,43 @@ export function createTeamOwnerLookup(teams: readonly Team[]): TeamOwnerLookup {
     const starts = [...normalized.matchAll(/[_-]/g)].map((found) => normalized.slice(0, found.index + 1));
     return names.get(normalized) ?? starts.map((start) => prefixes.get(start)).find((team) => team !== undefined);
   };
+});
+
+/** Returns a function that tells whether a team other than the given one has a key. */
+function indexTeamsBy(
+  teams: readonly Team[],
+  keysOf: (team: Team) => readonly string[],
+): (key: string, team: Team) => boolean {
+  const claims = groupBy(
+    teams.flatMap((team) => [...new Set(keysOf(team))].map((key) => ({ key, owner: team.name }))),
+    ({ key }) => key,
+  );
+  return (key, { name }) => claims.get(key)?.some(({ owner }) => owner !== name) ?? false;
 }
 
+const indexOtherTeams = memoize((teams: readonly Team[]) => ({
+  hasPrefix: indexTeamsBy(teams, ({ prefixes }) => prefixes),
+  hasMetricPrefix: indexTeamsBy(teams, ({ prefixes }) => prefixes.map(toMetricName)),
+  hasMetricBeginning: indexTeamsBy(teams, ({ names, prefixes }) =>
+    [...names, ...prefixes].map(toMetricName).flatMap(listBeginnings),
+  ),
+}));
+
 /** Whether no other team can own a name that starts with this prefix. */
-export const teamOwnsPrefix = (teams: readonly Team[], team: Team, prefix: string): boolean =>
-  teams.every(
-    (other) =>
-      other.name === team.name ||
-      (!other.names.some((name) => hasPrefix(name, prefix)) &&
-        !other.prefixes.some((otherPrefix) => hasPrefix(otherPrefix, prefix) || hasPrefix(prefix, otherPrefix))),
+export function teamOwnsPrefix(teams: readonly Team[], team: Team, prefix: string): boolean {
+  const { hasMetricPrefix, hasMetricBeginning } = indexOtherTeams(teams);
+  const normalized = toMetricName(prefix);
+  return (
+    !hasMetricBeginning(normalized, team) && !listBeginnings(normalized).some((start) => hasMetricPrefix(start, team))
   );
+}
 
 /**
  * Returns the team's individual names that its applications may use as group ids. Names under another team's prefix are
  * excluded.
  */
 export const teamConsumerGroupIds = (teams: readonly Team[], team: Team): string[] =>
-  team.names.filter((name) =>
-    teams.every((other) => other.name === team.name || !other.prefixes.some((prefix) => name.startsWith(prefix))),
-  );
+  team.names.filter((name) => !listBeginnings(name).some((start) => indexOtherTeams(teams).hasPrefix(start, team)));
 
 /** A prefix, name or namespace that two teams claim, although only one of them can own it. */
 export interface TeamOwnershipConflict {
@@ -97,25 +118,41 @@ export interface TeamOwnershipConflict {
   readonly otherValue: string;
 }
 
-const CONFLICT_TESTS: Readonly<Record<TeamOwnershipConflict["kind"], (one: string, other: string) => boolean>> = {
-  prefixes: (one, other) => hasPrefix(one, other) || hasPrefix(other, one),
-  names: (one, other) => toMetricName(one) === toMetricName(other),
-  namespaces: (one, other) => one === other,
-};
+/** If a thousand teams list the same value, a conflict for each pair of them would fill the memory. */
+const MAX_CONFLICTS_PER_VALUE = 3;
+
+interface Claim {
+  readonly order: number;
+  readonly other: string;
+  readonly otherValue: string;
+}
 
 /** Returns each conflict once, attributed to the team that is declared later. */
 export function findTeamConflicts(teams: readonly Team[]): TeamOwnershipConflict[] {
-  return (["prefixes", "names", "namespaces"] as const).flatMap((kind) =>
-    teams.flatMap((team, index) =>
-      team[kind].flatMap((value) =>
-        teams
-          .slice(0, index)
-          .flatMap((other) =>
-            other[kind]
-              .filter((otherValue) => CONFLICT_TESTS[kind](value, otherValue))
-              .map((otherValue) => ({ kind, team: team.name, value, other: other.name, otherValue })),
-          ),
-      ),
-    ),
-  );
+  return (["prefixes", "names", "namespaces"] as const).flatMap((kind) => {
+    const normalize = (value: string) => (kind === "namespaces" ? value : toMetricName(value));
+    const overlapping = (value: string) =>
+      kind === "prefixes" ? listBeginnings(normalize(value)) : [normalize(value)];
+    const [byValue, byBeginning] = [new Map<string, Claim[]>(), new Map<string, Claim[]>()];
+    const add = (claims: Map<string, Claim[]>, key: string, claim: Claim): void => {
+      const earlier = claims.get(key) ?? [];
+      if (earlier.length < MAX_CONFLICTS_PER_VALUE) claims.set(key, [...earlier, claim]);
+    };
+    let order = 0;
+    return teams.flatMap((team) => {
+      const conflicts = team[kind].flatMap((value) => {
+        const shorter = overlapping(value).flatMap((key) => byValue.get(key) ?? []);
+        return [...new Set([...shorter, ...(byBeginning.get(normalize(value)) ?? [])])]
+          .sort((a, b) => a.order - b.order)
+          .slice(0, MAX_CONFLICTS_PER_VALUE)
+          .map(({ other, otherValue }) => ({ kind, team: team.name, value, other, otherValue }));
+      });
+      for (const otherValue of team[kind]) {
+        const claim = { order: order++, other: team.name, otherValue };
+        add(byValue, normalize(otherValue), claim);
+        for (const key of overlapping(otherValue)) add(byBeginning, key, claim);
+      }
+      return conflicts;
+    });
+  });
 }

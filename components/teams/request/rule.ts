@@ -1,4 +1,6 @@
 /** Defines the shape of a request rule, which is data with one pure check of a single topic or user. */
+import { createNameIndex } from "../../../kafka/values/nameIndex.ts";
+import { memoize } from "../../shared/memoize.ts";
 import type { Team, TeamOwnerLookup } from "./owner.ts";
 import type { RequestProblem } from "./problem.ts";
 import type { TeamRequest } from "./request.ts";
@@ -57,11 +59,14 @@ export interface RequestedTopicOrUserRule<T> {
   readonly check: (input: RequestRuleInput<T>) => readonly RequestRuleFinding[];
 }
 
+export const indexTeamNames = memoize((teams: readonly Team[]) => createNameIndex(teams.map(({ name }) => name)));
+const contactsByTeam = memoize((teams: readonly Team[]) => new Map(teams.map(({ name, contact }) => [name, contact])));
+
 const contactAdvice = (contact: string | null, who: string): string => `ask ${contact ?? who}`;
 export const contactPlatformOwnerHint = ({ platform }: RequestValidationContext): string =>
   contactAdvice(platform.contact, "the platform's owner");
 export const contactTeamHint = ({ teams }: RequestValidationContext, name: string): string =>
-  contactAdvice(teams.find((team) => team.name === name)?.contact ?? null, `team ${name}`);
+  contactAdvice(contactsByTeam(teams).get(name) ?? null, `team ${name}`);
 export const describeAllowedTeamNames = ({ prefixes }: Team): string =>
   prefixes.length === 0 ? "one of the team's names" : `a name that begins with ${prefixes.join(" or ")}`;
 

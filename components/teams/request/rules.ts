@@ -83,8 +83,12 @@ export function collectSharedTopics(
   for (const [team, { users }] of requests) {
     for (const [user, { reads = [], writes = [], state }] of Object.entries(users)) {
       if (state === "absent") continue;
-      for (const topic of new Set([...reads, ...writes]))
-        if (owners(topic)?.name !== team) usedBy.set(topic, [...(usedBy.get(topic) ?? []), `${team}.${user}`]);
+      for (const topic of new Set([...reads, ...writes])) {
+        if (owners(topic)?.name === team) continue;
+        const others = usedBy.get(topic) ?? [];
+        others.push(`${team}.${user}`);
+        usedBy.set(topic, others);
+      }
     }
   }
   return new Map(

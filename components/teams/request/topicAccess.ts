@@ -2,7 +2,9 @@
  * Checks a user's access to topics. Access to another team's topic needs both sides to agree: the owner lists the team,
  * and the team lists the topic.
  */
+import { createNameIndex } from "../../../kafka/values/nameIndex.ts";
 import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { memoize } from "../../shared/memoize.ts";
 import { createTeamOwnerLookup, type Team } from "./owner.ts";
 import { type RequestProblem, requestProblem } from "./problem.ts";
 import type { RequestedTopic } from "./request.ts";
@@ -15,6 +17,9 @@ export const TEAM_TOPIC_ACCESS_RULES: Readonly<Record<string, string>> = {
     "A team can use another team's topic only if both agree. The team must list the topic, and the topic's owner must list the team as a reader or writer.",
   [UNKNOWN_TOPIC_RULE_ID]: "A role must only refer to topics that are declared and not absent.",
 };
+
+const indexSharedTopics = memoize((topics: RequestValidationContext["topics"]) => createNameIndex(topics.keys()));
+const indexTeamTopics = memoize((topics: object) => createNameIndex(Object.keys(topics)));
 
 const ACCESS_TERMS = {
   reads: { list: "readers", verb: "read" },
@@ -65,8 +70,12 @@ export function topicAccessProblem(
   // The owner is a self-service team, so the request server decides, because only it knows that team's topics.
   if (owner && owner.name !== team.name && context.elsewhere.has(owner.name)) return undefined;
   // The context may still list topics that this team has just removed from its request.
-  const otherTopics = [...context.topics].filter(([, other]) => other.team !== team.name).map(([name]) => name);
-  const [guess] = suggestSimilarWords(topic, [...Object.keys(teamTopics), ...otherTopics]);
+  const isOfOtherTeam = (name: string) => context.topics.get(name)?.team !== team.name;
+  const candidates = [
+    indexTeamTopics(teamTopics).findClosest(topic),
+    indexSharedTopics(context.topics).findClosest(topic, isOfOtherTeam),
+  ].filter((name) => name !== undefined);
+  const [guess] = suggestSimilarWords(topic, candidates);
   return requestProblem(UNKNOWN_TOPIC_RULE_ID, at, {
     found: JSON.stringify(topic),
     expected: "a topic that its owner declares",

@@ -2,13 +2,13 @@
 
 import { managedTopicKeyReason } from "../../../kafka/managedKeys.ts";
 import { isValidTopicName } from "../../../kafka/topicFile.ts";
-import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
 import type { RequestedTopic } from "./request.ts";
 import {
   ALL_TEAMS,
   contactPlatformOwnerHint,
   contactTeamHint,
   describeAllowedTeamNames,
+  indexTeamNames,
   NAME_OUTSIDE_TEAM_RULE,
   type RequestedTopicOrUserRule,
   type RequestRuleFinding,
@@ -172,12 +172,12 @@ export const TEAM_TOPIC_RULES: readonly RequestedTopicOrUserRule<RequestedTopic>
     id: "team-unknown",
     summary: "A topic's `readers` and `writers` must be teams of this platform.",
     check: ({ item, around }) => {
-      const known = around.teams.map(({ name }) => name);
+      const known = indexTeamNames(around.teams);
       return (["readers", "writers"] as const).flatMap((key) =>
         (item[key] ?? [])
-          .filter((name) => name !== ALL_TEAMS && !known.includes(name))
+          .filter((name) => name !== ALL_TEAMS && !known.has(name))
           .map((name): RequestRuleFinding => {
-            const [guess] = suggestSimilarWords(name, known);
+            const guess = known.findClosest(name);
             const remedy = guess === undefined ? "remove it" : `did you mean ${guess}?`;
             // This is only a warning, because removing a team must not block the teams that shared topics with it.
             return { key: [key], found: JSON.stringify(name), expected: "a team, or all", remedy, isWarning: true };

@@ -2,9 +2,12 @@
  * Rules that validate the users in a team's request. Their access to topics is checked in
  * components/teams/request/topicAccess.ts.
  */
+
 import { baseUsername, passwordRotationUsernames } from "../../../kafka/access/logins.ts";
 import { USER_NAME_PATTERN } from "../../../kafka/access/userFile.ts";
 import { TRUST_STORE_PASSWORD_KEY } from "../../../kafka/security/tls.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
+import { memoize } from "../../shared/memoize.ts";
 import { teamUserName } from "./items.ts";
 import { teamOwnsPrefix } from "./owner.ts";
 import type { RequestedUser } from "./request.ts";
@@ -19,6 +22,23 @@ const NAME_FORMAT = "a name of a-z A-Z 0-9 _ - with a letter or digit at both en
 
 /** This name is reserved, because the trust store's password key in the team's Secret starts with it. */
 const [RESERVED_NAME = ""] = TRUST_STORE_PASSWORD_KEY.split(".");
+
+const groupUsersByAccount = memoize((users: Readonly<Record<string, RequestedUser>>) =>
+  groupBy(
+    Object.keys(users).filter((name) => users[name]?.state !== "absent"),
+    (name) => users[name]?.account,
+  ),
+);
+
+/** Maps each beginning that ends in a dash to the first topic that has it. */
+const indexByDashPrefix = memoize(
+  (topics: ReadonlySet<string>) =>
+    new Map(
+      [...topics]
+        .reverse()
+        .flatMap((topic) => [...topic.matchAll(/-/g)].map(({ index }) => [topic.slice(0, index + 1), topic] as const)),
+    ),
+);
 
 /** The rules for a user as a whole. Its access to topics is checked afterwards. */
 export const TEAM_USER_RULES: readonly RequestedTopicOrUserRule<RequestedUser>[] = [
@@ -70,8 +90,7 @@ export const TEAM_USER_RULES: readonly RequestedTopicOrUserRule<RequestedUser>[]
     summary:
       "A ServiceAccount must belong to only one user, because brokers see the account's name and not the user's.",
     check: ({ name, item: { account, state }, request: { users } }) => {
-      const all = Object.entries(users).filter(([, user]) => user.account === account && user.state !== "absent");
-      const [first = name] = all.map(([other]) => other);
+      const [first = name] = groupUsersByAccount(users).get(account) ?? [];
       if (account === undefined || state === "absent" || first === name) return [];
       const remedy = "give one user the topics of both, or give each application its own ServiceAccount";
       return [
@@ -105,7 +124,7 @@ export const TEAM_USER_RULES: readonly RequestedTopicOrUserRule<RequestedUser>[]
       if (streams === undefined) return [];
       const internalPrefix = `${streams}-`;
       const isOwn = owners(streams)?.name === team.name && teamOwnsPrefix(around.teams, team, internalPrefix);
-      const taken = [...around.platform.topics].find((topic) => topic.startsWith(internalPrefix));
+      const taken = indexByDashPrefix(around.platform.topics).get(internalPrefix);
       if (isOwn && taken === undefined) return [];
       const found = `${JSON.stringify(streams)}${taken === undefined ? "" : `, which would allow it to delete ${taken}`}`;
       return [

@@ -3,7 +3,7 @@
  * one character makes every token invalid.
  */
 
-import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { createNameIndex } from "../../../kafka/values/nameIndex.ts";
 import { ALWAYS_WARNING, listNonAbsentUsers, type SettingsRule, userSettingPath } from "../../rule.ts";
 import type { Settings } from "../../settings.ts";
 import type { RuleFinding } from "../../shared/settings/problem.ts";
@@ -104,12 +104,12 @@ export const OIDC_ISSUER_RULES: readonly SettingsRule[] = [
     summary:
       "A user's ServiceAccounts should be in client namespaces. Any other namespace may be a typo, which would leave the pods without ACLs.",
     check: (settings) => {
-      const known = Object.keys(settings.clients.namespaces);
+      const known = createNameIndex(Object.keys(settings.clients.namespaces));
       return listNonAbsentUsers(settings).flatMap(({ name, user: { serviceAccounts = [] } }) =>
         serviceAccounts.flatMap((account) => {
           const [namespace = "", accountName = ""] = account.split("/");
-          if (known.includes(namespace) || namespace === settings.namespace.name) return [];
-          const [similar] = suggestSimilarWords(namespace, known);
+          if (known.has(namespace) || namespace === settings.namespace.name) return [];
+          const similar = known.findClosest(namespace);
           return [
             {
               path: userSettingPath(name, "serviceAccounts"),

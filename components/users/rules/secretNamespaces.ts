@@ -2,7 +2,7 @@
 import { usesSasl } from "../../../kafka/security/modes.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, listNonAbsentUsers, type SettingsRule, userSettingPath } from "../../rule.ts";
 import type { Settings, UserSettings } from "../../settings.ts";
-import { namespacesWithoutTeam, userNamespacesRemedy } from "../secretNamespaces.ts";
+import { MAX_LISTED_NAMESPACES, namespacesWithoutTeam, userNamespacesRemedy } from "../secretNamespaces.ts";
 
 /** Whether the user's namespaces get a password or a private key. */
 export const receivesCredential = ({ password, certificate }: UserSettings): boolean =>
@@ -15,16 +15,18 @@ export const SECRET_NAMESPACE_RULES: readonly SettingsRule[] = [
     overridable: false,
     summary: "A user's namespaces must be declared as client namespaces.",
     check: (settings) => {
-      const known = Object.keys(settings.clients.namespaces);
+      const known = new Set(Object.keys(settings.clients.namespaces));
       const suggested = namespacesWithoutTeam(settings);
       return listNonAbsentUsers(settings).flatMap(({ name, user }) =>
         user.namespaces
-          .filter((namespace) => !known.includes(namespace))
+          .filter((namespace) => !known.has(namespace))
           .map((namespace) => ({
             path: userSettingPath(name, "namespaces"),
             found: JSON.stringify(namespace),
             expected:
-              suggested.length === 0 ? "a namespace that is declared in clients.namespaces" : suggested.join(" or "),
+              suggested.length === 0 || suggested.length > MAX_LISTED_NAMESPACES
+                ? "a namespace that is declared in clients.namespaces"
+                : suggested.join(" or "),
             remedy: `declare clients.namespaces.${namespace}, or correct the name`,
           })),
       );

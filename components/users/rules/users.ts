@@ -12,7 +12,7 @@ import { metadataVersionLevel } from "../../../kafka/features.ts";
 import { usesSasl } from "../../../kafka/security/modes.ts";
 import { formatRotationState } from "../../../kafka/security/rotation.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
-import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { createNameIndex } from "../../../kafka/values/nameIndex.ts";
 import { findKafkaVersionInfo } from "../../../kafka/versions.ts";
 import {
   ALWAYS_ERROR,
@@ -98,8 +98,7 @@ function indexByDashPrefix<T>(items: readonly T[], getName: (item: T) => string)
 }
 
 function unknownTopicFindings(settings: Settings): RuleFinding[] {
-  const known = listNonAbsentTopics(settings).map(({ name }) => name);
-  const names = new Set(known);
+  const names = createNameIndex(listNonAbsentTopics(settings).map(({ name }) => name));
   const deleted = new Set(settings.topics.items.filter(({ state }) => state === "absent").map(({ name }) => name));
   return listUsersWithAnonymous(settings)
     .flatMap((namedUser) => {
@@ -115,7 +114,7 @@ function unknownTopicFindings(settings: Settings): RuleFinding[] {
           expected: "a topic that is not deleted",
           remedy: "remove the topic from this role, and remove the role if it has no other topics",
         };
-      const [similar] = suggestSimilarWords(topic, known);
+      const similar = names.findClosest(topic);
       return {
         path: at,
         found: JSON.stringify(topic),

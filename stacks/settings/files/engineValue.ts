@@ -25,7 +25,10 @@ export function parsePulumiConfigValue(name: string, text: string): unknown {
 
 /** Parses JSON from the engine, and restores dates to the form in which they were written. */
 export const parsePulumiJson = (text: string): unknown =>
-  JSON.parse(text, (_, value: unknown) => (typeof value === "string" ? restoreDate(value) : value));
+  // A reviver makes parsing several times slower, and few values contain a date.
+  text.includes("00:00:00")
+    ? JSON.parse(text, (_, value: unknown) => (typeof value === "string" ? restoreDate(value) : value))
+    : JSON.parse(text);
 
 /** Turns a timestamp at midnight UTC back into a date, because the engine converts unquoted dates to timestamps. */
 const restoreDate = (text: string): string =>

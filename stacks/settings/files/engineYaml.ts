@@ -5,17 +5,17 @@
 import {
   type Document,
   isCollection,
+  isPair,
   isScalar,
   type ParseOptions,
   parseDocument,
   Scalar,
   type ScalarTag,
   type Tags,
-  visit,
 } from "yaml";
 import { fileSizeProblem, type TextProblem } from "./limits.ts";
 import { toPlainValues } from "./plainValues.ts";
-import { addDuplicateKeyErrors, type YamlTextOptions } from "./yamlText.ts";
+import { addDuplicateKeyErrors, forEachYamlNode, type YamlTextOptions } from "./yamlText.ts";
 
 /** Decodes a file as UTF-8, or as UTF-16 if it has a byte order mark, which some Windows editors write. */
 export function decodeYamlBytes(bytes: Uint8Array): {
@@ -101,13 +101,13 @@ export function parsePulumiYaml(text: string, options: ParseOptions = {}): Docum
  */
 export function findNonStringKeys(document: Document): { readonly text: string; readonly offset: number }[] {
   const found: { text: string; offset: number }[] = [];
-  visit(document, {
-    Pair(_, { key }) {
-      if (isCollection(key)) found.push({ text: "{ … }", offset: key.range?.[0] ?? 0 });
-      if (!isScalar(key) || typeof key.value === "symbol") return;
-      if (typeof key.value === "string" && key.format !== DATE) return;
-      found.push({ text: key.source ?? "", offset: key.range?.[0] ?? 0 });
-    },
+  forEachYamlNode(document.contents, (node) => {
+    if (!isPair(node)) return;
+    const { key } = node;
+    if (isCollection(key)) found.push({ text: "{ … }", offset: key.range?.[0] ?? 0 });
+    if (!isScalar(key) || typeof key.value === "symbol") return;
+    if (typeof key.value === "string" && key.format !== DATE) return;
+    found.push({ text: key.source ?? "", offset: key.range?.[0] ?? 0 });
   });
   return found;
 }

@@ -2,7 +2,6 @@
  * Finds keys in a stack file that never reach a setting. The engine ignores them silently, so the deployed stack would
  * differ from the one that was written down, and might consist only of defaults.
  */
-import { type Document, isMap, isNode, type Node, visit } from "yaml";
 import { SettingsSchema } from "../../../components/schema.ts";
 import { isJsonObject, type JsonObject } from "../../../components/shared/settings/path.ts";
 import { formatRedacted, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
@@ -28,7 +27,7 @@ export interface IgnoredKeyProblems {
  * @param file the name of the file, for messages
  */
 export function findIgnoredKeys(
-  { document, content }: ParsedYamlFile,
+  { keysWithAnchors, content }: ParsedYamlFile,
   project: string,
   file: string,
 ): IgnoredKeyProblems {
@@ -64,7 +63,7 @@ export function findIgnoredKeys(
     return namespace !== undefined && namespace !== project && !PROVIDER_NAMESPACES.has(namespace);
   });
   const hasProjectSettings = Object.keys(config).some((key) => (keyNamespace(key) ?? project) === project);
-  const outside = settingsOutsideConfig(document, others, project);
+  const outside = settingsOutsideConfig(keysWithAnchors, others, project);
   // `environment` is both a setting and a top-level key of the engine. The engine's key takes a list or a mapping, so a
   // string must be the misplaced setting.
   if (typeof top["environment"] === "string") outside.push("environment");
@@ -119,26 +118,17 @@ const keyNamespace = (key: string): string | undefined => (key.includes(":") ? k
  * Returns the settings that are next to `config` instead of inside it. A key whose value contains a YAML anchor is
  * skipped, because it may be there only for aliases to refer to.
  */
-function settingsOutsideConfig({ contents }: Document, keys: readonly string[], project: string): string[] {
-  const pairs = isMap(contents) ? contents.items : [];
-  const isAnchorSource = (name: string) =>
-    pairs.some(({ key, value }) => String(key) === name && isNode(value) && hasAnchor(value));
+function settingsOutsideConfig(
+  keysWithAnchors: ReadonlySet<string>,
+  keys: readonly string[],
+  project: string,
+): string[] {
   return keys.filter((key) => {
     const namespace = keyNamespace(key);
     const isSetting =
       namespace === undefined ? Object.hasOwn(SettingsSchema.shape, key) : isSimilar(namespace, project);
-    return isSetting && !isAnchorSource(key);
+    return isSetting && !keysWithAnchors.has(key);
   });
-}
-
-function hasAnchor(node: Node): boolean {
-  let found = false;
-  visit(node, {
-    Node(_, { anchor }: { anchor?: string }) {
-      found ||= anchor !== undefined;
-    },
-  });
-  return found;
 }
 
 const isSimilar = (word: string, correct: string): boolean =>

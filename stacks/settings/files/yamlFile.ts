@@ -2,20 +2,21 @@
 
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { type Document, isMap, isScalar, visit, type YAMLError } from "yaml";
+import { type Document, isMap, isNode, isScalar, isSeq, type YAMLError } from "yaml";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import { SettingsError, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import { commandLine } from "../../../kafka/values/commandLine.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
-import { findNonStringKeys, PULUMI_YAML_OPTIONS, parsePulumiYaml } from "./engineYaml.ts";
+import { findNonStringKeys, PULUMI_YAML_OPTIONS } from "./engineYaml.ts";
 import type { TextProblem } from "./limits.ts";
 import { listStackFileNames, stackNameOfFile, suggestStackName } from "./stackNames.ts";
 import { findFileProblem, readTextFile, type TextFile } from "./textFile.ts";
-import { parseYamlText } from "./yamlText.ts";
+import { forEachYamlNode, parseYamlText } from "./yamlText.ts";
 
 export interface ParsedYamlFile {
-  readonly document: Document;
-  /** The contents as plain data. */
+  /** The top-level keys whose values contain an anchor. */
+  readonly keysWithAnchors: ReadonlySet<string>;
+  /** The contents as plain data. All readers of the same text share it, so it must not be modified. */
   readonly content: unknown;
 }
 
@@ -26,24 +27,60 @@ export interface ParsedYamlFile {
  * @throws SettingsError if the file is missing, or with a problem for each line that the engine cannot read
  */
 export function readYamlFile(dir: string, file: string, allowMissing = false): ParsedYamlFile {
-  if (allowMissing && !existsSync(resolve(dir, file))) return { document: parsePulumiYaml(""), content: null };
-  const toProblem = ({ line, found, expected, remedy }: TextProblem) =>
-    unreadableProblem(`${file}:${line}`, found, expected, remedy);
+  if (allowMissing && !existsSync(resolve(dir, file))) return { keysWithAnchors: new Set(), content: null };
   const { text, unreadable } = readProjectFile(dir, file);
-  if (unreadable) throw new SettingsError([toProblem(unreadable)]);
-  const parsed = parseYamlText(text, { ...PULUMI_YAML_OPTIONS, isSingleDocument: true });
-  const { lineAt } = parsed;
-  const [document] = parsed.documents;
-  if (document === undefined) throw new SettingsError(parsed.problems.map(toProblem));
-  const keys = findNonStringKeys(document).map(({ text: key, offset }) => {
+  if (unreadable) throw new SettingsError([textProblem(file, unreadable)]);
+  const parsed = recentTexts.get(text) ?? parseFileText(text);
+  recentTexts.delete(text);
+  recentTexts.set(text, parsed);
+  for (const old of [...recentTexts.keys()].slice(0, -MAX_RECENT_TEXTS)) recentTexts.delete(old);
+  if (typeof parsed === "function") throw new SettingsError(parsed(file));
+  return parsed;
+}
+
+/** The contents of a text, or a function that returns its problems for a file name. */
+type ParseResult = ParsedYamlFile | ((file: string) => SettingsProblem[]);
+
+/** A command reads Pulumi.yaml and the stack file many times. The text is the key, so an edit is always noticed. */
+const recentTexts = new Map<string, ParseResult>();
+const MAX_RECENT_TEXTS = 6;
+
+const textProblem = (file: string, { line, found, expected, remedy }: TextProblem): SettingsProblem =>
+  unreadableProblem(`${file}:${line}`, found, expected, remedy);
+
+function parseFileText(text: string): ParseResult {
+  const { documents, values, problems, lineAt } = parseYamlText(text, {
+    ...PULUMI_YAML_OPTIONS,
+    isSingleDocument: true,
+  });
+  const [document] = documents;
+  const limitProblems = (file: string) => problems.map((problem) => textProblem(file, problem));
+  if (document === undefined) return limitProblems;
+  const keys = findNonStringKeys(document).map(({ text: key, offset }): TextProblem => {
     const remedy = key.startsWith("{")
       ? "quote text that contains braces; if this is a template, render it first"
       : `write "${key}": in quotes`;
-    return unreadableProblem(`${file}:${lineAt(offset)}`, `the key ${key}`, "text as a key", remedy);
+    return { line: lineAt(offset), found: `the key ${key}`, expected: "text as a key", remedy };
   });
-  const problems = [...syntaxProblems(document, text, file, lineAt), ...keys, ...parsed.problems.map(toProblem)];
-  if (problems.length > 0) throw new SettingsError(problems.slice(0, MAX_REPORTED_LINES));
-  return { document, content: parsed.values[0] };
+  const listProblems = (file: string) =>
+    [
+      ...syntaxProblems(document, text, file, lineAt),
+      ...keys.map((key) => textProblem(file, key)),
+      ...limitProblems(file),
+    ].slice(0, MAX_REPORTED_LINES);
+  // The syntax tree of a valid file is not kept, because it is many times larger than the plain data.
+  return listProblems("").length > 0
+    ? listProblems
+    : { keysWithAnchors: findKeysWithAnchors(document), content: values[0] };
+}
+
+function findKeysWithAnchors({ contents }: Document): Set<string> {
+  const keys = new Set<string>();
+  for (const { key, value } of isMap(contents) ? contents.items : [])
+    forEachYamlNode(value, (node) => {
+      if (isNode(node) && node.anchor !== undefined) keys.add(String(key));
+    });
+  return keys;
 }
 
 /** A file that is not YAML at all has a mistake on every line. */
@@ -147,20 +184,20 @@ function unreadableProblem(path: string, found: string, expected: string, remedy
   };
 }
 
+/** Returns the keys that lead to the key at an offset. It descends only into the nodes that contain the offset. */
+function findKeyPath(node: unknown, offset: number): string[] {
+  const contains = (child: unknown): boolean =>
+    isNode(child) && (child.range?.[0] ?? Infinity) <= offset && offset < (child.range?.[2] ?? 0);
+  if (isSeq(node)) return findKeyPath(node.items.find(contains), offset);
+  const pairs = isMap(node) ? node.items : [];
+  const pair = pairs.find(({ key, value }) => (isScalar(key) && key.range?.[0] === offset) || contains(value));
+  if (pair === undefined) return [];
+  return [...(isScalar(pair.key) ? [String(pair.key.value)] : []), ...findKeyPath(pair.value, offset)];
+}
+
 /** Reports a duplicate key with its path, which the parser's error does not include. */
 function duplicateKeyProblem(document: Document, offset: number, file: string, line: number): SettingsProblem {
-  let path: string[] = [];
-  visit(document, {
-    Pair(_, pair, ancestors) {
-      if (!isScalar(pair.key) || pair.key.range?.[0] !== offset) return undefined;
-      const keys = ancestors.flatMap((node, i) => {
-        const child = ancestors[i + 1] ?? pair;
-        return isMap(node) && "key" in child && isScalar(child.key) ? [String(child.key.value)] : [];
-      });
-      path = keys;
-      return visit.BREAK;
-    },
-  });
+  const path = findKeyPath(document.contents, offset);
   const [top, key, ...rest] = path;
   const names = top === "config" && key !== undefined ? [key.replace(/^[^:]+:/, ""), ...rest] : path;
   const isTopic = names.length === 3 && names[0] === "topics" && names[1] === "items";

@@ -2,13 +2,15 @@
 import {
   type Document,
   type DocumentOptions,
+  isCollection,
+  isMap,
+  isPair,
   isScalar,
   LineCounter,
   type ParseOptions,
   parseAllDocuments,
   parseDocument,
   type SchemaOptions,
-  visit,
   YAMLParseError,
 } from "yaml";
 import { fileSizeProblem, type TextProblem } from "./limits.ts";
@@ -41,7 +43,7 @@ export function parseYamlText(text: string, { isSingleDocument, ...options }: Ya
   const all = { merge: true, prettyErrors: false, ...options, lineCounter, uniqueKeys: false };
   let documents: Document.Parsed[];
   try {
-    documents = withoutStackTraces(() =>
+    documents = withoutDebuggingCosts(() =>
       isSingleDocument ? [parseDocument(text, all)] : [...parseAllDocuments(text, all)],
     );
     const overflow = documents.flatMap(({ errors }) => errors).find(({ code }) => code === "RESOURCE_EXHAUSTION");
@@ -61,14 +63,30 @@ export function parseYamlText(text: string, { isSingleDocument, ...options }: Ya
   };
 }
 
-/** The parser creates an Error for each mistake, and a file that is not YAML can have one on every line. */
-function withoutStackTraces<T>(parse: () => T): T {
-  const { stackTraceLimit } = Error;
+/**
+ * The parser creates an Error for each mistake, and a file that is not YAML can have one on every line. It also reads
+ * `process.env.LOG_TOKENS` for each token, and each read searches the whole environment.
+ */
+function withoutDebuggingCosts<T>(parse: () => T): T {
+  const [{ stackTraceLimit }, { env }] = [Error, process];
   Error.stackTraceLimit = 0;
+  process.env = {};
   try {
     return parse();
   } finally {
     Error.stackTraceLimit = stackTraceLimit;
+    process.env = env;
+  }
+}
+
+/** Calls `onNode` for each node and pair, parents first. The library's `visit` copies the path for each of them. */
+export function forEachYamlNode(node: unknown, onNode: (node: unknown) => void): void {
+  onNode(node);
+  if (isPair(node)) {
+    forEachYamlNode(node.key, onNode);
+    forEachYamlNode(node.value, onNode);
+  } else if (isCollection(node)) {
+    for (const item of node.items) forEachYamlNode(item, onNode);
   }
 }
 
@@ -78,17 +96,16 @@ function withoutStackTraces<T>(parse: () => T): T {
  */
 export function addDuplicateKeyErrors(document: Document): void {
   const errors: YAMLParseError[] = [];
-  visit(document, {
-    Map(_, { items }) {
-      const seen = new Set<unknown>();
-      for (const { key } of items) {
-        if (!isScalar(key)) continue;
-        const offset = key.range?.[0] ?? 0;
-        if (seen.has(key.value))
-          errors.push(new YAMLParseError([offset, offset + 1], "DUPLICATE_KEY", "Map keys must be unique"));
-        seen.add(key.value);
-      }
-    },
+  forEachYamlNode(document.contents, (node) => {
+    if (!isMap(node)) return;
+    const seen = new Set<unknown>();
+    for (const { key } of node.items) {
+      if (!isScalar(key)) continue;
+      const offset = key.range?.[0] ?? 0;
+      if (seen.has(key.value))
+        errors.push(new YAMLParseError([offset, offset + 1], "DUPLICATE_KEY", "Map keys must be unique"));
+      seen.add(key.value);
+    }
   });
   if (errors.length > 0) document.errors = [...document.errors, ...errors].sort((a, b) => a.pos[0] - b.pos[0]);
 }

@@ -194,6 +194,6 @@ export const remedyForBitnamiValues = (keys: readonly string[]): string | undefi
 
 /** Recommends `import` once, at the first typical key of settings that were copied from Bitnami's chart. */
 export function bitnamiImportAdvice(path: readonly SettingPathSegment[], tree: unknown): string | undefined {
-  const keys = path.length === 1 && isJsonObject(tree) ? Object.keys(tree) : [];
+  const keys = path.length === 1 && BITNAMI_KEY.test(String(path[0])) && isJsonObject(tree) ? Object.keys(tree) : [];
   return keys.find((key) => BITNAMI_KEY.test(key)) === path[0] ? remedyForBitnamiValues(keys) : undefined;
 }

@@ -111,12 +111,13 @@ function chooseRemedy(secret: FoundSecret): string {
 
 /** @param reported the findings of the checks for certain secrets, which are not repeated */
 export function findLikelySecrets(settings: Settings, reported: readonly RuleFinding[]): RuleFinding[] {
+  const reportedPaths = new Set(reported.map(({ path }) => path));
   return secretsOfStack(settings).flatMap((secret) => {
     const path = formatSettingPath(secret.path);
     // Connect has its own rule for certain secrets.
     const isReportedForConnect =
       secret.path[0] === "connect" && secret.path.includes("config") && exposesSecret(secret.name, secret.value);
-    if (isReportedForConnect || reported.some((finding) => finding.path === path)) return [];
+    if (isReportedForConnect || reportedPaths.has(path)) return [];
     const subject = secret.path.at(-1) === "value" && secret.name !== "" ? secret.name : path;
     return {
       severity: "warning",

@@ -6,9 +6,11 @@
 import type { SettingsRule } from "../../../components/rule.ts";
 import type { ParsedSettings } from "../../../components/schema.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { memoize } from "../../../components/shared/memoize.ts";
 import { problemSentence, type SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import type { DeepReadonly } from "../../../components/shared/settings/section.ts";
-import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
+import { createNameIndex, type NameIndex } from "../../../kafka/values/nameIndex.ts";
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
@@ -51,7 +53,8 @@ export function findInvalidOverrides(
   rules: readonly OverridableRule[],
   today: string,
 ): SettingsProblem[] {
-  return overrides.flatMap((override, index) => validateOverride(override, index, rules, today) ?? []);
+  const overridable = createNameIndex(rules.filter((rule) => rule.overridable).map(({ id }) => id));
+  return overrides.flatMap((override, index) => validateOverride(override, index, rules, overridable, today) ?? []);
 }
 
 /**
@@ -62,8 +65,9 @@ export function applyRuleOverrides(
   problems: readonly SettingsProblem[],
   overrides: readonly DeepReadonly<Override>[],
 ): SettingsProblem[] {
+  const byRule = groupBy(overrides, ({ rule }) => rule);
   return problems.flatMap((problem): SettingsProblem[] => {
-    const override = overrides.find(({ rule }) => rule === problem.rule);
+    const override = byRule.get(problem.rule)?.[0];
     if (!override) return [problem];
     const until = override.until === undefined ? "" : ` until ${override.until}`;
     if (problem.severity === "warning") return [];
@@ -86,12 +90,15 @@ export function suggestRuleOverrides(
   const tomorrow = new Date(Date.parse(today) + DAY_MS).toISOString().slice(0, 10);
   // If the local cluster's entry were pasted into the stack file, it would also apply to a real cluster.
   const kept = allowUnsafe.filter(({ reason }) => reason !== LOCAL_CLUSTER_OVERRIDE.reason);
+  const suggestFor = memoize((rule: OverridableRule) => {
+    const entry = { rule: rule.id, reason: "accepted risk", ...(rule.expires === true ? { until: tomorrow } : {}) };
+    const entries = [...kept.filter((override) => override.rule !== rule.id), entry];
+    return { entries, expiry: expiredOverrides.find((override) => override.rule === rule.id)?.until };
+  });
   return problems.map((problem) => {
     const rule = rules.find(({ id }) => id === problem.rule);
     if (problem.severity !== "error" || !rule?.overridable) return problem;
-    const entry = { rule: rule.id, reason: "accepted risk", ...(rule.expires === true ? { until: tomorrow } : {}) };
-    const entries = [...kept.filter((override) => override.rule !== rule.id), entry];
-    const expiry = expiredOverrides.find((override) => override.rule === rule.id)?.until;
+    const { entries, expiry } = suggestFor(rule);
     return {
       ...problem,
       ...(expiry === undefined
@@ -106,14 +113,14 @@ function validateOverride(
   { rule: id, until }: Override,
   index: number,
   rules: readonly OverridableRule[],
+  overridable: NameIndex,
   today: string,
 ): SettingsProblem | undefined {
   if (REMOVED_RULES.includes(id)) return undefined;
   const path = `allowUnsafe[${index}]`;
   const rule = rules.find((candidate) => candidate.id === id);
   if (!rule) {
-    const overridable = rules.filter((candidate) => candidate.overridable).map((candidate) => candidate.id);
-    const [guess] = suggestSimilarWords(id, overridable);
+    const guess = overridable.findClosest(id);
     return {
       rule: "allow-unsafe-unknown",
       severity: "error",

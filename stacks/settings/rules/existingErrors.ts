@@ -3,8 +3,9 @@
  * release adds would block every change to the stack.
  */
 
-import type { SettingsRuleContext } from "../../../components/rule.ts";
+import type { SettingsRule, SettingsRuleContext } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { memoize } from "../../../components/shared/memoize.ts";
 import type { RuleFinding, SettingsProblem } from "../../../components/shared/settings/problem.ts";
 import { redactLikelySecrets } from "../../../kafka/values/redaction.ts";
 import { SETTINGS_RULES } from "./index.ts";
@@ -34,15 +35,16 @@ export function downgradeExistingErrors(
   context: SettingsRuleContext,
 ): SettingsProblem[] {
   if (running === undefined || running.profile !== profile) return [...problems];
-  const isPreexisting = ({ rule: id, path, found }: SettingsProblem): boolean => {
-    const rule = SETTINGS_RULES.find((candidate) => candidate.id === id);
+  const existingFindings = memoize((rule: SettingsRule): ReadonlySet<string> => {
     // A `check` with a second parameter reads the context, which describes the new settings. Skip such a rule, because
     // its findings would wrongly appear to exist in the deployed settings too.
-    if (rule === undefined || rule.check.length > 1 || running.allowUnsafe.some((override) => override.rule === id))
-      return false;
-    return findingsOrNone(() => rule.check(running, context)).some(
-      (finding) => finding.path === path && redactLikelySecrets(finding.found) === found,
-    );
+    if (rule.check.length > 1 || running.allowUnsafe.some((override) => override.rule === rule.id)) return new Set();
+    const findings = findingsOrNone(() => rule.check(running, context));
+    return new Set(findings.map(({ path, found }) => JSON.stringify([path, redactLikelySecrets(found)])));
+  });
+  const isPreexisting = ({ rule: id, path, found }: SettingsProblem): boolean => {
+    const rule = SETTINGS_RULES.find((candidate) => candidate.id === id);
+    return rule !== undefined && existingFindings(rule).has(JSON.stringify([path, found]));
   };
   return problems.map((problem): SettingsProblem => {
     if (problem.severity !== "error" || !isPreexisting(problem)) return problem;

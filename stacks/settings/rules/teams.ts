@@ -2,9 +2,11 @@
  * Rules for the teams that the platform's owner declares. No name or namespace may belong to two teams. The teams' own
  * requests are validated in components/teams/request/.
  */
+
 import { enabledComponentTopics } from "../../../components/enabled.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING, type SettingsRule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { memoize } from "../../../components/shared/memoize.ts";
 import { formatSettingPath } from "../../../components/shared/settings/path.ts";
 import type { RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { TEAM_LIMIT_RULES, teamLimitProblems } from "../../../components/teams/request/limits.ts";
@@ -13,9 +15,13 @@ import { ALL_TEAMS } from "../../../components/teams/request/rule.ts";
 import { userNamespacesRemedy } from "../../../components/users/secretNamespaces.ts";
 import { managedTopicKeyReason } from "../../../kafka/managedKeys.ts";
 import { usesSasl } from "../../../kafka/security/modes.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
+import { summarizeList } from "../../../kafka/values/messageText.ts";
 
 const listTeams = ({ teams }: Settings) => Object.values(teams?.items ?? {});
 const teamPath = (name: string, ...rest: string[]): string => formatSettingPath(["teams", "items", name, ...rest]);
+
+const componentTopics = memoize(enabledComponentTopics);
 
 const clashFindings = (settings: Settings, kinds: readonly TeamOwnershipConflict["kind"][]): RuleFinding[] =>
   findTeamConflicts(listTeams(settings))
@@ -36,12 +42,17 @@ const limitRule = (id: keyof typeof TEAM_LIMIT_RULES): SettingsRule => ({
   severity: ALWAYS_ERROR,
   overridable: true,
   summary: TEAM_LIMIT_RULES[id],
-  check: (settings, { running }) =>
-    listTeams(settings).flatMap((team) => {
-      const teamTopics = ({ topics }: Settings) => topics.items.filter(({ name }) => Object.hasOwn(team.topics, name));
-      const applied = running();
+  check: (settings, { running }) => {
+    const teams = listTeams(settings);
+    if (teams.length === 0) return [];
+    const owners = new Map(
+      teams.flatMap(({ name, topics }) => Object.keys(topics).map((topic) => [topic, name] as const)),
+    );
+    const groupByTeam = (stack?: Settings) => groupBy(stack?.topics.items ?? [], ({ name }) => owners.get(name));
+    const [declared, applied] = [groupByTeam(settings), groupByTeam(running())];
+    return teams.flatMap((team) => {
       const defaults = { retentionBytes: settings.kafka.retentionBytes, contact: settings.teams?.contact ?? null };
-      return teamLimitProblems(team, teamTopics(settings), applied ? teamTopics(applied) : [], defaults)
+      return teamLimitProblems(team, declared.get(team.name) ?? [], applied.get(team.name) ?? [], defaults)
         .filter(({ rule }) => rule === id)
         .map(({ at: [map = "", ...rest], severity, found, expected, remedy }) => ({
           path: formatSettingPath([map, "items", ...rest]),
@@ -50,7 +61,8 @@ const limitRule = (id: keyof typeof TEAM_LIMIT_RULES): SettingsRule => ({
           remedy,
           ...(severity === "warning" ? { severity } : {}),
         }));
-    }),
+    });
+  },
 });
 
 export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
@@ -80,7 +92,7 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
       ...clashFindings(settings, ["prefixes", "names"]),
       ...listTeams(settings).flatMap(({ name, prefixes }) =>
         prefixes.flatMap((prefix) => {
-          const platformTopic = enabledComponentTopics(settings).find((topic) => topic.name.startsWith(prefix));
+          const platformTopic = componentTopics(settings).find((topic) => topic.name.startsWith(prefix));
           const path = teamPath(name, "prefixes");
           const found = `${prefix}, which matches the platform's topic ${platformTopic?.name ?? ""}`;
           return platformTopic
@@ -156,17 +168,21 @@ export const TEAM_SETTINGS_RULES: readonly SettingsRule[] = [
     overridable: true,
     summary:
       "If a team's namespace is also a client namespace, each user in the stack file should set `namespaces`. Otherwise the team receives that user's password or private key.",
-    check: (settings, { parsed }) =>
-      listTeams(settings).flatMap((team) => {
-        const shared = team.namespaces.find((namespace) => Object.hasOwn(parsed.clients.namespaces, namespace));
-        const users = Object.entries(parsed.users.items).filter(([, user]) => user.namespaces === undefined);
-        if (shared === undefined) return [];
-        return users.map(([user]) => ({
+    check: (settings, { parsed }) => {
+      const shared = listTeams(settings).flatMap(({ name, namespaces }) => {
+        const namespace = namespaces.find((candidate) => Object.hasOwn(parsed.clients.namespaces, candidate));
+        return namespace === undefined ? [] : `${namespace} of team ${name}`;
+      });
+      if (shared.length === 0) return [];
+      const found = `all client namespaces, including ${summarizeList(shared)}`;
+      return Object.entries(parsed.users.items)
+        .filter(([, user]) => user.namespaces === undefined)
+        .map(([user]) => ({
           path: formatSettingPath(["users", "items", user, "namespaces"]),
-          found: `all client namespaces, including ${shared} of team ${team.name}`,
+          found,
           expected: "the namespaces of its applications",
           remedy: userNamespacesRemedy(settings, user),
         }));
-      }),
+    },
   },
 ];

@@ -21,11 +21,12 @@ import {
   parseTeamRequest,
   type TeamRequest,
 } from "../../../components/teams/request/request.ts";
+import { indexTeamNames } from "../../../components/teams/request/rule.ts";
 import { collectSharedTopics, validateTeamRequest } from "../../../components/teams/request/rules.ts";
 import { resolveTeams, type TeamDeclarations } from "../../../components/teams/resolve.ts";
 import { hasTieredStore } from "../../../components/tieredStorage/settings.ts";
 import { parseKafkaBoolean, TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
-import { suggestSimilarWords } from "../../../kafka/values/suggestions.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
 import type { SettingsLayer } from "../merge.ts";
 import type { TeamFile } from "./files.ts";
 import { relocateProblemToTeamFile, type TopicOrUserRef } from "./problemLocation.ts";
@@ -61,15 +62,17 @@ export function buildTeamLayers(parsed: ParsedSettings, allFiles: readonly TeamF
   );
   const settings = resolveTeams(parsed.teams);
   const teams = Object.values(settings?.items ?? {});
-  const known = files.filter(({ team }) => teams.some(({ name }) => name === team));
+  const teamsByName = new Map(teams.map((team) => [team.name, team]));
+  const known = files.filter(({ team }) => teamsByName.has(team));
   const unknownTeamProblems = files
-    .filter((file) => !known.includes(file))
+    .filter(({ team }) => !teamsByName.has(team))
     .map((file) => unknownTeamProblem(file, teams));
   const parsedFiles = known.map((file): ParsedTeamFile => ({ ...parseTeamRequest(file.text), file }));
-  const filesOf = ({ name }: Team) =>
-    parsedFiles
-      .filter(({ file }) => file.team === name)
-      .sort((a, b) => Number(a.file.ofStack) - Number(b.file.ofStack));
+  const filesByTeam = groupBy(
+    parsedFiles.toSorted((a, b) => Number(a.file.ofStack) - Number(b.file.ofStack)),
+    ({ file }) => file.team,
+  );
+  const filesOf = ({ name }: Team) => filesByTeam.get(name) ?? [];
 
   const requestsByTeam = new Map<string, TeamRequest>(
     teams.map((team) => [
@@ -116,7 +119,7 @@ export function buildTeamLayers(parsed: ParsedSettings, allFiles: readonly TeamF
   };
   const teamOf = ({ map, name }: TopicOrUserRef) => {
     const owner = map === "topics" ? declared.topics.get(name)?.team : declared.users.get(name);
-    return teams.find((team) => team.name === owner);
+    return owner === undefined ? undefined : teamsByName.get(owner);
   };
   const locate = (team: Team, keys: readonly string[]) => {
     const { file, lineOf } = findDefiningFile(filesOf(team), keys);
@@ -134,7 +137,7 @@ export function buildTeamLayers(parsed: ParsedSettings, allFiles: readonly TeamF
       ...allFiles.flatMap(unknownStackProblems),
       ...allFiles.flatMap((file) => subfolderProblems(file, teams)),
       ...allFiles.flatMap(extensionProblems),
-      ...known.flatMap(duplicateFileProblems),
+      ...[...groupBy(known, ({ team }) => team).values()].flatMap((ofTeam) => ofTeam.flatMap(duplicateFileProblems)),
       ...parsedFiles.flatMap(fileProblems),
       ...validated.flatMap(({ problems }) => problems),
     ],
@@ -144,15 +147,13 @@ export function buildTeamLayers(parsed: ParsedSettings, allFiles: readonly TeamF
 }
 
 function unknownTeamProblem({ path, team }: TeamFile, teams: readonly Team[]): SettingsProblem {
-  const [guess] = suggestSimilarWords(
-    team,
-    teams.map(({ name }) => name),
-  );
+  const names = indexTeamNames(teams);
+  const guess = names.findClosest(team);
   const declare = `add ${formatSettingPath(["teams", "items", team])}: {} to the stack file`;
   // If the file's name starts with a known team, as shop-returns.yaml does, first suggest merging it into that team's
   // file. A new team `shop-returns` might not be allowed to own the topics in the file.
-  const owner = teams.find(({ name }) => /^[-_]/.test(team.slice(name.length)) && team.startsWith(name));
-  const mergeAdvice = owner && `move its contents into teams/${owner.name}.yaml; for a separate team, ${declare}`;
+  const owner = [...team.matchAll(/[-_]/g)].map(({ index }) => team.slice(0, index)).find(names.has);
+  const mergeAdvice = owner && `move its contents into teams/${owner}.yaml; for a separate team, ${declare}`;
   return {
     rule: "team-file-unused",
     // If the stack has no teams at all, the files may be meant for other stacks.
@@ -183,7 +184,7 @@ function extensionProblems({ path, hasCapitalExtension }: TeamFile): SettingsPro
 
 function subfolderProblems({ path, team, isInSubfolder }: TeamFile, teams: readonly Team[]): SettingsProblem[] {
   if (!isInSubfolder) return [];
-  const known = teams.some(({ name }) => name === team) ? team : "<team>";
+  const known = indexTeamNames(teams).has(team) ? team : "<team>";
   const [, folder = ""] = /^(.*)\/[^/]+\/[^/]+$/.exec(path) ?? [];
   const expectedFile = `${folder}/${known}.yaml`;
   const found = "a file in a folder, which is not read";

@@ -54,6 +54,7 @@ export function teamProblemRelocator({
 }: Pick<Settings, "teams" | "topics" | "users">): (problem: SettingsProblem) => SettingsProblem {
   if (teams === undefined) return (problem) => problem;
   const owners = createTeamOwnerLookup(Object.values(teams.items));
+  const declaredTopics = new Set(topics.items.map(({ name }) => name));
   const teamOf = ({ map, name }: TopicOrUserRef): Team | undefined => {
     if (map === "users") {
       const [team = "", user] = name.split(".");
@@ -62,7 +63,7 @@ export function teamProblemRelocator({
     }
     const team = owners(name);
     const belongsToTeam = team !== undefined && Object.hasOwn(teams.items[team.name]?.topics ?? {}, name);
-    return belongsToTeam || !topics.items.some((topic) => topic.name === name) ? team : undefined;
+    return belongsToTeam || !declaredTopics.has(name) ? team : undefined;
   };
   return (problem) => relocateProblemToTeamFile(problem, teamOf, ({ name }) => `teams/${name}.yaml`);
 }

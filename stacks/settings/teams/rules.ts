@@ -8,6 +8,7 @@ import { pickTeamFields } from "../../../components/teams/request/owner.ts";
 import type { SharedTopic } from "../../../components/teams/request/rule.ts";
 import { buildTeamRulesFile, type TeamRulesFile } from "../../../components/teams/request/rulesFile.ts";
 import { parseKafkaBoolean, TIERED_STORAGE_KEYS } from "../../../kafka/tieredStorage.ts";
+import { groupBy } from "../../../kafka/values/lists.ts";
 import { buildSettingsLayers } from "../layers.ts";
 import { parseSettingsLayers } from "../parse.ts";
 import { resolveSettings } from "../resolve.ts";
@@ -33,10 +34,18 @@ export function buildTeamRules({ teams, topics, users, kafka, security }: Settin
     throw new Error(`found no team ${name}, expected one of ${known === "" ? "teams.items, which is empty" : known}`);
   }
   const teamUsers = Object.entries(users.items).filter(([, user]) => user.team !== undefined);
-  const usedBy = (topic: string, owner: string): string[] =>
+  const usesByTopic = groupBy(
     teamUsers.flatMap(([user, { team: userTeam, grants }]) =>
-      userTeam !== owner && grants.some((grant) => [...grant.topics, ...grant.outputs].includes(topic)) ? [user] : [],
-    );
+      [...new Set(grants.flatMap((grant) => [...grant.topics, ...grant.outputs]))].map((topic) => ({
+        topic,
+        user,
+        userTeam,
+      })),
+    ),
+    ({ topic }) => topic,
+  );
+  const usedBy = (topic: string, owner: string): string[] =>
+    (usesByTopic.get(topic) ?? []).filter(({ userTeam }) => userTeam !== owner).map(({ user }) => user);
   const shared = new Map(
     allTeams.flatMap((candidate) =>
       Object.entries(candidate.topics).map(([topic, { readers = [], writers = [] }]): [string, SharedTopic] => [

@@ -105,12 +105,17 @@ function problemsFromUnfinished(
   const hasOwnRemedy = ({ rule }: SettingsProblem): boolean =>
     CHANGE_RULES.some(({ id, checkInterrupted }) => id === rule && checkInterrupted !== undefined);
   // Such a rule may word the same problem differently for each deployment, so it reports a setting only once.
-  const isReported = (problem: SettingsProblem, earlier: readonly SettingsProblem[]): boolean =>
-    hasOwnRemedy(problem) && earlier.some(({ rule, path }) => rule === problem.rule && path === problem.path);
+  const settingOf = ({ rule, path }: SettingsProblem): string => `${rule} ${path}`;
+  const reported = new Set(known.map(settingOf));
+  const isFirstReport = (problem: SettingsProblem): boolean => {
+    if (hasOwnRemedy(problem) && reported.has(settingOf(problem))) return false;
+    reported.add(settingOf(problem));
+    return true;
+  };
   return settings
     .flatMap((begun) => changeProblems(rules, begun, next))
     .filter((problem) => !seen.has(formatProblem(problem)))
-    .filter((problem, index, all) => !isReported(problem, [...known, ...all.slice(0, index)]))
+    .filter(isFirstReport)
     .map((problem) => ({
       ...problem,
       found: `${problem.found}, compared with an interrupted deployment`,

@@ -67,7 +67,8 @@ function removedClientObjects(previous: AppliedSettings, next: Settings): RuleFi
     if (nextUser === undefined || [user.state, nextUser.state].includes("absent")) return [];
     const lost = user.namespaces.filter((namespace) => stays(namespace) && !nextUser.namespaces.includes(namespace));
     const path = formatSettingPath(["users", "items", name, "namespaces"]);
-    const wasEverywhere = namespacesWithoutTeam(previous).every((namespace) => user.namespaces.includes(namespace));
+    const had = new Set(user.namespaces);
+    const wasEverywhere = namespacesWithoutTeam(previous).every((namespace) => had.has(namespace));
     return lost.map((namespace) => {
       const team = findNamespaceTeam(next, namespace);
       const isLeak = team !== undefined && user.team === undefined && wasEverywhere;

@@ -5,6 +5,7 @@
 
 import type { SettingsRule } from "../../../components/rule.ts";
 import type { Settings } from "../../../components/settings.ts";
+import { memoize } from "../../../components/shared/memoize.ts";
 import { formatSettingPath, getAtPath } from "../../../components/shared/settings/path.ts";
 import { formatRedacted, type RuleFinding } from "../../../components/shared/settings/problem.ts";
 import { type MigrationPhase, migrationPhaseLayout } from "../../../kafka/coordination.ts";
@@ -137,9 +138,10 @@ export const hasKraftVoters = (settings: CoordinationSettings): boolean =>
  * Incomplete entries are skipped. They come from an interrupted deployment, whose record has only the `credential` of
  * each user. So a user that it added has no `state`, and a user that it omitted has no `credential`.
  */
-export const appliedUsers = ({ users }: Partial<Pick<AppliedSettings, "users">>): Settings["users"]["items"] =>
+export const appliedUsers = memoize(({ users }: Partial<Pick<AppliedSettings, "users">>): Settings["users"]["items"] =>
   Object.fromEntries(
     Object.entries(users?.items ?? {}).filter(
       ([, user]) => Object.hasOwn(user, "state") && Object.hasOwn(user, "credential"),
     ),
-  );
+  ),
+);

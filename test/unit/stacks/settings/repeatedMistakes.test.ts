@@ -1,0 +1,79 @@
+/** Tests that a mistake in thousands of entries is found in linear time, and is reported in a few lines. */
+import assert from "node:assert/strict";
+import fc from "fast-check";
+import { formatProblems, SettingsError } from "../../../../components/shared/settings/problem.ts";
+import { countProblems } from "../../../../components/shared/settings/similarProblems.ts";
+import { parseBlockingRuleViolations } from "../../../../deploy/engine/parseProblems.ts";
+import { createNameIndex } from "../../../../kafka/values/nameIndex.ts";
+import { suggestSimilarWords } from "../../../../kafka/values/suggestions.ts";
+import { settingsProblems } from "../../../support/settings/load.ts";
+import { measureReport, REPEATED_MISTAKES } from "../../../support/generators/repeatedMistakes.ts";
+
+describe("four times the mistakes cost at most six times the CPU", () => {
+  const FEW = 200;
+  for (const [kind, rule, report] of REPEATED_MISTAKES)
+    it(`for ${kind}`, () => {
+      assert.ok(measureReport(report, 20).rules.includes(rule), `${rule} was not reported`);
+      // Garbage collection and other processes only add time, so the cheapest run of each size counts.
+      let [few, many] = [Infinity, Infinity];
+      for (let attempt = 0; attempt < 5; attempt++) {
+        few = Math.min(few, measureReport(report, FEW).cost);
+        many = Math.min(many, measureReport(report, 4 * FEW).cost);
+        if (many <= 6 * few) return;
+      }
+      assert.fail(`they cost ${(many / few).toFixed(1)} times as much`);
+    });
+});
+
+describe("many similar problems", () => {
+  const errorFor = (count: number, entry: (index: number) => object): SettingsError => {
+    const items = Object.fromEntries(Array.from({ length: count }, (_, index) => [`t${index}`, entry(index)]));
+    return new SettingsError(settingsProblems({ topics: { items } }).filter(({ severity }) => severity === "error"));
+  };
+
+  it("are printed in full up to ten", () => {
+    const { message } = errorFor(10, () => ({ replicas: 3 }));
+    assert.equal(message.match(/^error: /gm)?.length, 10);
+    assert.doesNotMatch(message, /Also:/);
+  });
+
+  it("are counted, and do not hide another mistake", () => {
+    const { message, problems } = errorFor(501, (index) => (index === 400 ? { retension: "1d" } : { replicas: 3 }));
+    assert.equal(problems.length, 501);
+    assert.ok(message.split("\n").length < 30, message);
+    assert.match(message, /^501 problems in the settings/);
+    assert.match(message, /Also: +497 more errors like this one, for example at topics\.items\.t3\.replicas, /);
+    assert.match(message, /did you mean retention\?/);
+  });
+
+  it("keep their number when the deploy library reads and prints them again", () => {
+    for (const kinds of [1, 40, 600]) {
+      const { message } = errorFor(600, (index) => ({ [`key${index % kinds}`]: 1 }));
+      const parsed = parseBlockingRuleViolations(`${message}\n${message.replaceAll(/^/gm, "    ")}`);
+      assert.ok(parsed.length <= 120);
+      assert.equal(countProblems(parsed), 600);
+      assert.equal(countProblems(parseBlockingRuleViolations(formatProblems(parsed))), 600);
+    }
+  });
+});
+
+describe("an index of names", () => {
+  it("suggests the same name as a comparison with every name", () => {
+    const word = fc.string({ unit: fc.constantFrom("a", "b", "B", "c", "."), maxLength: 12 });
+    fc.assert(
+      fc.property(word, fc.array(word, { maxLength: 30 }), (typed, names) => {
+        assert.equal(createNameIndex(names).findClosest(typed), suggestSimilarWords(typed, names)[0]);
+      }),
+      { numRuns: 500 },
+    );
+  });
+
+  it("still finds one typo after many wide searches, and any number if it is exhaustive", () => {
+    const names = Array.from({ length: 300 }, (_, index) => `payments.events.${index}`);
+    const [limited, exhaustive] = [createNameIndex(names), createNameIndex(names, { isExhaustive: true })];
+    for (const name of names) for (const index of [limited, exhaustive]) index.findClosest(`${name}-copy`);
+    assert.equal(limited.findClosest("paymnets.events.7"), "payments.events.7");
+    assert.equal(limited.findClosest("paymnets.evnts.7"), undefined);
+    assert.equal(exhaustive.findClosest("paymnets.evnts.7"), "payments.events.7");
+  });
+});
