@@ -3,14 +3,14 @@
  * manual configuration. A client namespace is created only if the stack asks for it.
  */
 
-import { groupBy } from "../../kafka/values/lists.ts";
-import { memoize } from "../shared/memoize.ts";
 import { renderClientProperties, scramClientProperties } from "../../kafka/access/loginProperties.ts";
 import { formatPropertyLine } from "../../kafka/properties.ts";
+import { groupBy } from "../../kafka/values/lists.ts";
 import type { JavaTrustStoreData } from "../certificates/objects.ts";
 import type { ExternalClientConfig } from "../externalAccess/clientSettings.ts";
 import { namespaceObjects } from "../namespace/objects.ts";
 import { combineDeferredStrings, deferredNamespaceName, type StringInput } from "../shared/deferred.ts";
+import { memoize } from "../shared/memoize.ts";
 import type { KubernetesObjectSpec, PlatformObject } from "../shared/objects.ts";
 import {
   connectionSecretFiles,

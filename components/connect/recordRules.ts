@@ -4,8 +4,8 @@
  */
 
 import { groupBy } from "../../kafka/values/lists.ts";
-import { memoize } from "../shared/memoize.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
+import { memoize } from "../shared/memoize.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import {
   autoRegistersSchemas,

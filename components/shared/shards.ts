@@ -2,8 +2,9 @@
  * Spreads files, such as one per topic or user, over as many ConfigMaps as their size requires. One is almost always
  * enough.
  */
-import { memoize } from "./memoize.ts";
+
 import { createHash } from "node:crypto";
+import { memoize } from "./memoize.ts";
 
 /**
  * The target size of the files in one ConfigMap. It is well below the 1 MiB limit, to leave room for the metadata and
@@ -11,7 +12,9 @@ import { createHash } from "node:crypto";
  */
 const MAX_SHARD_BYTES = 600_000;
 
-const hashFileName = memoize(([name]: readonly [string, string]) => createHash("sha256").update(name).digest().readUInt32BE());
+const hashFileName = memoize(([name]: readonly [string, string]) =>
+  createHash("sha256").update(name).digest().readUInt32BE(),
+);
 
 /**
  * Assigns each file to a shard by a hash of its name. A new topic therefore changes only one ConfigMap, and other

@@ -4,7 +4,6 @@
  * list never deletes it from the cluster.
  */
 
-import { memoize } from "../shared/memoize.ts";
 import type * as pulumi from "@pulumi/pulumi";
 import { PLATFORM_USERS } from "../../kafka/access/platformUsers.ts";
 import { renderTopicFile, type TopicSpec } from "../../kafka/topicFile.ts";
@@ -20,6 +19,7 @@ import {
   throttleBytesPerSecond,
 } from "../shared/jobs/rebalance.ts";
 import { POLICY_PROBE_LABEL } from "../shared/labels.ts";
+import { memoize } from "../shared/memoize.ts";
 import type { PlatformObject } from "../shared/objects.ts";
 import type { ClosedEndpoint } from "../shared/runtime/closedPort.ts";
 import { shardConfigMapFiles } from "../shared/shards.ts";

@@ -32,7 +32,25 @@ export interface ParsedLayers {
 }
 
 /** Parses the layers. Mistakes in a stack file are returned as problems, never thrown. */
-export function parseSettingsLayers(layers: readonly SettingsLayer[]): ParsedLayers {
+export const parseSettingsLayers = (layers: readonly SettingsLayer[]): ParsedLayers =>
+  parseValidLayers(layers) ?? parseAndRepairLayers(layers);
+
+/** Parses a stack without mistakes in one pass, or returns undefined. */
+function parseValidLayers(layers: readonly SettingsLayer[]): ParsedLayers | undefined {
+  const valuesAt = indexLayers(layers);
+  // The merged tree shows every misplaced scalar, except in the sections that a higher layer also sets.
+  const overridden = layers.map((layer, index) => {
+    const sections = Object.entries(layer.tree).filter(([key]) => valuesAt([key]).at(-1)?.layer !== index);
+    return { ...layer, tree: Object.fromEntries(sections) };
+  });
+  if (withoutMisplacedScalars(overridden).problems.length > 0) return undefined;
+  const { current, warnings } = withoutEmptyValues(layers);
+  const tree = mergeSettingsLayers(current);
+  const { data: parsed } = SettingsSchema.safeParse(tree);
+  return parsed && { parsed, layers: current, tree, problems: [...warnings, ...protoKeyProblems(tree)] };
+}
+
+function parseAndRepairLayers(layers: readonly SettingsLayer[]): ParsedLayers {
   const { current: withMappings, problems: misplaced } = withoutMisplacedScalars(layers);
   const { current: nonEmpty, warnings } = withoutEmptyValues(withMappings);
   const problems = [...misplaced, ...warnings];

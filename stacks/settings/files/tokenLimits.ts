@@ -48,8 +48,28 @@ const overLimit = (line: number, count: number, what: string, remedy = SMALLER_F
   return { line, found: `more than ${limit}`, expected: `at most ${limit}`, remedy };
 };
 
+const INDICATORS: ReadonlySet<number> = new Set(Buffer.from("\n\t:,[]{}\"'"));
+const [SPACE, COLON] = Buffer.from(" :");
+
+/**
+ * Whether a text has too few words and separators to reach the limits on their numbers. Counting them is much
+ * faster than the lexer. The depth is checked again after parsing.
+ */
+function hasFewTokens(text: string): boolean {
+  let [pieces, colons] = [0, 0];
+  let previous = "indicator";
+  for (let at = 0; at < text.length; at++) {
+    const code = text.charCodeAt(at);
+    const kind = code === SPACE ? "space" : INDICATORS.has(code) ? "indicator" : "word";
+    if (kind === "indicator" || kind !== previous) pieces += 1;
+    if (code === COLON) colons += 1;
+    previous = kind;
+  }
+  return pieces <= MAX_YAML_VALUES / 2 && colons <= MAX_MAPPING_KEYS;
+}
+
 export function findTokenLimitProblem(text: string): TextProblem | undefined {
-  if (text.length <= HARMLESS_LENGTH) return undefined;
+  if (text.length <= HARMLESS_LENGTH || hasFewTokens(text)) return undefined;
   let [tokens, values, dashesInLine] = [0, 0, 0];
   // The mappings that are open, and the lists in brackets. The innermost is last.
   const blocks: { readonly indent: number; keys: number }[] = [];

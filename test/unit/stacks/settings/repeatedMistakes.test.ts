@@ -6,8 +6,8 @@ import { countProblems } from "../../../../components/shared/settings/similarPro
 import { parseBlockingRuleViolations } from "../../../../deploy/engine/parseProblems.ts";
 import { createNameIndex } from "../../../../kafka/values/nameIndex.ts";
 import { suggestSimilarWords } from "../../../../kafka/values/suggestions.ts";
-import { settingsProblems } from "../../../support/settings/load.ts";
 import { measureReport, REPEATED_MISTAKES } from "../../../support/generators/repeatedMistakes.ts";
+import { settingsProblems } from "../../../support/settings/load.ts";
 
 describe("four times the mistakes cost at most six times the CPU", () => {
   const FEW = 200;
