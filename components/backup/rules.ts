@@ -7,6 +7,7 @@ import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import { findEndpointProblems, findUnknownRegion } from "../shared/s3/bucketRules.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
+import { findPresentTopic } from "../shared/settings/topicLookup.ts";
 import { findMissingBackupSetting } from "./location.ts";
 import type { BackupSettingsView } from "./settings.ts";
 
@@ -24,7 +25,7 @@ function shortRetentionFindings(
   name: string,
   path: string,
 ): RuleFinding[] {
-  const config = items.find((topic) => topic.name === name && topic.state === "present")?.config ?? {};
+  const config = findPresentTopic(items, name)?.config ?? {};
   const needed = MIN_RETAINED_RUNS * (parseDurationMs(backup.archiveEvery) ?? 0);
   const isCompacted = config["cleanup.policy"]?.includes("compact") ?? false;
   const ages = { "retention.ms": -1, ...(isCompacted ? { "delete.retention.ms": DEFAULT_DELETE_RETENTION_MS } : {}) };

@@ -7,6 +7,7 @@ import { groupBy } from "../../kafka/values/lists.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { memoize } from "../shared/memoize.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
+import { findPresentTopic } from "../shared/settings/topicLookup.ts";
 import {
   autoRegistersSchemas,
   type ConverterConfig,
@@ -76,7 +77,7 @@ function converterMismatchRemedy(
 }
 
 function schemaHistoryFindings(topic: string, { topics, kafka }: ConnectSettingsView): RuleFinding[] {
-  const declared = topics.items.find(({ name, state }) => name === topic && state === "present");
+  const declared = findPresentTopic(topics.items, topic);
   if (declared === undefined) return [];
   const { config } = declared;
   const ms = Number(config["retention.ms"] ?? 0);

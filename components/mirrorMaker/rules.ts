@@ -8,6 +8,7 @@ import { splitPatternList } from "../connect/config/patternLists.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
+import { findDeclaredTopic } from "../shared/settings/topicLookup.ts";
 import { mirrorConfigKeyProblem } from "./config.ts";
 import { findTopicExclusion, mirroredTopicName } from "./filters.ts";
 import {
@@ -229,7 +230,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
             findTopicExclusion(name, { mirrorsInternalNames: true })?.whose === why
               ? ""
               : ", or run Kafka 4.0 or later";
-          const isDeclared = stack.topics.items.some((topic) => topic.name === name);
+          const isDeclared = findDeclaredTopic(stack.topics.items, name) !== undefined;
           const isNamed = literalTopicNames(splitPatternList(cluster.topics ?? mirrorMaker.topics)).includes(name);
           const other = isNamed ? `remove it from ${path}` : `use a pattern in ${path} that does not match it`;
           const remedy = isDeclared || isRenamed ? "rename the topic" : other;

@@ -19,11 +19,24 @@ const RECENT_RESULTS = 8;
  * settings are often loaded or restored from the state several times, each time as a new object.
  */
 export function memoizeByValue<Key extends object, Result>(compute: (key: Key) => Result): (key: Key) => Result {
-  let recent: readonly { readonly json: string; readonly value: Result }[] = [];
+  let recent: readonly { readonly key: Key; readonly value: Result }[] = [];
   return memoize((key) => {
-    const json = JSON.stringify(key);
-    const entry = recent.find((candidate) => candidate.json === json) ?? { json, value: compute(key) };
+    const entry = recent.find((candidate) => hasSameJson(candidate.key, key)) ?? { key, value: compute(key) };
     recent = [entry, ...recent.filter((other) => other !== entry)].slice(0, RECENT_RESULTS);
     return entry.value;
   });
+}
+
+/** Compares field by field, so that settings that differ in a small section never have their topics serialised. */
+function hasSameJson(a: object, b: object): boolean {
+  const definedFields = (value: object) => Object.entries(value).filter(([, field]) => field !== undefined);
+  const [fields, others] = [definedFields(a), definedFields(b)];
+  return (
+    Array.isArray(a) === Array.isArray(b) &&
+    fields.length === others.length &&
+    fields.every(([name, field]: [string, unknown], index) => {
+      const [otherName, other]: readonly unknown[] = others[index] ?? [];
+      return name === otherName && (field === other || JSON.stringify(field) === JSON.stringify(other));
+    })
+  );
 }

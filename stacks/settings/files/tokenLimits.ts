@@ -49,23 +49,24 @@ const overLimit = (line: number, count: number, what: string, remedy = SMALLER_F
 };
 
 const INDICATORS: ReadonlySet<number> = new Set(Buffer.from("\n\t:,[]{}\"'"));
-const [SPACE, COLON] = Buffer.from(" :");
+const [SPACE, COLON, DASH, BRACKET, BRACE] = Buffer.from(" :-[{");
 
 /**
  * Whether a text has too few words and separators to reach the limits on their numbers. Counting them is much
- * faster than the lexer. The depth is checked again after parsing.
+ * faster than the lexer. Such a text cannot nest more deeply than a short one, whose depth is checked after parsing.
  */
 function hasFewTokens(text: string): boolean {
-  let [pieces, colons] = [0, 0];
+  let [pieces, colons, openings] = [0, 0, 0];
   let previous = "indicator";
   for (let at = 0; at < text.length; at++) {
     const code = text.charCodeAt(at);
     const kind = code === SPACE ? "space" : INDICATORS.has(code) ? "indicator" : "word";
     if (kind === "indicator" || kind !== previous) pieces += 1;
     if (code === COLON) colons += 1;
+    if (code === BRACKET || code === BRACE || (code === DASH && previous !== "word")) openings += 1;
     previous = kind;
   }
-  return pieces <= MAX_YAML_VALUES / 2 && colons <= MAX_MAPPING_KEYS;
+  return pieces <= MAX_YAML_VALUES / 2 && colons <= MAX_MAPPING_KEYS && openings <= HARMLESS_LENGTH / 4;
 }
 
 export function findTokenLimitProblem(text: string): TextProblem | undefined {

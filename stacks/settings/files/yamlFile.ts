@@ -71,7 +71,7 @@ function parseFileText(text: string): ParseResult {
   // The syntax tree of a valid file is not kept, because it is many times larger than the plain data.
   return listProblems("").length > 0
     ? listProblems
-    : { keysWithAnchors: findKeysWithAnchors(document), content: values[0] };
+    : { keysWithAnchors: text.includes("&") ? findKeysWithAnchors(document) : new Set(), content: values[0] };
 }
 
 function findKeysWithAnchors({ contents }: Document): Set<string> {

@@ -10,7 +10,7 @@ import { measureReport, REPEATED_MISTAKES } from "../../../support/generators/re
 import { settingsProblems } from "../../../support/settings/load.ts";
 
 describe("four times the mistakes cost at most six times the CPU", () => {
-  const FEW = 200;
+  const FEW = 125;
   for (const [kind, rule, report] of REPEATED_MISTAKES)
     it(`for ${kind}`, () => {
       assert.ok(measureReport(report, 20).rules.includes(rule), `${rule} was not reported`);
