@@ -2,11 +2,14 @@
  * Generates the program that someone would write by hand for a single stack. It declares the stack's resources one
  * after another, with literal inputs.
  */
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { parse, stringify } from "yaml";
 import { bundlePrograms } from "../agent/bundle.ts";
 import type { Settings } from "../components/settings.ts";
 import { registerPlatform } from "../stacks/platform.ts";
+import { PROJECT_ROOT } from "../stacks/projectFolder.ts";
 import { createProviders } from "../stacks/provider.ts";
 import { recordProgram } from "../test/support/mocks/record.ts";
 import type { RecordedResource } from "../test/support/mocks/registration.ts";
@@ -19,16 +22,28 @@ const SDK_GROUP_NAMES: Readonly<Record<string, string>> = {
   "rbac.authorization.k8s.io": "rbac",
 };
 
+const moduleUrl = (path: string): string => JSON.stringify(pathToFileURL(join(PROJECT_ROOT, path)).href);
+/** Sets the process up as this project's entry point does. That file loads no more of the program until Pulumi calls it. */
+const SDK_PATCHES = `import ${moduleUrl("deploy/program.mjs")};
+import { quietRunnerSdk } from ${moduleUrl("deploy/engine/pulumiRunner.mjs")};
+quietRunnerSdk();
+`;
+
 export interface BaselineProgramSummary {
   readonly resources: number;
 }
 
-/** @param folder the program's folder, which receives its index.ts and its data files */
+/** @param folder the folder of the new Pulumi project, which gets the same packages and runtime options as this project */
 export async function writeBaselineProgram(folder: string, settings: Settings): Promise<BaselineProgramSummary> {
   const programs = await bundlePrograms();
   const { resources } = await recordProgram(() => registerPlatform(settings, createProviders(settings), programs));
   const files: string[] = [];
   mkdirSync(join(folder, "files"), { recursive: true });
+  const { runtime } = parse(readFileSync(join(PROJECT_ROOT, "Pulumi.yaml"), "utf8")) as { runtime: unknown };
+  writeFileSync(join(folder, "Pulumi.yaml"), stringify({ name: "listed-objects", runtime }));
+  writeFileSync(join(folder, "package.json"), '{ "type": "module", "main": "index.mjs" }\n');
+  writeFileSync(join(folder, "patches.mjs"), SDK_PATCHES);
+  symlinkSync(join(PROJECT_ROOT, "node_modules"), join(folder, "node_modules"));
 
   const literal = (value: unknown): string => {
     if (typeof value === "string" && value.length > MAX_INLINE_LENGTH) {
@@ -53,8 +68,9 @@ export async function writeBaselineProgram(folder: string, settings: Settings): 
         ];
   });
   writeFileSync(
-    join(folder, "index.ts"),
+    join(folder, "index.mjs"),
     [
+      'import "./patches.mjs";',
       'import { readFileSync } from "node:fs";',
       'import * as kubernetes from "@pulumi/kubernetes";',
       'import * as random from "@pulumi/random";',

@@ -3,28 +3,37 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus, totalmem } from "node:os";
 import { join } from "node:path";
+import { renderMissedGoals } from "../tools/docs/figures.ts";
 import { renderMarkdownTable, replaceMarkedSection } from "../tools/docs/table.ts";
 import { wrapParagraphs } from "../tools/docs/wrap.ts";
+import { BASELINE_RELEASE } from "./release.ts";
 import type { BenchMeasurement } from "./row.ts";
 
 const FILE = join(import.meta.dirname, "results.md");
 
 function renderTable(measured: readonly BenchMeasurement[]): string {
-  if (measured.every(({ goal }) => goal === undefined))
-    return renderMarkdownTable(
-      ["Measurement", "Result"],
-      measured.map(({ what, figure }) => [what, figure]),
-    );
+  const hasPrevious = measured.some(({ previous }) => previous !== undefined);
+  const hasGoals = measured.some(({ goal }) => goal !== undefined);
+  const goalCells = ({ goal, met }: BenchMeasurement): string[] =>
+    goal === undefined ? ["None", "–"] : [goal, met ? "Met" : "**Missed**"];
   return renderMarkdownTable(
-    ["Measurement", "Result", "Goal", "Status"],
-    measured.map(({ what, figure, goal, met }) =>
-      goal === undefined ? [what, figure, "None", "–"] : [what, figure, goal, met ? "Met" : "**Missed**"],
-    ),
+    [
+      "Measurement",
+      "Result",
+      ...(hasPrevious ? [`Result of release ${BASELINE_RELEASE.version}`] : []),
+      ...(hasGoals ? ["Goal", "Status"] : []),
+    ],
+    measured.map((row) => [
+      row.what,
+      row.figure,
+      ...(hasPrevious ? [row.previous ?? "–"] : []),
+      ...(hasGoals ? goalCells(row) : []),
+    ]),
   );
 }
 
 /**
- * Returns the page with the results of one benchmark.
+ * Returns the page with the results of one benchmark, and with the list of missed goals that follows from them.
  * @param conditions completes the sentence "Measured with `npm run bench -- <name>` …"
  */
 export function pageWithBenchResults(
@@ -43,7 +52,7 @@ export function pageWithBenchResults(
     const text = `${renderTable(rows)}\n\n${wrapParagraphs(paragraphs.join("\n\n"))}`;
     updated = replaceMarkedSection(updated, section ?? name, () => text);
   }
-  return updated;
+  return replaceMarkedSection(updated, "missed-goals", () => renderMissedGoals(updated));
 }
 
 export function describeConditions(): string {

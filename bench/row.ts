@@ -1,13 +1,12 @@
-/**
- * Shared types and helpers for the benchmarks. A measurement is compared with a baseline from the same run, unless
- * `how` says otherwise.
- */
+/** Shared types and helpers for the benchmarks. A measurement is compared with a baseline from the same run. */
 
 export interface BenchMeasurement {
   /** The description of what was measured, as it appears in the table. */
   readonly what: string;
   /** The result and the values it is derived from, such as `1.32× (1.82 s against 1.38 s)`. */
   readonly figure: string;
+  /** The same figure for the baseline release, if the row compares with something else than that release. */
+  readonly previous?: string;
   /** The target, or undefined if the row only reports a cost. */
   readonly goal?: string;
   readonly met?: boolean;
@@ -22,6 +21,16 @@ export interface BenchScenario {
   readonly name: string;
   run(say: (line: string) => void): Promise<BenchMeasurement[]>;
 }
+
+/** Returns the number of rounds that `BENCH_ROUNDS` asks for, or else the benchmark's default. */
+export function readRounds(byDefault: number, env: NodeJS.ProcessEnv = process.env): number {
+  const text = env["BENCH_ROUNDS"] ?? String(byDefault);
+  if (!/^[1-9]\d?$/.test(text)) throw new Error(`BENCH_ROUNDS: found "${text}", expected a number from 1 to 99`);
+  return Number(text);
+}
+
+export const describeRounds = (rounds: number): string =>
+  rounds === 1 ? "Each measurement ran once." : `Each result is the median of ${rounds} alternating runs.`;
 
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
@@ -46,6 +55,44 @@ export async function runContendersInTurns<Sides extends readonly ((round: numbe
 
 export const formatMsAsSeconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(2)} s`;
 
-/** Formats two durations in milliseconds as, for example, `1.32× (1.82 s against 1.38 s)`. */
-export const formatTimeRatio = (ours: number, theirs: number): string =>
-  `${(ours / theirs).toFixed(2)}× (${formatMsAsSeconds(ours)} against ${formatMsAsSeconds(theirs)})`;
+export const formatMebibytes = (mebibytes: number): string => `${mebibytes.toFixed(0)} MiB`;
+
+/** Formats two values as, for example, `1.32× (1.82 s against 1.38 s)`. By default they are milliseconds. */
+export const formatRatio = (ours: number, theirs: number, format = formatMsAsSeconds): string =>
+  `${(ours / theirs).toFixed(2)}× (${format(ours)} against ${format(theirs)})`;
+
+interface Samples {
+  readonly ours: readonly number[];
+  readonly theirs: readonly number[];
+}
+
+export interface Comparison extends Samples, Pick<BenchMeasurement, "what" | "how" | "section"> {
+  /** The name of the baseline, which follows "compared with". */
+  readonly baseline: string;
+  /** The same comparison for the baseline release. */
+  readonly previous?: Samples;
+  /** The highest ratio that meets the goal. */
+  readonly goal?: number;
+  readonly format?: (value: number) => string;
+}
+
+/** Returns the row that compares the medians of two series. */
+export function compare({
+  what,
+  baseline,
+  ours,
+  theirs,
+  previous,
+  goal,
+  format,
+  ...rest
+}: Comparison): BenchMeasurement {
+  const figureOf = (samples: Samples): string => formatRatio(median(samples.ours), median(samples.theirs), format);
+  return {
+    what: `${what}, compared with ${baseline}`,
+    figure: figureOf({ ours, theirs }),
+    ...(previous && { previous: figureOf(previous) }),
+    ...(goal !== undefined && { goal: `≤ ${goal}×`, met: median(ours) / median(theirs) <= goal }),
+    ...rest,
+  };
+}

@@ -1,5 +1,6 @@
 /** `npm run bench [-- row …]` runs the benchmarks, prints the results and writes them to bench/results.md. */
 import { Command } from "commander";
+import { RELEASE_NAME } from "./release.ts";
 import { describeConditions, writeBenchResults } from "./report.ts";
 import type { BenchMeasurement, BenchScenario } from "./row.ts";
 import { cliCommandsBenchmark } from "./rows/commands.ts";
@@ -12,6 +13,7 @@ import { rollingRestartBenchmark } from "./rows/roll.ts";
 import { securityOverheadBenchmark } from "./rows/security.ts";
 import { sidecarBenchmark } from "./rows/sidecar.ts";
 import { npmStartBenchmark } from "./rows/start.ts";
+import { teamRequestBenchmark } from "./rows/teamRequest.ts";
 
 const rows: readonly BenchScenario[] = [
   npmStartBenchmark,
@@ -24,6 +26,7 @@ const rows: readonly BenchScenario[] = [
   reassignmentBenchmark,
   rollingRestartBenchmark,
   stackEditBenchmark,
+  teamRequestBenchmark,
 ];
 
 const program = new Command("bench")
@@ -40,14 +43,19 @@ if (unknown.length > 0)
 
 const conditions = describeConditions();
 const measured: BenchMeasurement[] = [];
-for (const row of rows.filter(({ name }) => program.args.length === 0 || program.args.includes(name))) {
-  console.log(`${row.name} …`);
-  const results = await row.run((line) => {
-    console.log(`  ${line}`);
-  });
-  measured.push(...results);
-  if (write) writeBenchResults(row.name, results, conditions);
-}
-for (const { what, figure, goal, met } of measured) {
-  console.log(goal === undefined ? `  ${what}: ${figure}` : `${met ? "✓" : "✗"} ${what}: ${figure}, goal ${goal}`);
+try {
+  for (const row of rows.filter(({ name }) => program.args.length === 0 || program.args.includes(name))) {
+    console.log(`${row.name} …`);
+    const results = await row.run((line) => {
+      console.log(`  ${line}`);
+    });
+    measured.push(...results);
+    if (write) writeBenchResults(row.name, results, conditions);
+  }
+} finally {
+  // A failure must not hide the results of the benchmarks before it.
+  for (const { what, figure, previous, goal, met } of measured) {
+    const result = goal === undefined ? `  ${what}: ${figure}` : `${met ? "✓" : "✗"} ${what}: ${figure}, goal ${goal}`;
+    console.log(previous === undefined ? result : `${result}; ${RELEASE_NAME}: ${previous}`);
+  }
 }

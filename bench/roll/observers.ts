@@ -1,4 +1,4 @@
-/** Records when pods, Jobs, partition leaders and the active controller change. */
+/** Records when pods, Jobs, Secrets, partition leaders and the active controller change. */
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   BatchV1Api,
@@ -8,6 +8,7 @@ import {
   makeInformer,
   type V1Job,
   type V1Pod,
+  type V1Secret,
 } from "@kubernetes/client-node";
 import { readControllerState } from "../../components/rollout/job/restart/safety.ts";
 import {
@@ -24,19 +25,30 @@ export type Stop = () => Promise<void>;
 const POLL_INTERVAL_MS = 250;
 const REQUEST_TIMEOUT_MS = 2_000;
 
-/** Uses watches, because polling the API server would take CPU time from the brokers. */
-export async function watchPodsAndJobs(kubeconfig: KubeConfig, namespace: string, record: RecordEvent): Promise<Stop> {
+/**
+ * Uses watches, because polling the API server would take CPU time from the brokers.
+ * @param labelSelector selects the pods. By default, all pods are watched.
+ */
+export async function watchPodsAndJobs(
+  kubeconfig: KubeConfig,
+  namespace: string,
+  record: RecordEvent,
+  labelSelector?: string,
+): Promise<Stop> {
   const seen = new Set<string>();
   const recordOnce = (kind: TimelineEvent["kind"], { metadata }: KubernetesObject): void => {
     const key = `${kind} ${metadata?.uid ?? ""}`;
     if (!seen.has(key)) record(kind, metadata?.name ?? "");
     seen.add(key);
   };
-  const labelSelector = "app=kafka";
-  const listPods = () => kubeconfig.makeApiClient(CoreV1Api).listNamespacedPod({ namespace, labelSelector });
+  const listPods = () =>
+    kubeconfig
+      .makeApiClient(CoreV1Api)
+      .listNamespacedPod({ namespace, ...(labelSelector !== undefined && { labelSelector }) });
   const pods = makeInformer<V1Pod>(kubeconfig, `/api/v1/namespaces/${namespace}/pods`, listPods, labelSelector);
   pods.on("change", (pod) => {
     recordOnce("created", pod);
+    if (pod.status?.phase === "Running") recordOnce("running", pod);
     if (isPodReady(pod)) recordOnce("ready", pod);
     if (pod.metadata?.deletionTimestamp) recordOnce("stop", pod);
   });
@@ -52,6 +64,17 @@ export async function watchPodsAndJobs(kubeconfig: KubeConfig, namespace: string
   return async () => {
     await Promise.all([pods.stop(), jobs.stop()]);
   };
+}
+
+export async function watchSecrets(kubeconfig: KubeConfig, namespace: string, record: RecordEvent): Promise<Stop> {
+  const list = () => kubeconfig.makeApiClient(CoreV1Api).listNamespacedSecret({ namespace });
+  const secrets = makeInformer<V1Secret>(kubeconfig, `/api/v1/namespaces/${namespace}/secrets`, list);
+  for (const verb of ["add", "update"] as const)
+    secrets.on(verb, ({ metadata }) => {
+      record("secret", `${namespace}/${metadata?.name ?? ""}`);
+    });
+  await secrets.start();
+  return () => secrets.stop();
 }
 
 /** Each question has its own connection, because a request to the controller can hang during an election. */

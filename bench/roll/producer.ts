@@ -1,11 +1,8 @@
 /** Runs Kafka's Java producer on this machine against the local cluster, and collects its acknowledgements. */
-import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
-import { EMBEDDED_NETWORK } from "../../local/layout.ts";
+import { type JavaClientOptions, spawnJavaClient } from "../deployment/login.ts";
 import type { RecordEvent, Stop } from "./observers.ts";
 import type { Acknowledgement } from "./round.ts";
 
@@ -14,17 +11,6 @@ export const LOAD = { topic: "load", partitions: 6, recordsPerSecond: 24 } as co
 const MAX_SECONDS = 7_200;
 /** Longer than `delivery.timeout.ms`, after which the producer reports a record as failed. */
 const ACKNOWLEDGEMENT_TIMEOUT_MS = 150_000;
-const JVM_FLAGS = ["-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Dorg.apache.logging.log4j.level=INFO"];
-const SOURCE = join(import.meta.dirname, "..", "java", "PauseProducer.java");
-
-export interface ProducerOptions {
-  /** A temporary folder. */
-  readonly folder: string;
-  readonly kafkaHome: string;
-  readonly bootstrap: string;
-  /** The text of a `client.properties` file. Only its security settings are used. */
-  readonly properties: string;
-}
 
 export interface JavaProducer {
   readonly acknowledgements: readonly Acknowledgement[];
@@ -36,19 +22,11 @@ export interface JavaProducer {
   readonly stop: Stop;
 }
 
-export function startProducer(options: ProducerOptions, record: RecordEvent): JavaProducer {
-  const { folder, kafkaHome, bootstrap, properties } = options;
-  const [config, resolvConf] = [join(folder, "client.properties"), join(folder, "resolv.conf")];
-  writeFileSync(config, properties);
-  // The brokers advertise names that only the cluster's DNS server knows, so the JVM gets its own resolv.conf.
-  writeFileSync(resolvConf, `nameserver ${EMBEDDED_NETWORK.node}\n`);
-  const mount = ["--mount", "sh", "-c", 'mount --bind "$0" /etc/resolv.conf && exec "$@"', resolvConf];
+export function startProducer(options: JavaClientOptions, record: RecordEvent): JavaProducer {
   const { topic, partitions, recordsPerSecond } = LOAD;
-  const args = [config, bootstrap, topic, partitions, recordsPerSecond, MAX_SECONDS * recordsPerSecond].map(String);
-  const java = ["java", ...JVM_FLAGS, "-cp", join(kafkaHome, "libs", "*"), SOURCE, ...args];
-  const jvm = spawn("unshare", [...mount, ...java], { stdio: ["pipe", "pipe", "inherit"] });
+  const args = [topic, partitions, recordsPerSecond, MAX_SECONDS * recordsPerSecond];
+  const jvm = spawnJavaClient(options, "PauseProducer.java", args);
   const closed = once(jvm, "close");
-  jvm.stdin.on("error", () => undefined);
 
   const acknowledgements: Acknowledgement[] = [];
   const newestSent: number[] = Array.from({ length: partitions }, () => 0);

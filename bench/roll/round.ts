@@ -5,14 +5,17 @@ export interface TimelineEvent {
   readonly kind:
     | "stop"
     | "created"
+    | "running"
     | "ready"
     | "job-start"
     | "job-end"
+    | "secret"
+    | "effect"
     | "leaders"
     | "controller"
     | "output"
     | "client";
-  /** The name of the pod or Job, or else the text of the event. */
+  /** The name of the pod, Job or Secret, or else the text of the event. */
   readonly subject: string;
 }
 

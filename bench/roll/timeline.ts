@@ -1,4 +1,4 @@
-/** Prints the events of one rolling restart together with the producer's longest pauses, to show what causes them. */
+/** Prints the events of one command, together with the longest pauses of a producer if there is one. */
 import { formatMsAsSeconds } from "../row.ts";
 import { type CommandSpan, type Pause, pauseLength, type TimelineEvent } from "./round.ts";
 
@@ -10,9 +10,12 @@ const SAME_START_MS = 300;
 const DESCRIBE: Readonly<Record<TimelineEvent["kind"], (subject: string) => string>> = {
   stop: (pod) => `${pod} is told to stop`,
   created: (pod) => `${pod} is created`,
+  running: (pod) => `${pod} has started its containers`,
   ready: (pod) => `${pod} is Ready`,
   "job-start": (job) => `Job ${job} is created`,
   "job-end": (job) => `Job ${job} has finished`,
+  secret: (name) => `Secret ${name} is written`,
+  effect: (state) => `IN EFFECT: ${state}`,
   leaders: (moves) => `leaders change: ${moves}`,
   controller: (id) => `the active controller is ${id}`,
   output: (line) => `  up: ${line}`,

@@ -28,14 +28,15 @@ import {
   type BenchMeasurement,
   type BenchScenario,
   formatMsAsSeconds,
-  formatTimeRatio,
+  formatRatio,
   median,
+  readRounds,
   runContendersInTurns,
 } from "../row.ts";
 import { ensureKafkaHome, runTimedProcess, withTemporaryFolder } from "../tools.ts";
 
 const TEAMS = teamNames(Number(process.env["BENCH_TEAMS"] ?? 200));
-const ROUNDS = Number(process.env["BENCH_ROUNDS"] ?? 3);
+const ROUNDS = readRounds(3);
 const TOPICS_PER_TEAM = 50;
 const GOAL = 1.3;
 const TIMEOUT_MS = 900_000;
@@ -204,13 +205,13 @@ async function measure(folder: string, say: (line: string) => void): Promise<Ben
     return [
       {
         what: `${what}, compared with Java`,
-        figure: formatTimeRatio(ours, theirs),
+        figure: formatRatio(ours, theirs),
         goal: `≤ ${GOAL}×`,
         met: ours / theirs <= GOAL,
         how,
       },
-      { what: `Time until the broker is idle after ${subject}`, figure: formatTimeRatio(...both("idle")), how },
-      { what: `CPU time for ${subject}`, figure: formatTimeRatio(...both("processor")), how },
+      { what: `Time until the broker is idle after ${subject}`, figure: formatRatio(...both("idle")), how },
+      { what: `CPU time for ${subject}`, figure: formatRatio(...both("processor")), how },
     ];
   };
   const all = `${NAMES.length.toLocaleString("en")} topics and ${TEAMS.length} users`;

@@ -2,50 +2,65 @@
  * Measures a reconcile of 10,000 topics that finds nothing to do, which is the cost of every drift check on a large
  * platform.
  */
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { startLocalBrokers } from "../brokers.ts";
-import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, median } from "../row.ts";
+import { type Checkout, importFromCheckout, RELEASE_NAME, THIS_CHECKOUT, withBaselineRelease } from "../release.ts";
 import {
-  createReconcileRunner,
-  ensureKafkaHome,
-  SMALL_LOG_BROKER_CONFIG,
-  withTemporaryFolder,
-  writeTopicFiles,
-} from "../tools.ts";
+  type BenchMeasurement,
+  type BenchScenario,
+  compare,
+  describeRounds,
+  formatMsAsSeconds,
+  readRounds,
+  runContendersInTurns,
+} from "../row.ts";
+import type * as tools from "../tools.ts";
+import { ensureKafkaHome, SMALL_LOG_BROKER_CONFIG, withTemporaryFolder } from "../tools.ts";
 
 const TOPICS = 10_000;
-const ROUNDS = 5;
-const GOAL_MS = 3_000;
 
 export const noOpReconcileBenchmark: BenchScenario = {
   name: "no-change",
-  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
+  run: (log) => withTemporaryFolder((folder) => withBaselineRelease((release) => measure(folder, release, log))),
 };
 
-async function measure(folder: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
+async function measure(folder: string, release: Checkout, log: (line: string) => void): Promise<BenchMeasurement[]> {
+  const rounds = readRounds(5);
   const home = await ensureKafkaHome(join(folder, "kafka"), log);
-  const agent = await createReconcileRunner(folder);
-  const topics = join(folder, "topics");
-  writeTopicFiles(topics, "topic-", TOPICS, 1);
   const brokerOptions = { folder: join(folder, "broker"), libs: join(home, "libs"), heap: "2g" };
   const brokers = await startLocalBrokers({ ...brokerOptions, properties: SMALL_LOG_BROKER_CONFIG });
-  const address = brokers.addresses[0] ?? "";
+  const prepareAgent = async (checkout: Checkout): Promise<() => Promise<number>> => {
+    const { createReconcileRunner, writeTopicFiles } = await importFromCheckout<typeof tools>(
+      checkout,
+      "bench/tools.ts",
+    );
+    const own = join(folder, checkout.name);
+    mkdirSync(own);
+    const [agent, topics] = [await createReconcileRunner(own), join(own, "topics")];
+    writeTopicFiles(topics, "topic-", TOPICS, 1);
+    return async () => {
+      const { milliseconds, own: inside } = await agent(topics, brokers.addresses[0] ?? "");
+      log(
+        `${checkout.name}: ${formatMsAsSeconds(milliseconds)}, ${formatMsAsSeconds(inside)} without the start of Node`,
+      );
+      return milliseconds;
+    };
+  };
   try {
-    log(`created ${TOPICS} topics: ${formatMsAsSeconds((await agent(topics, address)).own)}`);
-    const figures: number[] = [];
-    for (let round = 0; round < ROUNDS; round += 1) {
-      const { milliseconds, own } = await agent(topics, address);
-      log(`nothing to do: ${formatMsAsSeconds(milliseconds)}, ${formatMsAsSeconds(own)} without the start of Node`);
-      figures.push(milliseconds);
-    }
+    const agents = [await prepareAgent(THIS_CHECKOUT), await prepareAgent(release)] as const;
+    // The first run creates the topics, and the second gives the broker time to finish their logs.
+    for (const agent of agents) await agent();
+    const [ours, theirs] = await runContendersInTurns(rounds, ...agents);
     return [
-      {
+      compare({
         what: `The agent checks ${TOPICS.toLocaleString("en")} topics and finds nothing to change`,
-        figure: formatMsAsSeconds(median(figures)),
-        goal: `≤ ${GOAL_MS / 1000} s`,
-        met: median(figures) <= GOAL_MS,
-        how: `The result is the median of ${ROUNDS} runs of the agent, including its startup, against one KRaft broker with small segments.`,
-      },
+        baseline: RELEASE_NAME,
+        ours,
+        theirs,
+        goal: 1.1,
+        how: `${describeRounds(rounds)} A run includes the startup of the agent. Both agents use the same KRaft broker with small segments.`,
+      }),
     ];
   } finally {
     await brokers.stop();

@@ -1,30 +1,32 @@
-/**
- * Measures the program's cost in each `pulumi preview`, compared with a program that only loads the same packages and
- * with a hand-written equivalent.
- */
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import type { SettingsInput } from "../../components/schema.ts";
+/** Measures the program's cost in each `pulumi preview`, compared with a program that only lists the same objects. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { prepareEngineOptions } from "../../deploy/start/local.ts";
 import { ensureEmbeddedCluster, ensurePulumiEngine } from "../../local/index.ts";
-import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { parsePulumiYaml } from "../../stacks/settings/files/engineYaml.ts";
+import { loadKubeconfig } from "../../stacks/apiServer/kubeconfig.ts";
 import { loadSettings } from "../../stacks/settings/load.ts";
+import { applyAutomaticSettings, chooseAutomaticSettings } from "../../stacks/state/automaticSettings.ts";
 import { installOperatorCrds, PROMETHEUS_OPERATOR_KINDS } from "../../test/support/monitoring/operatorCrds.ts";
+import { createConnectionCounter } from "../connectionCounter.ts";
 import { writeBaselineProgram } from "../handWritten.ts";
 import { FULL_PRODUCTION_SETTINGS } from "../production.ts";
+import { type Checkout, THIS_CHECKOUT, userEnvironment, withBaselineRelease } from "../release.ts";
 import {
   type BenchMeasurement,
   type BenchScenario,
+  compare,
+  describeRounds,
   formatMsAsSeconds,
-  formatTimeRatio,
-  median,
+  readRounds,
   runContendersInTurns,
 } from "../row.ts";
+import { formatStackFile } from "../stackFile.ts";
 import { runTimedProcess, withTemporaryFolder } from "../tools.ts";
 
-const ROUNDS = 7;
 const STACK = "prod";
+const MAX_CONNECTIONS = 5;
+
+type Log = (line: string) => void;
 
 export const previewBenchmark: BenchScenario = {
   name: "preview",
@@ -32,91 +34,81 @@ export const previewBenchmark: BenchScenario = {
     const { kubeconfig } = await ensureEmbeddedCluster({ progress: log });
     // The production stacks have PodMonitors, so their previews are refused on a cluster without these CRDs.
     const removeCrds = installOperatorCrds(PROMETHEUS_OPERATOR_KINDS);
-    return withTemporaryFolder((folder) => measure(folder, kubeconfig, log)).finally(removeCrds);
+    return withTemporaryFolder((folder) =>
+      withBaselineRelease((release) => measure(folder, kubeconfig, release, log)),
+    ).finally(removeCrds);
   },
 };
 
-async function measure(folder: string, kubeconfig: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
+async function measure(folder: string, kubeconfig: string, release: Checkout, log: Log): Promise<BenchMeasurement[]> {
+  const rounds = readRounds(7);
   const engine = await ensurePulumiEngine({ progress: log });
-  const options = prepareEngineOptions(STACK, engine, { kubeconfig }, folder);
-  const env = { ...process.env, PULUMI_SKIP_UPDATE_CHECK: "true", ...options.env };
-  const empty = writeProgram(join(folder, "empty"), emptyProgram);
-  const byHand = writeProgram(join(folder, "by-hand"), "");
-  const { resources } = await writeBaselineProgram(
-    byHand,
-    loadSettings(FULL_PRODUCTION_SETTINGS, { today: new Date().toISOString().slice(0, 10) }).settings,
-  );
-  const pulumi = (cwd: string, args: readonly string[]) => runTimedProcess(engine.pulumi, args, { cwd, env });
+  const env = userEnvironment(folder, prepareEngineOptions(STACK, engine, { kubeconfig }, folder).env);
+  const listed = { name: "the listed objects", folder: join(folder, "listed") };
+  const { settings } = loadSettings(FULL_PRODUCTION_SETTINGS, { today: new Date().toISOString().slice(0, 10) });
+  // A first preview enables further components, such as the repair.
+  const ofNewStack = applyAutomaticSettings(settings, chooseAutomaticSettings(settings, {}));
+  const { resources } = await writeBaselineProgram(listed.folder, ofNewStack);
   const scratch = join(folder, "scratch");
   mkdirSync(scratch);
   // `stack init` writes its salt next to the project file, so use a scratch project instead of this checkout.
   writeFileSync(join(scratch, "Pulumi.yaml"), "name: kafka-platform\nruntime: nodejs\n");
-  for (const cwd of [scratch, empty, byHand]) await pulumi(cwd, ["stack", "init", STACK, "--non-interactive"]);
+  for (const cwd of [scratch, listed.folder])
+    await runTimedProcess(engine.pulumi, ["stack", "init", STACK, "--non-interactive"], { cwd, env });
+  const stackFile = join(folder, "whole.yaml");
+  writeFileSync(stackFile, formatStackFile(FULL_PRODUCTION_SETTINGS));
 
-  const timedPreview = async (what: string, cwd: string, args: readonly string[]): Promise<number> => {
-    const { milliseconds } = await pulumi(cwd, ["preview", "--stack", STACK, "--non-interactive", ...args]);
-    log(`${what}: ${formatMsAsSeconds(milliseconds)}`);
+  const preview = async (program: Checkout, extra: NodeJS.ProcessEnv = {}): Promise<number> => {
+    const config = program === listed ? [] : ["--config-file", stackFile];
+    const args = ["preview", "--stack", STACK, "--non-interactive", ...config];
+    const options = { cwd: program.folder, env: { ...env, ...extra } };
+    const { milliseconds, stdout } = await runTimedProcess(engine.pulumi, args, options);
+    const planned = Number(/(\d+) to create/.exec(stdout)?.[1] ?? 0);
+    // Pulumi also succeeds if it finds no resources in a program.
+    if (planned < resources / 2) throw new Error(`${program.name}: found ${planned} planned resources in\n${stdout}`);
+    log(`${program.name}, ${planned} resources: ${formatMsAsSeconds(milliseconds)}`);
     return milliseconds;
   };
-  const configFile = options.configFile === undefined ? [] : ["--config-file", options.configFile];
-  const ours = () => timedPreview("prod stack", PROJECT_ROOT, configFile);
-  const theirs = () => timedPreview("empty program", empty, []);
-  // Run each once without measuring, to warm up the compile caches and the file system cache.
-  await ours();
-  await theirs();
-  const [prodMs, emptyMs] = (await runContendersInTurns(ROUNDS, ours, theirs)).map(median) as [number, number];
-
-  const fullStackFile = join(folder, "whole.yaml");
-  writeFileSync(fullStackFile, withSettings(readFileSync(options.configFile ?? "", "utf8"), FULL_PRODUCTION_SETTINGS));
-  const program = () => timedPreview("all components", PROJECT_ROOT, ["--config-file", fullStackFile]);
-  const plain = () => timedPreview("the same by hand", byHand, []);
-  await program();
-  await plain();
-  const [programMs, baselineMs] = (await runContendersInTurns(ROUNDS, program, plain)).map(median) as [number, number];
+  const { port } = new URL(loadKubeconfig({ kubeconfig }).getCurrentCluster()?.server ?? "");
+  const counter = createConnectionCounter(folder, Number(port));
+  const countConnections = async (checkout: Checkout): Promise<number> => {
+    await preview(checkout, counter.env);
+    const count = counter.take();
+    if (count === 0) throw new Error(`${checkout.name}: no connection to port ${port} was counted`);
+    log(`${checkout.name}: ${count} connections`);
+    return count;
+  };
+  // These runs are not timed, because they also fill the caches.
+  const [connections, oldConnections] = [await countConnections(THIS_CHECKOUT), await countConnections(release)];
+  await preview(listed);
+  const [ours, theirs, old] = await runContendersInTurns(
+    rounds,
+    () => preview(THIS_CHECKOUT),
+    () => preview(listed),
+    () => preview(release),
+  );
   const how =
-    `Each result is the median of ${ROUNDS} alternating runs of the whole \`pulumi\` process, for a stack that has not been deployed yet. ` +
-    `The baseline in the first row contains all ${resources} objects as literals, except for long strings, which it reads from files.`;
+    `${describeRounds(rounds)} A run is the elapsed time of the whole \`pulumi\` process, for a stack that has not been deployed yet. ` +
+    `The baseline contains all ${resources} objects as literals, except for long strings, which it reads from files. It has the same ` +
+    "runtime options and SDK patches as the program of this checkout, and checks nothing. The connections are counted in one further " +
+    "run, and exclude those of Pulumi's Kubernetes provider.";
   return [
-    {
-      what: "`pulumi preview` of a production stack with all components, compared with a program that only lists the same objects",
-      figure: formatTimeRatio(programMs, baselineMs),
-      goal: "≤ 1.15×",
-      met: programMs / baselineMs <= 1.15,
+    compare({
+      what: "`pulumi preview` of a production stack with all components",
+      baseline: "a program that only lists the same objects",
+      ours,
+      theirs,
+      previous: { ours: old, theirs },
+      goal: 1,
       how,
-    },
+    }),
     {
-      what: "`pulumi preview` of the `prod` stack, compared with an empty program that imports the same SDK packages",
-      figure: formatTimeRatio(prodMs, emptyMs),
-      goal: "≤ 1.5×",
-      met: prodMs / emptyMs <= 1.5,
+      what: "The program's connections to the API server in that preview",
+      figure: String(connections),
+      previous: String(oldConnections),
+      goal: `≤ ${MAX_CONNECTIONS}`,
+      met: connections <= MAX_CONNECTIONS,
       how,
     },
   ];
-}
-
-const PACKAGES = ["pulumi", "kubernetes", "random"];
-const emptyProgram = [
-  ...PACKAGES.map((name) => `import * as ${name} from "@pulumi/${name}";`),
-  `export const loaded = [${PACKAGES.join(", ")}].length;`,
-].join("\n");
-
-/** Returns the stack file with its settings replaced. The engine's encryption salt is kept. */
-function withSettings(stackFile: string, settings: SettingsInput): string {
-  const copy = parsePulumiYaml(stackFile);
-  copy.set(
-    "config",
-    Object.fromEntries(Object.entries(settings).map(([key, value]) => [`kafka-platform:${key}`, value])),
-  );
-  return copy.toString();
-}
-
-/** Creates a project that has the same setup as this project, with `text` as its program. */
-function writeProgram(folder: string, text: string): string {
-  mkdirSync(folder);
-  symlinkSync(join(PROJECT_ROOT, "node_modules"), join(folder, "node_modules"));
-  symlinkSync(join(PROJECT_ROOT, "tsconfig.json"), join(folder, "tsconfig.json"));
-  writeFileSync(join(folder, "package.json"), '{ "type": "module", "main": "index.ts" }\n');
-  writeFileSync(join(folder, "Pulumi.yaml"), `name: ${basename(folder)}\nruntime: nodejs\n`);
-  writeFileSync(join(folder, "index.ts"), text);
-  return folder;
 }

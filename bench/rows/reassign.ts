@@ -2,31 +2,33 @@
  * Measures draining a broker and filling it again. It compares `preflight` and `settle`, as a deployment runs them,
  * with Kafka's own tool executing the same plan.
  */
-import { writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { planDrain, planScaleUp } from "../../components/rollout/job/planner/plan.ts";
 import { readClusterSizes } from "../../components/rollout/job/reassign/load.ts";
 import { readClusterState } from "../../components/rollout/job/reassign/state.ts";
 import { createKafkaClusterClient, type KafkaClusterClient } from "../../kafka/client/connection.ts";
-import { preflightArgs, settleArgs } from "../../test/support/agent/commandInputs.ts";
+import type * as commandInputs from "../../test/support/agent/commandInputs.ts";
 import { withAdmin } from "../../test/support/clients/kafkaAdmin.ts";
 import { startLocalBrokers } from "../brokers.ts";
+import { type Checkout, importFromCheckout, THIS_CHECKOUT, withBaselineRelease } from "../release.ts";
 import {
   type BenchMeasurement,
   type BenchScenario,
+  compare,
+  describeRounds,
   formatMsAsSeconds,
-  formatTimeRatio,
-  median,
+  readRounds,
   runContendersInTurns,
 } from "../row.ts";
+import type * as tools from "../tools.ts";
 import {
   ensureKafkaHome,
   runKafkaJavaTool,
   runTimedProcess,
   SMALL_LOG_BROKER_CONFIG,
   withTemporaryFolder,
-  writeAgentBundle,
 } from "../tools.ts";
 
 const BROKERS = 3;
@@ -34,14 +36,13 @@ const TIMEOUT_MS = 600_000;
 const PARTITIONS = 600;
 const BYTES = 10_240;
 const RECORDS = 6_000;
-const ROUNDS = 3;
 const GOAL = 1.1;
 const TOPIC = "moved";
 const TOOL = "org.apache.kafka.tools.reassign.ReassignPartitionsCommand";
 
 export const reassignmentBenchmark: BenchScenario = {
   name: "reassign",
-  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
+  run: (log) => withTemporaryFolder((folder) => withBaselineRelease((release) => measure(folder, release, log))),
 };
 
 /** The duration of each direction in milliseconds. */
@@ -51,16 +52,30 @@ interface Times {
 }
 type Mover = (address: string, brokers: number) => Promise<number>;
 
-async function measure(folder: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
-  const home = await ensureKafkaHome(join(folder, "kafka"), log);
-  const agent = await writeAgentBundle(folder);
-
-  const moveWithAgent: Mover = async (address, brokers) => {
+async function prepareAgent(checkout: Checkout, folder: string): Promise<Mover> {
+  const { writeAgentBundle } = await importFromCheckout<typeof tools>(checkout, "bench/tools.ts");
+  const { preflightArgs, settleArgs } = await importFromCheckout<typeof commandInputs>(
+    checkout,
+    "test/support/agent/commandInputs.ts",
+  );
+  const own = join(folder, checkout.name);
+  mkdirSync(own);
+  const agent = await writeAgentBundle(own);
+  return async (address, brokers) => {
     const commandArgs =
       brokers < BROKERS ? preflightArgs(brokers, {}, TIMEOUT_MS) : settleArgs(brokers, {}, TIMEOUT_MS);
-    const flags = ["--brokers", address, "--termination-log", join(folder, "last-words")];
+    const flags = ["--brokers", address, "--termination-log", join(own, "last-words")];
     return (await runTimedProcess(process.execPath, [agent, ...commandArgs, ...flags])).milliseconds;
   };
+}
+
+async function measure(folder: string, release: Checkout, log: (line: string) => void): Promise<BenchMeasurement[]> {
+  const rounds = readRounds(3);
+  const home = await ensureKafkaHome(join(folder, "kafka"), log);
+  const [moveWithAgent, moveWithRelease] = [
+    await prepareAgent(THIS_CHECKOUT, folder),
+    await prepareAgent(release, folder),
+  ];
   const moveWithKafkaTool: Mover = async (address, brokers) => {
     const load = await withCluster(address, async (cluster) =>
       readClusterSizes(cluster, await readClusterState(cluster)),
@@ -94,35 +109,31 @@ async function measure(folder: string, log: (line: string) => void): Promise<Ben
       await brokers.stop();
     }
   };
-  const all: { readonly agent: Times[]; readonly tool: Times[] } = { agent: [], tool: [] };
-  await runContendersInTurns(
-    ROUNDS,
-    async () => all.agent.push(await round("agent", moveWithAgent)),
-    async () => all.tool.push(await round("kafka-reassign-partitions.sh", moveWithKafkaTool)),
+  const [agent, tool, old] = await runContendersInTurns(
+    rounds,
+    () => round(THIS_CHECKOUT.name, moveWithAgent),
+    () => round("kafka-reassign-partitions.sh", moveWithKafkaTool),
+    () => round(release.name, moveWithRelease),
   );
   const row = (direction: keyof Times, what: string): BenchMeasurement => {
-    const [agentMs, toolMs] = [
-      median(all.agent.map((times) => times[direction])),
-      median(all.tool.map((times) => times[direction])),
-    ];
-    return {
+    const read = (all: readonly Times[]): number[] => all.map((times) => times[direction]);
+    return compare({
       what,
-      figure: formatTimeRatio(agentMs, toolMs),
-      goal: `≤ ${GOAL}×`,
-      met: agentMs / toolMs <= GOAL,
+      baseline: "`kafka-reassign-partitions.sh`",
+      ours: read(agent),
+      theirs: read(tool),
+      previous: { ours: read(old), theirs: read(tool) },
+      goal: GOAL,
       how:
-        `Each result is the median of ${ROUNDS} alternating rounds on three new KRaft brokers, without a throttle. The ${PARTITIONS} partitions have ` +
+        `${describeRounds(rounds)} Each run has three new KRaft brokers, and no throttle. The ${PARTITIONS} partitions have ` +
         `two replicas each, and contain ${Math.round((BYTES * RECORDS) / 1e6)} MB in total. The times include the startup of each process, the checks of the preflight ` +
         "Job and the elections of the settle Job. Kafka's tool receives the same reassignment plan as the agent, and runs once with `--execute` and once with " +
         "`--verify`. Between the two runs, the benchmark checks five times a second whether the moves have finished.",
-    };
+    });
   };
   return [
-    row(
-      "drain",
-      `Moving ${PARTITIONS} replicas off one of three brokers, compared with \`kafka-reassign-partitions.sh\``,
-    ),
-    row("spread", "Moving a fair share back to that broker, compared with `kafka-reassign-partitions.sh`"),
+    row("drain", `Moving ${PARTITIONS} replicas off one of three brokers`),
+    row("spread", "Moving a fair share back to that broker"),
   ];
 }
 

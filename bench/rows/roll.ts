@@ -3,19 +3,27 @@
  * cluster. `BENCH_CHECKOUT` selects the checkout whose command is measured, and `BENCH_ROUNDS` the number of restarts.
  */
 import { cpus } from "node:os";
-import { join, resolve } from "node:path";
-import type { KafkaClusterClientOptions } from "../../kafka/client/connection.ts";
+import { join } from "node:path";
 import { sum } from "../../kafka/values/lists.ts";
-import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { untilInSync } from "../../test/support/clients/kafkaAdmin.ts";
 import { PlatformUnderTest } from "../../test/support/cluster/platformUnderTest.ts";
+import { createCommandStack, readSelectedCheckout } from "../deployment/commandStack.ts";
+import { readLogin, USER_SECRET } from "../deployment/login.ts";
+import { BROKERS, rollSettings } from "../deployment/settings.ts";
+import { THIS_CHECKOUT } from "../release.ts";
 import { type RecordEvent, type Stop, watchElections, watchPodsAndJobs } from "../roll/observers.ts";
 import { timeProcessRestart } from "../roll/processRestart.ts";
 import { LOAD, startProducer } from "../roll/producer.ts";
 import { findPauses, type RoundFigures, summarizeRound, type TimelineEvent } from "../roll/round.ts";
-import { BROKERS, createCommandStack, rollSettings, USER_SECRET } from "../roll/stack.ts";
 import { formatTimeline } from "../roll/timeline.ts";
-import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, formatTimeRatio, median } from "../row.ts";
+import {
+  type BenchMeasurement,
+  type BenchScenario,
+  formatMsAsSeconds,
+  formatRatio,
+  median,
+  readRounds,
+} from "../row.ts";
 import { ensureKafkaHome, withTemporaryFolder } from "../tools.ts";
 
 const GOAL = 1.3;
@@ -30,11 +38,15 @@ export const rollingRestartBenchmark: BenchScenario = {
 };
 
 async function measure(folder: string, log: Log): Promise<BenchMeasurement[]> {
-  const { BENCH_CHECKOUT: checkout, BENCH_ROUNDS: count = "3" } = process.env;
-  if (!/^[1-9]\d?$/.test(count)) throw new Error(`BENCH_ROUNDS: found "${count}", expected a number from 1 to 99`);
+  const [count, checkout] = [readRounds(3), readSelectedCheckout()];
   const cleanups: Stop[] = [];
   try {
-    const stack = await createCommandStack(resolve(checkout ?? PROJECT_ROOT), folder);
+    const stack = await createCommandStack({
+      name: "bench-roll",
+      checkout: checkout ?? THIS_CHECKOUT,
+      folder,
+      usesNpx: false,
+    });
     cleanups.push(() => {
       stack.remove();
       return Promise.resolve();
@@ -52,14 +64,14 @@ async function measure(folder: string, log: Log): Promise<BenchMeasurement[]> {
     const record: RecordEvent = (kind, subject) => {
       events.push({ at: Date.now(), kind, subject });
     };
-    const { client, properties } = await readLogin(platform);
-    const producer = startProducer({ folder, kafkaHome, properties, bootstrap: client.brokers.join() }, record);
-    cleanups.push(producer.stop, watchElections(client, LOAD.topic, record));
-    cleanups.push(await watchPodsAndJobs(platform.stack.kubeconfig, namespaces.platform, record));
+    const login = await readLogin(platform);
+    const producer = startProducer({ folder, kafkaHome, login }, record);
+    cleanups.push(producer.stop, watchElections(login.client, LOAD.topic, record));
+    cleanups.push(await watchPodsAndJobs(platform.stack.kubeconfig, namespaces.platform, record, "app=kafka"));
     await producer.untilAcknowledged(Date.now());
 
     const rounds: Round[] = [];
-    for (let round = 1; round <= Number(count); round += 1) {
+    for (let round = 1; round <= count; round += 1) {
       const readIdlePercent = startIdleMeter();
       await producer.untilAcknowledged(Date.now() + WARM_UP_MS);
       const idlePercent = readIdlePercent();
@@ -82,17 +94,6 @@ async function measure(folder: string, log: Log): Promise<BenchMeasurement[]> {
         log(`cleanup failed: ${String(error)}`);
       });
   }
-}
-
-async function readLogin({
-  pods,
-  clientNamespace: namespace,
-}: PlatformUnderTest): Promise<{ client: KafkaClusterClientOptions; properties: string }> {
-  const { data = {} } = await pods.core.readNamespacedSecret({ name: USER_SECRET, namespace });
-  const text = (key: string): string => Buffer.from(data[key] ?? "", "base64").toString();
-  const sasl = { mechanism: "SCRAM-SHA-512", username: text("username"), password: text("password") } as const;
-  const security = { protocol: "SASL_SSL", sasl, tls: { ca: text("ca.crt") } } as const;
-  return { client: { brokers: text("bootstrap.servers").split(","), security }, properties: text("client.properties") };
 }
 
 /** Returns a function that gives the share of this machine's CPU time that has been idle since this call. */
@@ -139,7 +140,7 @@ function toMeasurements(rounds: readonly Round[], baseline: number | undefined):
   const jobs = new Set(rounds.flatMap((round) => [...round.jobs.keys()]));
   const comparison = (bare: number): BenchMeasurement => ({
     what: "Rolling restart of three brokers, compared with Kafka's own stops and starts",
-    figure: formatTimeRatio(restart, bare),
+    figure: formatRatio(restart, bare),
     goal: `≤ ${GOAL}×`,
     met: restart / bare <= GOAL,
     how,

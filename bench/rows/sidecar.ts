@@ -7,10 +7,11 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { bundleSidecar } from "../../agent/bundle.ts";
+import type * as bundles from "../../agent/bundle.ts";
 import { SIDECAR_CONTRACT } from "../../components/brokers/sidecarContract.ts";
 import { startLocalBrokers } from "../brokers.ts";
-import type { BenchMeasurement, BenchScenario } from "../row.ts";
+import { type Checkout, importFromCheckout, RELEASE_NAME, THIS_CHECKOUT, withBaselineRelease } from "../release.ts";
+import { type BenchMeasurement, type BenchScenario, compare, formatMebibytes } from "../row.ts";
 import {
   createReconcileRunner,
   ensureKafkaHome,
@@ -21,66 +22,78 @@ import {
 
 const PARTITIONS = 4_000;
 const WARM_UP_MS = 20_000;
-const WATCHED_MS = 120_000;
+const WATCHED_MS = 60_000;
 const PROBE_EVERY_MS = 1_000;
-const GOAL_MIB = 90;
-const GOAL_CPU_PERCENT = 1;
 
 export const sidecarBenchmark: BenchScenario = {
   name: "sidecar",
-  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
+  run: (log) => withTemporaryFolder((folder) => withBaselineRelease((release) => measure(folder, release, log))),
 };
 
-async function measure(folder: string, log: (line: string) => void): Promise<BenchMeasurement[]> {
+async function measure(folder: string, release: Checkout, log: (line: string) => void): Promise<BenchMeasurement[]> {
   const home = await ensureKafkaHome(join(folder, "kafka"), log);
   const agent = await createReconcileRunner(folder);
   const topics = join(folder, "topics");
   writeTopicFiles(topics, "topic-", PARTITIONS / 4, 4);
   const brokerOptions = { folder: join(folder, "broker"), libs: join(home, "libs"), heap: "1g" };
   const brokers = await startLocalBrokers({ ...brokerOptions, properties: SMALL_LOG_BROKER_CONFIG });
-  let child: ChildProcess | undefined;
   try {
     await agent(topics, brokers.addresses[0] ?? "");
-    writeFileSync(join(folder, SIDECAR_CONTRACT.file), (await bundleSidecar()).code);
-    const properties = join(folder, "broker", "0", "server.properties");
-    child = spawn(process.execPath, ["--max-semi-space-size=1", SIDECAR_CONTRACT.file, properties], {
-      cwd: folder,
-      env: { [SIDECAR_CONTRACT.gateSeconds]: "30" },
-      stdio: "ignore",
+    const [ours, theirs] = [await watchSidecar(THIS_CHECKOUT, folder, log), await watchSidecar(release, folder, log)];
+    const how =
+      `The two sidecars run one after the other, each for ${(WARM_UP_MS + WATCHED_MS) / 1000} s next to the same KRaft broker with ` +
+      `${PARTITIONS.toLocaleString("en")} partitions. A sidecar receives a readiness probe every ${PROBE_EVERY_MS / 1000} s. The CPU ` +
+      `usage is the user and system time of the last ${WATCHED_MS / 1000} s, read from \`/proc\`.`;
+    const both = (key: keyof typeof ours) => ({
+      baseline: RELEASE_NAME,
+      ours: [ours[key]],
+      theirs: [theirs[key]],
+      how,
     });
+    return [
+      compare({
+        ...both("mebibytes"),
+        what: "Peak memory (RSS) of a broker's sidecar",
+        goal: 1.1,
+        format: formatMebibytes,
+      }),
+      compare({
+        ...both("cpuPercent"),
+        what: "CPU usage of the sidecar while its broker is ready",
+        goal: 1.25,
+        format: (percent) => `${percent.toFixed(2)} % of a core`,
+      }),
+    ];
+  } finally {
+    await brokers.stop();
+  }
+}
+
+async function watchSidecar(
+  checkout: Checkout,
+  folder: string,
+  log: (line: string) => void,
+): Promise<{ mebibytes: number; cpuPercent: number }> {
+  const { bundleSidecar } = await importFromCheckout<typeof bundles>(checkout, "agent/bundle.ts");
+  writeFileSync(join(folder, SIDECAR_CONTRACT.file), (await bundleSidecar()).code);
+  const properties = join(folder, "broker", "0", "server.properties");
+  const child = spawn(process.execPath, ["--max-semi-space-size=1", SIDECAR_CONTRACT.file, properties], {
+    cwd: folder,
+    env: { [SIDECAR_CONTRACT.gateSeconds]: "30" },
+    stdio: "ignore",
+  });
+  const exited = once(child, "exit");
+  try {
     await probe(WARM_UP_MS);
     const before = readUsage(child);
     await probe(WATCHED_MS);
-    const after = readUsage(child);
-    log(`${after.mebibytes} MiB, ${after.cpuMs - before.cpuMs} ms of CPU in ${WATCHED_MS / 1000} s`);
-    const share = ((after.cpuMs - before.cpuMs) / WATCHED_MS) * 100;
-    const how =
-      `The sidecar runs for ${(WARM_UP_MS + WATCHED_MS) / 1000} s next to one KRaft broker with ${PARTITIONS.toLocaleString("en")} partitions, and ` +
-      `receives a readiness probe every ${PROBE_EVERY_MS / 1000} s. The CPU usage is the user and system time of the last ${WATCHED_MS / 1000} s, read from \`/proc\`.`;
-    return [
-      {
-        what: "Peak memory (RSS) of a broker's sidecar",
-        figure: `${after.mebibytes} MiB`,
-        goal: `≤ ${GOAL_MIB} MiB`,
-        met: after.mebibytes <= GOAL_MIB,
-        how,
-      },
-      {
-        what: "CPU usage of the sidecar while its broker is ready",
-        figure: `${share.toFixed(2)} % of a core`,
-        goal: `≤ ${GOAL_CPU_PERCENT} %`,
-        met: share <= GOAL_CPU_PERCENT,
-        how,
-      },
-    ];
+    const { mebibytes, cpuMs } = readUsage(child);
+    log(`${checkout.name}: ${mebibytes} MiB, ${cpuMs - before.cpuMs} ms of CPU in ${WATCHED_MS / 1000} s`);
+    return { mebibytes, cpuPercent: ((cpuMs - before.cpuMs) / WATCHED_MS) * 100 };
   } finally {
-    if (child?.exitCode === null) {
-      const exited = once(child, "exit");
-      // The sidecar does not exit on SIGTERM while its broker is running.
-      child.kill("SIGKILL");
-      await exited;
-    }
-    await brokers.stop();
+    // The sidecar does not exit on SIGTERM while its broker is running.
+    child.kill("SIGKILL");
+    await exited;
   }
 }
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { cacheFolder } from "../../local/cache.ts";
 import { readEmbeddedClusterStatus } from "../../local/cluster/status.ts";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
-import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, formatTimeRatio } from "../row.ts";
+import { type BenchMeasurement, type BenchScenario, formatMsAsSeconds, formatRatio } from "../row.ts";
 import { runTimedProcess } from "../tools.ts";
 
 const COMMAND = join("deploy", "command.mjs");
@@ -39,7 +39,7 @@ async function measure(log: (line: string) => void): Promise<BenchMeasurement[]>
   return [
     {
       what: "`start` until the first records are read back, compared with starting only Kubernetes",
-      figure: formatTimeRatio(toRecords, toNode),
+      figure: formatRatio(toRecords, toNode),
       goal: `≤ ${GOAL}×`,
       met: toRecords <= GOAL * toNode,
       how:

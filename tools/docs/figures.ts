@@ -30,9 +30,11 @@ const tableRows = (section: string): string[][] =>
     .slice(2)
     .map((line) => line.slice(2, -2).split(" | "));
 
-/** The sections of bench/results.md that docs/performance.md includes. */
+/** The sections of bench/results.md whose figures docs/performance.md shows. */
 const PUBLISHED_BENCHMARKS = [
   "edit",
+  "new-cluster",
+  "team-request",
   "roll",
   "reassign",
   "security",
@@ -44,21 +46,43 @@ const PUBLISHED_BENCHMARKS = [
   "start",
 ];
 
-/** Lists every missed goal. The figure is given only if no other section of docs/performance.md has it. */
+/** A section of bench/results.md starts with these words from a change of its method until the next run. */
+const NOT_MEASURED = "Not measured";
+
+/** Summarises the goals of bench/results.md for the top of that page. */
 export function renderMissedGoals(results: string): string {
-  const goals = [...markedSections(results)].flatMap(([name, section]) =>
-    tableRows(section).flatMap(([what = "", figure = "", goal = "None", status]) =>
-      goal === "None" ? [] : [{ name, what, figure, goal, isMet: status === "Met" }],
-    ),
+  const sections = [...markedSections(results)];
+  const rows = sections.flatMap(([, section]) => tableRows(section));
+  const met = rows.filter((cells) => cells.at(-1) === "Met");
+  const missed = rows.filter((cells) => cells.at(-1) === "**Missed**").map(([what = ""]) => `- ${what}`);
+  const unmeasured = sections.filter(([, text]) => text.startsWith(NOT_MEASURED)).map(([name]) => `\`${name}\``);
+  return [
+    `The latest results meet ${met.length} of ${met.length + missed.length} measured goals.`,
+    ...(missed.length === 0 ? [] : ["These measurements miss their goal:", missed.join("\n")]),
+    ...(unmeasured.length === 0
+      ? []
+      : [wrapParagraphs(`These sections have no results yet: ${unmeasured.join(", ")}.`)]),
+  ].join("\n\n");
+}
+
+/**
+ * Returns a section of bench/results.md as users read it, with the times, the command and the hardware. It omits the
+ * goals, the method and the comparisons with an earlier release.
+ */
+export function renderUserFigures(section: string): string {
+  if (section.startsWith(NOT_MEASURED)) return section;
+  const rows = tableRows(section).map(([title = "", figure = ""]) => {
+    const [what = "", baseline] = title.split(", compared with ");
+    const [, ours = figure, theirs] = /\((.+) against (.+)\)$/.exec(figure) ?? [];
+    const isShown = theirs !== undefined && baseline !== undefined && !baseline.startsWith("release ");
+    return [what, ours, isShown ? `${theirs} for ${baseline}` : "–"];
+  });
+  const columns = rows.every((cells) => cells.at(-1) === "–") ? 2 : 3;
+  const table = renderMarkdownTable(
+    ["Measurement", "Result", "For comparison"].slice(0, columns),
+    rows.map((cells) => cells.slice(0, columns)),
   );
-  const missed = goals.filter(({ isMet }) => !isMet);
-  if (missed.length === 0) return `The latest results meet all ${goals.length} goals.`;
-  const items = missed.map(({ name, what, figure, goal }) =>
-    PUBLISHED_BENCHMARKS.includes(name)
-      ? `- ${what}`
-      : `- ${what}: ${figure}, with a goal of ${goal} ([method](../bench/results.md))`,
-  );
-  return `The latest results meet ${goals.length - missed.length} of ${goals.length} goals. These measurements miss their goal:\n\n${items.join("\n")}`;
+  return `${table}\n\n${section.split("\n\n").at(-1) ?? ""}`;
 }
 
 interface EventResult {
@@ -124,10 +148,9 @@ const eventResults = (): string => readPage("test/reliability.md");
 
 /** The renderers of the generated sections, by page and marker name. */
 export const FIGURE_SECTIONS: Readonly<Record<string, Readonly<Record<string, () => string>>>> = {
-  "performance.md": {
-    "missed-goals": () => renderMissedGoals(benchResults()),
-    ...Object.fromEntries(PUBLISHED_BENCHMARKS.map((name) => [name, () => requireSection(benchResults(), name)])),
-  },
+  "performance.md": Object.fromEntries(
+    PUBLISHED_BENCHMARKS.map((name) => [name, () => renderUserFigures(requireSection(benchResults(), name))]),
+  ),
   "reliability.md": {
     headline: () => renderReliabilityHeadline(eventResults()),
     "event-groups": () => renderEventGroupsTable(eventResults()),

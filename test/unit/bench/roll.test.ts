@@ -1,7 +1,7 @@
 /** Checks how the benchmark `roll` derives its figures, and that it can deploy its stack. */
 import assert from "node:assert/strict";
+import { rollSettings } from "../../../bench/deployment/settings.ts";
 import { type Acknowledgement, findPauses, summarizeRound, type TimelineEvent } from "../../../bench/roll/round.ts";
-import { rollSettings } from "../../../bench/roll/stack.ts";
 import { formatTimeline } from "../../../bench/roll/timeline.ts";
 import { rollingRestartBenchmark } from "../../../bench/rows/roll.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";

@@ -1,13 +1,16 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { pageWithBenchResults } from "../../../bench/report.ts";
 import {
   renderEventGroupsTable,
   renderMissedGoals,
   renderRecoveryResult,
   renderReliabilityHeadline,
+  renderUserFigures,
 } from "../../../tools/docs/figures.ts";
 import { EVENT_GROUPS, RECOVERY_EVENT } from "../../../tools/docs/reliabilityEvents.ts";
 import { upsertMarkedTableRows } from "../../../tools/docs/table.ts";
+import { projectPath } from "../../support/paths.ts";
 import { pageWithEvents, type ReliabilityEvent } from "../../support/reporting/reliability.ts";
 
 const PAGE = `# Page
@@ -87,35 +90,63 @@ describe("the figures of docs/reliability.md", () => {
   });
 });
 
-describe("the figures of docs/performance.md", () => {
-  const empty = "<!-- edit -->\nOld results.\n<!-- /edit -->\n\n<!-- extra -->\n<!-- /extra -->\n";
-  const row = { figure: "2 s", goal: "≤ 1 s", how: "The method." };
+describe("the results of the benchmarks", () => {
+  const section = (name: string, text: string): string => `<!-- ${name} -->\n${text}\n<!-- /${name} -->\n`;
+  const unmeasured = "Not measured since the method changed.";
+  const empty = [
+    section("missed-goals", ""),
+    section("edit", "Old results."),
+    section("extra", unmeasured),
+    section("roll", unmeasured),
+  ].join("\n");
+  const row = { figure: "2.00× (2 s against 1 s)", goal: "≤ 1×", how: "The method." };
   const results = pageWithBenchResults(
     empty,
     "edit",
     [
-      { ...row, what: "Fast", met: true },
-      { ...row, what: "Slow", met: false },
+      { ...row, what: "Fast, compared with release 0.5.0", met: true },
+      { ...row, what: "Slow, compared with Java", previous: "9.00× (9 s against 1 s)", met: false },
       { what: "Cost", figure: "3 s", how: row.how },
-      { ...row, what: "Unpublished", met: false, section: "extra" },
+      { ...row, what: "Elsewhere", met: false, section: "extra" },
     ],
     "on one core",
   );
+  const textOf = (page: string, name: string): string =>
+    page.split(`<!-- ${name} -->\n`)[1]?.split(`\n<!-- /${name} -->`)[0] ?? "";
 
   it("replace the old results, and state the method, the command and the hardware once", () => {
-    assert.doesNotMatch(results, /Old results/);
-    assert.match(
-      results,
-      /\| Cost \| 3 s \| None \| – \|\n\nThe method\.\n\nMeasured with `npm run bench -- edit` on one core\.\n<!-- \/edit/,
-    );
+    assert.deepEqual(textOf(results, "edit").split("\n").slice(3), [
+      "| Slow, compared with Java | 2.00× (2 s against 1 s) | 9.00× (9 s against 1 s) | ≤ 1× | **Missed** |",
+      "| Cost | 3 s | – | None | – |",
+      "",
+      "The method.",
+      "",
+      "Measured with `npm run bench -- edit` on one core.",
+    ]);
   });
 
-  it("include every missed goal", () => {
-    assert.deepEqual(renderMissedGoals(results).split("\n"), [
-      "The latest results meet 1 of 3 goals. These measurements miss their goal:",
-      "",
-      "- Slow",
-      "- Unpublished: 2 s, with a goal of ≤ 1 s ([method](../bench/results.md))",
+  it("list every missed goal, and every section without results", () => {
+    assert.deepEqual(textOf(results, "missed-goals").split("\n\n"), [
+      "The latest results meet 1 of 3 measured goals.",
+      "These measurements miss their goal:",
+      "- Slow, compared with Java\n- Elsewhere",
+      "These sections have no results yet: `roll`.",
     ]);
+  });
+
+  it("have a current summary in bench/results.md", () => {
+    const page = readFileSync(projectPath("bench", "results.md"), "utf8");
+    assert.equal(textOf(page, "missed-goals"), renderMissedGoals(page));
+  });
+
+  it("reach users without goals, methods and earlier releases", () => {
+    assert.deepEqual(renderUserFigures(textOf(results, "edit")).split("\n").slice(2), [
+      "| Fast | 2 s | – |",
+      "| Slow | 2 s | 1 s for Java |",
+      "| Cost | 3 s | – |",
+      "",
+      "Measured with `npm run bench -- edit` on one core.",
+    ]);
+    assert.equal(renderUserFigures(unmeasured), unmeasured);
   });
 });
