@@ -23,10 +23,15 @@ const SDK_GROUP_NAMES: Readonly<Record<string, string>> = {
 };
 
 const moduleUrl = (path: string): string => JSON.stringify(pathToFileURL(join(PROJECT_ROOT, path)).href);
-/** Sets the process up as this project's entry point does. That file loads no more of the program until Pulumi calls it. */
+/**
+ * Applies the patches that plain `pulumi` gets in this project. The entry point applies only some of them in another
+ * project, and does not load the program until Pulumi calls it.
+ */
 const SDK_PATCHES = `import ${moduleUrl("deploy/program.mjs")};
+import { deferSdkModules } from ${moduleUrl("deploy/engine/deferSdkModules.mjs")};
 import { quietRunnerSdk } from ${moduleUrl("deploy/engine/pulumiRunner.mjs")};
 quietRunnerSdk();
+deferSdkModules();
 `;
 
 export interface BaselineProgramSummary {

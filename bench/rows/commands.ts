@@ -124,7 +124,7 @@ async function measure(folder: string, release: Checkout, log: Log): Promise<Ben
 
   const how =
     `${describeRounds(rounds)} A run is the elapsed time of a new process in a checkout, after a run that fills the caches. The command ` +
-    "starts as it does from `PATH`, except in the row with `npx`. Each mistake is the unknown key `replicas` in a topic, and " +
+    "starts directly, as it does through an alias, except in the row with `npx`. Each mistake is the unknown key `replicas` in a topic, and " +
     `${RELEASE_NAME} checks these two files only once. For completion, bash loads the script of \`completion bash\` and completes ` +
     `\`kafka-platform st\` in the checkout's folder, in ${rounds * COMPLETIONS_PER_ROUND} alternating runs.`;
   const againstRelease = { baseline: RELEASE_NAME, how };
