@@ -1,6 +1,5 @@
 /** Runs every check that can refuse a deployment, before anything in the cluster is changed. */
 
-import { setImmediate as nextTurn } from "node:timers/promises";
 import * as pulumi from "@pulumi/pulumi";
 import { certManager } from "../components/certificates/index.ts";
 import type { CertManagerRelease } from "../components/certificates/release.ts";
@@ -145,11 +144,9 @@ async function runChecks(
 
   const claims = queriesCluster ? identity.claims : undefined;
   const hasVolumes = (claims?.length ?? 0) > 0;
-  // The following checks change nothing and need no result of each other, so they all start before the first is awaited.
-  const pendingOwnership = awaitLater(assertOwnCluster(state, location, settings, lookups.findOccupants, hasVolumes));
   const listing = awaitLater(previous.applied === undefined ? Promise.resolve([]) : lookups.listLiveObjects(settings));
-  // Let those requests leave, so that the API server answers them while the next checks generate the objects.
-  if (queriesCluster) await nextTurn();
+  // The next checks must wait for this one, because their dry runs would show the pod templates to the wrong cluster.
+  const ownershipWarnings = await assertOwnCluster(state, location, settings, lookups.findOccupants, hasVolumes);
   const checkOptions = {
     readFacts: lookups.readFacts,
     chosen,
@@ -181,8 +178,6 @@ async function runChecks(
     ]),
   );
 
-  // The wrong cluster is reported first, because it makes all other findings meaningless.
-  const ownershipWarnings = await pendingOwnership;
   const expiring = held ? findExpiringOverrides(wanted, await pendingHeldWarnings, held.startDay) : [];
   if (expiring.length > 0) throw new SettingsError(expiring, "with the change");
   const clusterWarnings = await pendingClusterWarnings;

@@ -138,6 +138,18 @@ describe("the clients of the API server in one process", () => {
       });
     }
 
+    it("and finish a request that is under way when the server sends GOAWAY", async () => {
+      await list();
+      api.answer = async ({ connection }) => {
+        if (connection === 0) api.connections[0]?.close();
+        await sleep(50);
+        return OK;
+      };
+      await list();
+      await list();
+      assert.deepEqual(usedConnections(), [0, 0, 1]);
+    });
+
     it("and repeat a request only once", async () => {
       await list();
       api.answer = () => "reset";
@@ -176,7 +188,8 @@ describe("the clients of the API server in one process", () => {
         const { createKubernetesClient } = await import("${pathToFileURL(projectPath("stacks/apiServer/client.ts")).href}");
         const connect = (timeoutMs) => createKubernetesClient({ kubeconfig: process.argv[1] }, { retryMs: 0, timeoutMs }).core;
         await connect().listNode();
-        await connect(300).listNamespace().catch(() => undefined);
+        // The timeout must abort the repeated request too.
+        await connect(4_000).listNamespace().catch(() => undefined);
         await connect().listNode();
         const doneAt = performance.now();
         process.on("exit", () => console.log(performance.now() - doneAt));`;
