@@ -33,6 +33,7 @@ if (words[0] === "--version") {
   process.stdout.on("error", (error) => {
     if (error.code !== "EPIPE") throw error;
   });
+  if (!isCompletion) (await import("./engine/deferSdkModules.mjs")).deferSdkModules();
   const { runCommandLine } = await (isCompletion ? load : loadLinked)("deploy/cli/main");
   await runCommandLine(words);
 }

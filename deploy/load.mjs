@@ -33,12 +33,10 @@ export async function load(path) {
 
 /**
  * Imports an entry module in its linked form (tools/link), or like {@link load} if there is none. Call it only in a
- * process that runs no code of the user, because it patches Pulumi's SDK, and because a module that the user imports
- * would exist twice.
+ * process that runs no code of the user, because a module that the user imports would exist twice.
  */
 export async function loadLinked(path) {
   module.enableCompileCache?.();
-  (await import("./engine/deferSdkModules.mjs")).deferSdkModules();
   const folder = process.env.KAFKA_PLATFORM_SOURCES === "1" ? undefined : await findLinkedFolder();
   return folder === undefined ? load(path) : import(pathToFileURL(`${folder}/${path.split("/").at(-1)}.mjs`).href);
 }

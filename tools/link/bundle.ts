@@ -152,7 +152,7 @@ async function linkLibrary(root: string, contents: string): Promise<BuildResult<
 
 /** Links the entry modules together, so that a module that several of them import exists only once. */
 export async function linkProgram(options: LinkOptions): Promise<LinkedProgram> {
-  const { root, extension, rootUrl, missingModules = [], cacheLibrary = (_key, link) => link() } = options;
+  const { root, extension, rootUrl, missingModules = [], cacheLibrary } = options;
   const { outputFiles, metafile } = await build({
     ...COMMON_OPTIONS,
     absWorkingDir: root,
@@ -170,7 +170,8 @@ export async function linkProgram(options: LinkOptions): Promise<LinkedProgram> 
   const inputs = inputFiles(root, metafile);
   const linkLargeLibrary = async (library: string): Promise<void> => {
     const entry = reexportImportedNames(library, allCode);
-    const linked = await cacheLibrary(shortDigest(entry), () => linkLibrary(root, entry));
+    const link = () => linkLibrary(root, entry);
+    const linked = await (cacheLibrary?.(shortDigest(entry), link) ?? link());
     const file = `${shortDigest(linked.made)}.mjs`;
     libraries.set(file, linked.made);
     inputs.push(...linked.inputs);

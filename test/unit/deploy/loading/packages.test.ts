@@ -20,7 +20,8 @@ describe("the packages that a process loads", function () {
   for (const [name, args, expected] of [
     ["--help", ["deploy/command.mjs", "up", "--help"], ["commander"]],
     ["check", CHECK, ["avsc", "commander", "yaml", "zod"]],
-    ["the program", script(LOAD_PROGRAM), [...PULUMI_PACKAGES, "commander", "fflate", "yaml", "zod"]],
+    // Pulumi's SDK loads socks through one of its dependencies.
+    ["the program", script(LOAD_PROGRAM), [...PULUMI_PACKAGES, "commander", "fflate", "socks", "yaml", "zod"]],
     [
       "the program's Kubernetes client",
       script('await import("./stacks/apiServer/client.ts");'),
@@ -53,14 +54,15 @@ describe("the packages that a process loads", function () {
     );
   });
 
-  it("include the SDK's large dependencies only after a function has been serialized", () => {
+  it("include the SDK's large dependencies in the command line only after a function has been serialized", () => {
     const large = (code: string) =>
       packagesOf(listLoadedFiles(script(code), PROJECT_ROOT)).filter((name) =>
         ["@npmcli/arborist", "got", "typescript"].includes(name),
       );
-    assert.deepEqual(large(LOAD_PROGRAM), []);
-    const serialize = `${LOAD_PROGRAM}
-      const { text } = await (await import("@pulumi/pulumi")).runtime.serializeFunction(() => 6 * 7);
+    const command = 'await import("./deploy/command.mjs"); const { runtime } = await import("@pulumi/pulumi");';
+    assert.deepEqual(large(command), []);
+    const serialize = `${command}
+      const { text } = await runtime.serializeFunction(() => 6 * 7);
       process.exit(text.includes("6 * 7") ? 0 : 1);`;
     assert.deepEqual(large(serialize), ["typescript"]);
   });
