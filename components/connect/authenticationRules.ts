@@ -14,7 +14,7 @@ import { connectWorkerTopicNames } from "./config/workers.ts";
 type Section = WorkerGroupSettings &
   RestAuthenticationSettings & { readonly jvmOptions?: readonly string[] | undefined };
 
-interface AuthenticationSettingsView extends BaseSettings {
+export interface AuthenticationSettingsView extends BaseSettings {
   readonly connect: Section & { readonly config: Readonly<Record<string, string>> };
   readonly mirrorMaker: Section;
   readonly ksqldb: {
