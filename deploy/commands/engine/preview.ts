@@ -17,7 +17,7 @@ import { resolveEngineTarget } from "../target/engine.ts";
 import { formatPlanFor, type OperationInput, prepareOperation } from "./operation.ts";
 import { createStopSignal, wasInterrupted } from "./stopSignal.ts";
 
-interface PreviewInput extends OperationInput {
+export interface PreviewInput extends OperationInput {
   readonly set?: readonly string[];
   readonly release?: string;
   readonly markdown?: boolean;
