@@ -98,12 +98,13 @@ describe("the package", function () {
       [join(installed, "deploy", "command.mjs"), "check", "--preset", "selfmonitor"],
       folder,
     );
-    assert.deepEqual(packagesOf(files), ["kafka-platform"]);
+    assert.deepEqual(packagesOf(files), ["avsc", "kafka-platform"]);
     assert.deepEqual(
-      files.filter((url) => !url.endsWith(".mjs")),
+      files.filter((url) => url.includes("/node_modules/kafka-platform/") && !url.endsWith(".mjs")),
       [],
     );
-    const linked = globSync(join(installed, "linked", "**", "*.mjs"));
+    // The server exits at once if it has no parent process.
+    const linked = globSync(join(installed, "linked", "**", "*.mjs")).filter((file) => !file.includes("programServer"));
     const code = `for (const file of ${JSON.stringify(linked)}) await import(file); process.exit();`;
     assert.ok(listLoadedFiles(["--input-type=module", "--eval", code], folder).length > linked.length);
   });
