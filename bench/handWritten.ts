@@ -28,10 +28,8 @@ const moduleUrl = (path: string): string => JSON.stringify(pathToFileURL(join(PR
  * project, and does not load the program until Pulumi calls it.
  */
 const SDK_PATCHES = `import ${moduleUrl("deploy/program.mjs")};
-import { deferSdkModules } from ${moduleUrl("deploy/engine/deferSdkModules.mjs")};
 import { quietRunnerSdk } from ${moduleUrl("deploy/engine/pulumiRunner.mjs")};
 quietRunnerSdk();
-deferSdkModules();
 `;
 
 export interface BaselineProgramSummary {
