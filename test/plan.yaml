@@ -640,7 +640,7 @@ engine/othersObjects:
   last: {passed: 2, seconds: 24, date: 2026-12-30, commit: "d7b0b6bb"}
 engine/package:
   class: rotation
-  folders: [package.json, tools/release, compat, provider, deploy/render]
+  folders: [package.json, tools/link, tools/release, compat, provider, deploy/render]
   last: {passed: 4, seconds: 96, date: 2027-01-01, commit: "892bd957"}
 engine/podSecurity:
   class: rotation
