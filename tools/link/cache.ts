@@ -10,6 +10,7 @@ import { type BuildResult, bundleCacheDir, cachedBuild } from "../../agent/bundl
 
 /** A process imports some modules long after it has started, so outdated files are kept for a day after their last use. */
 const KEEP_MS = 86_400_000;
+const MARK_INTERVAL_MS = 3_600_000;
 
 const LINKER_FILES = [import.meta.filename, join(import.meta.dirname, "bundle.ts")];
 
@@ -110,5 +111,7 @@ export async function ensureLinked(root: string): Promise<string> {
     names = await cachedBuild(manifest, () => link(root, cache));
   }
   markAsUsed(cache, names);
+  // A command such as a port forward can run for days, and must still find its files afterwards.
+  setInterval(markAsUsed, MARK_INTERVAL_MS, cache, names).unref();
   return join(cache, names[0]);
 }

@@ -135,6 +135,25 @@ describe("a linked checkout", function () {
     assert.ok(!readdirSync(cache()).includes("temporary-interrupted"));
   });
 
+  it("keeps the files of a process that has been running for more than a day", async () => {
+    const code = `import { execFileSync } from "node:child_process";
+      import { readdirSync, utimesSync, writeFileSync } from "node:fs";
+      import { mock } from "node:test";
+      import { loadLinked } from "./deploy/load.mjs";
+      mock.timers.enable({ apis: ["setInterval"] });
+      const main = await loadLinked("deploy/cli/main");
+      const cache = ${JSON.stringify(cache())};
+      for (const name of readdirSync(cache)) utimesSync(cache + "/" + name, 1000, 1000);
+      mock.timers.tick(86_400_000);
+      writeFileSync("word.ts", 'export const word = "two";');
+      execFileSync(process.execPath, ["--eval", 'import("./deploy/load.mjs").then((it) => it.loadLinked("index"))']);
+      console.log((await main.lazy()).Failure.name);`;
+    const { stdout } = await promisify(execFile)(process.execPath, ["--input-type=module", "--eval", code], {
+      cwd: root,
+    });
+    assert.equal(stdout.trim(), "Failure");
+  });
+
   it("runs the sources on request, or if the cache cannot be written", async () => {
     assert.deepEqual(await run(root, { KAFKA_PLATFORM_SOURCES: "1" }), [false, "one", "old"]);
     await write({ "node_modules/.cache": "not a folder" });
