@@ -7,7 +7,7 @@ import { load, loadLinked } from "./load.mjs";
 const pathOf = (file) => fileURLToPath(new URL(`../${file}`, import.meta.url));
 const [major = 0, minor = 0] = process.versions.node.split(".").map(Number);
 const words = process.argv.slice(2);
-// Pressing Tab must not wait for packages to be installed, or for a checkout to be linked.
+// Pressing Tab must not wait for packages to be installed.
 const isCompletion = words[0] === "__complete";
 // `npx kafka-platform` can be the first command in a clone. It installs the packages, which include a recent Node.
 const isFreshCheckout =
@@ -33,7 +33,9 @@ if (words[0] === "--version") {
   process.stdout.on("error", (error) => {
     if (error.code !== "EPIPE") throw error;
   });
-  if (!isCompletion) (await import("./engine/deferSdkModules.mjs")).deferSdkModules();
-  const { runCommandLine } = await (isCompletion ? load : loadLinked)("deploy/cli/main");
+  // Completion and help need so few modules that loading them is faster than checking whether a checkout has changed.
+  const needsFewModules = isCompletion || words[0] === "help" || words.includes("--help") || words.includes("-h");
+  if (!needsFewModules) (await import("./engine/deferSdkModules.mjs")).deferSdkModules();
+  const { runCommandLine } = await (needsFewModules ? load : loadLinked)("deploy/cli/main");
   await runCommandLine(words);
 }

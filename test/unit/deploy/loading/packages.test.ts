@@ -36,15 +36,17 @@ describe("the packages that a process loads", function () {
       );
     });
 
-  it("come with few modules for --help", () => {
-    const files = listLoadedFiles(["deploy/command.mjs", "up", "--help"], PROJECT_ROOT, {
-      KAFKA_PLATFORM_SOURCES: "1",
-    });
+  it("come with few modules for --help, and without the linker", () => {
+    const files = listLoadedFiles(["deploy/command.mjs", "up", "--help"], PROJECT_ROOT);
+    assert.deepEqual(
+      files.filter((url) => url.includes("/tools/link/")),
+      [],
+    );
     assert.ok(files.length < 60, files.join("\n"));
   });
 
   it("are linked for check, as are the modules of the checkout", () => {
-    execFileSync(process.execPath, ["deploy/command.mjs", "--help"], { cwd: PROJECT_ROOT });
+    execFileSync(process.execPath, CHECK, { cwd: PROJECT_ROOT });
     const files = listLoadedFiles(CHECK, PROJECT_ROOT).filter((url) => !url.endsWith("/esbuild/lib/main.js"));
     // The stack has an Avro schema, whose library is loaded on demand.
     assert.deepEqual(packagesOf(files), ["avsc"]);
