@@ -1,7 +1,7 @@
 /**
  * Makes Pulumi's SDK load three large dependencies on their first use, instead of when the SDK is imported. They are
  * needed only to serialize functions and to download Pulumi.
- * Only the command line uses this patch, and docs/performance.md shows what it saves.
+ * Only the command line uses this patch, and bench/results.md shows what it saves.
  */
 import Module, { createRequire } from "node:module";
 

@@ -1,6 +1,6 @@
 /**
  * Disables the Pulumi SDK's promise tracking, which captures a stack trace for each of its promises in order to report
- * those that never settle, and its debug messages. docs/performance.md shows what this patch saves.
+ * those that never settle, and its debug messages. bench/results.md shows what this patch saves.
  *
  * Import this file only in a process that this project owns, because the patch affects every program in the process.
  */
