@@ -11,10 +11,10 @@ cluster/underLoad:
   last: {passed: 4, seconds: 414, date: 2026-12-31, commit: c624c0f6}
 engine/lifecycle:
   class: always
-  last: {passed: 19, seconds: 546, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 19, seconds: 436, date: 2027-01-01, commit: "42909b30"}
 engine/released:
   class: always
-  last: {passed: 2, seconds: 135, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 2, seconds: 109, date: 2027-01-01, commit: "42909b30"}
 engine/jars:
   class: always
   last: {passed: 3, seconds: 11, date: 2027-01-01, commit: "4e70aa57"}
@@ -52,14 +52,14 @@ clouds/repair:
 clouds/routes:
   class: rotation
   folders: [components/externalAccess, components/repair, deploy/cluster, stacks/clusterCheck]
-  last: {passed: 8, seconds: 193, date: 2027-01-01, commit: "5e72e2a7"}
+  last: {passed: 8, seconds: 182, date: 2027-01-01, commit: "6c7597d1"}
 clouds/updateStrategy:
   class: rotation
   folders: [components/brokers/nodeSet.ts, components/shared/statefulSets.ts]
 clouds/wrongCluster:
   class: rotation
   folders: [deploy/engine, stacks/ownership, stacks/clusterCheck]
-  last: {passed: 6, seconds: 104, date: 2026-12-31, commit: 0dbe782d}
+  last: {passed: 7, seconds: 103, date: 2027-01-01, commit: "42909b30"}
 clouds/zones:
   class: rotation
   folders: [components/brokers, components/shared]
@@ -189,7 +189,7 @@ endurance/alerts:
 endurance/anonymousListener:
   class: rotation
   folders: [components/users, components/networkPolicies, components/brokers/config, kafka/security/listenerOptions.ts]
-  last: {passed: 8, seconds: 215, date: 2027-01-01, commit: "4e70aa57"}
+  last: {passed: 8, seconds: 215, date: 2027-01-01, commit: "6c7597d1"}
 endurance/archive:
   class: rotation
   folders: [components/backup/job/archive, deploy/backup]
@@ -241,7 +241,7 @@ endurance/clientCertificates:
 endurance/commandLine:
   class: rotation
   folders: [deploy/cli, deploy/commands, deploy/init]
-  last: {passed: 4, seconds: 214, date: 2027-01-01, commit: "d07564f0"}
+  last: {passed: 4, seconds: 190, date: 2027-01-01, commit: "42909b30"}
 endurance/connect:
   class: rotation
   folders: [components/connect]
@@ -249,7 +249,7 @@ endurance/connect:
 endurance/connectAuthentication:
   class: rotation
   folders: [components/connect, components/verify, deploy/cluster/restart, local/build/images]
-  last: {passed: 5, seconds: 162, date: 2027-01-01, commit: "5e72e2a7"}
+  last: {passed: 5, seconds: 156, date: 2027-01-01, commit: "6c7597d1"}
 endurance/connectToS3:
   class: rotation
   folders: [components/connect]
@@ -342,7 +342,7 @@ endurance/jsonLogLayouts:
 endurance/jsonLogs:
   class: rotation
   folders: [components/shared/logs, components/logging, deploy/cluster/logs]
-  last: {passed: 4, seconds: 210, date: 2027-01-01, commit: "65945844"}
+  last: {passed: 4, seconds: 203, date: 2027-01-01, commit: "6c7597d1"}
 endurance/keycloak:
   class: rotation
   folders: [components/brokers/subjects]
@@ -531,7 +531,7 @@ endurance/restoreObjects:
 endurance/revokedIdentities:
   class: rotation
   folders: [components/clientCertificates, components/users, stacks/state/usedIdentities]
-  last: {passed: 4, seconds: 349, date: 2027-01-01, commit: "08eb27b7"}
+  last: {passed: 4, seconds: 314, date: 2027-01-01, commit: "2923dbd2"}
 endurance/runbooks:
   class: rotation
   folders: [docs/runbooks]
@@ -547,7 +547,7 @@ endurance/scale:
 endurance/schemaFormats:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
-  last: {passed: 4, seconds: 254, date: 2027-01-01, commit: "5e72e2a7"}
+  last: {passed: 4, seconds: 242, date: 2027-01-01, commit: "6c7597d1"}
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
@@ -616,6 +616,7 @@ engine/javaFlags:
 engine/killedUpdate:
   class: rotation
   folders: [deploy/engine]
+  last: {passed: 7, seconds: 25, date: 2027-01-01, commit: "42909b30"}
 engine/localCluster:
   class: rotation
   folders: [local/cluster, local/build]
@@ -641,7 +642,7 @@ engine/othersObjects:
 engine/package:
   class: rotation
   folders: [package.json, tools/link, tools/release, compat, provider, deploy/render]
-  last: {passed: 4, seconds: 96, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 5, seconds: 97, date: 2027-01-01, commit: "42909b30"}
 engine/podSecurity:
   class: rotation
   folders: [components]
@@ -653,7 +654,7 @@ engine/shell:
 engine/status:
   class: rotation
   folders: [deploy/status]
-  last: {passed: 7, seconds: 23, date: 2027-01-01, commit: "08eb27b7"}
+  last: {passed: 7, seconds: 18, date: 2027-01-01, commit: "42909b30"}
 engine/volumes:
   class: rotation
   folders: [components/rollout/job/volumes, components/newVolumes]
