@@ -2,19 +2,19 @@
 import { isAnonymousListener } from "../../kafka/additionalListeners.ts";
 import { nodeListeners } from "../../kafka/listeners.ts";
 import { clusterTlsOffer } from "../../kafka/security/listenerOptions.ts";
-import { buildListenerSets, usesTls } from "../../kafka/security/modes.ts";
+import { buildListenerSets, enabledSecurityModes, usesTls } from "../../kafka/security/modes.ts";
 import { requiredClosedEndpoint } from "../networkPolicies/enforcement.ts";
 import type { Settings } from "../settings.ts";
 import type { ListenerChecks, ListenerPort } from "./job/preflight/listeners.ts";
 
-/** Returns undefined for a stack that needs no such check, so that its Job stays the same. */
-export function listenerChecks(stack: Settings): ListenerChecks | undefined {
+export function listenerChecks(stack: Settings): ListenerChecks {
   const { security, users } = stack;
   const choosesTls = usesTls(stack) && (security.tlsVersions ?? security.cipherSuites) !== undefined;
-  if (!choosesTls && users.anonymous === undefined) return undefined;
   return {
     ...(choosesTls && { tls: clusterTlsOffer(security) }),
-    ...(users.anonymous && { anonymous: { ports: listPorts(stack), closed: requiredClosedEndpoint(stack) } }),
+    ports: listPorts(stack),
+    ...(enabledSecurityModes(stack).includes("plaintext") && { hasPlaintextMode: true }),
+    ...(users.anonymous && { anonymous: { closed: requiredClosedEndpoint(stack) } }),
   };
 }
 

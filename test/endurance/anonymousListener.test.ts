@@ -2,7 +2,10 @@
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Producer, stringSerializers } from "@platformatic/kafka";
+import { findListenerBlocker } from "../../components/rollout/job/preflight/listeners.ts";
+import { listenerChecks } from "../../components/rollout/listenerChecks.ts";
 import type { SettingsInput } from "../../components/schema.ts";
+import { createKafkaClusterClient } from "../../kafka/client/connection.ts";
 import { withAdmin } from "../support/clients/kafkaAdmin.ts";
 import { isKafkaAnswering, probeKafka } from "../support/clients/kafkaProbe.ts";
 import { openConnection } from "../support/clients/openConnection.ts";
@@ -12,9 +15,10 @@ import { pollUntil, scriptPod } from "../support/cluster/kube.ts";
 import { PlatformUnderTest } from "../support/cluster/platformUnderTest.ts";
 import { tryHandshake } from "../support/security/handshakes.ts";
 import { enforceNetworkPolicies } from "../support/security/policyEnforcement.ts";
+import { uncheckedSettings } from "../support/settings/changes.ts";
 
 const BROKER = "kafka-0";
-const PORTS = { client: 9092, legacy: 9096, older: 9097, capped: 9098 };
+const PORTS = { client: 9092, legacy: 9096, older: 9097, capped: 9098, signed: 9099 };
 const [OPEN_TOPIC, CLOSED_TOPIC] = ["readings", "payments"];
 const WRITER = { role: "producer" as const, topics: [OPEN_TOPIC] };
 const READER = { role: "consumer" as const, topics: [OPEN_TOPIC], groups: ["meters"] };
@@ -81,6 +85,7 @@ describe("listeners without authentication, with TLS options and connection limi
             cipherSuites: ["TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"],
           },
           capped: { ...open, port: PORTS.capped, tls: false, namespaces: [platform.stack.namespace], ...limit },
+          signed: { type: "internal", port: PORTS.signed, clientCa: "platform" },
         },
       },
     };
@@ -201,6 +206,27 @@ describe("listeners without authentication, with TLS options and connection limi
     await pollUntil("the denial", 20, async () => DENIED.test(await write(anonymous(PORTS.legacy), OPEN_TOPIC)));
     assert.equal(await servesOverLimit(), true);
     assert.equal((await platform.pods.get(BROKER)).metadata?.uid, metadata?.uid);
+  });
+
+  it("lets the preflight see from the running broker what the next deployment would open without a login", async () => {
+    const { brokers, sasl } = await platform.login("kafka-admin", platform.stack.namespace);
+    const credentials = { username: String(sasl?.username), password: String(sasl?.password) };
+    const cluster = createKafkaClusterClient({
+      brokers,
+      security: { protocol: "SASL_SSL", sasl: { mechanism: "SCRAM-SHA-512", ...credentials }, tls: { ca: trust().ca } },
+    });
+    const check = (next: SettingsInput) => findListenerBlocker(cluster, listenerChecks(uncheckedSettings(next)));
+    const withOffice = (port: number): SettingsInput => ({
+      ...SETTINGS,
+      listeners: { additional: { office: { type: "loadBalancer", port, hostTemplate: "b{id}.corp.test" } } },
+    });
+    try {
+      assert.match((await check(withOffice(PORTS.legacy))) ?? "", /^port 9096 would pass from/);
+      assert.match((await check({ security: { mode: "plaintext" } })) ?? "", /would be super users/);
+      assert.equal(await check(withOffice(PORTS.signed)), undefined, "client certificates count as a login");
+    } finally {
+      await cluster.close();
+    }
   });
 
   it("revokes the remaining ACLs when the last such listener is removed", async () => {

@@ -3614,7 +3614,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-b1d59ad3
+        name: kafka-preflight-7f8e417b
         namespace: llm-analytics-hub
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3656,7 +3656,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.llm-analytics-hub.svc.cluster.local","leaving":"kafka-3.kafka-headless.llm-analytics-hub.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"imageCheck":{"digest":"ad1da9a5","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.3","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
+                  - '{"replicas":3,"discovery":"kafka-headless.llm-analytics-hub.svc.cluster.local","leaving":"kafka-3.kafka-headless.llm-analytics-hub.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"listeners":{"ports":[{"name":"CLIENT_TLS","port":9092,"isAnonymous":false,"isInternal":false},{"name":"REPLICATION_TLS","port":9091,"isAnonymous":false,"isInternal":false},{"name":"CONTROLLER_TLS","port":9093,"isAnonymous":false,"isInternal":false},{"name":"EXTERNAL","port":9094,"isAnonymous":false,"isInternal":false}]},"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-1.zookeeper.llm-analytics-hub.svc.cluster.local:2181","zookeeper-2.zookeeper.llm-analytics-hub.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"imageCheck":{"digest":"ad1da9a5","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.3","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
                   - --timeout
                   - 14700000ms
                   - --client-config

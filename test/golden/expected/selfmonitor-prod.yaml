@@ -4417,7 +4417,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-b5d22fca
+        name: kafka-preflight-4e7eb6c7
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -4459,7 +4459,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"imageCheck":{"digest":"620c29c7","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
+                  - '{"replicas":5,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-5.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"listeners":{"ports":[{"name":"CLIENT_SCRAM","port":9092,"isAnonymous":false,"isInternal":false},{"name":"REPLICATION_SCRAM","port":9091,"isAnonymous":false,"isInternal":false},{"name":"CONTROLLER_SCRAM","port":9093,"isAnonymous":false,"isInternal":false}]},"wait":300000,"grace":20000,"phase":"zookeeper","members":["zookeeper-0.zookeeper.kafka.svc.cluster.local:2181","zookeeper-1.zookeeper.kafka.svc.cluster.local:2181","zookeeper-2.zookeeper.kafka.svc.cluster.local:2181"],"voters":[],"reads":null,"nodes":{"imageCheck":{"digest":"620c29c7","images":[{"container":"image-0","image":"docker.io/library/zookeeper:3.8.4","setting":"zookeeper.image","needs":{"zkServer.sh":"","bash":"","/bin/sh":""},"tools":[],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/apache/kafka:3.9.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","/opt/kafka/bin/zookeeper-shell.sh","sed"],"program":"/bin/sh"},{"container":"image-2","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["zookeeper","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
                   - --timeout
                   - 14700000ms
                   - --client-config

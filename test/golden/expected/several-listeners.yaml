@@ -3419,7 +3419,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-23108ff0
+        name: kafka-preflight-63aa9ca6
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -3461,7 +3461,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":2,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-2.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"imageCheck":{"digest":"2efd2799","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
+                  - '{"replicas":2,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-2.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"listeners":{"ports":[{"name":"CLIENT_TLS","port":9092,"isAnonymous":false,"isInternal":false},{"name":"REPLICATION_TLS","port":9091,"isAnonymous":false,"isInternal":false},{"name":"CONTROLLER_TLS","port":9093,"isAnonymous":false,"isInternal":false},{"name":"EXTERNAL","port":9094,"isAnonymous":false,"isInternal":false},{"name":"EXTRA_APPS","port":9096,"isAnonymous":false,"isInternal":true},{"name":"EXTRA_CORP","port":9097,"isAnonymous":false,"isInternal":true},{"name":"EXTRA_OFFICE","port":9095,"isAnonymous":false,"isInternal":false},{"name":"EXTRA_PARTNERS","port":9098,"isAnonymous":false,"isInternal":false}]},"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[100,101,102],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"imageCheck":{"digest":"2efd2799","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","/opt/kafka/bin/kafka-run-class.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka-controller","kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
                   - --timeout
                   - 14700000ms
                   - --client-config

@@ -2611,7 +2611,7 @@ resources:
       apiVersion: batch/v1
       kind: Job
       metadata:
-        name: kafka-preflight-9ac67f02
+        name: kafka-preflight-6431f704
         namespace: kafka
         annotations:
           pulumi.com/replaceUnready: "true"
@@ -2653,7 +2653,7 @@ resources:
                   - node
                   - /opt/agent/agent.mjs
                   - preflight
-                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-kraft-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0,1,2],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"imageCheck":{"digest":"3fbcbe5a","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
+                  - '{"replicas":3,"discovery":"kafka-headless.kafka.svc.cluster.local","leaving":"kafka-kraft-3.kafka-headless.kafka.svc.cluster.local","former":null,"throttle":52428800,"checks":true,"listeners":{"ports":[{"name":"CLIENT","port":9092,"isAnonymous":false,"isInternal":false},{"name":"REPLICATION","port":9091,"isAnonymous":false,"isInternal":false},{"name":"CONTROLLER","port":9093,"isAnonymous":false,"isInternal":false}],"hasPlaintextMode":true},"wait":300000,"grace":20000,"phase":null,"members":[],"voters":[0,1,2],"dynamicQuorum":false,"leavingVoter":null,"reads":"4.3-IV0","nodes":{"imageCheck":{"digest":"3fbcbe5a","images":[{"container":"image-0","image":"docker.io/apache/kafka:4.3.2","setting":"kafka.image","needs":{"/bin/sh":"","/opt/kafka/bin/kafka-server-start.sh":"kafka.distribution","env":"","bash":""},"tools":["/opt/kafka/bin/kafka-storage.sh","sed"],"program":"/bin/sh"},{"container":"image-1","image":"docker.io/library/node:24.21.0-bookworm-slim","setting":"agent.image","needs":{"node":""},"tools":[],"program":"/bin/sh"}],"apps":["kafka"],"nodeSelector":{}}},"hasRestartJobs":true}'
                   - --timeout
                   - 14700000ms
                 env:

@@ -29,6 +29,10 @@ import { type ClosedEndpoint, findUnprotectedListener } from "../../../shared/ru
 export interface ListenerChecks {
   /** The TLS versions and cipher suites of the Kafka nodes. It is set only if the stack chooses them. */
   readonly tls?: TlsOffer | undefined;
+  /** All listeners of the next settings. Every stack needs them, because it may have just removed a listener without authentication. */
+  readonly ports?: readonly ListenerPort[] | undefined;
+  /** Whether the next settings have the plaintext mode. Defaults to false. */
+  readonly hasPlaintextMode?: boolean | undefined;
   /** Set only if the stack has a listener without authentication. */
   readonly anonymous?: AnonymousListenerCheck | undefined;
 }
@@ -44,8 +48,6 @@ export interface ListenerPort {
 }
 
 interface AnonymousListenerCheck {
-  /** All listeners of the next settings. */
-  readonly ports: readonly ListenerPort[];
   /** An endpoint that the network policies close to this Job. By default the policies are not tested. */
   readonly closed?: ClosedEndpoint | undefined;
 }
@@ -61,18 +63,20 @@ type BrokerProperties = ReadonlyMap<string, string | null | undefined>;
 /** Returns why the brokers must not restart with the next listeners, or undefined if they may. */
 export async function findListenerBlocker(
   cluster: KafkaClusterClient,
-  { tls, anonymous }: ListenerChecks,
+  { tls, ports = [], hasPlaintextMode = false, anonymous }: ListenerChecks,
 ): Promise<string | undefined> {
   const brokers = await readBrokerProperties(cluster);
   // Without a choice, nodes that use TLS among each other return to the defaults.
   const split = (tls ? brokers : brokers.filter(replicatesOverTls))
     .map((broker) => findTlsSplit(broker, tls ?? clusterTlsOffer({})))
     .find((problem) => problem !== undefined);
-  if (split !== undefined || !anonymous) return split;
+  if (split !== undefined) return split;
   const running = brokers.flatMap(listRunningListeners);
-  const handover = findPortHandover(running, anonymous.ports);
+  const open = running.find(({ isAnonymous }) => isAnonymous);
+  const conflict =
+    findPortHandover(running, ports) ?? (open && hasPlaintextMode ? describePlaintextOpening(open) : undefined);
   // Once a listener is open, any other refusal would only hold up the deployment that repairs the cluster.
-  if (handover !== undefined || running.some(({ isAnonymous }) => isAnonymous)) return handover;
+  if (conflict !== undefined || open || !anonymous) return conflict;
   return (
     findPlaintextMode(running) ??
     (await findUndeclaredAcls(cluster)) ??
@@ -152,6 +156,9 @@ function findPortHandover(running: readonly ListenerPort[], next: readonly Liste
   }
   return undefined;
 }
+
+const describePlaintextOpening = ({ name }: ListenerPort): string =>
+  `a broker still has the listener ${name} without authentication, whose clients would be super users in the plaintext mode; remove the listener in one deployment, and open the plaintext mode in the next`;
 
 function findPlaintextMode(running: readonly RunningListener[]): string | undefined {
   const open = running.find(({ protocol }) => protocol === "PLAINTEXT");

@@ -262,9 +262,11 @@ describe("the preflight of a stack with a listener without authentication", () =
       const resources = found.map(encodeAcl).map((binding) => ({ ...binding, acls: [binding] }));
       return Promise.resolve({ brokers: [{ nodeId: 0 }], results: [{ configs }], errorCode: 0, resources });
     };
-    const { anonymous } = listenerChecks(uncheckedSettings(next)) ?? {};
-    assert.ok(anonymous);
-    return findListenerBlocker({ call } as unknown as KafkaClusterClient, { anonymous: { ...anonymous, closed } });
+    const { anonymous, ...checks } = listenerChecks(uncheckedSettings(next));
+    return findListenerBlocker({ call } as unknown as KafkaClusterClient, {
+      ...checks,
+      anonymous: anonymous && { closed },
+    });
   }
   const SECURED = withLegacy({ authentication: null, tls: true, clientCa: "platform" });
 
@@ -300,6 +302,13 @@ describe("the preflight of a stack with a listener without authentication", () =
     ] as const)
       assert.match((await check(previous, next)) ?? "", /^port 9097 would pass from/);
     assert.equal(await check(office, withLegacy({ port: 9099 })), undefined);
+  });
+
+  it("refuses to reuse the port or open the plaintext mode in the deployment that removes the last such listener", async () => {
+    assert.match((await check(withLegacy(), withOffice({ port: 9097 }))) ?? "", /^port 9097 would pass from/);
+    assert.match((await check(withLegacy(), { security: { mode: "plaintext" } })) ?? "", /would be super users/);
+    assert.equal(await check(withLegacy(), withOffice({ port: 9099 })), undefined);
+    assert.equal(await check(withOffice({ port: 9097 }), { security: { mode: "plaintext" } }), undefined);
   });
 
   it("refuses to open such a listener while a broker still has the plaintext mode", async () => {
