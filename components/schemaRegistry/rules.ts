@@ -67,6 +67,21 @@ export const SCHEMA_REGISTRY_RULES: readonly ComponentRule<SchemaRegistrySetting
         : [],
   },
   {
+    id: "schema-unchecked",
+    severity: ALWAYS_WARNING,
+    overridable: true,
+    summary: "If the platform cannot parse a Protobuf schema that may be valid, only the registry checks that schema.",
+    check: ({ schemaRegistry: { enabled, schemas } }) =>
+      enabled
+        ? [...parseDeclaredSchemas(schemas).unchecked].map(([subject, problem]) => ({
+            path: schemaKeyPath(subject),
+            found: describeSchema(schemas, subject, problem),
+            expected: `Protobuf that the platform can parse, but its parser reports: ${problem.why}. Only the registry checks this schema and the schemas that refer to it, and Apicurio cannot serve their binary descriptors`,
+            remedy: "if the schema has a mistake, correct it; otherwise deploy it as it is",
+          }))
+        : [],
+  },
+  {
     id: "schema-reference-invalid",
     severity: ALWAYS_ERROR,
     overridable: false,

@@ -50,6 +50,15 @@ const RULES: CasesByRule = {
       says: 'set the reference\'s subject to "common"',
     },
   ],
+  "schema-unchecked": [
+    {
+      what: "valid Protobuf that the parser does not support",
+      bad: schemas({ a: `${PROTO3} message Hex { int32 a = 0X1F; }` }),
+      good: schemas({ a: PROTO3 }),
+      at: "schemaRegistry.schemas.a",
+      says: "Only the registry checks",
+    },
+  ],
   "schema-unsupported": [
     {
       what: "a reserved range without an end",

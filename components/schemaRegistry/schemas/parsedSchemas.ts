@@ -15,7 +15,7 @@ import {
   toSchemaDeclarations,
 } from "./declaration.ts";
 import { type JsonSchemaFile, parseJsonSchema, parseJsonText } from "./jsonSchema.ts";
-import { type ProtobufFile, parseProtobufSchema } from "./protobuf.ts";
+import { type ProtobufFile, parseProtobufSchema, UncheckedSchemaError } from "./protobuf.ts";
 
 /** A mistake in an entry of `references`. */
 export interface ReferenceProblem {
@@ -26,12 +26,14 @@ export interface ReferenceProblem {
   readonly remedy: string;
 }
 
-/** The valid schemas and the problems, by subject. A schema is in none of the maps if it refers to an invalid schema. */
+/** The valid schemas and the problems, by subject. A schema is in none of the maps if it refers to an invalid or unchecked schema. */
 export interface ParsedSchemas {
   readonly avro: ReadonlyMap<string, AvroSchema>;
   readonly protobuf: ReadonlyMap<string, ProtobufFile>;
   readonly json: ReadonlyMap<string, JsonSchemaFile>;
   readonly problems: ReadonlyMap<string, SchemaProblem>;
+  /** The schemas that only the registry can judge, with the reason. */
+  readonly unchecked: ReadonlyMap<string, SchemaProblem>;
   readonly referenceProblems: readonly ReferenceProblem[];
 }
 
@@ -49,6 +51,7 @@ export const parseDeclaredSchemas = memoizeByValue((schemas: DeclaredSchemas): P
     json: new Map<string, JsonSchemaFile>(),
   };
   const problems = new Map<string, SchemaProblem>();
+  const unchecked = new Map<string, SchemaProblem>();
   const reachable = new Map<string, ReadonlySet<string>>();
   for (const subject of sorted) {
     const declaration = declarations.get(subject);
@@ -80,7 +83,8 @@ export const parseDeclaredSchemas = memoizeByValue((schemas: DeclaredSchemas): P
         parseInto(parsed.avro, parseAvroSchema);
       }
     } catch (error) {
-      if (error instanceof InvalidSchemaError) problems.set(subject, error.problem);
+      if (error instanceof UncheckedSchemaError) unchecked.set(subject, error.problem);
+      else if (error instanceof InvalidSchemaError) problems.set(subject, error.problem);
       else if (error instanceof RangeError) problems.set(subject, { why: "the schema is nested too deeply" });
       else throw error;
     }
@@ -90,7 +94,7 @@ export const parseDeclaredSchemas = memoizeByValue((schemas: DeclaredSchemas): P
     ...findCycles(declarations, blocked),
     ...findAmbiguousNames(declarations, [...reachable.keys()]),
   ];
-  return { ...parsed, problems, referenceProblems };
+  return { ...parsed, problems, unchecked, referenceProblems };
 });
 
 function assertFileFitsFormat({ format, schema, file }: SchemaDeclaration): void {

@@ -5,7 +5,8 @@ import type * as protobufjs from "protobufjs";
 import { getErrorMessage } from "../../../kafka/values/messageText.ts";
 import { InvalidSchemaError, lineAt } from "./declaration.ts";
 import { countReservedNumbers, findEnumMistake, findFieldMistake } from "./protobufChecks.ts";
-import { blankComments, simplifyProtobuf } from "./protobufSource.ts";
+import { escapeNames, nameOptionalOneofs, restoreNames } from "./protobufNames.ts";
+import { blankComments, isTruncated, simplifyProtobuf } from "./protobufSource.ts";
 
 const require = createRequire(import.meta.url);
 /** Loads the library lazily, because most stacks have no Protobuf schema. */
@@ -21,6 +22,7 @@ export interface ProtobufSymbol {
   /** The full name with a leading dot. */
   readonly name: string;
   readonly isEnum: boolean;
+  readonly isBuiltIn?: boolean;
 }
 type Symbols = ReadonlyMap<string, ProtobufSymbol>;
 
@@ -97,21 +99,44 @@ function findSymbol(symbols: Symbols, scope: string, type: string): ProtobufSymb
   }
 }
 
-function parseText(text: string): protobufjs.IParserResult {
+/** The library cannot parse a schema that may be valid, so only the registry can judge it. */
+export class UncheckedSchemaError extends InvalidSchemaError {}
+
+/** The library implements only a part of the grammar, so few of its errors prove a mistake. */
+function provesMistake(why: string, code: string): boolean {
+  if (/^illegal token '(?:\w+|\})', ';' expected/.test(why)) return true;
+  // The library can add an extension to the wrong message, and gives the field of a group another name than protoc.
+  return /^duplicate |is reserved in /.test(why) && !/\b(?:extend|group)\s+[\w.]+\s*[={[]/.test(code);
+}
+
+function parseCode(code: string): protobufjs.IParserResult & Pick<ProtobufFile, "definitions"> {
+  const { Namespace, Type, parse } = loadProtobuf();
+  if (isTruncated(code))
+    throw new InvalidSchemaError({
+      at: `line ${lineAt(code, code.trimEnd().length)}`,
+      why: "the schema ends in the middle of a definition",
+      remedy: "add the missing ; or }",
+    });
+  const { code: escaped, restore } = escapeNames(simplifyProtobuf(code));
+  let result: protobufjs.IParserResult;
   try {
-    return loadProtobuf().parse(text, { keepCase: true });
+    result = parse(escaped, { keepCase: true });
   } catch (error) {
-    // The library throws a TypeError if the text ends inside a field.
-    const message = error instanceof TypeError ? "illegal token 'null'" : getErrorMessage(error);
+    const message = restore(getErrorMessage(error));
     const [, why = message, line] = /^(.*) \(line (\d+)\)$/s.exec(message) ?? [];
-    if (why.includes("'null'"))
-      throw new InvalidSchemaError({
-        at: `line ${lineAt(text, text.trimEnd().length)}`,
-        why: "the schema ends in the middle of a definition",
-        remedy: "add the missing ; or }",
-      });
-    throw new InvalidSchemaError({ at: line === undefined ? undefined : `line ${line}`, why });
+    const problem = { at: line === undefined ? undefined : `line ${line}`, why };
+    throw provesMistake(why, code) ? new InvalidSchemaError(problem) : new UncheckedSchemaError(problem);
   }
+  const scope = result.package === undefined ? result.root : result.root.lookup(`.${result.package}`);
+  const items = [...descendants(result.root)];
+  const messages = items.filter((item) => item instanceof Type);
+  for (const item of [...items, ...messages.flatMap(({ oneofsArray }) => oneofsArray)]) restoreNames(item, restore);
+  for (const message of messages) nameOptionalOneofs(message);
+  return {
+    ...result,
+    package: result.package === undefined ? undefined : restore(result.package),
+    definitions: scope instanceof Namespace ? scope.nestedArray : [],
+  };
 }
 
 /**
@@ -119,7 +144,7 @@ function parseText(text: string): protobufjs.IParserResult {
  * @throws InvalidSchemaError
  */
 export function parseProtobufSchema(text: string, references: ReadonlyMap<string, ProtobufFile>): ProtobufFile {
-  const { Enum, Field, Method, Namespace, Type, types } = loadProtobuf();
+  const { Enum, Field, Method, Type, types } = loadProtobuf();
   const code = blankComments(text);
   // The library keeps no positions, so the text is searched for the name.
   const lineOf = (...words: readonly string[]): string | undefined => {
@@ -127,14 +152,15 @@ export function parseProtobufSchema(text: string, references: ReadonlyMap<string
     const offset = code.search(new RegExp(`(?<!\\w)${escaped}(?!\\w)`));
     return offset < 0 ? undefined : `line ${lineAt(text, offset)}`;
   };
-  const [, keyword, syntax = "proto2"] = /^\s*(syntax|edition)\s*=\s*["'](\w+)["']/.exec(code) ?? [];
+  const [, keyword, strings = "proto2"] = /^\s*(syntax|edition)\s*=\s*((?:["']\w*["']\s*)+)/.exec(code) ?? [];
+  const syntax = strings.replaceAll(/\W/g, "");
   if (!/^proto[23]$/.test(syntax))
     throw new InvalidSchemaError({
       at: lineOf(syntax),
       why: `it uses the ${keyword} ${syntax}, which neither registry supports`,
       remedy: 'write it with syntax = "proto3" or syntax = "proto2"',
     });
-  const { root, package: packageName, imports: paths = [], weakImports = [] } = parseText(simplifyProtobuf(code));
+  const { root, package: packageName, imports: paths = [], weakImports = [], definitions } = parseCode(code);
   const publicPaths = new Set([...code.matchAll(/\bimport\s+public\s*["']([^"']*)/g)].map(([, path]) => path));
   const imports = [...paths, ...weakImports].map((path) => ({ path, isPublic: publicPaths.has(path) }));
 
@@ -150,7 +176,9 @@ export function parseProtobufSchema(text: string, references: ReadonlyMap<string
         remedy: "remove one import",
       });
     imported.add(path);
-    const symbols = references.get(path)?.exported.values() ?? builtInSymbols(path);
+    const symbols =
+      references.get(path)?.exported.values() ??
+      builtInSymbols(path)?.map((symbol) => ({ ...symbol, isBuiltIn: true }));
     if (symbols === undefined)
       throw new InvalidSchemaError({
         at: lineOf(path),
@@ -159,7 +187,7 @@ export function parseProtobufSchema(text: string, references: ReadonlyMap<string
       });
     for (const symbol of symbols) {
       // The library's copies of the well-known files overlap.
-      if (references.has(path) && (visible.get(symbol.name) ?? symbol) !== symbol)
+      if (!symbol.isBuiltIn && (visible.get(symbol.name) ?? symbol) !== symbol)
         throw new InvalidSchemaError({
           at: lineOf(path),
           why: `${symbol.name.slice(1)} is defined twice, once in "${path}"`,
@@ -188,6 +216,8 @@ export function parseProtobufSchema(text: string, references: ReadonlyMap<string
       const mistake = findEnumMistake(item, syntax, enumValues);
       if (mistake) throw new InvalidSchemaError({ at: lineOf("enum", item.name), ...mistake });
     } else if (item instanceof Field) {
+      // The library copies an extension into the extended message, where its type may be out of scope.
+      if (item.declaringField !== null) continue;
       const mistake = findFieldMistake(item, syntax);
       if (mistake) throw new InvalidSchemaError({ at: lineOf(item.type, item.name), ...mistake });
       if (!Object.hasOwn(types.basic, item.type)) fieldTypes.set(item, resolveType(item, item.type));
@@ -198,8 +228,6 @@ export function parseProtobufSchema(text: string, references: ReadonlyMap<string
     }
   }
 
-  const scope = packageName === undefined ? root : root.lookup(`.${packageName}`);
-  const definitions = scope instanceof Namespace ? scope.nestedArray : [];
   if (definitions.length === 0 && imports.length === 0)
     throw new InvalidSchemaError({ why: "the schema defines nothing", remedy: "define a message" });
   return { syntax, package: packageName, imports, definitions, fieldTypes, exported, reservedCounts };
