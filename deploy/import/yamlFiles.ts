@@ -35,7 +35,7 @@ export const KUSTOMIZATION_FILES: readonly string[] = ["kustomization.yaml", "ku
 /** Matches the files from which a tool generates manifests. */
 export const TEMPLATE_FILE = /\.(?:j2|jinja2?|(?:go|tf)?tm?pl|template|erb|envsubst|(?:j|lib)sonnet|ya?ml\.in)$/i;
 const YAML_FILE = /\.(?:ya?ml|json)$/i;
-const IGNORED_FOLDERS = ["node_modules", ".git"];
+export const IGNORED_FOLDERS = ["node_modules", ".git"];
 const MAX_FOLDER_ENTRIES = 100_000;
 const SECRET_KEY_LINE = /(?:passwords?|secrets?|token)["']?:/i;
 const TEMPLATE_EXPRESSION = /\{\{[^{\n]{0,200}?\}\}|\{%[^{\n]{0,200}?%\}/;

@@ -84,3 +84,9 @@ export const KAFKA_CHART_PATHS: ReadonlySet<string> = words(`
 export const BITNAMI_PATHS: ReadonlySet<string> = words(`
   clusterDomain diagnosticMode existingConfigmap extraDeploy extraEnvVars global.defaultStorageClass global.imageRegistry
   global.security global.storageClass volumePermissions`);
+
+/** Further values that show the layout of Bitnami's Kafka chart, although they cannot outweigh unknown keys. */
+export const LAYOUT_PATHS: ReadonlySet<string> = words(`
+  broker controller externalAccess extraEnvVarsCM extraEnvVarsSecret listeners.client listeners.extraListeners
+  listeners.interbroker nodeAffinityPreset podAffinityPreset podAntiAffinityPreset provisioning sasl.interbroker
+  service.ports.client`);

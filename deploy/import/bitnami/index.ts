@@ -8,7 +8,7 @@ import type { SourceCluster, SourceTopic } from "../source.ts";
 import { type Chart, identifyChart, parseChartMajor } from "./chart.ts";
 import { convertBitnamiLogging } from "./logging.ts";
 import { convertBitnamiNodes } from "./nodes.ts";
-import { assertBitnamiValues } from "./otherCharts.ts";
+import { assertBitnamiValues, describeUnidentifiedChart } from "./otherCharts.ts";
 import { convertBitnamiPods, withoutChartDependencies } from "./pods.ts";
 import { type Pool, readPools } from "./pools.ts";
 import { readBitnamiProperties } from "./properties.ts";
@@ -34,6 +34,7 @@ export function readClusterFromBitnami(files: readonly string[], chartVersion?: 
       `--chart-version: found "${chartVersion}", expected the chart's version, which is 11.0.0 or newer. "helm list" shows it in the column CHART, as in kafka-31.5.0.`,
     );
   assertBitnamiValues(read.values, names, read.otherChart);
+  const unidentified = major !== undefined || read.mentionsBitnami ? [] : describeUnidentifiedChart(read.values, names);
   const chart = identifyChart(read.values, major, names, problems);
   const pools = readPools(chart);
   assertNoFieldProblems(problems);
@@ -82,7 +83,13 @@ export function readClusterFromBitnami(files: readonly string[], chartVersion?: 
       ]),
     ],
     changes: [...new Set([...chart.changes, ...nodes.changes])],
-    problems: [...read.problems, ...chart.problems, ...nodes.problems, ...describeHiddenValues(pools.kafka)],
+    problems: [
+      ...read.problems,
+      ...unidentified,
+      ...chart.problems,
+      ...nodes.problems,
+      ...describeHiddenValues(pools.kafka),
+    ],
   };
 }
 

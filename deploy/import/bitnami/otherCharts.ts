@@ -5,7 +5,7 @@
 import { getAtPath, isJsonObject, type JsonObject } from "../../../components/shared/settings/path.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { findPlaceholder } from "../placeholders.ts";
-import { BITNAMI_PATHS, CURRENT_KEYS, KAFKA_CHART_PATHS, LEGACY_KEYS, SHARED_KEYS } from "./chartKeys.ts";
+import { BITNAMI_PATHS, CURRENT_KEYS, KAFKA_CHART_PATHS, LAYOUT_PATHS, LEGACY_KEYS, SHARED_KEYS } from "./chartKeys.ts";
 
 /** These keys hold YAML anchors, or are for Helm itself and the tools around it. */
 const HELPER_KEY = /^(?:x-|[._])|^(?:common|enabled|exports|namespace|tags)$/;
@@ -21,12 +21,24 @@ const OTHER_IMAGE =
 /** With this many keys that only the Kafka chart has, an image without Kafka in its name is probably a mirror. */
 const CONVINCING_PATH_COUNT = 3;
 
+const hasValue = (values: JsonObject, path: string): boolean => (getAtPath(values, path.split(".")) ?? null) !== null;
+
+/** Returns a line for the user, unless the values have a key that other charts are unlikely to have. */
+export function describeUnidentifiedChart(values: JsonObject, files: string): string[] {
+  // A release without values has no keys that could belong to another chart.
+  if (Object.keys(values).length === 0) return [];
+  if ([...KAFKA_CHART_PATHS, ...BITNAMI_PATHS, ...LAYOUT_PATHS].some((path) => hasValue(values, path))) return [];
+  return [
+    `nothing in ${files} identifies Bitnami's Kafka chart, but missing values such as retention and volume sizes have that chart's defaults. If the release uses Bitnami's chart, import again with --force and --chart-version <version>, which "helm list" shows in the column CHART. For another chart, use import --brokers`,
+  ];
+}
+
 /**
  * @param otherChart a Chart.yaml next to the values that is not Bitnami's
  * @throws Error if the values are probably for another chart
  */
 export function assertBitnamiValues(values: JsonObject, files: string, otherChart: string | undefined): void {
-  const has = (path: string): boolean => (getAtPath(values, path.split(".")) ?? null) !== null;
+  const has = (path: string): boolean => hasValue(values, path);
   const refusal = (found: string, fix: string): Error =>
     new Error(
       `${files}: found ${found}, expected values of Bitnami's Kafka chart, at the top level or under kafka. For another chart, use import --brokers. If the release does use Bitnami's chart, ${fix}.`,

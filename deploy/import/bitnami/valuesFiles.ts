@@ -14,6 +14,13 @@ export interface ChartValues {
   readonly problems: readonly string[];
 }
 
+interface ChartSigns {
+  /** A Chart.yaml next to the values that is not Bitnami's. */
+  readonly otherChart: string | undefined;
+  /** Whether a file or its Chart.yaml mentions Bitnami, for example in an image, a repository or a comment. */
+  readonly mentionsBitnami: boolean;
+}
+
 interface FileValues extends ChartValues {
   /** Why the values are only a part of the release's values, if they are. */
   readonly gap?: string | undefined;
@@ -31,7 +38,8 @@ const CHART_NAME = /(?:^|\/)kafka$/;
  * Merges the files in order, as Helm merges the files of `-f`.
  * @throws Error with the file and line if a file cannot be read, or if values are missing
  */
-export function readChartValues(files: readonly string[]): ChartValues & { readonly otherChart: string | undefined } {
+export function readChartValues(files: readonly string[]): ChartValues & ChartSigns {
+  let mentionsBitnami = false;
   const assertSmallExpansion = createExpansionCheck();
   const parts = files.flatMap((file) => {
     if (!existsSync(file)) throw new Error(`${file}: found nothing there, expected a values file. Check the path.`);
@@ -43,6 +51,7 @@ export function readChartValues(files: readonly string[]): ChartValues & { reado
       throw new Error(
         `${file}: found an empty file, as a failed "helm get values" leaves it, expected values, or null if the release has none. Export the values again, or leave the file out.`,
       );
+    mentionsBitnami ||= [parsed.text, readChartText(file)].some((text) => /bitnami/i.test(text ?? ""));
     return findValues(
       file,
       documents.filter((document) => document !== null),
@@ -59,7 +68,13 @@ export function readChartValues(files: readonly string[]): ChartValues & { reado
     notes: parts.flatMap(({ notes }) => notes),
     problems: parts.flatMap(({ problems }) => problems),
     otherChart: files.map((file) => join(dirname(file), "Chart.yaml")).find(isOtherChart),
+    mentionsBitnami,
   };
+}
+
+function readChartText(valuesFile: string): string | undefined {
+  const file = join(dirname(valuesFile), "Chart.yaml");
+  return statSync(file, { throwIfNoEntry: false })?.isFile() ? readYamlDocuments(file).text : undefined;
 }
 
 /** A copy of Bitnami's chart mentions Bitnami, and an umbrella chart depends on a chart named kafka. */

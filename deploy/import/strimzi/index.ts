@@ -30,7 +30,13 @@ const MAX_NODE_POOLS = 200;
  */
 export function readClusterFromStrimzi(paths: string | readonly string[], clusterName?: string): SourceCluster {
   const path = [paths].flat().join(", ");
-  const { resources, clientsCaSecrets, configMaps, notes: others } = readStrimziResources([paths].flat());
+  const {
+    resources,
+    clientsCaSecrets,
+    configMaps,
+    notes: others,
+    problems: overlays,
+  } = readStrimziResources([paths].flat());
   const { cluster, resourcesOfKind: ofKind, notes, changes } = selectStrimziCluster(path, resources, clusterName);
   const problems: FieldProblems = new Set();
   const fields = (resource: StrimziResource) =>
@@ -124,7 +130,7 @@ export function readClusterFromStrimzi(paths: string | readonly string[], cluste
       ...logging.changes,
       ...describeUnmanagedTopics(topics),
     ],
-    problems: nodes.problems,
+    problems: [...overlays, ...nodes.problems],
   };
 }
 

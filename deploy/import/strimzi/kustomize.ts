@@ -2,14 +2,15 @@
  * Checks that Kustomize would apply the Strimzi resources exactly as they are in the files. The import does not run
  * Kustomize, which may download resources and run plugins.
  */
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join, posix, resolve, sep } from "node:path";
 import { getAtPath, isJsonObject, type JsonObject } from "../../../components/shared/settings/path.ts";
 import { groupBy } from "../../../kafka/values/lists.ts";
 import { summarizeList } from "../../../kafka/values/messageText.ts";
 import { redactSecretsInText } from "../../../kafka/values/redaction.ts";
-import { KUSTOMIZATION_FILES, realPath } from "../yamlFiles.ts";
+import { KUSTOMIZATION_FILES, readYamlDocuments, realPath } from "../yamlFiles.ts";
 import { EXPORT_COMMAND } from "./kinds.ts";
+import { findNearbyKustomizations, MAX_SEARCHED_FOLDERS } from "./nearbyKustomizations.ts";
 
 export interface ManifestFile {
   readonly path: string;
@@ -78,16 +79,10 @@ const findKustomization = ({ path, objects }: ManifestFile): JsonObject | undefi
  */
 export function checkKustomizations(files: readonly ManifestFile[], hasKafka: boolean): string[] {
   const byPath = new Map(files.map((file) => [realPath(file.path), file]));
-  const all = new Map<string, Kustomization>();
-  for (const [id, file] of byPath) {
-    const fields = findKustomization(file);
-    if (fields && !hasApiGroup(fields, "kustomize.toolkit.fluxcd.io"))
-      all.set(id, toKustomization(file.path, fields, byPath));
-  }
+  const all = readKustomizations(byPath);
   const strimziFiles = [...byPath].filter(([, { hasStrimzi }]) => hasStrimzi).map(([id]) => id);
   const strimziFolders = new Set(strimziFiles.map((id) => dirname(id)));
-  const links = [...all].flatMap(([parent, { listed }]) => listed.map((child) => ({ parent, child })));
-  const parents = groupBy(links, ({ child }) => child);
+  const parents = groupLinksByChild(all);
   const withParents = (ids: readonly string[]) =>
     reachableFrom(ids, (id) => parents.get(id)?.map(({ parent }) => parent));
   const withListed = (ids: readonly string[]) => reachableFrom(ids, (id) => all.get(id)?.listed);
@@ -141,6 +136,57 @@ export function checkKustomizations(files: readonly ManifestFile[], hasKafka: bo
   return [...all.values()]
     .filter(({ unread }) => unread.length > 0)
     .map(({ path, unread }) => `${summarizeList(unread)}, which ${path} lists: only the given files are read`);
+}
+
+/**
+ * Reports the kustomizations outside the input that change its resources. They are no reason to reject the input, because
+ * the cluster may use the base as it is.
+ */
+export function checkNearbyOverlays(files: readonly ManifestFile[]): Record<"problems" | "notes", string[]> {
+  const byPath = new Map(files.map((file) => [realPath(file.path), file]));
+  const strimziFiles = [...byPath].filter(([, { hasStrimzi }]) => hasStrimzi).map(([id]) => id);
+  const { paths, isComplete } = findNearbyKustomizations([...new Set(strimziFiles.map((id) => dirname(id)))]);
+  for (const path of paths)
+    if (!byPath.has(realPath(path)) && existsSync(path) && statSync(path).isFile()) {
+      const objects = readYamlDocuments(path, { allowsDuplicateKeys: true }).documents.filter(isJsonObject);
+      byPath.set(realPath(path), { path, objects, hasStrimzi: false });
+    }
+  const all = readKustomizations(byPath);
+  const parents = groupLinksByChild(all);
+  const users = reachableFrom(strimziFiles, (id) => parents.get(id)?.map(({ parent }) => parent));
+  const overlays = [...users].flatMap((id) => all.get(id) ?? []).filter(({ changes }) => changes.length > 0);
+  const roots = [...users].filter((id) => !parents.has(id)).flatMap((id) => all.get(id) ?? []);
+  const names = summarizeList(overlays.map(({ path, changes }) => `${path} (${changes.join(", ")})`));
+  return {
+    problems:
+      overlays.length > 0
+        ? [
+            `the resources are changed by ${names}, which the input does not include, so sizes and retention may be wrong. ${describeBuild(roots)}. If the cluster uses the resources unchanged, import a copy of them from outside the repository`,
+          ]
+        : [],
+    notes: isComplete
+      ? []
+      : [
+          `overlays beyond the nearest ${MAX_SEARCHED_FOLDERS} folders: if one changes the resources, import the output of "kubectl kustomize <overlay>"`,
+        ],
+  };
+}
+
+function readKustomizations(files: ReadonlyMap<string, ManifestFile>): Map<string, Kustomization> {
+  const all = new Map<string, Kustomization>();
+  for (const [id, file] of files) {
+    const fields = findKustomization(file);
+    if (fields && !hasApiGroup(fields, "kustomize.toolkit.fluxcd.io"))
+      all.set(id, toKustomization(file.path, fields, files));
+  }
+  return all;
+}
+
+function groupLinksByChild(
+  all: ReadonlyMap<string, Kustomization>,
+): ReadonlyMap<string, readonly { parent: string }[]> {
+  const links = [...all].flatMap(([parent, { listed }]) => listed.map((child) => ({ parent, child })));
+  return groupBy(links, ({ child }) => child);
 }
 
 function toKustomization(path: string, fields: JsonObject, files: ReadonlyMap<string, ManifestFile>): Kustomization {

@@ -15,7 +15,7 @@ import {
   type YamlFile,
 } from "../yamlFiles.ts";
 import { EXPORT_COMMAND, isImportedKind, STRIMZI_API_GROUP } from "./kinds.ts";
-import { checkKustomizations } from "./kustomize.ts";
+import { checkKustomizations, checkNearbyOverlays } from "./kustomize.ts";
 
 export interface StrimziResource {
   /** The source file, as shown in messages. */
@@ -58,6 +58,8 @@ export interface StrimziResourceScan {
   readonly configMaps: readonly ConfigMap[];
   /** One line for each unreadable file, and a line that counts the resources that are not Strimzi's. */
   readonly notes: string[];
+  /** A line about the overlays outside the input that change the resources, if there are any. */
+  readonly problems: readonly string[];
 }
 
 interface InputFile {
@@ -124,7 +126,8 @@ export function readStrimziResources(paths: readonly string[]): StrimziResourceS
       const { name, namespace } = asMapping(metadata);
       return { name, namespace, data: asMapping(data) };
     });
-  return { resources, clientsCaSecrets, configMaps, notes };
+  const nearby = checkNearbyOverlays(files);
+  return { resources, clientsCaSecrets, configMaps, notes: [...notes, ...nearby.notes], problems: nearby.problems };
 }
 
 /** Lists each file once, even if several paths lead to it. */

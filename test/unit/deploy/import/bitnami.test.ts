@@ -24,10 +24,13 @@ function read(values: Values | readonly Values[], chartVersion?: string): Source
   );
 }
 
-/** Every file that these tests import must pass the check. */
+/** Every file that these tests import must pass the check. Some values are too short to identify the chart. */
 function imported(values: Values | readonly Values[], chartVersion?: string): ImportedFile {
   const file = importedFile(read(values, chartVersion));
-  assert.deepEqual(file.errors, []);
+  assert.deepEqual(
+    file.errors.filter((error) => !error.includes("identifies Bitnami's Kafka chart")),
+    [],
+  );
   return file;
 }
 
@@ -36,6 +39,11 @@ function assertSettings({ at }: ImportedFile, expected: Readonly<Record<string, 
 }
 
 describe("import --bitnami: nodes", () => {
+  it("accepts the chart's version as confirmation of the chart", () => {
+    assert.equal(read({ replicaCount: 3 }).problems?.length, 1);
+    assert.deepEqual(read({ replicaCount: 3 }, "23.0.7").problems, []);
+  });
+
   it("uses the chart's defaults for a release without values", () => {
     assertSettings(imported("USER-SUPPLIED VALUES:\nnull\n"), {
       "kafka.replicas": 3,

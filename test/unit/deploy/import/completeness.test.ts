@@ -239,3 +239,29 @@ describe("import: the options", () => {
       assert.deepEqual([status, existsSync(join(folder, "Pulumi.shop.yaml"))], [2, false]);
     });
 });
+
+describe("import --bitnami of values that any chart could have", () => {
+  const common = { replicaCount: 3, resources: { requests: { memory: "4Gi" } } };
+
+  it("writes the stack, and asks the user to confirm the chart", () => {
+    for (const values of [common, { kafka: common }]) {
+      const { at, errors } = fromBitnami(values);
+      assert.equal(at("kafka.replicas"), 3);
+      assert.match(errors.join(), /nothing in \S+ identifies Bitnami's Kafka chart.*--chart-version/);
+    }
+  });
+
+  it("asks nothing for a release without values", () => {
+    assert.deepEqual(fromBitnami("USER-SUPPLIED VALUES:\nnull\n").errors, []);
+  });
+
+  it("asks nothing if a key, the image, a comment or Chart.yaml identifies the chart", () => {
+    for (const { errors } of [
+      fromBitnami({ ...common, logRetentionHours: 24 }),
+      fromBitnami({ ...common, image: { repository: "bitnamilegacy/kafka" } }),
+      fromBitnami(`# For bitnami/kafka\n${stringify(common)}`),
+      fromBitnami({ kafka: common }, { "Chart.yaml": { dependencies: [{ name: "kafka", repository: "@bitnami" }] } }),
+    ])
+      assert.deepEqual(errors, []);
+  });
+});

@@ -127,3 +127,40 @@ describe("import --strimzi accepts a kustomization", () => {
     assert.match(fromStrimzi({ ...BASE, ...other }).report, /git.shop.test\/web, which \S+ lists/);
   });
 });
+
+describe("import --strimzi of only a base", () => {
+  const patches = [{ path: "sizes.yaml" }];
+  const errorsOf = (files: Files, path = "base") => fromStrimzi({ ...BASE, ...files }, [path]).errors.join("\n");
+
+  for (const path of ["base", "base/all.yaml"])
+    it(`reports the overlay that changes ${path}, and the command that builds it`, () => {
+      assert.match(errorsOf(overlay({ patches }), path), /prod\/kustomization.yaml \(patches\)/);
+      assert.match(errorsOf(overlay({ patches }), path), BUILD_PROD);
+    });
+
+  it("reports the kustomization next to a file, and one in a parent folder", () => {
+    const own = { "base/kustomization.yaml": { resources: ["all.yaml"], patches } };
+    assert.match(errorsOf(own, "base/all.yaml"), /kubectl kustomize \S+\/base /);
+    assert.match(errorsOf({ Kustomization: { bases: ["base"], patches } }), /Kustomization \(patches\)/);
+  });
+
+  it("follows a chain of overlays, and recommends the last", () => {
+    const files = {
+      ...overlay({ patches }, "large/kustomization.yaml"),
+      ...overlay({ resources: ["../../large"] }, "clusters/prod/kustomization.yaml"),
+    };
+    assert.match(errorsOf(files), BUILD_PROD);
+  });
+
+  it("searches the repository from a deep folder, but not beyond the repository", () => {
+    const prod = overlay({ resources: ["../apps/data/kafka/all.yaml"], patches });
+    const files = { ...prod, "apps/data/kafka/all.yaml": cluster() };
+    assert.match(errorsOf({ ...files, ".git/HEAD": "" }, "apps/data/kafka"), BUILD_PROD);
+    assert.equal(errorsOf({ ...files, "apps/data/.git/HEAD": "" }, "apps/data/kafka"), "");
+  });
+
+  it("ignores kustomizations that change nothing, belong to another application or cannot be read", () => {
+    const others = { "web/kustomization.yaml": { resources: ["."], patches }, "old/kustomization.yaml": "patches: [" };
+    assert.equal(errorsOf({ ...overlay({}), ...others }), "");
+  });
+});
