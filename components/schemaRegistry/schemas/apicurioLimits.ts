@@ -3,6 +3,8 @@
 import type { SchemaProblem } from "./declaration.ts";
 import { DRAFT_7_ADDRESS, type JsonSchemaFile } from "./jsonSchema.ts";
 import type { ParsedSchemas } from "./parsedSchemas.ts";
+import { estimateReservedNumbers } from "./protobufChecks.ts";
+import { blankComments } from "./protobufSource.ts";
 
 type SubjectProblem = readonly [subject: string, problem: Required<Omit<SchemaProblem, "unresolved">>];
 
@@ -12,14 +14,22 @@ type SubjectProblem = readonly [subject: string, problem: Required<Omit<SchemaPr
  */
 const MAX_RESERVED_NUMBERS = 100_000;
 
-export const findSchemasThatApicurioRejects = ({ protobuf, json }: ParsedSchemas): SubjectProblem[] => [
-  ...[...protobuf].flatMap(([subject, { reservedCounts }]): SubjectProblem[] => {
-    const counts = [...reservedCounts];
-    if (counts.reduce((sum, [, count]) => sum + count, 0) <= MAX_RESERVED_NUMBERS) return [];
-    const [message, count] = counts.reduce((a, b) => (b[1] > a[1] ? b : a));
-    const why = `${message} reserves ${count} field numbers, and Apicurio can run out of memory if a schema reserves more than ${MAX_RESERVED_NUMBERS} in total`;
-    return [[subject, { at: undefined, why, remedy: `in ${message}, reserve only the numbers of removed fields` }]];
-  }),
+function findLargeReservation(subject: string, counts: readonly (readonly [string, number])[]): SubjectProblem[] {
+  if (counts.reduce((sum, [, count]) => sum + count, 0) <= MAX_RESERVED_NUMBERS) return [];
+  const [message, count] = counts.reduce((a, b) => (b[1] > a[1] ? b : a));
+  const why = `${message} reserves ${count} field numbers, and Apicurio can run out of memory if a schema reserves more than ${MAX_RESERVED_NUMBERS} in total`;
+  return [[subject, { at: undefined, why, remedy: `in ${message}, reserve only the numbers of removed fields` }]];
+}
+
+export const findSchemasThatApicurioRejects = ({
+  protobuf,
+  unparsedProtobuf,
+  json,
+}: ParsedSchemas): SubjectProblem[] => [
+  ...[...protobuf].flatMap(([subject, { reservedCounts }]) => findLargeReservation(subject, [...reservedCounts])),
+  ...[...unparsedProtobuf].flatMap(([subject, text]) =>
+    findLargeReservation(subject, [["the schema", estimateReservedNumbers(blankComments(text))]]),
+  ),
   // Apicurio ignores the format of a request, and detects it from the text.
   ...[...json]
     .filter(([, { document }]) => !("$schema" in document || "properties" in document))

@@ -34,6 +34,8 @@ export interface ParsedSchemas {
   readonly problems: ReadonlyMap<string, SchemaProblem>;
   /** The schemas that only the registry can judge, with the reason. */
   readonly unchecked: ReadonlyMap<string, SchemaProblem>;
+  /** The text of each Protobuf schema that is neither parsed nor known to be invalid. */
+  readonly unparsedProtobuf: ReadonlyMap<string, string>;
   readonly referenceProblems: readonly ReferenceProblem[];
 }
 
@@ -94,7 +96,14 @@ export const parseDeclaredSchemas = memoizeByValue((schemas: DeclaredSchemas): P
     ...findCycles(declarations, blocked),
     ...findAmbiguousNames(declarations, [...reachable.keys()]),
   ];
-  return { ...parsed, problems, unchecked, referenceProblems };
+  const unparsedProtobuf = new Map(
+    [...declarations]
+      .filter(
+        ([subject, { format }]) => format === "protobuf" && !parsed.protobuf.has(subject) && !problems.has(subject),
+      )
+      .map(([subject, { schema }]) => [subject, schema]),
+  );
+  return { ...parsed, problems, unchecked, unparsedProtobuf, referenceProblems };
 });
 
 function assertFileFitsFormat({ format, schema, file }: SchemaDeclaration): void {

@@ -12,6 +12,12 @@ const reservations = (message: unknown): readonly (string | readonly [number, nu
 export const countReservedNumbers = (message: protobufjs.Type): number =>
   reservations(message).reduce((sum, entry) => sum + (typeof entry === "string" ? 0 : entry[1] - entry[0] + 1), 0);
 
+/** Counts the numbers in reserved ranges without a parser. Unlike `countReservedNumbers`, it includes those of enums. */
+export const estimateReservedNumbers = (code: string): number =>
+  [...code.matchAll(/\breserved\s[^;"']*/g)]
+    .flatMap(([statement]) => [...statement.matchAll(/\b(\w+)\s+to\s+(\w+)/g)])
+    .reduce((sum, [, from, to]) => sum + ((to === "max" ? MAX_FIELD_NUMBER : Number(to)) - Number(from) + 1 || 0), 0);
+
 export function findFieldMistake(field: protobufjs.Field, syntax: string): SchemaProblem | undefined {
   const { id, name } = field;
   if (id < 1 || id > MAX_FIELD_NUMBER || (id >= 19_000 && id <= 19_999))

@@ -226,6 +226,11 @@ describe("declared schemas", () => {
     assert.equal(problemsOf(schemas).length, 2);
   });
 
+  it("may not exhaust Apicurio's memory even if the platform cannot parse them", () => {
+    const schemas = { a: proto("message A { string a = 0X1F; reserved 2, 40 to max; }") };
+    assert.match(problemsOf(schemas).join(), /the schema reserves 536870872 /);
+  });
+
   it("may not use editions, which the parser of both registries rejects", () => {
     for (const edition of ["2023", "2024"])
       assert.match(problemsOf({ a: `edition = "${edition}"; message A {}` }, "confluent").join(), /neither registry/);
