@@ -48,7 +48,6 @@ import { assertSafeChange } from "./state/rules/check.ts";
 import { inspectCertificateSecrets } from "./state/usedIdentities/certificateSecrets.ts";
 import { NO_USED_IDENTITIES } from "./state/usedIdentities/record.ts";
 import { findUsedIdentities, nextUsedIdentities } from "./state/usedIdentities/stored.ts";
-import { stashReusedGeneratedValues } from "./state/write.ts";
 
 /** A deployment that has passed all checks. */
 export interface CheckedDeployment {
@@ -60,8 +59,8 @@ export interface CheckedDeployment {
   readonly identity: PlatformIdentity;
   /** The record that the next deployment reads if this one is interrupted. */
   readonly rollout: RolloutRecord;
-  /** The Stash (a resource that stores a value in Pulumi's state) with the generated values that are reused. */
-  readonly stash: pulumi.Stash;
+  /** The warnings that the checks have logged. */
+  readonly warnings: readonly string[];
   /** Whether the provider may overwrite fields that somebody changed by hand. */
   readonly overwrite: boolean;
   /** Undefined for a stack that has never had the repair. */
@@ -186,7 +185,6 @@ async function runChecks(
   const live = await listing.catch(() => []);
   const rolledOut = readRolledOutTemplates(live, stored);
   const manualChanges = await findManualChanges(previous, settings, () => listing, { stored, rolledOut });
-  const stash = stashReusedGeneratedValues(identity.former, scope);
 
   const notices = [...formatLossNotices(losses.notices), ...formatDownPodWarnings(settings, live)];
   const problems = [
@@ -199,8 +197,8 @@ async function runChecks(
     ...findOutdatedPodWarnings(previous, settings, live),
   ];
   const located = isWholeProgram ? problems.map(inStackFile(currentStackFile())) : problems;
-  for (const warning of new Set([...notices, ...located.map(formatProblemBlock)]))
-    await pulumi.log.warn(warning, scope.options.parent);
+  const logged = [...new Set([...notices, ...located.map(formatProblemBlock)])];
+  for (const warning of logged) await pulumi.log.warn(warning, scope.options.parent);
 
   // If somebody added or deleted nodes by hand, treat the previous deployment as unfinished. The preflight Job then
   // drains the extra nodes before they are removed, and the restart Job waits for the nodes that are created again.
@@ -222,7 +220,7 @@ async function runChecks(
       ...nextUsedIdentities(used, settings),
       ...(losses.approvals && { approvals: losses.approvals }),
     },
-    stash,
+    warnings: logged,
     overwrite,
     fieldManagerOf: deploymentMarker.isEnabled(settings)
       ? createFieldManagerLookup(isUnitTest() ? {} : await readAllResources(state), location, live, overwrite)

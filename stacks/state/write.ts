@@ -169,7 +169,7 @@ export function buildChangeOutputs(
  * settings are unreadable. Unreadable settings are an error, so a user who overrides that error must compare the
  * settings by hand.
  */
-function buildPlans(
+export function buildPlans(
   previous: PreviousUpdate,
   settings: Settings,
   rolledOut: RolledOutTemplates,
