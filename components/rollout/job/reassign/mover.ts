@@ -63,7 +63,9 @@ const PARTITIONS_PER_REQUEST = 5_000;
  * or a move finished in the meantime.
  */
 const IGNORED_ERROR_CODES = [0, 3, 85];
-const POLL_INTERVAL_MS = 1_000;
+const POLL_INTERVAL_MS = { shortest: 100, longest: 1_000 };
+/** The interval grows with the elapsed time, so that waiting for the next poll adds at most this share to a long move. */
+const POLL_SHARE = 0.03;
 const PROGRESS_INTERVAL_MS = 10_000;
 
 /** Thrown if partitions are still moving at the deadline. */
@@ -128,7 +130,8 @@ export async function runReassignmentLoop(
         `${purpose}: ${maxPending - pending.length} of ${pluralize(maxPending, "partition")} (${seconds} s), next ${names}`,
       );
     }
-    await sleep(Math.min(POLL_INTERVAL_MS, 100 + (Date.now() - start) / 10));
+    const elapsed = pending.length === 0 ? 0 : Date.now() - start;
+    await sleep(Math.min(POLL_INTERVAL_MS.longest, POLL_INTERVAL_MS.shortest + elapsed * POLL_SHARE));
   }
 }
 

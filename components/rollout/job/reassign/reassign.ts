@@ -4,8 +4,9 @@
  */
 
 import { VERIFY_TOPIC } from "../../../../kafka/access/platformUsers.ts";
-import type { KafkaClusterClient } from "../../../../kafka/client/connection.ts";
+import { fetchApiVersions, type KafkaClusterClient } from "../../../../kafka/client/connection.ts";
 import { retryUntilDeadline, TransientError } from "../../../../kafka/client/retry.ts";
+import { METADATA_VERSION_FEATURE } from "../../../../kafka/features.ts";
 import { sum } from "../../../../kafka/values/lists.ts";
 import { pluralize, summarizeList } from "../../../../kafka/values/messageText.ts";
 import { formatBytes } from "../../../../kafka/values/units.ts";
@@ -79,12 +80,16 @@ export async function drainBrokers(
     const pending = onLeaving.filter(({ topic, partition }) => !skipped.has(formatTopicPartition(topic, partition)));
     idleSince = trackIdleSince(idleSince, pending);
     // A broker may still list both the old and the new replicas of a move that the controller has finished. This run
-    // recognises its own moves, but for the moves of an earlier run it can only wait.
+    // recognises its own moves. For the moves of an earlier run it must wait, unless the partition shows no sign of one.
     const now = Date.now();
+    const untouched = pending.filter(
+      ({ topic, partition }) => !startedMoves.has(formatTopicPartition(topic, partition)),
+    );
+    const atRest = await findPartitionsAtRest(cluster, untouched);
     const isKnown = ({ topic, partition, replicas: listed }: PartitionPlacement) => {
       const name = formatTopicPartition(topic, partition);
       const isLate = listed.some(isLeaving) && startedMoves.get(name)?.every((id) => listed.includes(id));
-      return !isLate && now - (idleSince.get(name) ?? 0) >= lag && !skipped.has(name);
+      return !isLate && (atRest.has(name) || now - (idleSince.get(name) ?? 0) >= lag) && !skipped.has(name);
     };
     if (!pending.some((entry) => entry.target.some(isLeaving) && isKnown(entry))) return pending;
     const { brokers, volumes, partitions } = await readLoadForMoves(
@@ -156,6 +161,22 @@ function shrinkVerifyTopic({ moves, impossible }: PlacementPlan, remainingIds: r
     bytes: 0,
   }));
   return { moves: [...moves, ...shrunk], impossible: impossible.filter((entry) => !tooWide.includes(entry)) };
+}
+
+/**
+ * Returns the names of the partitions whose listed replicas cannot be a mixture of old and new replicas. A KRaft
+ * controller ends a move in the same record that puts the last replica in sync, so even stale metadata never shows a
+ * moving partition with all replicas in sync. With ZooKeeper, these are two steps.
+ */
+async function findPartitionsAtRest(
+  cluster: KafkaClusterClient,
+  partitions: ClusterState["partitions"],
+): Promise<Set<string>> {
+  const inSync = partitions.filter(({ moving, replicas, isr }) => !moving && replicas.every((id) => isr.includes(id)));
+  if (inSync.length === 0) return new Set();
+  const { finalizedFeatures } = await fetchApiVersions(cluster);
+  const isKraft = (finalizedFeatures ?? []).some(({ name }) => name === METADATA_VERSION_FEATURE);
+  return new Set(isKraft ? inSync.map(({ topic, partition }) => formatTopicPartition(topic, partition)) : []);
 }
 
 /** Returns, for each partition that is not being reassigned, the time at which it was first seen idle. */
