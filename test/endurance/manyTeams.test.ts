@@ -159,13 +159,13 @@ describe(`${TEAMS.length} teams of ${TOPICS} topics`, function () {
       }
     })();
     try {
+      await pollUntil("the busy team has made 20 changes", 120, () => Promise.resolve(rounds > 20));
       for (const name of OTHER_TEAMS.filter((_, index) => index % 40 === 0)) {
         const start = Date.now();
         await submitRequest(name, TOPICS + 1, "second");
         await pollUntil(`an answer to ${name}`, ANSWER_SECONDS, () => isDone(name, TOPICS + 1));
-        console.log(`      ${name}: ${Math.round((Date.now() - start) / 1000)} s`);
+        console.log(`      ${name}: ${((Date.now() - start) / 1000).toFixed(1)} s`);
       }
-      assert.ok(rounds > 20, String(rounds));
     } finally {
       finished.abort();
       await constantChanges;

@@ -2,6 +2,7 @@
 
 import { TransientError } from "../../../kafka/client/retry.ts";
 import { API_TOKEN_DIR } from "../../../kafka/paths.ts";
+import { type ApiWatchOptions, METADATA_EVENTS_ACCEPT, streamWatchEvents, watchQuery } from "./apiWatch.ts";
 import { buildApiServerRequest, METADATA_ONLY_ACCEPT, readServiceAccountFile, sendHttpsRequest } from "./https.ts";
 
 /** A reference to one object, or to all objects of a kind. */
@@ -39,6 +40,8 @@ export interface ApiServerClient {
     ref: ApiObjectRef,
     body?: unknown,
   ) => Promise<ApiServerResponse<T>>;
+  /** Watches the objects of a kind through one connection. See {@link streamWatchEvents}. */
+  readonly watch?: (ref: ApiObjectRef, options: ApiWatchOptions) => Promise<void>;
 }
 
 const TIMEOUT_MS = 10_000;
@@ -85,7 +88,12 @@ export function createInClusterApiClient(env: NodeJS.ProcessEnv, tokenDir = API_
       throw new TransientError(`the API server answered ${code} without JSON`);
     }
   };
-  return { namespace, send: sendApiRequest };
+  const watch = async (ref: ApiObjectRef, options: ApiWatchOptions): Promise<void> => {
+    const path = objectPath({ ...ref, query: { ...ref.query, ...watchQuery(options) } }, namespace);
+    const { url, ...request } = buildApiServerRequest(env, tokenDir, path, { accept: METADATA_EVENTS_ACCEPT });
+    await streamWatchEvents(url, request, options);
+  };
+  return { namespace, send: sendApiRequest, watch };
 }
 
 function objectPath({ api, namespace, plural, name, subresource, query }: ApiObjectRef, podNamespace: string): string {

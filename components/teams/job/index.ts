@@ -10,7 +10,7 @@ export interface TeamRequestsInput {
   readonly rules: string;
   /** The path of the file with the key from which the teams' passwords are derived. */
   readonly key: string;
-  /** The time between two polls of the requests, in milliseconds. */
+  /** The time between two rounds that read all requests, in milliseconds. Watches report changes in between. */
   readonly interval: number;
 }
 

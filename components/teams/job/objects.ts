@@ -5,6 +5,7 @@ import type { V1ConfigMap, V1ObjectMeta, V1Secret } from "@kubernetes/client-nod
 import type { ApiJson } from "../../shared/runtime/apiObjects.ts";
 
 import { type ApiServerClient, bodyOrUndefined, responseBodyOrThrow } from "../../shared/runtime/apiServer.ts";
+import type { ApiWatchOptions } from "../../shared/runtime/apiWatch.ts";
 import { TEAM_REQUEST_LABEL } from "../request/serving.ts";
 
 export type RequestObjectMetadata = ApiJson<
@@ -28,6 +29,11 @@ export interface TeamRequestEvent {
 export interface TeamObjectsClient {
   /** Lists the metadata of the ConfigMaps that have the request label. */
   list(namespace: string): Promise<readonly RequestObjectMetadata[]>;
+  /**
+   * Watches the ConfigMaps that have the request label, until the connection ends. Without it, requests are only polled.
+   * @param answerConfigMap is left out, because a team could label it, and each answer would then cause another round
+   */
+  readonly watch?: (namespace: string, answerConfigMap: string, options: ApiWatchOptions) => Promise<void>;
   /** Returns the data of a request, or undefined if it has been deleted. */
   request(namespace: string, name: string): Promise<Readonly<Record<string, string>> | undefined>;
   /** Returns the data of an object, or undefined if the object does not exist. */
@@ -42,7 +48,7 @@ const MAX_EVENT_MESSAGE_LENGTH = 1_000;
  * Creates the client for one platform.
  * @param platform the value of the request label
  */
-export function createTeamObjectsClient({ send }: ApiServerClient, platform: string): TeamObjectsClient {
+export function createTeamObjectsClient({ send, watch }: ApiServerClient, platform: string): TeamObjectsClient {
   const api = "api/v1";
   const objectRef = (kind: Kind, name: string, namespace: string | undefined) => ({
     api,
@@ -51,10 +57,16 @@ export function createTeamObjectsClient({ send }: ApiServerClient, platform: str
     ...(namespace === undefined ? {} : { namespace }),
   });
   const describeObject = (kind: Kind, name: string, namespace = "the platform") => `${kind} ${name} of ${namespace}`;
+  const labelSelector = `${TEAM_REQUEST_LABEL}=${platform}`;
   return {
+    ...(watch && {
+      watch: (namespace, answerConfigMap, options) => {
+        const query = { labelSelector, fieldSelector: `metadata.name!=${answerConfigMap}` };
+        return watch({ api, plural: "configmaps", namespace, query }, options);
+      },
+    }),
     list: async (namespace) => {
-      const query = { labelSelector: `${TEAM_REQUEST_LABEL}=${platform}` };
-      const place = { api, plural: "configmaps", namespace, query, metadataOnly: true };
+      const place = { api, plural: "configmaps", namespace, query: { labelSelector }, metadataOnly: true };
       // In a metadata-only response, an empty list is returned as null.
       const response = await send<{ items: readonly { metadata: RequestObjectMetadata }[] | null }>("GET", place);
       return (responseBodyOrThrow(response, `requests in ${namespace}`).items ?? []).map(({ metadata }) => metadata);

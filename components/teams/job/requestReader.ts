@@ -32,14 +32,23 @@ export class TeamRequestReader {
     this.#log = log;
   }
 
-  /** Returns the requests of all self-service teams, keyed by team name. */
-  async listen({ teams, asking, prefix }: RequestServerConfig): Promise<Map<string, SubmittedTeamRequests>> {
+  /**
+   * Returns the requests of all self-service teams, keyed by team name.
+   * @param changed if given, teams without any of these namespaces keep the requests that were last read
+   */
+  async listen(
+    { teams, asking, prefix }: RequestServerConfig,
+    changed?: ReadonlySet<string>,
+  ): Promise<Map<string, SubmittedTeamRequests>> {
     const requestsByTeam = new Map<string, SubmittedTeamRequests>();
     await forEachConcurrently(
       teams.filter(({ name }) => asking.includes(name)),
       TEAM_CONCURRENCY,
       async (team) => {
-        requestsByTeam.set(team.name, await this.#readTeam(team, teamReplyConfigMapName(prefix)));
+        // All of a team's namespaces are read together, because an item may have moved from one to another.
+        if (changed === undefined || hasAnyNamespace(team, changed))
+          await this.#readTeam(team, teamReplyConfigMapName(prefix));
+        requestsByTeam.set(team.name, this.#lastRequests(team));
       },
     );
     const uids = new Set([...requestsByTeam.values()].flatMap(({ requests }) => requests.map(({ uid }) => uid)));
@@ -47,9 +56,12 @@ export class TeamRequestReader {
     return requestsByTeam;
   }
 
-  async #readTeam({ namespaces }: Team, answerConfigMap: string): Promise<SubmittedTeamRequests> {
-    const requests: SubmittedRequest[] = [];
-    let isWhole = true;
+  #lastRequests({ namespaces }: Team): SubmittedTeamRequests {
+    const all = namespaces.map((namespace) => this.#lastByNamespace.get(namespace));
+    return { requests: all.flatMap((last) => last?.requests ?? []), isWhole: all.every((last) => last?.isWhole) };
+  }
+
+  async #readTeam({ namespaces }: Team, answerConfigMap: string): Promise<void> {
     for (const namespace of namespaces) {
       try {
         const all = (await this.#objects.list(namespace)).filter(
@@ -76,11 +88,7 @@ export class TeamRequestReader {
         if (this.#errorByNamespace.get(namespace) !== reason) this.#log(`namespace ${namespace}: ${reason}`);
         this.#errorByNamespace.set(namespace, reason);
       }
-      const last = this.#lastByNamespace.get(namespace);
-      requests.push(...(last?.requests ?? []));
-      isWhole &&= last?.isWhole ?? false;
     }
-    return { requests, isWhole };
   }
 
   async #read({
@@ -114,6 +122,9 @@ export class TeamRequestReader {
     return [submitted];
   }
 }
+
+export const hasAnyNamespace = (team: Team, namespaces: ReadonlySet<string>): boolean =>
+  team.namespaces.some((namespace) => namespaces.has(namespace));
 
 /** Adds the problems with values that Kafka would reject or misread. */
 const withValueProblems = (parsed: ParsedTeamRequest): ParsedTeamRequest => ({

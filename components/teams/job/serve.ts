@@ -1,9 +1,8 @@
 /**
- * Serves the teams' requests until it is stopped. Each round reads all requests, plans the changes and applies them in
- * batches of teams.
+ * Serves the teams' requests until it is stopped. Each round reads requests, plans the changes and applies them in
+ * batches of teams. A periodic round reads all requests, and a round that a watch starts reads only the changed teams.
  */
 
-import { setTimeout as sleep } from "node:timers/promises";
 import { chunkByWeight } from "../../../kafka/client/chunks.ts";
 import type { KafkaClusterClient, KafkaClusterClientOptions } from "../../../kafka/client/connection.ts";
 import { forEachConcurrently } from "../../../kafka/client/parallel.ts";
@@ -11,12 +10,15 @@ import { describeError, TransientError } from "../../../kafka/client/retry.ts";
 import type { RequestServerConfig } from "../request/serving.ts";
 import type { TeamApplyOutcome } from "./answer.ts";
 import { applyTeamChanges, type TeamApplyResult } from "./apply.ts";
+import { ChangedNamespaces } from "./changedNamespaces.ts";
 import { deriveTeamPasswords, teamSecretEntries } from "./credentials.ts";
+import type { SubmittedTeamRequests } from "./draft.ts";
 import type { TeamObjectsClient } from "./objects.ts";
 import { planTeamChanges, type TeamPlan } from "./plan.ts";
 import { publishTeamResults } from "./publish.ts";
 import { approveRequestedLosses } from "./requestedLosses.ts";
-import { TeamRequestReader } from "./requestReader.ts";
+import { hasAnyNamespace, TeamRequestReader } from "./requestReader.ts";
+import { RequestWatches } from "./requestWatches.ts";
 import { type AppliedTeamState, EMPTY_TEAM_STATE } from "./state.ts";
 import { TeamStateStore } from "./stateStore.ts";
 
@@ -26,7 +28,7 @@ export interface TeamRequestServerOptions {
   readonly key: () => string;
   readonly objects: TeamObjectsClient;
   readonly clusterId: string | undefined;
-  /** The time between two polls, in milliseconds. */
+  /** The time between two periodic rounds, in milliseconds. */
   readonly interval: number;
   readonly say: (line: string) => void;
 }
@@ -52,6 +54,10 @@ export class TeamRequestServer {
   /** The teams whose last attempt failed. Each is served alone, so that it cannot make other teams fail. */
   readonly #failed = new Set<string>();
   readonly #apply: typeof applyTeamChanges;
+  /** The configuration, as JSON, with which all requests were last read. */
+  #readWith: string | undefined;
+  /** Identifies the requests of the last round, unless that round has left work for the next. */
+  #servedRequests: string | undefined;
 
   constructor(options: TeamRequestServerOptions, apply = applyTeamChanges) {
     this.#options = options;
@@ -62,17 +68,33 @@ export class TeamRequestServer {
 
   /**
    * Runs one round over all teams.
+   * @param changedNamespaces if given, the round reads only the teams of these namespaces. It leaves the retries and
+   * checks of other teams to the periodic round, so that they do not delay the change.
    * @returns false if some teams are still waiting for their turn
    */
-  async round(cluster: KafkaClusterClient, brokerEndpoint: KafkaClusterClientOptions): Promise<boolean> {
+  async round(
+    cluster: KafkaClusterClient,
+    brokerEndpoint: KafkaClusterClientOptions,
+    changedNamespaces?: ReadonlySet<string>,
+  ): Promise<boolean> {
     const platform = this.#options.platform();
     const start = Date.now();
     await this.#states.recall(platform);
-    const requestsByTeam = await this.#reader.listen(platform);
+    // After a deployment, a team may have a namespace that has not been read recently.
+    const config = JSON.stringify(platform);
+    const changed = config === this.#readWith ? changedNamespaces : undefined;
+    const requestsByTeam = await this.#reader.listen(platform, changed);
+    this.#readWith = config;
+    // Every new watch connection starts a round, and planning for all teams is the expensive part.
+    const requests = identifyRequests(requestsByTeam);
+    if (changed !== undefined && requests === this.#servedRequests) return true;
+    this.#servedRequests = undefined;
     const decisions = planTeamChanges(platform, requestsByTeam, this.#states.known, start);
     const isNew = ({ team, memory, digest }: TeamPlan) => memory.applied !== digest || this.#failed.has(team.name);
-    const due = decisions.filter(
-      (decision) => isNew(decision) || start - this.#lastServedTime(decision) > RECHECK_INTERVAL_MS,
+    const due = decisions.filter((decision) =>
+      changed === undefined
+        ? isNew(decision) || start - this.#lastServedTime(decision) > RECHECK_INTERVAL_MS
+        : isNew(decision) && (!this.#failed.has(decision.team.name) || hasAnyNamespace(decision.team, changed)),
     );
     const batches = this.#batches(due);
     for (const batch of batches) {
@@ -80,7 +102,7 @@ export class TeamRequestServer {
       const failures = await this.#serve(platform, batch, cluster, brokerEndpoint);
       for (const { team } of batch) {
         this.#lastServedAt.set(team.name, Date.now());
-        // A failed team is retried in the next round, after the other teams.
+        // A failed team is retried in the next periodic round, after the other teams.
         if (failures.has(team.name)) this.#failed.add(team.name);
         else this.#failed.delete(team.name);
       }
@@ -91,11 +113,12 @@ export class TeamRequestServer {
           .map((decision) => [this.#withStoredState(decision)]),
       );
     }
-    if (due.length === 0) return true;
     // Plan again, because an applied change can unblock others, such as the readers of a new topic or an item that was
     // over a limit.
-    const next = planTeamChanges(platform, requestsByTeam, this.#states.known, start);
-    return next.every((decision) => !isNew(decision) || this.#failed.has(decision.team.name));
+    const next = due.length === 0 ? [] : planTeamChanges(platform, requestsByTeam, this.#states.known, start);
+    const isDone = next.every((decision) => !isNew(decision) || this.#failed.has(decision.team.name));
+    if (isDone) this.#servedRequests = requests;
+    return isDone;
   }
 
   /** Applying a plan stores which approvals are used up, and the plan's older state must not overwrite that. */
@@ -191,6 +214,14 @@ export class TeamRequestServer {
  */
 const BATCH_FAILURE = Symbol("untold");
 
+const identifyRequests = (requestsByTeam: ReadonlyMap<string, SubmittedTeamRequests>): string =>
+  [...requestsByTeam]
+    .map(([team, { requests, isWhole }]) =>
+      [team, isWhole, ...requests.flatMap(({ uid, digest }) => [uid, digest])].join(),
+    )
+    .sort()
+    .join("\n");
+
 const isPeriodicCheck = ({ memory, digest }: TeamPlan): boolean => memory.applied === digest;
 
 /**
@@ -240,17 +271,36 @@ export async function serveTeamRequests(
   ) => Promise<void>,
 ): Promise<void> {
   const server = new TeamRequestServer(options);
-  while (!stopped.aborted) {
-    const activeLogin = login();
-    await connected(async (cluster, endpoint) => {
-      while (!stopped.aborted && login() === activeLogin) {
-        const isDone = await server.round(cluster, endpoint).catch((error: unknown) => {
-          options.say(describeError(error));
-          return true;
-        });
-        // Skip the pause if some teams are still waiting.
-        if (isDone) await sleep(options.interval, undefined, { signal: stopped }).catch(() => undefined);
-      }
-    });
+  const changes = new ChangedNamespaces();
+  const onChange = (namespace: string): void => {
+    changes.add(namespace);
+  };
+  const watches = new RequestWatches({ objects: options.objects, say: options.say, onChange });
+  const runRound = async (...round: Parameters<TeamRequestServer["round"]>): Promise<boolean> => {
+    try {
+      watches.follow(options.platform());
+      return await server.round(...round);
+    } catch (error) {
+      options.say(describeError(error));
+      return true;
+    }
+  };
+  try {
+    while (!stopped.aborted) {
+      const activeLogin = login();
+      await connected(async (cluster, endpoint) => {
+        let changed: ReadonlySet<string> | undefined;
+        let periodicRoundAt = 0;
+        while (!stopped.aborted && login() === activeLogin) {
+          const isDone = await runRound(cluster, endpoint, changed);
+          if (isDone && changed === undefined) periodicRoundAt = performance.now() + options.interval;
+          // If some teams are still waiting, continue at once. Reading no namespace keeps a busy team within its limit.
+          if (isDone) changed = await changes.take(periodicRoundAt, stopped);
+          else changed = performance.now() < periodicRoundAt ? new Set() : undefined;
+        }
+      });
+    }
+  } finally {
+    watches.stop();
   }
 }

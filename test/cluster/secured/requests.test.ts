@@ -169,6 +169,17 @@ describe("teams that request topics and users from their namespaces", function (
     await assert.rejects(read(await byToken(), "red.second"), /[Aa]uthoriz/);
   });
 
+  it("get an answer without waiting for the periodic round", async () => {
+    // Each request follows the previous answer, so a server that only polls would need 15 s for each.
+    const start = Date.now();
+    for (const name of ["first", "second", "third"]) {
+      await ask("blue", name, `topics: { blue.${name}: { partitions: 1 } }`);
+      await answered("blue", name, /: 1 done/);
+    }
+    const elapsed = Date.now() - start;
+    assert.ok(elapsed < 15_000, `three requests in a row took ${elapsed} ms`);
+  });
+
   it("are denied access to another team's resources by the brokers and by the API server", async () => {
     const red = await login("red", "app");
     await assert.rejects(write(red, "blue.invoices", "forged"));

@@ -20,7 +20,7 @@ const make = (input: SettingsInput) => {
 };
 
 describe("KafkaTeamRequests", () => {
-  it("may only list ConfigMaps, update its two objects and create events in a team's namespaces", async () => {
+  it("may only list and watch ConfigMaps, update its two objects and create events in a team's namespaces", async () => {
     const { all, one } = await make(BOTH);
     const rights = all("Role").flatMap((role) => {
       const place = `${String(inputAt(role, "metadata.namespace"))}/${String(inputAt(role, "metadata.name"))}`;
@@ -32,7 +32,7 @@ describe("KafkaTeamRequests", () => {
         : [];
     });
     const inTeam = (namespace: string) => [
-      `${namespace}/kafka-requests list configmaps`,
+      `${namespace}/kafka-requests list watch configmaps`,
       `${namespace}/kafka-requests get patch configmaps kafka-answer`,
       `${namespace}/kafka-requests get patch secrets kafka-logins`,
       `${namespace}/kafka-requests create events`,

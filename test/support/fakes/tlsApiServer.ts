@@ -34,6 +34,8 @@ export interface TlsApiResponse {
   readonly body: unknown;
   /** Whether to drop the connection in the middle of the response body. */
   readonly breaksOff?: boolean;
+  /** Whether to stay silent after the body, without ending the response. */
+  readonly staysOpen?: boolean;
 }
 
 /** @param answer returns the response, and is called once for each request */
@@ -56,6 +58,7 @@ export async function startTlsApi(answer: (asked: TlsApiRequest) => TlsApiRespon
         status,
         body: json,
         breaksOff,
+        staysOpen,
       } = answer({
         method: request.method ?? "",
         url: request.url ?? "",
@@ -67,9 +70,10 @@ export async function startTlsApi(answer: (asked: TlsApiRequest) => TlsApiRespon
         response.writeHead(status, { "content-length": 1000 }).write("{", () => response.destroy());
         return;
       }
-      response
-        .writeHead(status, { "content-type": "application/json" })
-        .end(typeof json === "string" ? json : JSON.stringify(json));
+      const payload = typeof json === "string" ? json : JSON.stringify(json);
+      response.writeHead(status, { "content-type": "application/json" });
+      if (staysOpen) response.write(payload);
+      else response.end(payload);
     });
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
