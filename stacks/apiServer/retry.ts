@@ -71,14 +71,17 @@ export function describeApiError(error: unknown): string {
 
 function isTransient(error: unknown): boolean {
   if (error instanceof ApiTimeoutError) return true;
-  if (error instanceof ApiException) {
-    // A proxy that has not discovered the API server yet returns 404 without a Kubernetes Status object.
-    const isFromProxy = error.code === 404 && !JSON.stringify(error.body).includes("Status");
-    return error.code === 429 || error.code >= 500 || isFromProxy;
-  }
+  if (error instanceof ApiException) return error.code === 429 || error.code >= 500 || isNotFoundFromProxy(error);
   const { code } = (error as { cause?: { code?: unknown } }).cause ?? {};
   return typeof code === "string" && !CERTIFICATE_ERROR.test(code);
 }
+
+/**
+ * A proxy that has not discovered the API server yet returns 404 without a Kubernetes Status object. The API server
+ * answers the same for an API group that it does not serve, but it adds the header Audit-Id to each of its responses.
+ */
+const isNotFoundFromProxy = ({ code, body, headers }: ApiException<unknown>): boolean =>
+  code === 404 && headers["audit-id"] === undefined && !JSON.stringify(body).includes("Status");
 
 function retryAfterMs(error: unknown): number {
   const { headers } = error as { headers?: Readonly<Record<string, string>> };

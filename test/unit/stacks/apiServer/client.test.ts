@@ -32,6 +32,29 @@ describe("the client of the API server", () => {
     }
   });
 
+  for (const [title, headers, requests] of [
+    ["accepts at once that the API server does not serve an API group", { "Audit-Id": "1" }, 1],
+    ["retries the same plain 404 if it comes from a proxy", {}, 2],
+  ] as const) {
+    it(title, async () => {
+      let received = 0;
+      const server = createServer((_, response) => {
+        received += 1;
+        if (received > 1) response.writeHead(403).end();
+        else response.writeHead(404, { "content-type": "text/plain", ...headers }).end("404 page not found\n");
+      });
+      await once(server.listen(0, "127.0.0.1"), "listening");
+      try {
+        const { custom } = createKubernetesClient({ kubeconfig: kubeconfigOf((server.address() as AddressInfo).port) });
+        await assert.rejects(custom.getAPIResources({ group: "example.com", version: "v1" }));
+        assert.equal(received, requests);
+      } finally {
+        server.closeAllConnections();
+        server.close();
+      }
+    });
+  }
+
   it("returns no items for an empty metadata-only list, which the API server sends as null", async () => {
     const server = createServer((_, response) => {
       response.writeHead(200, { "content-type": "application/json" }).end('{"items":null}');
