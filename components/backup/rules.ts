@@ -2,7 +2,7 @@
 
 import { createNameIndex } from "../../kafka/values/nameIndex.ts";
 import { formatDuration, MINUTE_MS, parseDurationMs } from "../../kafka/values/units.ts";
-import { formatGlobMatches } from "../../kafka/values/wildcards.ts";
+import { createGlobExpander } from "../../kafka/values/wildcards.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import { findEndpointProblems, findUnknownRegion } from "../shared/s3/bucketRules.ts";
@@ -80,10 +80,11 @@ export const BACKUP_RULES: readonly ComponentRule<BackupSettingsView>[] = [
     check: ({ backup: settings, topics: { items } }) => {
       const names = items.map(({ name }) => name);
       const known = createNameIndex(names);
+      const expandGlob = createGlobExpander(names);
       return settings.topics.flatMap((name, index) => {
         if (!settings.enabled || known.has(name)) return [];
         const suggestion = known.findClosest(name);
-        const starred = name.includes("*") ? (formatGlobMatches(name, names) ?? "the name of each topic") : undefined;
+        const starred = name.includes("*") ? (expandGlob(name) ?? "the name of each topic") : undefined;
         const declare =
           suggestion === undefined
             ? `declare topics.items.${name}, or remove the topic from the list`

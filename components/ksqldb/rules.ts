@@ -2,8 +2,9 @@
 
 import { usesSasl } from "../../kafka/security/modes.ts";
 import { createNameIndex } from "../../kafka/values/nameIndex.ts";
-import { formatGlobMatches } from "../../kafka/values/wildcards.ts";
+import { createGlobExpander } from "../../kafka/values/wildcards.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
+import { memoize } from "../shared/memoize.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
 import type { KsqldbSettingsView } from "./settings.ts";
 
@@ -11,38 +12,26 @@ import type { KsqldbSettingsView } from "./settings.ts";
 const INTERNAL_TOPIC_PATTERN = /^_confluent-ksql-|^ksql_/;
 
 /**
- * Returns the start of a remedy that lists the topics which a wildcard may stand for, or an empty string if there are
- * none.
- */
-const wildcardRemedy = ({ topics }: KsqldbSettingsView, topic: string): string => {
-  const names = formatGlobMatches(
-    topic,
-    topics.items.map(({ name }) => name),
-  );
-  return names === undefined ? "" : `write ${names}; otherwise, `;
-};
-
-/**
  * Returns the topics in `reads` and `writes` that are not declared, each with its closest match. Both settings only
  * matter if clients authenticate.
  */
-function findUndeclaredTopics(
-  stack: KsqldbSettingsView,
-): { key: "reads" | "writes"; topic: string; similar: string | undefined }[] {
-  const { ksqldb, topics, mirrorMaker } = stack;
-  if (!ksqldb.enabled || !usesSasl(stack)) return [];
-  const present = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
-  const known = createNameIndex(present, { isExhaustive: true });
-  const mirrorPrefixes = Object.entries(mirrorMaker.enabled ? mirrorMaker.clusters : {})
-    .filter(([, { direction = "to" }]) => direction !== "to")
-    .map(([alias]) => `${alias}.`);
-  return (["reads", "writes"] as const).flatMap((key) =>
-    ksqldb[key]
-      .filter((topic) => topic !== "*" && !known.has(topic) && !INTERNAL_TOPIC_PATTERN.test(topic))
-      .filter((topic) => !mirrorPrefixes.some((prefix) => topic.startsWith(prefix)))
-      .map((topic) => ({ key, topic, similar: known.findClosest(topic) })),
-  );
-}
+const findUndeclaredTopics = memoize(
+  (stack: KsqldbSettingsView): { key: "reads" | "writes"; topic: string; similar: string | undefined }[] => {
+    const { ksqldb, topics, mirrorMaker } = stack;
+    if (!ksqldb.enabled || !usesSasl(stack)) return [];
+    const present = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
+    const known = createNameIndex(present);
+    const mirrorPrefixes = Object.entries(mirrorMaker.enabled ? mirrorMaker.clusters : {})
+      .filter(([, { direction = "to" }]) => direction !== "to")
+      .map(([alias]) => `${alias}.`);
+    return (["reads", "writes"] as const).flatMap((key) =>
+      ksqldb[key]
+        .filter((topic) => topic !== "*" && !known.has(topic) && !INTERNAL_TOPIC_PATTERN.test(topic))
+        .filter((topic) => !mirrorPrefixes.some((prefix) => topic.startsWith(prefix)))
+        .map((topic) => ({ key, topic, similar: known.findClosest(topic) })),
+    );
+  },
+);
 
 export const KSQLDB_RULES: readonly ComponentRule<KsqldbSettingsView>[] = [
   {
@@ -71,18 +60,21 @@ export const KSQLDB_RULES: readonly ComponentRule<KsqldbSettingsView>[] = [
     overridable: true,
     summary:
       "The topics that ksqlDB may read or write should be declared in the stack file, because an undeclared topic may not exist.",
-    check: (stack) =>
-      findUndeclaredTopics(stack).flatMap(({ key, topic, similar }) =>
-        similar !== undefined
-          ? []
-          : [
-              {
-                path: `ksqldb.${key}`,
-                found: JSON.stringify(topic),
-                expected: "a topic that is declared in topics.items",
-                remedy: `${wildcardRemedy(stack, topic)}declare the topic in topics.items, or remove it`,
-              },
-            ],
-      ),
+    check: (stack) => {
+      const expandGlob = createGlobExpander(stack.topics.items.map(({ name }) => name));
+      return findUndeclaredTopics(stack).flatMap(({ key, topic, similar }) => {
+        if (similar !== undefined) return [];
+        const matches = expandGlob(topic);
+        const writeMatches = matches === undefined ? "" : `write ${matches}; otherwise, `;
+        return [
+          {
+            path: `ksqldb.${key}`,
+            found: JSON.stringify(topic),
+            expected: "a topic that is declared in topics.items",
+            remedy: `${writeMatches}declare the topic in topics.items, or remove it`,
+          },
+        ];
+      });
+    },
   },
 ];

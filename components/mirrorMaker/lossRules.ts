@@ -4,7 +4,6 @@ import { formatDuration, parseDurationMs } from "../../kafka/values/units.ts";
 import { splitPatternList } from "../connect/config/patternLists.ts";
 import type { ComponentRule } from "../shared/componentContext.ts";
 import { ALWAYS_ERROR, ALWAYS_WARNING } from "../shared/rule.ts";
-import { matchesWholeName } from "./filters.ts";
 import {
   isMirrorSource,
   isMirrorTarget,
@@ -12,6 +11,7 @@ import {
   type RemoteClusterSettings,
   remoteClusterEntries,
 } from "./flows.ts";
+import { createPatternMatcher } from "./patternMatcher.ts";
 import {
   intendedMirrorTopics,
   listNonAbsentMirrors,
@@ -36,12 +36,17 @@ const literalPrefix = (pattern: string): string =>
   pattern.includes("|") ? "" : (/^(?:[\w-]|\\\.)*(?![*?{+\w-])/.exec(pattern)?.[0] ?? "").replaceAll("\\.", ".");
 
 /** Whether some topic name could match both patterns. */
-function patternsMayOverlap(pattern: string, other: string): boolean {
-  if (matchesWholeName(pattern, other) || matchesWholeName(other, pattern)) return true;
-  const isName = (pattern: string) => /^[\w-]+$/.test(pattern);
-  if (isName(pattern) || isName(other)) return false;
-  const [first, second] = [literalPrefix(pattern), literalPrefix(other)];
-  return first.startsWith(second) || second.startsWith(first);
+const patternsMayOverlap = (patterns: readonly string[], others: readonly string[]): boolean =>
+  coversAnyOf(patterns, others) || coversAnyOf(others, patterns);
+
+function coversAnyOf(patterns: readonly string[], others: readonly string[]): boolean {
+  if (others.some(createPatternMatcher(patterns))) return true;
+  const prefixesOf = (list: readonly string[]) =>
+    list.filter((pattern) => !/^[\w-]+$/.test(pattern)).map(literalPrefix);
+  const prefixes = new Set(prefixesOf(patterns));
+  return prefixesOf(others).some((other) =>
+    Array.from({ length: other.length + 1 }, (_, end) => other.slice(0, end)).some((start) => prefixes.has(start)),
+  );
 }
 
 export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsView>[] = [
@@ -64,7 +69,7 @@ export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsV
             isMirrorTarget(cluster) &&
             isMirrorSource(back) &&
             brokerAddressList(cluster).some((address) => brokerAddressList(back).includes(address)) &&
-            topicsOf(cluster).some((topic) => topicsOf(back).some((other) => patternsMayOverlap(topic, other))),
+            patternsMayOverlap(topicsOf(cluster), topicsOf(back)),
         );
         if (opposite === undefined) return [];
         return [
@@ -88,10 +93,12 @@ export const MIRROR_DATA_LOSS_RULES: readonly ComponentRule<MirrorMakerSettingsV
       if (!stack.mirrorMaker.enabled) return [];
       const findings = listNonAbsentMirrors(stack).flatMap(([alias, cluster]) => {
         if (!isMirrorTarget(cluster)) return [];
-        const topics = intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? stack.mirrorMaker.topics), true);
+        const topics = new Set(
+          intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? stack.mirrorMaker.topics), true),
+        );
         return stack.topics.items.flatMap(({ name, config }) => {
           const age = Number(config["retention.ms"] ?? -1);
-          if (!topics.includes(name) || age < 0 || age >= MIN_RETENTION_MS) return [];
+          if (!topics.has(name) || age < 0 || age >= MIN_RETENTION_MS) return [];
           return [
             {
               path: mirrorTopicsSettingPath(alias, cluster),

@@ -177,7 +177,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
     check: (stack) => {
       const { mirrorMaker, topics } = stack;
       const present = topics.items.filter(({ state }) => state === "present").map(({ name }) => name);
-      const known = createNameIndex(present, { isExhaustive: true });
+      const known = createNameIndex(present);
       const findings = listNonAbsentMirrors(stack).flatMap(([alias, cluster]) => {
         // The topics of a remote source are unknown to this stack, so their names cannot be checked.
         if (!mirrorMaker.enabled || isMirrorSource(cluster)) return [];
@@ -211,7 +211,9 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
       const findings = listNonAbsentMirrors(stack).flatMap(([alias, cluster]) => {
         const path = mirrorTopicsSettingPath(alias, cluster);
         const declared = isMirrorTarget(cluster) || isFailoverSource(cluster);
-        const topics = intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? mirrorMaker.topics), declared);
+        const patterns = splitPatternList(cluster.topics ?? mirrorMaker.topics);
+        const topics = intendedMirrorTopics(stack, patterns, declared);
+        const named = new Set(literalTopicNames(patterns));
         const [from, to] = isMirrorTarget(cluster) ? [mirrorMaker.alias, alias] : [alias, mirrorMaker.alias];
         return topics.flatMap((name) => {
           const why = findTopicExclusion(name, version)?.whose;
@@ -231,8 +233,7 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
               ? ""
               : ", or run Kafka 4.0 or later";
           const isDeclared = findDeclaredTopic(stack.topics.items, name) !== undefined;
-          const isNamed = literalTopicNames(splitPatternList(cluster.topics ?? mirrorMaker.topics)).includes(name);
-          const other = isNamed ? `remove it from ${path}` : `use a pattern in ${path} that does not match it`;
+          const other = named.has(name) ? `remove it from ${path}` : `use a pattern in ${path} that does not match it`;
           const remedy = isDeclared || isRenamed ? "rename the topic" : other;
           const expected = "topics that MirrorMaker copies unchanged";
           return [{ path, found: `${name}, ${found}`, expected, remedy: `${remedy}${upgradeHint}` }];
@@ -253,13 +254,15 @@ export const MIRROR_MAKER_RULES: readonly ComponentRule<MirrorMakerSettingsView>
       const path = `kafka.config["${MAX_MESSAGE_BYTES_KEYS.brokers}"]`;
       const limit = stack.kafka.config[MAX_MESSAGE_BYTES_KEYS.brokers];
       if (!stack.mirrorMaker.enabled || limit === undefined || Number(limit) <= DEFAULT_MAX_MESSAGE_BYTES) return [];
-      const topics = listNonAbsentMirrors(stack).flatMap(([, cluster]) =>
-        isMirrorTarget(cluster)
-          ? intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? stack.mirrorMaker.topics), true)
-          : [],
+      const topics = new Set(
+        listNonAbsentMirrors(stack).flatMap(([, cluster]) =>
+          isMirrorTarget(cluster)
+            ? intendedMirrorTopics(stack, splitPatternList(cluster.topics ?? stack.mirrorMaker.topics), true)
+            : [],
+        ),
       );
-      const [topic] = stack.topics.items.filter(
-        ({ name, config }) => topics.includes(name) && config[MAX_MESSAGE_BYTES_KEYS.topic] === undefined,
+      const topic = stack.topics.items.find(
+        ({ name, config }) => topics.has(name) && config[MAX_MESSAGE_BYTES_KEYS.topic] === undefined,
       );
       if (topic === undefined) return [];
       const remedy = `set topics.items["${topic.name}"].config["${MAX_MESSAGE_BYTES_KEYS.topic}"]=${limit}, and do the same for other topics with large records`;

@@ -1,9 +1,11 @@
 /** Works out which topics a stack intends to replicate, so that the rules can check them. */
 
+import { groupBy } from "../../kafka/values/lists.ts";
 import { SCHEMA_REGISTRY_TOPICS } from "../schemaRegistry/distributions.ts";
 import type { RuleFinding } from "../shared/settings/problem.ts";
 import { matchesWholeName } from "./filters.ts";
 import { type MirrorMakerSettingsView, type RemoteClusterSettings, remoteClusterEntries } from "./flows.ts";
+import { createPatternMatcher } from "./patternMatcher.ts";
 
 export const mirrorSettingPath = (alias: string, key: string): string => `mirrorMaker.clusters.${alias}.${key}`;
 
@@ -17,10 +19,9 @@ export const literalTopicNames = (patterns: readonly string[]): string[] =>
 
 /** Removes duplicate findings, which occur when several flows share a topic list. */
 export const uniqueFindings = (findings: readonly RuleFinding[]): RuleFinding[] =>
-  findings.filter(({ path, found }, index) => {
-    const first = findings.findIndex((finding) => finding.path === path && finding.found === found);
-    return first === index;
-  });
+  [...groupBy(findings, ({ path, found }) => JSON.stringify([path, found])).values()].flatMap((equal) =>
+    equal.slice(0, 1),
+  );
 
 /** Returns the settings path of the topic list that applies to a remote cluster. */
 export const mirrorTopicsSettingPath = (alias: string, { topics }: RemoteClusterSettings): string =>
@@ -50,6 +51,6 @@ export function intendedMirrorTopics(
   const present = stack.topics.items
     .filter(({ state }) => includeDeclared && state === "present")
     .map(({ name }) => name);
-  const matched = present.filter((name) => patterns.some((pattern) => matchesWholeName(pattern, name)));
+  const matched = present.filter(createPatternMatcher(patterns));
   return [...new Set([...literalTopicNames(patterns), ...selectedRegistryTopics(patterns), ...matched])];
 }

@@ -21,29 +21,35 @@ interface TrieNode {
 /** The number of trie nodes that the searches may visit, in total and for each name, before they become narrower. */
 const FREE_VISITS = 50_000;
 const VISITS_PER_NAME = 100;
-/** Longer texts are not valid names of anything, and would make the recursive search deep and slow. */
+/** Longer texts are not valid names of anything, and would make the search slow. */
 const MAX_NAME_LENGTH = 300;
+
+/** The number of branches that a narrow search follows at each letter. */
+const NARROW_WIDTH = 8;
 
 /**
  * A search for a word that resembles all names a little visits the whole trie. After many such searches, the index
- * therefore finds only names that are one typo away.
- * @param isExhaustive keeps the search wide. Set it if the result decides whether there is a problem at all.
+ * still finds every name that is one typo away, but follows only the most promising branches to find others.
  */
-export function createNameIndex(known: Iterable<string>, { isExhaustive = false } = {}): NameIndex {
+export function createNameIndex(known: Iterable<string>): NameIndex {
   const names = new Set(known);
   let trie: TrieNode | undefined;
-  let visitsLeft = isExhaustive ? Infinity : FREE_VISITS + VISITS_PER_NAME * names.size;
+  let visitsLeft = FREE_VISITS + VISITS_PER_NAME * names.size;
   return {
     has: (name) => names.has(name),
     findClosest(word, accepts = () => true) {
       if (word.length > MAX_NAME_LENGTH) return undefined;
       trie ??= buildTrie(names);
       const maxDistance = Math.max(2, Math.floor(word.length / 3));
-      for (let distance = 0; distance <= (visitsLeft > 0 ? maxDistance : 1); distance++) {
-        const { found, visits } = findWithinDistance(trie, word.toLowerCase(), distance);
+      for (let distance = 1; distance <= maxDistance; distance++) {
+        const isNarrow = distance > 1 && visitsLeft <= 0;
+        const [limit, width] = isNarrow ? [maxDistance, NARROW_WIDTH] : [distance, Infinity];
+        const { found, visits } = findWithinDistance(trie, word.toLowerCase(), limit, width);
         if (distance > 1) visitsLeft -= visits;
-        const [closest] = found.filter(accepts).sort();
-        if (closest !== undefined) return closest;
+        const [closest] = found
+          .filter(({ name }) => accepts(name))
+          .sort((a, b) => a.distance - b.distance || (a.name < b.name ? -1 : 1));
+        if (closest !== undefined || isNarrow) return closest?.name;
       }
       return undefined;
     },
@@ -65,33 +71,55 @@ function buildTrie(names: Iterable<string>): TrieNode {
   return root;
 }
 
-/** Computes the table of `editDistance` with one row for each trie node, and leaves a branch once it is too far away. */
-function findWithinDistance(root: TrieNode, word: string, limit: number): { found: string[]; visits: number } {
-  const found: string[] = [];
+/** A trie node that a search has reached, with the last two rows of its table and the lowest cell of the last row. */
+interface Branch {
+  readonly node: TrieNode;
+  readonly lastLetter: string;
+  readonly row: readonly number[];
+  readonly before: readonly number[];
+  readonly best: number;
+}
+
+/**
+ * Computes the table of `editDistance` with one row for each trie node, and leaves a branch once it is too far away.
+ * @param width the number of branches to follow at each letter
+ */
+function findWithinDistance(
+  root: TrieNode,
+  word: string,
+  limit: number,
+  width: number,
+): { found: { name: string; distance: number }[]; visits: number } {
+  const found: { name: string; distance: number }[] = [];
   let visits = 0;
   const far = limit + 1;
   // A row holds only the cells within `limit` of the diagonal. Cell k of depth i is for the first i - limit + k letters.
-  const visit = (node: TrieNode, depth: number, row: number[], before: number[], lastLetter: string): void => {
-    if ((row[word.length - depth + limit] ?? far) <= limit) found.push(...node.names);
-    for (const [letter, child] of node.children) {
-      visits += 1;
-      const next: number[] = [];
-      let best = far;
-      for (let k = 0; k <= 2 * limit; k++) {
-        const j = depth + 1 - limit + k;
-        let cell = far;
-        if (j >= 0 && j <= word.length) {
-          const replace = (row[k] ?? far) + (word[j - 1] === letter ? 0 : 1);
-          const swap = word[j - 1] === lastLetter && word[j - 2] === letter ? (before[k] ?? far) + 1 : far;
-          cell = Math.min(replace, swap, (row[k + 1] ?? far) + 1, (next.at(-1) ?? far) + 1);
-        }
-        next.push(cell);
-        best = Math.min(best, cell);
-      }
-      if (best <= limit) visit(child, depth + 1, next, row, letter);
-    }
-  };
   const firstRow = Array.from({ length: 2 * limit + 1 }, (_, k) => (k < limit ? far : k - limit));
-  visit(root, 0, firstRow, [], "");
+  let branches: Branch[] = [{ node: root, lastLetter: "", row: firstRow, before: [], best: 0 }];
+  for (let depth = 0; branches.length > 0; depth++) {
+    const deeper: Branch[] = [];
+    for (const { node, lastLetter, row, before } of branches) {
+      const distance = row[word.length - depth + limit] ?? far;
+      if (distance <= limit) for (const name of node.names) found.push({ name, distance });
+      for (const [letter, child] of node.children) {
+        visits += 1;
+        const next: number[] = [];
+        let best = far;
+        for (let k = 0; k <= 2 * limit; k++) {
+          const j = depth + 1 - limit + k;
+          let cell = far;
+          if (j >= 0 && j <= word.length) {
+            const replace = (row[k] ?? far) + (word[j - 1] === letter ? 0 : 1);
+            const swap = word[j - 1] === lastLetter && word[j - 2] === letter ? (before[k] ?? far) + 1 : far;
+            cell = Math.min(replace, swap, (row[k + 1] ?? far) + 1, (next.at(-1) ?? far) + 1);
+          }
+          next.push(cell);
+          best = Math.min(best, cell);
+        }
+        if (best <= limit) deeper.push({ node: child, lastLetter: letter, row: next, before: row, best });
+      }
+    }
+    branches = deeper.length > width ? deeper.sort((a, b) => a.best - b.best).slice(0, width) : deeper;
+  }
   return { found, visits };
 }

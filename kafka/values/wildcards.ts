@@ -10,11 +10,32 @@ export function regexFromGlob(text: string): string | undefined {
   return isPlain ? text.replace(/(?<=[\w-])\*+/g, ".*") : undefined;
 }
 
-/** Returns the known names that a glob matches, separated by commas, or undefined if none match. */
-export function formatGlobMatches(text: string, known: readonly string[]): string | undefined {
-  const parts = text.trim().split(/\*+/);
-  if (parts.length < 2) return undefined;
-  const pattern = new RegExp(`^${parts.map((part) => part.replace(/[^\w-]/g, "\\$&")).join(".*")}$`);
-  const names = known.filter((name) => pattern.test(name));
-  return names.length === 0 ? undefined : names.join(", ");
+/** Each glob may match all names, so expanding thousands of them would take quadratic time and space. */
+const MAX_EXPANDED_GLOBS = 50;
+
+/**
+ * Returns a function that lists the known names that a glob matches, separated by commas. The function returns undefined
+ * if none match, and for every glob after the first {@link MAX_EXPANDED_GLOBS}.
+ */
+export function createGlobExpander(known: readonly string[]): (text: string) => string | undefined {
+  let expansionsLeft = MAX_EXPANDED_GLOBS;
+  return (text) => {
+    const parts = text.trim().split(/\*+/);
+    if (parts.length < 2 || expansionsLeft === 0) return undefined;
+    expansionsLeft -= 1;
+    return known.filter((name) => consistsOf(name, parts)).join(", ") || undefined;
+  };
+}
+
+/** Whether a name is the parts with any text between them. A regular expression would backtrack for every star. */
+function consistsOf(name: string, parts: readonly string[]): boolean {
+  const [first = "", last = ""] = [parts[0], parts.at(-1)];
+  if (!name.startsWith(first) || !name.endsWith(last)) return false;
+  let end = first.length;
+  for (const part of parts.slice(1, -1)) {
+    const start = name.indexOf(part, end);
+    if (start === -1) return false;
+    end = start + part.length;
+  }
+  return end <= name.length - last.length;
 }

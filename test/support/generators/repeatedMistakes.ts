@@ -65,6 +65,16 @@ const inChange =
       ({ rule }) => rule,
     );
 
+const withTopics =
+  (sections: (names: readonly string[]) => JsonObject, topic?: Entry): Report =>
+  (names) =>
+    check({ topics: items(names, topic), ...sections(names) });
+const REMOTE = { brokers: "kafka.example.com:9093", secret: "dr" };
+const mirroring = (topics: readonly string[], clusters: JsonObject = { dr: REMOTE }): JsonObject => ({
+  mirrorMaker: { enabled: true, topics, clusters },
+});
+const suffixed = (names: readonly string[], suffix: string): string[] => names.map((name) => name + suffix);
+
 const inStackFile =
   (line: (name: string) => string, head = "config:\n  p:topics:\n    items:\n"): Report =>
   (names) => {
@@ -78,8 +88,8 @@ const inStackFile =
     }
   };
 
-/** Each kind of mistake, with the rule that reports it. */
-export const REPEATED_MISTAKES: readonly (readonly [kind: string, rule: string, report: Report])[] = [
+/** Each kind of mistake, with the rule that reports it, and with a size if quadratic time would not show in a small input. */
+export const REPEATED_MISTAKES: readonly (readonly [kind: string, rule: string, report: Report, few?: number])[] = [
   ["an unknown key in topics", "unknown-key", inTopics(() => ({ replicas: 3 }))],
   ["a wrong type in topics", "invalid-value", inTopics(() => ({ partitions: "3" }))],
   ["a number in place of topics", "invalid-value", inTopics(() => 6)],
@@ -128,6 +138,51 @@ export const REPEATED_MISTAKES: readonly (readonly [kind: string, rule: string, 
         topics: items(names),
         connect: { enabled: true, connectors: mapOf(names, (name) => ({ class: "a.Sink", topics: [`x${name}`] })) },
       }),
+  ],
+  [
+    "misspelt topics of ksqlDB",
+    "ksqldb-topic-unknown",
+    withTopics((names) => ({ ksqldb: { enabled: true, reads: suffixed(names, "-old") } })),
+    500,
+  ],
+  [
+    "wildcards in the topics of ksqlDB",
+    "ksqldb-topic-undeclared",
+    withTopics((names) => ({ ksqldb: { enabled: true, reads: names.map((name) => `*${name.slice(9)}*`) } })),
+    500,
+  ],
+  [
+    "misspelt replicated topics",
+    "mirror-topic-unknown",
+    withTopics((names) => mirroring(suffixed(names, "-old"))),
+    500,
+  ],
+  ["replicated topics that expire", "mirror-behind-retention", withTopics(mirroring, () => ({ retention: "1h" })), 500],
+  [
+    "excluded replicated topics",
+    "mirror-topic-left-out",
+    withTopics((names) => mirroring(suffixed(names, ".replica"))),
+    500,
+  ],
+  [
+    "globs in two opposite mirrors",
+    "name-with-star",
+    (names) =>
+      check(
+        mirroring(suffixed(names, "a*"), {
+          to: { ...REMOTE, names: "same" },
+          from: { ...REMOTE, names: "same", direction: "from", topics: names.map((name) => `x${name}`) },
+        }),
+      ),
+    500,
+  ],
+  [
+    "wildcards in archived topics",
+    "archive-of-unknown-topic",
+    withTopics((names) => ({
+      backup: { enabled: true, bucket: "kafka", secret: "backup", topics: names.map(() => "orders*") },
+    })),
+    500,
   ],
   ["invalid pools", "unknown-key", (names) => check({ kafka: { pools: mapOf(names, () => ({ brokers: 3 })) } })],
   [

@@ -1,24 +1,26 @@
 /** Tests that a mistake in thousands of entries is found in linear time, and is reported in a few lines. */
 import assert from "node:assert/strict";
 import fc from "fast-check";
+import { matchesWholeName } from "../../../../components/mirrorMaker/filters.ts";
+import { createPatternMatcher } from "../../../../components/mirrorMaker/patternMatcher.ts";
 import { formatProblems, SettingsError } from "../../../../components/shared/settings/problem.ts";
 import { countProblems } from "../../../../components/shared/settings/similarProblems.ts";
 import { parseBlockingRuleViolations } from "../../../../deploy/engine/parseProblems.ts";
 import { createNameIndex } from "../../../../kafka/values/nameIndex.ts";
 import { suggestSimilarWords } from "../../../../kafka/values/suggestions.ts";
+import { createGlobExpander } from "../../../../kafka/values/wildcards.ts";
 import { measureReport, REPEATED_MISTAKES } from "../../../support/generators/repeatedMistakes.ts";
 import { settingsProblems } from "../../../support/settings/load.ts";
 
 describe("four times the mistakes cost at most six times the CPU", () => {
-  const FEW = 125;
-  for (const [kind, rule, report] of REPEATED_MISTAKES)
+  for (const [kind, rule, report, size = 125] of REPEATED_MISTAKES)
     it(`for ${kind}`, () => {
       assert.ok(measureReport(report, 20).rules.includes(rule), `${rule} was not reported`);
       // Garbage collection and other processes only add time, so the cheapest run of each size counts.
       let [few, many] = [Infinity, Infinity];
       for (let attempt = 0; attempt < 5; attempt++) {
-        few = Math.min(few, measureReport(report, FEW).cost);
-        many = Math.min(many, measureReport(report, 4 * FEW).cost);
+        few = Math.min(few, measureReport(report, size).cost);
+        many = Math.min(many, measureReport(report, 4 * size).cost);
         if (many <= 6 * few) return;
       }
       assert.fail(`they cost ${(many / few).toFixed(1)} times as much`);
@@ -68,12 +70,38 @@ describe("an index of names", () => {
     );
   });
 
-  it("still finds one typo after many wide searches, and any number if it is exhaustive", () => {
+  it("still finds several typos after many wide searches", () => {
     const names = Array.from({ length: 300 }, (_, index) => `payments.events.${index}`);
-    const [limited, exhaustive] = [createNameIndex(names), createNameIndex(names, { isExhaustive: true })];
-    for (const name of names) for (const index of [limited, exhaustive]) index.findClosest(`${name}-copy`);
-    assert.equal(limited.findClosest("paymnets.events.7"), "payments.events.7");
-    assert.equal(limited.findClosest("paymnets.evnts.7"), undefined);
-    assert.equal(exhaustive.findClosest("paymnets.evnts.7"), "payments.events.7");
+    const index = createNameIndex(names);
+    for (const name of names) assert.equal(index.findClosest(`${name}-copy`), name);
+    assert.equal(index.findClosest("paymnets.events.7"), "payments.events.7");
+    assert.equal(index.findClosest("apyments.evnts.217x"), "payments.events.217");
+    assert.equal(index.findClosest("shipments.labels.7"), undefined);
+  });
+});
+
+describe("a list of patterns", () => {
+  const text = (...units: string[]) => fc.string({ unit: fc.constantFrom(...units), maxLength: 5 });
+  const name = text("a", "b", ".");
+
+  it("matches the same names as its regular expressions", () => {
+    const pattern = text("a", "b", ".", "\\.", "*", "?", "+", "|", "{0}", "[ab]", "(", ")");
+    fc.assert(
+      fc.property(fc.array(pattern, { maxLength: 4 }), name, (patterns, topic) => {
+        const expected = patterns.some((one) => matchesWholeName(one, topic));
+        assert.equal(createPatternMatcher(patterns)(topic), expected);
+      }),
+      { numRuns: 3000 },
+    );
+  });
+
+  it("expands a glob to the same names as a regular expression", () => {
+    fc.assert(
+      fc.property(text("a", "b", "*"), name, (glob, topic) => {
+        const matches = glob.includes("*") && topic !== "" && matchesWholeName(glob.replaceAll("*", ".*"), topic);
+        assert.equal(createGlobExpander([topic])(glob), matches ? topic : undefined);
+      }),
+      { numRuns: 3000 },
+    );
   });
 });
