@@ -1,5 +1,5 @@
 /** The entry point that `pulumi` runs. It loads index.ts. */
-import { quietRunnerSdk, runsOnlyThisPackage } from "./engine/pulumiRunner.mjs";
+import { isAloneInRunner, quietRunnerSdk } from "./engine/pulumiRunner.mjs";
 import { load, loadLinked } from "./load.mjs";
 import { exposeDefaultExportToPulumi } from "./requiredEntry.mjs";
 
@@ -16,7 +16,7 @@ for (const stream of [process.stdout, process.stderr]) stream.on("error", () => 
 exposeDefaultExportToPulumi();
 
 // A user's own program gets the unpatched SDK, and the same modules as from `import "kafka-platform"`.
-const isAlone = runsOnlyThisPackage();
+const isAlone = isAloneInRunner();
 if (isAlone) quietRunnerSdk();
 
 export default async () => (await (isAlone ? loadLinked : load)("index")).default();

@@ -1,26 +1,37 @@
 /** Recognises a process that plain `pulumi` has started for nothing but this package, and patches the SDK in it. */
-import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { runsOnlyThisPackage } from "../entryFile.mjs";
 
 const PACKAGE_ROOT = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 const RUNNER = /[\\/]cmd[\\/]run[\\/]run\.js$/;
 
 const require = createRequire(import.meta.url);
 const findRunner = () => Object.keys(require.cache).find((file) => RUNNER.test(file));
-const readIfExists = (file) => (existsSync(file) ? readFileSync(file, "utf8") : undefined);
+
+/** The runner removes its arguments from `process.argv`, but a diagnostic report still has them. */
+function readCommandLine() {
+  const { report } = process;
+  const { excludeNetwork } = report;
+  // The report would otherwise look up the host name of every open socket.
+  report.excludeNetwork = true;
+  try {
+    return report.getReport().header.commandLine;
+  } finally {
+    report.excludeNetwork = excludeNetwork;
+  }
+}
 
 /**
- * Returns whether Pulumi's runner is running a checkout, or the unchanged entry file that `init` writes. The runner
- * removes the entry file from `process.argv`, so this function reads the project in the current folder.
+ * Returns whether Pulumi's runner was started for this package alone. The Pulumi.yaml in the current folder cannot tell,
+ * because another project may run a file of that folder.
  */
-export function runsOnlyThisPackage() {
-  const project = readIfExists("Pulumi.yaml");
-  if (project === undefined || findRunner() === undefined) return false;
-  const main = /^main:(.*)$/m.exec(project)?.[1].trim();
-  if (main === undefined) return realpathSync(".") === PACKAGE_ROOT;
-  return main === "index.mjs" && readIfExists(main)?.trim() === 'export { default } from "kafka-platform/program";';
+export function isAloneInRunner() {
+  if (findRunner() === undefined || process.report === undefined) return false;
+  const nodeOptions = process.execArgv.join(" ");
+  // The engine passes the program as the last argument.
+  return runsOnlyThisPackage({ program: readCommandLine().at(-1), nodeOptions }, PACKAGE_ROOT);
 }
 
 /**

@@ -25,8 +25,8 @@ describe("the entry file that init writes", () => {
   });
 
   /** Runs an entry file with Pulumi's runner, and returns the output. */
-  function runEntry(manifest: string, file: string, source: string): string {
-    writeFileSync(join(folder, "Pulumi.yaml"), `name: shop\nruntime: nodejs\nmain: ${file}\n`);
+  function runEntry(manifest: string, file: string, source: string, nodeArgs: readonly string[] = []): string {
+    writeFileSync(join(folder, "Pulumi.yaml"), `name: shop\nruntime: nodejs\nmain: ${PROGRAM_ENTRY_FILE}\n`);
     writeFileSync(join(folder, "package.json"), manifest);
     writeFileSync(join(folder, file), source);
     const sdk = join(PROJECT_ROOT, "node_modules", "@pulumi", "pulumi");
@@ -39,9 +39,12 @@ describe("the entry file that init writes", () => {
       const { debug } = log;
       require(${JSON.stringify(sdk)}).runtime.setMocks(mocks).then(() =>
         require(${JSON.stringify(join(sdk, "cmd", "run", "run.js"))})
-          .run({ _: [${JSON.stringify(join(folder, file))}] }, nothing, nothing, nothing))
+          .run({ _: [process.argv.pop()] }, nothing, nothing, nothing))
         .then(() => console.log("the runner finished", log.debug === debug ? "unpatched" : "patched"));`;
-    const { stdout, stderr } = spawnSync(process.execPath, ["--eval", script], { cwd: folder, encoding: "utf8" });
+    const { stdout, stderr } = spawnSync(process.execPath, [...nodeArgs, "--eval", script, file], {
+      cwd: folder,
+      encoding: "utf8",
+    });
     assert.match(stdout, /the runner finished/, stderr);
     return stdout;
   }
@@ -55,7 +58,16 @@ describe("the entry file that init writes", () => {
     const expected = /from index\.js.*finished unpatched/s;
     assert.match(runEntry("{}", PROGRAM_ENTRY_FILE, `import "node:os";\n${PROGRAM_ENTRY_SOURCE}`), expected);
     writeFileSync(join(folder, PROGRAM_ENTRY_FILE), PROGRAM_ENTRY_SOURCE);
-    assert.match(runEntry("{}", "own.mjs", `export { default } from "./${PROGRAM_ENTRY_FILE}";`), expected);
+    // The folder's Pulumi.yaml is unchanged, as it is if another project's `main` refers to this file.
+    for (const manifest of ["{}", '{ "type": "module" }'])
+      assert.match(runEntry(manifest, "own.mjs", `export { default } from "./${PROGRAM_ENTRY_FILE}";`), expected);
+  });
+
+  it("gets the unpatched SDK if the project's nodeargs load a file of the user", () => {
+    writeFileSync(join(folder, "preload.cjs"), "");
+    const run = (...nodeArgs: string[]) => runEntry("{}", PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE, nodeArgs);
+    assert.match(run("--require", "./preload.cjs"), /finished unpatched/);
+    assert.match(run("--max-old-space-size=999"), /finished patched/);
   });
 
   for (const manifest of ["{}", '{ "type": "module" }'])
