@@ -35,7 +35,9 @@ if (words[0] === "--version") {
   });
   // Completion and help need so few modules that loading them is faster than checking whether a checkout has changed.
   const needsFewModules = isCompletion || words[0] === "help" || words.includes("--help") || words.includes("-h");
-  if (!needsFewModules) (await import("./engine/deferSdkModules.mjs")).deferSdkModules();
-  const { runCommandLine } = await (needsFewModules ? load : loadLinked)("deploy/cli/main");
+  // These commands have their own linked files, and never load the SDK.
+  const isCheck = words[0] === "check" || words[0] === "explain";
+  if (!needsFewModules && !isCheck) (await import("./engine/deferSdkModules.mjs")).deferSdkModules();
+  const { runCommandLine } = await (needsFewModules ? load : loadLinked)("deploy/cli/main", isCheck ? "check-" : "");
   await runCommandLine(words);
 }

@@ -34,11 +34,14 @@ export async function load(path) {
 /**
  * Imports an entry module in its linked form (tools/link), or like {@link load} if there is none. Call it only in a
  * process that runs no code of the user, because a module that the user imports would exist twice.
+ * @param prefix selects a smaller variant of the module, if the linker has made one with this prefix
  */
-export async function loadLinked(path) {
+export async function loadLinked(path, prefix = "") {
   module.enableCompileCache?.();
   const folder = process.env.KAFKA_PLATFORM_SOURCES === "1" ? undefined : await findLinkedFolder();
-  return folder === undefined ? load(path) : import(pathToFileURL(`${folder}/${path.split("/").at(-1)}.mjs`).href);
+  return folder === undefined
+    ? load(path)
+    : import(pathToFileURL(`${folder}/${prefix}${path.split("/").at(-1)}.mjs`).href);
 }
 
 async function findLinkedFolder() {

@@ -9,7 +9,7 @@ import type { InClusterProgramBundles } from "../components/shared/componentCont
 import { memoizeByValue } from "../components/shared/memoize.ts";
 import { type ComponentSpec, componentSpec, objectIds } from "../components/shared/objects.ts";
 import { getErrorMessage } from "../kafka/values/messageText.ts";
-import { createPlatformContext } from "./context.ts";
+import { componentObjects, createPlatformContext } from "./context.ts";
 import { assertKnownDependencyPaths, assertKnownObjectIds, resolveDependencies } from "./dependencies.ts";
 import type { RolloutRecord } from "./state/read.ts";
 
@@ -18,7 +18,7 @@ export function platformComponentSpecs(context: PlatformContext): ComponentSpec[
   const specs: ComponentSpec[] = [];
   for (const component of enabledComponents(context.stack)) {
     const { id, type, finalObjects } = component;
-    const objects = finalObjects?.(context, specs) ?? component.objects?.(context) ?? [];
+    const objects = finalObjects?.(context, specs) ?? componentObjects(component, context);
     if (objects.length === 0 && !component.keepIfEmpty) continue;
     if (type === undefined) throw new Error(`The component "${id}" has objects but no type. Give its row a \`type\`.`);
     assertKnownObjectIds(id, objects);

@@ -6,6 +6,7 @@ import { agentArguments } from "../components/agent/index.ts";
 import { agentRuntime } from "../components/agent/objects.ts";
 import { brokerAddresses } from "../components/brokers/nodeSets.ts";
 import type { PlatformContext, RolloutState } from "../components/context.ts";
+import type { ComponentDefinition } from "../components/definition.ts";
 import {
   enabledComponentPods,
   enabledComponents,
@@ -16,7 +17,8 @@ import {
 import { stackLabels } from "../components/nodeSets.ts";
 import type { Settings } from "../components/settings.ts";
 import type { InClusterProgramBundles } from "../components/shared/componentContext.ts";
-import { listWorkloads } from "../components/shared/objects.ts";
+import { memoize } from "../components/shared/memoize.ts";
+import { listWorkloads, type PlatformObject } from "../components/shared/objects.ts";
 import { containerResources, type ResourceSettings } from "../components/shared/pod.ts";
 import { describeTopics } from "../components/topics/index.ts";
 import { PREFLIGHT_RULE } from "./settings/rules/inCluster.ts";
@@ -64,9 +66,17 @@ export function createPlatformContext(
   return platform;
 }
 
+const builtObjects = memoize((context: PlatformContext) =>
+  memoize((component: ComponentDefinition): readonly PlatformObject[] => component.objects?.(context) ?? []),
+);
+
+/** Builds the objects of a component once for each context, because the preflight needs them before their turn. */
+export const componentObjects = (component: ComponentDefinition, context: PlatformContext): readonly PlatformObject[] =>
+  builtObjects(context)(component);
+
 function applicationTemplates(context: PlatformContext): unknown[] {
   const objects = enabledComponents(context.stack).flatMap((component) =>
-    component.pods ? (component.objects?.(context) ?? []) : [],
+    component.pods ? componentObjects(component, context) : [],
   );
   const workloads = listWorkloads(applyPodAdditions(objects, context.stack), "Deployment", "StatefulSet");
   return workloads.filter(({ replicas }) => replicas > 0).map(({ template }) => template);

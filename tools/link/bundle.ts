@@ -11,6 +11,9 @@ import type { BuildResult } from "../../agent/bundleCache.ts";
 /** The modules that a process can start with. `loadLinked` in deploy/load.mjs accepts only these. */
 export const ENTRY_MODULES = ["index", "deploy/cli/main", "deploy/engine/programServer"];
 
+/** The prefix of the files of a second command line, which contains only `check` and `explain`. */
+const CHECK_PREFIX = "check-";
+
 /** These libraries are linked with the program. Pulumi's SDK is not, because its runner has already loaded it. */
 const SMALL_LIBRARIES = ["commander", "listr2", "yaml", "zod"];
 /** Each of these libraries is linked into its own file, which an edit of the program does not have to build again. */
@@ -106,6 +109,21 @@ const preserveModuleBehaviour = ({ root, extension }: LinkOptions): Plugin => ({
   },
 });
 
+/**
+ * Leaves out the modules that are loaded on demand, such as the other commands and the code of Jobs. The linker makes a
+ * file for each combination of them that shares a module, and `check` would have to load more than a hundred files.
+ * `check` and `explain` are synchronous, so only the command line and its report of a failure can load a module for them.
+ */
+const onlyCheckCommands: Plugin = {
+  name: "only check and explain",
+  setup: (bundler) => {
+    bundler.onResolve({ filter: /^\./ }, ({ path, importer, kind }) => {
+      const isNeeded = [path, importer].some((file) => /[\\/]commands[\\/](?:config|failure)\.[jt]s$/.test(file));
+      return kind === "dynamic-import" && !isNeeded ? { path, external: true } : undefined;
+    });
+  },
+};
+
 /** Adds the helpers only to the files that use them, because a command loads more than a hundred files. */
 function withHelpers(code: string, rootUrl: string): string {
   const metaHelper = `function __metaOf(file) {
@@ -150,24 +168,38 @@ async function linkLibrary(root: string, contents: string): Promise<BuildResult<
   return { made: outputFiles[0]?.text ?? "", inputs: inputFiles(root, metafile) };
 }
 
+type Variant = Pick<BuildOptions, "plugins" | "minifyWhitespace" | "lineLimit">;
+
 /** Links the entry modules together, so that a module that several of them import exists only once. */
 export async function linkProgram(options: LinkOptions): Promise<LinkedProgram> {
   const { root, extension, rootUrl, missingModules = [], cacheLibrary } = options;
-  const { outputFiles, metafile } = await build({
-    ...COMMON_OPTIONS,
-    absWorkingDir: root,
-    entryPoints: ENTRY_MODULES.map((entry) => `./${entry}${extension}`),
-    entryNames: "[name]",
-    outdir: "linked",
-    outExtension: { ".js": ".mjs" },
-    splitting: true,
-    external: missingModules.map((path) => `*${path}`),
-    plugins: [selectLibraries(options), preserveModuleBehaviour(options)],
-  });
+  const linkEntries = (entries: readonly string[], prefix = "", { plugins = [], ...layout }: Variant = {}) =>
+    build({
+      ...COMMON_OPTIONS,
+      ...layout,
+      absWorkingDir: root,
+      entryPoints: entries.map((entry) => `./${entry}${extension}`),
+      entryNames: `${prefix}[name]`,
+      chunkNames: `${prefix}[name]-[hash]`,
+      outdir: "linked",
+      outExtension: { ".js": ".mjs" },
+      splitting: true,
+      external: missingModules.map((path) => `*${path}`),
+      plugins: [...plugins, selectLibraries(options), preserveModuleBehaviour(options)],
+    });
+  const [program, check] = await Promise.all([
+    linkEntries(ENTRY_MODULES),
+    linkEntries(["deploy/cli/main"], CHECK_PREFIX, {
+      plugins: [onlyCheckCommands],
+      minifyWhitespace: true,
+      lineLimit: 200,
+    }),
+  ]);
+  const outputFiles = [...program.outputFiles, ...check.outputFiles];
   const modules = new Map(outputFiles.map(({ path, text }) => [basename(path), withHelpers(text, rootUrl)]));
   const allCode = [...modules.values()].join("\n");
   const libraries = new Map<string, string>();
-  const inputs = inputFiles(root, metafile);
+  const inputs = inputFiles(root, program.metafile);
   const linkLargeLibrary = async (library: string): Promise<void> => {
     const entry = reexportImportedNames(library, allCode);
     const link = () => linkLibrary(root, entry);

@@ -50,6 +50,7 @@ describe("the packages that a process loads", function () {
     const files = listLoadedFiles(CHECK, PROJECT_ROOT).filter((url) => !url.endsWith("/esbuild/lib/main.js"));
     // The stack has an Avro schema, whose library is loaded on demand.
     assert.deepEqual(packagesOf(files), ["avsc"]);
+    assert.ok(files.length < 30, files.join("\n"));
     assert.deepEqual(
       files.filter((url) => url.endsWith(".ts") && !/\/(?:tools\/link\/\w+|agent\/bundleCache)\.ts$/.test(url)),
       [],
