@@ -233,7 +233,7 @@ export const REPEATED_MISTAKES: readonly (readonly [kind: string, rule: string, 
   ],
   ["duplicate keys", "duplicate-key", inStackFile((name) => `      ${name}: { partitions: 1, partitions: 2 }\n`)],
   ["invalid YAML", "stack-file-unreadable", inStackFile((name) => `      ${name}: a: b\n`)],
-  ["settings outside config", "stack-file-unreadable", inStackFile((name) => `p:${name}: 1\n`, "")],
+  ["settings outside config", "stack-file-unreadable", inStackFile((name) => `p:${name}: 1\n`, ""), 1000],
   [
     "imported topics without partitions",
     "partitions-not-positive",
