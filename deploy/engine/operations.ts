@@ -161,7 +161,6 @@ async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResu
   if (plan?.isUpToDate && !options.refresh) {
     return { ...plan, operation: "up", outputs: previewed?.outputs ?? (await outputs(stack, options)) };
   }
-  const call = (opened: Stack, engine: EngineCall) => skipReadAfterUp(opened).up(engine);
   const confirmed = approved === undefined ? options.plan : plan;
   const live = confirmed && findLiveTopics(confirmed);
   // If a window has opened since the preview, the deployment must not start a restart that the plan did not announce. The
@@ -171,13 +170,13 @@ async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResu
     ? { ...options, env: { ...options.env, [KEEP_WAITING_ENV]: "true" }, program: undefined }
     : options;
   const deployment = live
-    ? withLiveTopics(live, upOptions, (liveOptions) => runOperation(stack, "up", liveOptions, call))
+    ? withLiveTopics(live, upOptions, (liveOptions) => runOperation(stack, "up", liveOptions, callUp))
     : withProgramProcess(upOptions, (programOptions) =>
         runOperation(
           stack,
           "up",
           programOptions,
-          call,
+          callUp,
           keepsWaiting ? undefined : (previewed?.opened ?? prepared.opened),
         ),
       );
@@ -188,6 +187,18 @@ async function checkAndDeploy(stack: string, options: UpOptions): Promise<UpResu
   });
   return { ...result, outputs: deployed.outputs ?? (await outputs(stack, options)) };
 }
+
+/** Runs the deployment alone. The caller must have made sure in another way that it loses no data. */
+export async function deployPreparedStack(
+  stack: string,
+  options: DeployOptions,
+  { opened }: PreparedStack,
+): Promise<UpResult> {
+  const { result, ...deployed } = await runOperation(stack, "up", options, callUp, opened);
+  return { ...result, outputs: deployed.outputs ?? (await outputs(stack, options)) };
+}
+
+const callUp = (opened: Stack, engine: EngineCall) => skipReadAfterUp(opened).up(engine);
 
 /**
  * Stops the Automation API from reading outputs and history after a deployment, because the engine's events already

@@ -11,6 +11,7 @@ import { parseDocument } from "yaml";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { engineEnvironment } from "../engineEnvironment.ts";
 import type { EngineOptions, PulumiCliRunner } from "./engine.ts";
+import { answerQuestions, type DeploymentReviewer } from "./singleRun/channel.ts";
 
 /** The entry file of a project that `kafka-platform init` created. */
 export const PROGRAM_ENTRY_FILE = "index.mjs";
@@ -25,6 +26,8 @@ export interface ProgramProcess {
    * starts the program itself and reports the error.
    */
   readonly address: Promise<string | undefined>;
+  /** Makes the deployments in this process wait for the reviewer before they register their first resource. */
+  readonly reviewDeployments: (reviewer: DeploymentReviewer) => void;
   readonly stop: () => void;
 }
 
@@ -112,7 +115,7 @@ export function startProgramProcess(options: EngineOptions): ProgramProcess | un
     if (found !== undefined) child.send(env, () => undefined);
     return found;
   });
-  return { address, stop: () => child.kill() };
+  return { address, reviewDeployments: answerQuestions(child), stop: () => child.kill() };
 }
 
 function spawnProgram(workDir: string, env: NodeJS.ProcessEnv): StartedProcess {

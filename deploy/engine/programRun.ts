@@ -4,6 +4,8 @@ import { createRequire } from "node:module";
 import * as pulumi from "@pulumi/pulumi";
 import languagePb from "@pulumi/pulumi/proto/language_pb.js";
 import program from "../../index.ts";
+import { installDeploymentGate } from "../../stacks/forecast/gate.ts";
+import { askParent } from "./singleRun/channel.ts";
 
 export type GrpcCallback = (error: Error | null | undefined, response?: object) => void;
 
@@ -15,6 +17,12 @@ const { LanguageServer } = createRequire(import.meta.url)("@pulumi/pulumi/automa
   LanguageServer: new (program: () => Promise<unknown>) => LanguageServer;
 };
 const server = new LanguageServer(runAndLogErrors);
+
+installDeploymentGate(async (createForecast) => {
+  if (pulumi.runtime.isDryRun() || !(await askParent({ question: "isReviewed" }))) return;
+  if (!(await askParent({ question: "mayContinue", forecast: await createForecast() })))
+    throw new pulumi.RunError("This run was stopped before it changed anything, because the change needs a preview.");
+});
 
 export function handleRunRequest(call: unknown, callback: GrpcCallback): void {
   let isAnswered = false;

@@ -113,7 +113,7 @@ export function createPlanRecorder(): PlanRecorder {
 /** The order must not affect the digest, because the engine processes resources in parallel. */
 const toUnorderedObject = (map: ReadonlyMap<string, unknown>): unknown => Object.fromEntries(map);
 
-const diffSettings = (before: AppliedSettingsByPath, after: AppliedSettingsByPath): string[] =>
+export const diffSettings = (before: AppliedSettingsByPath, after: AppliedSettingsByPath): string[] =>
   [...new Set([...Object.keys(before), ...Object.keys(after)])]
     .filter((path) => before[path] !== after[path])
     .sort()

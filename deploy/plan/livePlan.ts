@@ -29,18 +29,29 @@ const liveTopicsByPlan = new WeakMap<OperationResult, LiveTopics>();
 /** Returns what the deployment of a plan must be told about Kafka, or undefined if the settings say it all. */
 export const findLiveTopics = (plan: OperationResult): LiveTopics | undefined => liveTopicsByPlan.get(plan);
 
-/** It never fails, because the reconcile Job makes the same comparison before it deletes anything. */
 async function readKafka({ result, settings }: PreviewRun, options: DeployOptions): Promise<LiveComparison> {
-  const timeoutMs = lookupTimeoutMs(options);
   const runsJob = result.steps.some(({ name }) => name === RECONCILE_JOB_RESOURCE);
-  if (settings === undefined || !runsJob || timeoutMs <= 0) return NOTHING_FOUND;
-  const { lostData } = losses(result);
+  return runsJob ? readKafkaDifferences(result.stack, settings, losses(result).lostData, options) : NOTHING_FOUND;
+}
+
+/**
+ * It never fails, because the reconcile Job makes the same comparison before it deletes anything.
+ * @param lostData the losses that the plan lists so far
+ */
+export async function readKafkaDifferences(
+  stack: string,
+  settings: PlannedSettings | undefined,
+  lostData: readonly string[],
+  options: DeployOptions,
+): Promise<LiveComparison> {
+  const timeoutMs = lookupTimeoutMs(options);
+  if (settings === undefined || timeoutMs <= 0) return NOTHING_FOUND;
   try {
     const { earlier, running, planned } = restorePlannedSettings(settings);
     const [{ withBrokerClient }, { compareWithKafka }, access] = await Promise.all([
       import("../cluster/direct/brokerClient.ts"),
       import("./liveComparison.ts"),
-      resolveAccess(result.stack, running, options),
+      resolveAccess(stack, running, options),
     ]);
     return await withBrokerClient(
       { access, settings: running },

@@ -47,7 +47,9 @@ export const PART_TITLES = {
 
 /** A new stack is pointed out, because using the wrong backend looks the same. */
 function newStackLines({ steps, newStackPlan = [] }: OperationResult): string[] {
-  const isEmpty = steps.some(({ op, type }) => op === "create" && type === "pulumi:pulumi:Stack");
+  const creates = (created: string): boolean => steps.some(({ op, type }) => op === "create" && type === created);
+  // A first deployment that was stopped before its first resource leaves only the stack's own resource in the state.
+  const isEmpty = creates("pulumi:pulumi:Stack") || (newStackPlan.length > 0 && creates("pulumi:providers:kubernetes"));
   return [...newStackPlan, ...(isEmpty ? ["The stack's state is empty, so everything is created."] : [])];
 }
 

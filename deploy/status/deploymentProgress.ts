@@ -2,6 +2,7 @@
 import { isInterrupted } from "../../stacks/state/history.ts";
 import {
   FINISHED_UPDATE_STASH_NAME,
+  type PreviousUpdate,
   parseAppliedOutput,
   parseFinishedUpdateRecord,
   parseRolloutRecord,
@@ -52,17 +53,22 @@ export async function findRunningDeploymentWarnings(
   return [{ severity: "warning", text }];
 }
 
-/** Uses the records that the program writes at the start of a deployment and once Kafka has its new settings. */
-function readRecordedProgress(state: ExportedState): DeploymentProgress {
+/** Reads the records that the program writes at the start of a deployment and once Kafka has its new settings. */
+export function readPreviousRecords(state: ExportedState): PreviousUpdate {
   const stash = (name: string): unknown =>
     state.resources?.find(({ urn }) => urn.endsWith(`::pulumi:index:Stash::${name}`))?.outputs?.["input"];
   const { appliedShape, stepsFinished } = stackOutputsOf(state);
   const begun = parseRolloutRecord(stash(ROLLOUT_STASH_NAME) as RolloutRecord | undefined);
   const finished = parseFinishedUpdateRecord(stash(FINISHED_UPDATE_STASH_NAME));
   const applied = finished?.settings ?? parseAppliedOutput(appliedShape);
-  if (applied === undefined) return begun === undefined ? "none" : "unfinished";
-  const progress = resolveProgress(begun, finished?.number, stepsFinished as RolloutProgress | undefined);
-  return isInterrupted({ applied, ...progress }) ? "unfinished" : "finished";
+  if (applied === undefined) return { record: begun };
+  return { applied, ...resolveProgress(begun, finished?.number, stepsFinished as RolloutProgress | undefined) };
+}
+
+function readRecordedProgress(state: ExportedState): DeploymentProgress {
+  const previous = readPreviousRecords(state);
+  if (previous.applied === undefined) return previous.record === undefined ? "none" : "unfinished";
+  return isInterrupted(previous) ? "unfinished" : "finished";
 }
 
 const hasOpenSteps = (state: ExportedState): boolean =>

@@ -17,11 +17,16 @@ export interface ExportedResource {
   readonly type: string;
   /** For a Kubernetes object, this is `namespace/name`. */
   readonly id?: string;
+  readonly inputs?: Readonly<Record<string, unknown>>;
   readonly outputs?: Readonly<Record<string, unknown>>;
   /** Set if the program only reads the resource. */
   readonly external?: boolean;
   /** Set if the resource has been replaced and is about to be deleted. */
   readonly delete?: boolean;
+  /** Set if the resource has been deleted, and its replacement has not been created yet. */
+  readonly pendingReplacement?: boolean;
+  /** Set by `pulumi state taint`, so that the next deployment replaces the resource. */
+  readonly taint?: boolean;
   /** Why the resource did not become ready. */
   readonly initErrors?: readonly string[];
 }

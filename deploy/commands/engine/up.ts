@@ -14,14 +14,16 @@ import { findNetworkWarnings } from "../../cluster/network/warnings.ts";
 import { resolveStackAccess } from "../../cluster/stackAccess.ts";
 import { stackFilePath } from "../../engine/engine.ts";
 import { DataLossError, NotApprovedError, ResourceFailedError } from "../../engine/errors.ts";
-import { prepareStackForDeployment } from "../../engine/killed/cleanup.ts";
+import { type PreparedStack, prepareStackForDeployment } from "../../engine/killed/cleanup.ts";
 import type { UpOptions } from "../../engine/operations.ts";
 import * as operations from "../../engine/operations.ts";
 import { withProgramProcess } from "../../engine/programProcess.ts";
 import { readReconcileWarnings } from "../../engine/reports/jobLogs.ts";
 import type { OperationResult, UpResult } from "../../engine/results.ts";
+import { findSingleRunChange, startSingleRun } from "../../engine/singleRun/index.ts";
 import { losesData } from "../../plan/dataLoss.ts";
 import { formatPlanDataLosses, losses } from "../../plan/notices.ts";
+import { formatPlanWithoutObjects } from "../../plan/planText.ts";
 import { formatOperationSummary, formatStackOutputs } from "../../plan/progress.ts";
 import { formatDeployClosing } from "../../progress/closing.ts";
 import { commandSeconds } from "../../progress/commandTime.ts";
@@ -36,7 +38,7 @@ import {
   prepareOperation,
   withLiveProgress,
 } from "./operation.ts";
-import { assertNotStopped } from "./stopSignal.ts";
+import { assertNotStopped, wasInterrupted } from "./stopSignal.ts";
 
 export interface UpInput extends OperationInput {
   readonly confirmReplace?: boolean;
@@ -55,10 +57,21 @@ function snapshotSettings(stack: string, options: UpOptions): string | undefined
   }
 }
 
+const prepareStack = (stack: string, options: UpOptions): Promise<PreparedStack> =>
+  prepareStackForDeployment(stack, { ...options, onEvent: printMessageEvent });
+
+interface Operation extends PreparedOperation {
+  /** Set if the command has already opened the stack. */
+  readonly preparedStack?: PreparedStack;
+}
+
 /** Prints the plan and asks the user to confirm it. */
-async function previewAndConfirm(input: UpInput, { options, context }: PreparedOperation): Promise<OperationResult> {
+async function previewAndConfirm(
+  input: UpInput,
+  { options, context, preparedStack }: Operation,
+): Promise<OperationResult> {
   const { stack, dryRun } = input;
-  const prepared = dryRun ? {} : await prepareStackForDeployment(stack, { ...options, onEvent: printMessageEvent });
+  const prepared = dryRun ? {} : (preparedStack ?? (await prepareStack(stack, options)));
   assertNotStopped(stack, options.signal);
   const previewedSettings = snapshotSettings(stack, options);
   const plan = await operations.preview(stack, options, prepared);
@@ -133,11 +146,22 @@ async function printUnreadyPods(stack: string, options: UpOptions, error: Resour
   for (const pod of await describePodsOfFailure(resolveStackAccess(stack, options).access, error)) printStderr(pod);
 }
 
-async function confirmAndDeploy(
+async function deployAndReport(
   input: UpInput,
-  prepared: PreparedOperation,
-  onStart?: () => Promise<void>,
+  options: UpOptions,
+  deploy: (display: UpOptions) => Promise<UpResult>,
+  plan: OperationResult | undefined,
 ): Promise<void> {
+  const result = await withLiveProgress(input, deploy, plan?.warnings).catch(async (error: unknown) => {
+    // The stack file may have become invalid during the deployment, and that must not hide the deployment's error.
+    if (error instanceof ResourceFailedError)
+      await printUnreadyPods(input.stack, options, error).catch(() => undefined);
+    throw error;
+  });
+  await printDeployment(input, options, result);
+}
+
+async function confirmAndDeploy(input: UpInput, prepared: Operation, onStart?: () => Promise<void>): Promise<void> {
   const { stack, approved } = input;
   // An approved plan needs no question, because the approver has already seen and confirmed it.
   const approval: UpOptions =
@@ -153,29 +177,44 @@ async function confirmAndDeploy(
         };
   await onStart?.();
   const deploy = (display: UpOptions) => operations.up(stack, { ...prepared.options, ...display, ...approval });
-  const result = await withLiveProgress(input, deploy, approval.plan?.warnings).catch(async (error: unknown) => {
-    // The stack file may have become invalid during the deployment, and that must not hide the deployment's error.
-    if (error instanceof ResourceFailedError)
-      await printUnreadyPods(stack, prepared.options, error).catch(() => undefined);
-    throw error;
-  });
-  await printDeployment(input, prepared.options, result);
+  await deployAndReport(input, prepared.options, deploy, approval.plan);
 }
 
 /**
  * Previews and deploys a stack.
  * @param onStart is called before anything changes
  */
-export async function deployStack(
-  input: UpInput,
-  prepared: PreparedOperation,
-  onStart?: () => Promise<void>,
-): Promise<void> {
+export async function deployStack(input: UpInput, prepared: Operation, onStart?: () => Promise<void>): Promise<void> {
   const deploy = (options: UpOptions) => confirmAndDeploy(input, { ...prepared, options }, onStart);
   // An approved deployment starts its own program process.
   await (input.approved === undefined ? withProgramProcess(prepared.options, deploy) : deploy(prepared.options));
 }
 
+/** Whether nobody is asked, and no option needs the steps of a preview. */
+const allowsSingleRun = (input: UpInput): boolean =>
+  input.yes === true &&
+  input.approved === undefined &&
+  ![input.dryRun, input.expectNoChanges, input.refresh, input.verbose, input.isReleasedForm].some(Boolean);
+
+/** Deploys a routine change with one run of the engine, and any other change after a preview. */
+async function deployWithoutQuestion(input: UpInput, { options, context }: PreparedOperation): Promise<void> {
+  const { stack } = input;
+  const preparedStack = await prepareStack(stack, options);
+  const change = await findSingleRunChange(stack, options, preparedStack);
+  if (change === undefined) return deployStack(input, { options, context, preparedStack });
+  assertNotStopped(stack, options.signal);
+  const { plan, proceed, abandon } = await startSingleRun(stack, options, preparedStack, change);
+  if (plan === undefined || wasInterrupted() || options.signal?.aborted) {
+    await abandon();
+    assertNotStopped(stack, options.signal);
+    return deployStack(input, { options: { ...options, program: undefined }, context });
+  }
+  printStderr(wrapLines(formatPlanWithoutObjects(plan, colorsFor(process.stderr)), process.stderr));
+  return deployAndReport(input, options, proceed, plan);
+}
+
 export async function runUp(input: UpInput): Promise<void> {
-  await deployStack(input, await prepareOperation(input));
+  const prepared = await prepareOperation(input);
+  if (!allowsSingleRun(input)) return deployStack(input, prepared);
+  return withProgramProcess(prepared.options, (options) => deployWithoutQuestion(input, { ...prepared, options }));
 }

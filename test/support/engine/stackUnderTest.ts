@@ -241,14 +241,19 @@ export class StackUnderTest {
     return this.#spawn([verb, this.name, ...flags]);
   }
 
-  async #spawn(args: readonly string[]): Promise<CommandResult> {
+  /** Like {@link run}, with additional environment variables. */
+  runWithEnv(env: NodeJS.ProcessEnv, verb: string, ...flags: string[]): Promise<CommandResult> {
+    return this.#spawn([verb, this.name, ...flags], env);
+  }
+
+  async #spawn(args: readonly string[], extraEnv: NodeJS.ProcessEnv = {}): Promise<CommandResult> {
     const { configFile, env } = this.#options;
     await openPulumiStack(this.name, this.#options);
     // The command reads stack files only from the project's folder.
     const copy = join(PROJECT_ROOT, `Pulumi.${this.name}.yaml`);
     copyFileSync(configFile, copy, constants.COPYFILE_EXCL);
     try {
-      const options = { cwd: PROJECT_ROOT, env: { ...process.env, ...env } };
+      const options = { cwd: PROJECT_ROOT, env: { ...process.env, ...env, ...extraEnv } };
       const child = spawn(process.execPath, ["deploy/command.mjs", ...args], options);
       child.stdin.end();
       const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);

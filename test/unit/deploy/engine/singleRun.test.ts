@@ -1,0 +1,126 @@
+/** Tests which deployments `up --yes` runs without a preview. */
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { stringify } from "yaml";
+import { confirmsRoutineChange } from "../../../../deploy/engine/singleRun/forecastPlan.ts";
+import { findRoutineChange } from "../../../../deploy/engine/singleRun/routineChange.ts";
+import { readPackageVersions } from "../../../../deploy/plan/fingerprint.ts";
+import { loadStackSettings } from "../../../../deploy/stackSettings.ts";
+import type { ExportedResource, ExportedState } from "../../../../deploy/status/pulumiState.ts";
+import { componentSpecsForSettings } from "../../../../stacks/contents.ts";
+import type { DeploymentForecast } from "../../../../stacks/forecast/gate.ts";
+import { outlineResources } from "../../../../stacks/forecast/outline.ts";
+import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
+import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
+import { formatLossNotices } from "../../../../stacks/state/noticeText.ts";
+
+const topics = (items: object) => ({ topics: { items } });
+const app = (user: object) => ({ users: { items: { app: user } } });
+const BASE = {
+  preset: "none",
+  security: { mode: "scram" },
+  ...topics({ orders: { retention: "7d" } }),
+  ...app({ roles: [{ role: "producer", topics: ["orders"] }] }),
+};
+const NEW_TOPIC = topics({ invoices: {} });
+
+describe("deploy: a routine change", () => {
+  let folder: string;
+  let state: ExportedState;
+
+  const writeStack = (change: object) => {
+    const entries = Object.entries(deepMergeSettings(BASE, { ...change }));
+    const file = join(folder, "Pulumi.shop.yaml");
+    writeFileSync(file, stringify({ config: Object.fromEntries(entries.map(([k, v]) => [`kafka-platform:${k}`, v])) }));
+    return { file };
+  };
+  const load = (change: object) => loadStackSettings("shop", writeStack(change)).settings;
+  const outline = (change: object) =>
+    outlineResources(componentSpecsForSettings(load(change)), load({}).namespace.name);
+  const find = (change: object, stored = state) => findRoutineChange("shop", writeStack(change), stored);
+  const resource = (path: string, fields: object): ExportedResource => ({
+    urn: `urn:pulumi:shop::kafka-platform::${path}`,
+    type: path.split("::")[0] ?? "",
+    ...fields,
+  });
+  const withEdit = (urnEnd: string, fields: object): ExportedState => ({
+    resources: (state.resources ?? []).map((one) => (one.urn.endsWith(urnEnd) ? { ...one, ...fields } : one)),
+  });
+
+  before(() => {
+    folder = mkdtempSync(join(tmpdir(), "kafka-platform-routine-"));
+    const finished = { format: 2, number: 1, settings: flattenAppliedSettings(load({})) };
+    state = {
+      resources: [
+        resource("pulumi:index:Stash::applied", { outputs: { input: finished } }),
+        resource("pulumi:index:Stash::steps", { outputs: { input: { format: 2, number: 1, begun: [] } } }),
+        ...["kubernetes", "random"].map((name) =>
+          resource(`pulumi:providers:${name}::${name}`, {
+            inputs: { version: readPackageVersions()[`@pulumi/${name}`] },
+          }),
+        ),
+        ...outline({}).map(({ path, inputs }) => resource(path, { inputs })),
+      ],
+    };
+  });
+  after(() => {
+    rmSync(folder, { recursive: true });
+  });
+
+  for (const [what, change, isRoutine] of [
+    ["a new topic", NEW_TOPIC, true],
+    ["a longer retention", topics({ orders: { retention: "30d" } }), true],
+    ["a quota", app({ quotas: { producerRate: "1Mi" } }), true],
+    ["a dynamic config", { kafka: { ioThreads: 9 } }, true],
+    ["no change", {}, false],
+    ["a shorter retention", topics({ orders: { retention: "1d" } }), false],
+    ["a deleted topic", topics({ orders: { state: "absent" } }), false],
+    ["a permission that is revoked", app({ roles: [{ role: "consumer", topics: ["orders"], groups: ["g"] }] }), false],
+    ["a config that restarts the brokers", { kafka: { config: { "queued.max.requests": 600 } } }, false],
+    ["a dynamic config together with another setting", { kafka: { ioThreads: 9 }, verify: { enabled: false } }, false],
+  ] as const)
+    it(`is ${isRoutine ? "" : "not "}predicted for ${what}`, () => {
+      // Invalid settings are never routine, so they would prove nothing.
+      load(change);
+      assert.equal(find(change) !== undefined, isRoutine);
+    });
+
+  it("is not predicted after an interruption, for a tainted resource or for another provider version", () => {
+    for (const [urnEnd, fields] of [
+      ["::steps", { outputs: { input: { format: 2, number: 2, begun: [] } } }],
+      ["StatefulSet::brokers-nodes", { taint: true }],
+      ["::random", { inputs: { version: "4.0.0" } }],
+    ] as const)
+      assert.equal(find(NEW_TOPIC, withEdit(urnEnd, fields)), undefined, urnEnd);
+  });
+
+  it("is predicted for a first deployment only if the stack creates its namespace", () => {
+    assert.ok(find({}, {}));
+    assert.equal(find({ namespace: { create: false } }, {}), undefined);
+  });
+
+  it("is confirmed only by a forecast without losses, open work, other settings or notable resources", () => {
+    const change = find(NEW_TOPIC) ?? assert.fail();
+    const resources = outline(NEW_TOPIC);
+    const forecast: DeploymentForecast = {
+      applied: flattenAppliedSettings(load({})),
+      settings: flattenAppliedSettings(load(NEW_TOPIC)),
+      hasOpenWork: false,
+      warnings: [],
+      plans: {},
+      resources,
+    };
+    assert.ok(confirmsRoutineChange(forecast, change));
+    for (const doubt of [
+      { warnings: formatLossNotices({ lostData: ["orders: deleted, with all its records"] }) },
+      { hasOpenWork: true },
+      { settings: flattenAppliedSettings(load(topics({ refunds: {} }))) },
+      { applied: undefined },
+      { resources: resources.filter(({ type }) => !type.endsWith(":PodDisruptionBudget")) },
+      { resources: resources.map((one) => (one.type.endsWith(":StatefulSet") ? { ...one, inputs: {} } : one)) },
+    ])
+      assert.ok(!confirmsRoutineChange({ ...forecast, ...doubt }, change), Object.keys(doubt).join());
+  });
+});
