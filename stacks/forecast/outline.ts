@@ -16,6 +16,8 @@ export interface ResourceOutline {
   readonly isFixed?: true;
   /** The inputs of a fixed Kubernetes object that the stack manages. */
   readonly inputs?: Readonly<Record<string, unknown>>;
+  /** The inputs whose changes the engine ignores. */
+  readonly ignoredPaths?: readonly string[] | undefined;
 }
 
 export const FIXED_KINDS: readonly string[] = ["StatefulSet", "Deployment", "Service", "Namespace"];
@@ -46,7 +48,8 @@ function outlineObject(object: PlatformObject, namespace: string, clusterId: str
     return key === CLUSTER_ID_DEFERRED_KEY ? clusterId : UNKNOWN;
   };
   const metadata = { namespace: object.namespace ?? namespace, name, labels, annotations: object.annotations };
-  return { type, isFixed: true, inputs: resolveDeferredValues({ apiVersion, kind, metadata, ...object.body }, find) };
+  const inputs = resolveDeferredValues({ apiVersion, kind, metadata, ...object.body }, find);
+  return { type, isFixed: true, inputs, ignoredPaths: object.options?.ignoreChanges };
 }
 
 /** Returns the resources of the unnamed platform, with the names and inputs that components/shared/register.ts gives them. */

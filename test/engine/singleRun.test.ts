@@ -24,7 +24,6 @@ describe("up --yes on the Pulumi engine", function () {
     kafka: { replicas: 1, diskGuard: null },
     controllers: { mode: "combined" },
     security: { mode: "scram" },
-    repair: { enabled: false },
     ...topics({ orders: { retention: "7d" } }),
     ...UNSCHEDULABLE,
     ...allowUntilTomorrow("no pod is meant to run", "hosts-too-few"),

@@ -1,5 +1,7 @@
 /** Decides whether the plan of a change is complete without the engine's steps. */
 import { isDeepStrictEqual } from "node:util";
+import { getAtPath, isJsonObject } from "../../../components/shared/settings/path.ts";
+import { parseQuantity } from "../../../stacks/clusterCheck/quantities.ts";
 import type { ResourceOutline } from "../../../stacks/forecast/outline.ts";
 import type { ExportedResource, ExportedState } from "../../status/pulumiState.ts";
 
@@ -15,9 +17,27 @@ export const outlineState = ({ resources = [] }: ExportedState): ResourceOutline
 export const needsEngineWork = (resource: ExportedResource): boolean =>
   Boolean(resource.delete || resource.pendingReplacement || resource.taint || resource.initErrors?.length);
 
-/** The stored inputs lack nulls and empty lists, which mean the same to Kubernetes as a missing field. */
-const asStored = (inputs: unknown): unknown =>
-  JSON.parse(JSON.stringify(inputs ?? {}, (_, value: unknown) => (Array.isArray(value) && value.length === 0 ? undefined : (value ?? undefined))));
+/** The fields in which false, 0 or an empty map means the same as no value. In others, such as `replicas`, it does not. */
+const ZERO_IS_DEFAULT =
+  /^(annotations|labels|nodeSelector|readOnly|publishNotReadyAddresses|minReadySeconds|initialDelaySeconds)$/;
+const QUANTITY_FIELD = /^(cpu|memory|ephemeral-storage|sizeLimit)$/;
+
+function normalizeField(key: string, value: unknown): unknown {
+  if (value === null || value === "" || (Array.isArray(value) && value.length === 0)) return undefined;
+  if (ZERO_IS_DEFAULT.test(key) && (!value || isDeepStrictEqual(value, {}))) return undefined;
+  const quantity = QUANTITY_FIELD.test(key) && typeof value === "string" ? parseQuantity(value) : Number.NaN;
+  return Number.isNaN(quantity) ? value : quantity;
+}
+
+/** The provider stores inputs in Kubernetes' canonical form, without empty fields and with `1Gi` instead of `1024Mi`. */
+function normalizeInputs(inputs: unknown, ignoredPaths: readonly string[]): unknown {
+  const normalized: unknown = JSON.parse(JSON.stringify(inputs ?? {}, normalizeField));
+  for (const keys of ignoredPaths.map((path) => path.split("."))) {
+    const parent = getAtPath(normalized, keys.slice(0, -1));
+    if (isJsonObject(parent)) Reflect.deleteProperty(parent, keys.at(-1) ?? "");
+  }
+  return normalized;
+}
 
 /**
  * Returns the paths of the resources that are deleted, and of the fixed resources that are created or changed. These are
@@ -25,8 +45,10 @@ const asStored = (inputs: unknown): unknown =>
  */
 export function findNotableResources(before: readonly ResourceOutline[], after: readonly ResourceOutline[]): string[] {
   const [old, remaining] = [new Map(before.map((one) => [one.path, one])), new Set(after.map(({ path }) => path))];
-  const differs = ({ path, inputs }: ResourceOutline): boolean =>
-    !old.has(path) || (inputs !== undefined && !isDeepStrictEqual(asStored(inputs), asStored(old.get(path)?.inputs)));
+  const differs = ({ path, inputs, ignoredPaths = [] }: ResourceOutline): boolean =>
+    !old.has(path) ||
+    (inputs !== undefined &&
+      !isDeepStrictEqual(normalizeInputs(inputs, ignoredPaths), normalizeInputs(old.get(path)?.inputs, ignoredPaths)));
   return [
     ...before.filter(({ path }) => !remaining.has(path)),
     ...after.filter((resource) => resource.isFixed && differs(resource)),

@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { stringify } from "yaml";
 import { confirmsRoutineChange } from "../../../../deploy/engine/singleRun/forecastPlan.ts";
+import { findNotableResources } from "../../../../deploy/engine/singleRun/resources.ts";
 import { findRoutineChange } from "../../../../deploy/engine/singleRun/routineChange.ts";
 import { readPackageVersions } from "../../../../deploy/plan/fingerprint.ts";
 import { loadStackSettings } from "../../../../deploy/stackSettings.ts";
@@ -99,6 +100,17 @@ describe("deploy: a routine change", () => {
   it("is predicted for a first deployment only if the stack creates its namespace", () => {
     assert.ok(find({}, {}));
     assert.equal(find({ namespace: { create: false } }, {}), undefined);
+  });
+
+  it("tolerates the canonical form of stored inputs and ignored fields, but no other difference", () => {
+    const notable = (stored: object, spec: object): string[] => {
+      const set = { path: "set", type: "StatefulSet", isFixed: true, ignoredPaths: ["spec.claims"] } as const;
+      return findNotableResources([{ ...set, inputs: { spec: stored } }], [{ ...set, inputs: { spec } }]);
+    };
+    const wanted = { memory: "1024Mi", cpu: "0.5", env: [], readOnly: false, claims: ["2Gi"] };
+    assert.deepEqual(notable({ memory: "1Gi", cpu: "500m", claims: ["1Gi"] }, wanted), []);
+    for (const spec of [{ memory: "1Gi" }, { replicas: 0 }, { enableServiceLinks: false }, { emptyDir: {} }])
+      assert.deepEqual(notable({}, spec), ["set"]);
   });
 
   it("is confirmed only by a forecast without losses, open work, other settings or notable resources", () => {
