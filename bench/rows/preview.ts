@@ -90,8 +90,8 @@ async function measure(folder: string, kubeconfig: string, release: Checkout, lo
   const how =
     `${describeRounds(rounds)} A run is the elapsed time of the whole \`pulumi\` process, for a stack that has not been deployed yet. ` +
     `The baseline contains all ${resources} objects as literals, except for long strings, which it reads from files. It has the same ` +
-    "runtime options and SDK patches as the program of this checkout, and checks nothing. The connections are counted in one further " +
-    "run, and exclude those of Pulumi's Kubernetes provider.";
+    "runtime options and SDK patches as the program of this checkout, but no checks, components or dependencies. The connections are " +
+    "counted in one further run, and exclude those of Pulumi's Kubernetes provider.";
   return [
     compare({
       what: "`pulumi preview` of a production stack with all components",
