@@ -38,19 +38,19 @@ export async function load(path) {
  */
 export async function loadLinked(path, prefix = "") {
   module.enableCompileCache?.();
-  const folder = process.env.KAFKA_PLATFORM_SOURCES === "1" ? undefined : await findLinkedFolder();
+  const folder = process.env.KAFKA_PLATFORM_SOURCES === "1" ? undefined : await findLinkedFolder(prefix);
   return folder === undefined
     ? load(path)
     : import(pathToFileURL(`${folder}/${prefix}${path.split("/").at(-1)}.mjs`).href);
 }
 
-async function findLinkedFolder() {
+async function findLinkedFolder(prefix) {
   const pathOf = (file) => fileURLToPath(new URL(`../${file}`, import.meta.url));
   // A package that was installed from git is not linked.
   if (!isCheckout) return existsSync(pathOf("linked/program")) ? pathOf("linked/program") : undefined;
   if (isPackage || !process.features.typescript) return undefined;
   try {
-    return await (await import("../tools/link/cache.ts")).ensureLinked(realpathSync(pathOf("")));
+    return await (await import("../tools/link/cache.ts")).ensureLinked(realpathSync(pathOf("")), prefix);
   } catch {
     // The sources work without a writable cache, and Node.js reports any syntax error in them.
     return undefined;

@@ -11,8 +11,8 @@ import type { BuildResult } from "../../agent/bundleCache.ts";
 /** The modules that a process can start with. `loadLinked` in deploy/load.mjs accepts only these. */
 export const ENTRY_MODULES = ["index", "deploy/cli/main", "deploy/engine/programServer"];
 
-/** The prefix of the files of a second command line, which contains only `check` and `explain`. */
-const CHECK_PREFIX = "check-";
+/** The prefix of a variant's files. The variant `check-` is a second command line with only `check` and `explain`. */
+export type VariantPrefix = "" | "check-";
 
 /** These libraries are linked with the program. Pulumi's SDK is not, because its runner has already loaded it. */
 const SMALL_LIBRARIES = ["commander", "listr2", "yaml", "zod"];
@@ -41,6 +41,8 @@ export interface LinkOptions {
   readonly extension: ".ts" | ".js";
   /** The URL of that folder at run time, with a final slash. It may be relative to the linked modules. */
   readonly rootUrl: string;
+  /** The variants to link. Defaults to all. */
+  readonly variants?: readonly VariantPrefix[];
   /** The names of further libraries to link. */
   readonly libraries?: readonly string[];
   /** The ends of the relative imports that refer to an optional module, which is missing. */
@@ -117,6 +119,10 @@ const preserveModuleBehaviour = ({ root, extension }: LinkOptions): Plugin => ({
 const onlyCheckCommands: Plugin = {
   name: "only check and explain",
   setup: (bundler) => {
+    // Only the report of a failure can need a large library.
+    bundler.onResolve({ filter: /^@/ }, ({ path }) =>
+      LARGE_LIBRARIES.includes(path) ? { path, external: true } : undefined,
+    );
     bundler.onResolve({ filter: /^\./ }, ({ path, importer, kind }) => {
       const isNeeded = [path, importer].some((file) => /[\\/]commands[\\/](?:config|failure)\.[jt]s$/.test(file));
       return kind === "dynamic-import" && !isNeeded ? { path, external: true } : undefined;
@@ -168,13 +174,22 @@ async function linkLibrary(root: string, contents: string): Promise<BuildResult<
   return { made: outputFiles[0]?.text ?? "", inputs: inputFiles(root, metafile) };
 }
 
-type Variant = Pick<BuildOptions, "plugins" | "minifyWhitespace" | "lineLimit">;
+const VARIANTS: Readonly<
+  Record<
+    VariantPrefix,
+    { readonly entries: readonly string[] } & Pick<BuildOptions, "plugins" | "minifyWhitespace" | "lineLimit">
+  >
+> = {
+  "": { entries: ENTRY_MODULES },
+  "check-": { entries: ["deploy/cli/main"], plugins: [onlyCheckCommands], minifyWhitespace: true, lineLimit: 200 },
+};
 
 /** Links the entry modules together, so that a module that several of them import exists only once. */
 export async function linkProgram(options: LinkOptions): Promise<LinkedProgram> {
-  const { root, extension, rootUrl, missingModules = [], cacheLibrary } = options;
-  const linkEntries = (entries: readonly string[], prefix = "", { plugins = [], ...layout }: Variant = {}) =>
-    build({
+  const { root, extension, rootUrl, variants = ["", "check-"], missingModules = [], cacheLibrary } = options;
+  const linkVariant = (prefix: VariantPrefix) => {
+    const { entries, plugins = [], ...layout } = VARIANTS[prefix];
+    return build({
       ...COMMON_OPTIONS,
       ...layout,
       absWorkingDir: root,
@@ -187,19 +202,13 @@ export async function linkProgram(options: LinkOptions): Promise<LinkedProgram> 
       external: missingModules.map((path) => `*${path}`),
       plugins: [...plugins, selectLibraries(options), preserveModuleBehaviour(options)],
     });
-  const [program, check] = await Promise.all([
-    linkEntries(ENTRY_MODULES),
-    linkEntries(["deploy/cli/main"], CHECK_PREFIX, {
-      plugins: [onlyCheckCommands],
-      minifyWhitespace: true,
-      lineLimit: 200,
-    }),
-  ]);
-  const outputFiles = [...program.outputFiles, ...check.outputFiles];
+  };
+  const results = await Promise.all(variants.map(linkVariant));
+  const outputFiles = results.flatMap((result) => result.outputFiles);
   const modules = new Map(outputFiles.map(({ path, text }) => [basename(path), withHelpers(text, rootUrl)]));
   const allCode = [...modules.values()].join("\n");
   const libraries = new Map<string, string>();
-  const inputs = inputFiles(root, program.metafile);
+  const inputs = results.flatMap(({ metafile }) => inputFiles(root, metafile));
   const linkLargeLibrary = async (library: string): Promise<void> => {
     const entry = reexportImportedNames(library, allCode);
     const link = () => linkLibrary(root, entry);

@@ -7,6 +7,7 @@ import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, utime
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { type BuildResult, bundleCacheDir, cachedBuild } from "../../agent/bundleCache.ts";
+import type { VariantPrefix } from "./bundle.ts";
 
 /** A process imports some modules long after it has started, so outdated files are kept for a day after their last use. */
 const KEEP_MS = 86_400_000;
@@ -55,7 +56,7 @@ function removeUnused(cache: string): void {
   }
 }
 
-async function link(root: string, cache: string): Promise<BuildResult<LinkedNames>> {
+async function link(root: string, cache: string, variant: VariantPrefix): Promise<BuildResult<LinkedNames>> {
   // If the cache is read-only, fail before the work is done.
   mkdirSync(cache, { recursive: true });
   const probe = temporaryPath(cache);
@@ -73,6 +74,7 @@ async function link(root: string, cache: string): Promise<BuildResult<LinkedName
   const { modules, libraries, inputs } = await linkProgram({
     root,
     extension: ".ts",
+    variants: [variant],
     rootUrl: `${pathToFileURL(root).href}/`,
     cacheLibrary: (key, linkLibrary) => {
       markAsUsed(cache, [`${key}.json`]);
@@ -100,15 +102,16 @@ async function link(root: string, cache: string): Promise<BuildResult<LinkedName
 /**
  * Returns the folder of a checkout's linked modules, and links them first if any of their input files has changed.
  * @param root the real path of the checkout
+ * @param variant each variant is linked separately, so that `check` does not have to test the inputs of all commands
  * @throws Error if a module has a syntax error, or if the cache is outdated and read-only
  */
-export async function ensureLinked(root: string): Promise<string> {
+export async function ensureLinked(root: string, variant: VariantPrefix = ""): Promise<string> {
   const cache = join(bundleCacheDir(root), "linked");
-  const manifest = join(cache, "manifest.json");
-  let names = await cachedBuild(manifest, () => link(root, cache));
+  const manifest = join(cache, `${variant}manifest.json`);
+  let names = await cachedBuild(manifest, () => link(root, cache, variant));
   if (!names.every((name) => existsSync(join(cache, name)))) {
     rmSync(manifest, { force: true });
-    names = await cachedBuild(manifest, () => link(root, cache));
+    names = await cachedBuild(manifest, () => link(root, cache, variant));
   }
   markAsUsed(cache, names);
   // A command such as a port forward can run for days, and must still find its files afterwards.
