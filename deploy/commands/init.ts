@@ -12,7 +12,7 @@ import { buildSettingsLayers } from "../../stacks/settings/layers.ts";
 import { parseSettingsLayers } from "../../stacks/settings/parse.ts";
 import type { CommandInput } from "../cli/definition.ts";
 import { wrapLines } from "../cli/wrapLines.ts";
-import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../engine/programProcess.ts";
+import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../entryFile.mjs";
 import { type Environment, environmentNamedBy } from "../init/environment.ts";
 import { inspectProjectFolder, mayContainCode } from "../init/existingProject.ts";
 import { type GitOpsPlan, planGitOps } from "../init/gitOps.ts";

@@ -10,12 +10,9 @@ import type { Stack } from "@pulumi/pulumi/automation/index.js";
 import { parseDocument } from "yaml";
 import { PROJECT_ROOT } from "../../stacks/projectFolder.ts";
 import { engineEnvironment } from "../engineEnvironment.ts";
+import { PROGRAM_ENTRY_FILE, runsOnlyThisPackage } from "../entryFile.mjs";
 import type { EngineOptions, PulumiCliRunner } from "./engine.ts";
 import { answerQuestions, type DeploymentReviewer } from "./singleRun/channel.ts";
-
-/** The entry file of a project that `kafka-platform init` created. */
-export const PROGRAM_ENTRY_FILE = "index.mjs";
-export const PROGRAM_ENTRY_SOURCE = 'export { default } from "kafka-platform/program";\n';
 
 const SERVER_SCRIPT = fileURLToPath(new URL("serveProgram.mjs", import.meta.url));
 const PACKAGE_ROOT = join(import.meta.dirname, "..", "..");
@@ -74,7 +71,7 @@ const programEnvironment = (options: EngineOptions): NodeJS.ProcessEnv => ({
  */
 export function startSpareProgramProcess(): () => void {
   try {
-    if (runsOnlyThisPackage(PROJECT_ROOT)) spare ??= spawnProgram(PROJECT_ROOT, programEnvironment({}));
+    if (canServeProgram(PROJECT_ROOT)) spare ??= spawnProgram(PROJECT_ROOT, programEnvironment({}));
   } catch {
     // The operation tries again, and reports the error.
   }
@@ -107,7 +104,7 @@ function takeSpare(workDir: string, env: NodeJS.ProcessEnv): StartedProcess | un
  */
 export function startProgramProcess(options: EngineOptions): ProgramProcess | undefined {
   const { workDir = PROJECT_ROOT } = options;
-  if (!runsOnlyThisPackage(workDir)) return undefined;
+  if (!canServeProgram(workDir)) return undefined;
   const env = programEnvironment(options);
   const { child, address: listening } = takeSpare(workDir, env) ?? spawnProgram(workDir, env);
   const address = listening.then((found) => {
@@ -142,14 +139,19 @@ function spawnProgram(workDir: string, env: NodeJS.ProcessEnv): StartedProcess {
  * A custom program cannot be reused, because its modules may register resources on load, which happens only once per
  * process.
  */
-function runsOnlyThisPackage(workDir: string): boolean {
-  if (resolve(workDir) === PACKAGE_ROOT) return true;
-  const [project, program] = [join(workDir, "Pulumi.yaml"), join(workDir, PROGRAM_ENTRY_FILE)];
-  if (!existsSync(project) || !existsSync(program)) return false;
-  return (
-    parseDocument(readFileSync(project, "utf8")).get("main") === PROGRAM_ENTRY_FILE &&
-    readFileSync(program, "utf8") === PROGRAM_ENTRY_SOURCE
-  );
+function canServeProgram(workDir: string): boolean {
+  const file = join(workDir, "Pulumi.yaml");
+  // Pulumi prefers Pulumi.json, which may describe another program.
+  if (!existsSync(file) || existsSync(join(workDir, "Pulumi.json"))) return false;
+  const project = parseDocument(readFileSync(file, "utf8"));
+  const textAt = (...path: string[]): string => {
+    const value = project.getIn(path);
+    return typeof value === "string" ? value : "";
+  };
+  const [main, nodeOptions] = [textAt("main"), textAt("runtime", "options", "nodeargs")];
+  // A program in another folder would need another working directory.
+  if (main !== "" && main !== PROGRAM_ENTRY_FILE) return false;
+  return runsOnlyThisPackage({ program: resolve(workDir, main), nodeOptions }, PACKAGE_ROOT);
 }
 
 /** The CLI commands that run the program. */

@@ -4,7 +4,7 @@ import { dirname, join, relative, resolve, sep } from "node:path";
 import { getAtPath, isJsonObject, type JsonObject } from "../../components/shared/settings/path.ts";
 import { readTextFile } from "../../stacks/settings/files/textFile.ts";
 import { readYamlFile } from "../../stacks/settings/files/yamlFile.ts";
-import { PROGRAM_ENTRY_FILE } from "../engine/programProcess.ts";
+import { PROGRAM_ENTRY_FILE } from "../entryFile.mjs";
 
 const PROJECT_NAME = "kafka-platform";
 /** The names of Pulumi's project file. */

@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../../../deploy/engine/programProcess.ts";
+import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../../../deploy/entryFile.mjs";
 import { PROJECT_ROOT } from "../../../stacks/projectFolder.ts";
 
 export const PROXY_SECRET = "proxy-0123456789abcdef0123456789abcdef";

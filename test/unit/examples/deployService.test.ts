@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { existsSync, globSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { mock } from "node:test";
-import { PROGRAM_ENTRY_SOURCE } from "../../../deploy/engine/programProcess.ts";
+import { PROGRAM_ENTRY_SOURCE } from "../../../deploy/entryFile.mjs";
 import * as deploy from "../../../deploy/index.ts";
 import { readServiceConfig } from "../../../examples/deploy-service/config.ts";
 import type { DeployProposal } from "../../../examples/deploy-service/proposal.ts";

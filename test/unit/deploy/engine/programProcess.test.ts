@@ -10,10 +10,10 @@ import { join } from "node:path";
 import { mock } from "node:test";
 import {
   connectStackToProgram,
-  PROGRAM_ENTRY_SOURCE,
   startProgramProcess,
   startSpareProgramProcess,
 } from "../../../../deploy/engine/programProcess.ts";
+import { PROGRAM_ENTRY_SOURCE } from "../../../../deploy/entryFile.mjs";
 import { pollUntil } from "../../../support/cluster/kube.ts";
 import { projectPath } from "../../../support/paths.ts";
 
@@ -111,7 +111,13 @@ describe("deploy: the program's process", function () {
       assert.equal(startProgramProcess({ workDir }), undefined);
       writeFileSync(join(workDir, "index.mjs"), PROGRAM_ENTRY_SOURCE);
       assert.equal(startProgramProcess({ workDir }), undefined);
+      const preloading = "main: index.mjs\nruntime: { name: nodejs, options: { nodeargs: --import=./own.mjs } }\n";
+      writeFileSync(join(workDir, "Pulumi.yaml"), preloading);
+      assert.equal(startProgramProcess({ workDir }), undefined);
       writeFileSync(join(workDir, "Pulumi.yaml"), "main: index.mjs\n");
+      writeFileSync(join(workDir, "Pulumi.json"), '{ "main": "own.mjs" }');
+      assert.equal(startProgramProcess({ workDir }), undefined);
+      rmSync(join(workDir, "Pulumi.json"));
       const program = startProgramProcess({ workDir });
       assert.ok(program);
       program.stop();

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../../../../deploy/engine/programProcess.ts";
+import { PROGRAM_ENTRY_FILE, PROGRAM_ENTRY_SOURCE } from "../../../../deploy/entryFile.mjs";
 import { PROJECT_ROOT } from "../../../../stacks/projectFolder.ts";
 
 describe("the entry file that init writes", () => {
