@@ -651,6 +651,9 @@ engine/shell:
   class: rotation
   folders: [components, .ci]
   last: {passed: 1, seconds: 1, date: 2027-01-01, commit: "4e70aa57"}
+engine/singleRun:
+  class: rotation
+  folders: [deploy/engine/singleRun, stacks/forecast, deploy/commands/engine, components/shared/register.ts]
 engine/status:
   class: rotation
   folders: [deploy/status]

@@ -10629,6 +10629,7 @@ resources:
             - configmaps
           verbs:
             - list
+            - watch
         - apiGroups:
             - ""
           resourceNames:
