@@ -45,7 +45,7 @@ export function outlineObjectList(targets: readonly RepairTarget[]): { digest: s
 }
 
 export interface ObjectListRecorder {
-  /** It must be the last transformation. */
+  /** It must follow every transformation that changes inputs. */
   readonly record: pulumi.ResourceTransformation;
   /** Returns the deferred values with the parts of the list. Call it after the targets have been registered. */
   readonly finish: () => [key: string, value: StringInput][];

@@ -1,10 +1,11 @@
 /**
  * Overlaps the steps of a first deployment that finds no volumes and no identity Secret. Each step normally begins when the Job of the
  * previous step is complete. In a new cluster, no pod uses a step's ConfigMaps, Services or namespaces yet, so they are created while
- * that Job runs. The objects that have an effect wait until the Job's pod has exited successfully.
+ * that Job runs. The objects that have an effect wait until the Job has done its work (see jobExit.ts).
  *
  * Only dependencies change, so the next deployment finds no difference.
  */
+import * as k8s from "@pulumi/kubernetes";
 import * as pulumi from "@pulumi/pulumi";
 import { brokers, controllers } from "../../components/brokers/index.ts";
 import { clients } from "../../components/clients/index.ts";
@@ -14,9 +15,10 @@ import { type ComponentSpec, filterByKind, type PlatformObject } from "../../com
 import { topics } from "../../components/topics/index.ts";
 import { zookeeper } from "../../components/zookeeper/index.ts";
 import { isOutputKnown } from "../state/engineCalls.ts";
+import type { WatchedJob } from "./jobExit.ts";
 
 /** See `JobExitLookup`. */
-export type JobExitWait = (job: string, signal: AbortSignal) => Promise<boolean>;
+export type JobExitWait = (job: WatchedJob, signal: AbortSignal) => Promise<boolean>;
 
 export interface OverlappedSteps {
   readonly specs: readonly ComponentSpec[];
@@ -35,8 +37,7 @@ interface Handover {
 interface JobWait {
   /** The name of the Job's Pulumi resource, without the prefix. */
   readonly resource: string;
-  /** The name of the Job in Kubernetes. */
-  readonly job: string;
+  readonly job: WatchedJob;
   readonly until: "exit" | "completion";
 }
 
@@ -83,14 +84,17 @@ export function overlapSteps(
   const handovers = specsById.has(zookeeper.id) ? [] : listHandovers([...specsById.keys()]);
   for (const { from, to, waitOf } of handovers) {
     const [componentId, jobId] = from;
-    const job = filterByKind(specsById.get(componentId)?.objects ?? [], "Job").find(({ id }) => id === jobId);
+    const previousObjects = specsById.get(componentId)?.objects ?? [];
+    const job = filterByKind(previousObjects, "Job").find(({ id }) => id === jobId);
     const spec = specsById.get(to);
     if (job === undefined || spec === undefined) continue;
     const resource = `${componentId}-${jobId}`;
+    const sets = jobId === RESTART_JOB_ID ? filterByKind(previousObjects, "StatefulSet") : [];
+    const watched = { name: job.name, statefulSets: sets.map(({ name }) => name) };
     const objects = spec.objects.map((object) => {
       const until = waitOf(object);
       if (until === undefined) return object;
-      waits.set(`${to}-${object.id}`, { resource, job: job.name, until });
+      waits.set(`${to}-${object.id}`, { resource, job: watched, until });
       return to === componentId ? withoutDependency(object, jobId) : object;
     });
     if (to === componentId) {
@@ -116,45 +120,57 @@ function createWaitTransformation(
   prefix: string,
   waitForExit: JobExitWait,
 ): pulumi.ResourceTransformation {
-  const resources = new Map<string, pulumi.Resource>();
+  const jobs = new Map<string, k8s.batch.v1.Job>();
   const exits = new Map<string, Promise<boolean>>();
   // The Jobs run one after another, so only one of them is watched at a time.
   let previous = Promise.resolve(true);
   return ({ resource, name, props, opts }) => {
     const ownName = name.slice(prefix.length);
-    resources.set(ownName, resource);
+    if (resource instanceof k8s.batch.v1.Job) jobs.set(ownName, resource);
     const wait = waits.get(ownName);
     if (wait === undefined) return undefined;
-    const job = resources.get(wait.resource);
+    const job = jobs.get(wait.resource);
     if (job === undefined) throw new Error(`${name}: expected ${wait.resource} to be registered first`);
     if (wait.until === "completion") return { props, opts: pulumi.mergeOptions(opts, { dependsOn: [job] }) };
-    let exit = exits.get(wait.job);
+    let exit = exits.get(wait.resource);
     if (exit === undefined) {
-      exit = previous.then(() => hasExitedEarly(job, (signal) => waitForExit(wait.job, signal)));
-      exits.set(wait.job, exit);
+      exit = previous.then(() => hasSucceeded(job, (signal) => waitForExit(wait.job, signal)));
+      exits.set(wait.resource, exit);
       previous = exit;
     }
-    // In every other case, such as a failed or skipped Job, the engine decides as it does for any dependency.
+    // If the Job has failed or was skipped, the engine decides as it does for any dependency.
     const dependsOn = exit.then((hasExited) => (hasExited ? [] : [job]));
     return { props, opts: pulumi.mergeOptions(opts, { dependsOn }) };
   };
 }
 
-/** Returns whether the Job's pod was seen to exit successfully before the engine had finished with the Job. */
-async function hasExitedEarly(job: pulumi.Resource, wait: (signal: AbortSignal) => Promise<boolean>): Promise<boolean> {
+/**
+ * Returns whether the Job has succeeded, as soon as either the watch or the engine shows it. The result must not depend on which
+ * of them is first, because `pulumi up --plan` rejects dependencies that differ from those of the preview.
+ */
+async function hasSucceeded(job: k8s.batch.v1.Job, wait: (signal: AbortSignal) => Promise<boolean>): Promise<boolean> {
   // A preview runs no Job, and shows the dependencies that a successful deployment stores.
   if (pulumi.runtime.isDryRun()) return true;
   const done = new AbortController();
   const limit = setTimeout(() => {
     done.abort();
   }, LONGEST_WATCH_MS).unref();
-  const registered = isOutputKnown(job.urn).then(() => false);
+  const completion = isComplete(job).catch(() => false);
+  const exit = wait(done.signal).catch(() => false);
   try {
-    return await Promise.race([wait(done.signal), registered]);
-  } catch {
-    return false;
+    return await Promise.race([exit.then((hasExited) => hasExited || completion), completion]);
   } finally {
     clearTimeout(limit);
     done.abort();
   }
+}
+
+/** Waits until the engine has finished with the Job. A Job that was skipped has no status. */
+async function isComplete({ status }: k8s.batch.v1.Job): Promise<boolean> {
+  if (!(await isOutputKnown(status))) return false;
+  const { conditions = [] } =
+    (await new Promise<Partial<k8s.types.output.batch.v1.JobStatus> | undefined>(
+      (resolve) => void status.apply(resolve),
+    )) ?? {};
+  return conditions.some((condition) => condition.type === "Complete" && condition.status === "True");
 }

@@ -35,6 +35,15 @@ const deploy = async (settings: Settings, waitForJobExit?: JobExitWait) =>
   (await runWithMocks(() => register(settings, waitForJobExit))).resources;
 
 const neverExits: JobExitWait = () => new Promise(() => undefined);
+const cannotList: JobExitWait = () => Promise.reject(new Error("forbidden"));
+
+/** Replaces outputs of each Job, which the mocks would complete at once. */
+const changeJobs = (change: (job: pulumi.Resource) => object): void => {
+  pulumi.runtime.registerStackTransformation(({ resource, type }) => {
+    if (type.endsWith(":Job")) queueMicrotask(() => void Object.assign(resource, change(resource)));
+    return undefined;
+  });
+};
 
 /** Returns the names of all resources that a resource waits for, directly or indirectly. */
 function awaitedBy(resources: readonly RecordedResource[], name: string): Set<string> {
@@ -52,16 +61,28 @@ describe("the steps of a new cluster", function () {
   it("create Services, ConfigMaps and client namespaces while the previous Job runs", async () => {
     const resources = await deploy(combined(), neverExits);
     assert.ok(!awaitedBy(resources, "brokers-headless").has("preflight-check"));
-    assert.ok(awaitedBy(resources, "brokers-headless").has("preflight-agent-image"));
     assert.ok(!awaitedBy(resources, "topics-files").has("brokers-restart"));
     assert.ok(!awaitedBy(resources, "clients-shop-namespace").has("topics-reconcile"));
   });
 
-  it("keep every dependency of the pods and of the clients' files if no pod is seen to exit", async () => {
-    const cannotList: JobExitWait = () => Promise.reject(new Error("forbidden"));
+  it("store dependencies with which `destroy` removes the clients first, then the nodes, and then what the nodes need", async () => {
+    const resources = await deploy(dedicated(), () => Promise.resolve(true));
+    const order = ["clients-shop-user-app", "topics-files", "brokers-nodes", "controllers-nodes", "logins-admin"];
+    for (const [index, name] of order.slice(1).entries())
+      assert.ok(awaitedBy(resources, order[index] ?? "").has(name), name);
+    assert.ok(awaitedBy(resources, "topics-drift").has("brokers-nodes"));
+  });
+
+  it("keep every dependency of the pods and of the clients' files if the Jobs fail or are skipped", async () => {
+    const FAILED = { conditions: [{ type: "Failed", status: "True" }] };
     const stacks = [combined, dedicated, () => loadTestSettings(BROKER_POOLS).settings, ALL_COMPONENTS_STACK.settings];
     for (const settings of stacks) {
-      const [ordinary, overlapped] = [await deploy(settings()), await deploy(settings(), cannotList)];
+      const ordinary = await deploy(settings());
+      const { resources: overlapped } = await runWithMocks(() => {
+        let count = 0;
+        changeJobs(() => ({ status: pulumi.output(count++ % 2 === 0 ? FAILED : undefined) }));
+        return register(settings(), cannotList);
+      });
       const objects = (resources: readonly RecordedResource[]) =>
         Object.fromEntries(resources.map(({ urn, inputs, options }) => [urn, [inputs, { ...options, dependsOn: [] }]]));
       assert.deepEqual(objects(overlapped), objects(ordinary));
@@ -77,26 +98,44 @@ describe("the steps of a new cluster", function () {
     }
   });
 
+  it("have the dependencies of the preview if a Job completes unseen, because `pulumi up --plan` rejects any others", async () => {
+    const dependencies = async (waitForJobExit: JobExitWait, preview: boolean) => {
+      const { resources } = await runWithMocks(() => register(dedicated(), waitForJobExit), { preview });
+      return Object.fromEntries(resources.map(({ urn }) => [urn, [...dependenciesOf(resources, urn)].sort()]));
+    };
+    const planned = await dependencies(neverExits, true);
+    for (const wait of [neverExits, cannotList, () => Promise.resolve(false)])
+      assert.deepEqual(await dependencies(wait, false), planned);
+  });
+
+  it("watch the nodes instead of the pod of their restart Job", async () => {
+    const watched: (readonly string[])[] = [];
+    await deploy(dedicated(), ({ statefulSets }) => {
+      watched.push(statefulSets);
+      return Promise.resolve(true);
+    });
+    assert.deepEqual(watched, [[], [], [dedicated().names.controllers], ["kafka"], []]);
+  });
+
   it("continue when a Job's pod has exited, and not before", async () => {
     const events: string[] = [];
-    const exitsLater: JobExitWait = async (job) => {
+    const exitsLater: JobExitWait = async ({ name }) => {
       await sleep(100);
-      events.push(`${job.replace(/-[\da-f]{8}$/, "")} exits`);
+      events.push(`${name.replace(/-[\da-f]{8}$/, "")} exits`);
       return true;
     };
     const watched = ["preflight-check", "brokers-nodes", "topics-reconcile", "clients-shop-user-app"];
     const { one, resources } = await runWithMocks(() => {
-      // The mocks complete a Job at once, so each Job's URN is held back as if Kubernetes were still finishing it.
-      const jobsComplete = sleep(1_500);
-      pulumi.runtime.registerStackTransformation(({ resource, name, type }) => {
-        queueMicrotask(() => {
-          const { urn } = resource;
-          if (watched.includes(name)) urn.apply(() => events.push(name));
-          if (type.endsWith(":Job"))
-            Object.assign(resource, { urn: urn.apply((value) => jobsComplete.then(() => value)) });
-        });
+      pulumi.runtime.registerStackTransformation(({ resource, name }) => {
+        if (watched.includes(name)) queueMicrotask(() => void resource.urn.apply(() => events.push(name)));
         return undefined;
       });
+      // Each Job's outputs are held back as if Kubernetes were still finishing it.
+      const jobsComplete = sleep(1_500);
+      changeJobs(({ urn }) => ({
+        urn: urn.apply((value) => jobsComplete.then(() => value)),
+        status: pulumi.output(jobsComplete),
+      }));
       return register(combined(), exitsLater);
     });
     const comesAfter = (later: string, earlier: string) =>

@@ -1,5 +1,10 @@
 import assert from "node:assert/strict";
-import { type JobPod, pollForSuccessfulExit } from "../../../../stacks/newCluster/jobExit.ts";
+import {
+  type JobPod,
+  pollForReadySets,
+  pollForSuccessfulExit,
+  type ReplicaCounts,
+} from "../../../../stacks/newCluster/jobExit.ts";
 
 const RUNNING = {};
 const exited = (exitCode: number) => ({ state: { terminated: { exitCode } } });
@@ -33,4 +38,25 @@ describe("the wait for a Job's pod to exit", () => {
     it(`ignores a pod that ${condition}`, async () => {
       assert.equal(await poll(answer), false);
     });
+});
+
+describe("the wait for the StatefulSets of a restart Job", () => {
+  const READY = { spec: { replicas: 3 }, status: { readyReplicas: 3 } };
+  const areReady = (...sets: (ReplicaCounts | undefined)[]): Promise<boolean> => {
+    const done = new AbortController();
+    const readSet = (name: string) => {
+      done.abort();
+      return Promise.resolve(sets[Number(name)]);
+    };
+    return pollForReadySets(Object.keys(sets), readSet, done.signal);
+  };
+
+  it("ends when all pods are Ready, even if one pool is empty", async () => {
+    assert.equal(await areReady(READY, { spec: { replicas: 0 }, status: {} }), true);
+  });
+
+  it("continues while one StatefulSet is missing, has no status or has a pod that is not Ready", async () => {
+    for (const set of [undefined, { spec: READY.spec }, { ...READY, status: { readyReplicas: 2 } }])
+      assert.equal(await areReady(READY, set), false);
+  });
 });
