@@ -62,6 +62,7 @@ export function mergeSubmittedRequests(
 ): MergedTeamRequest {
   const problems = new Map(heard.requests.map(({ id, problems: parseProblems }) => [id, [...parseProblems]]));
   const readable = heard.requests.filter((request) => !isUnreadable(request)).sort(byAge);
+  const unreadable = new Set(heard.requests.filter(isUnreadable).map(({ id }) => id));
 
   const present = <M extends keyof TeamRequest>(map: M): Map<string, RequestedTopicOrUser<ItemOf<M>>> => {
     const found = new Map<string, RequestedTopicOrUser<ItemOf<M>>>();
@@ -70,15 +71,17 @@ export function mergeSubmittedRequests(
       for (const name of Object.keys(request.request[map])) holders.set(name, [...(holders.get(name) ?? []), request]);
     for (const [name, all] of holders) {
       const known = Object.hasOwn(memory[map], name) ? memory[map][name]?.by : undefined;
-      const [first, ...others] = all.toSorted((one, other) => Number(other.id === known) - Number(one.id === known));
+      const first = all.find(({ id }) => id === known) ?? all[0];
       if (first === undefined) continue;
       const isBroken = first.problems.some(
         (problem) => isError(problem) && problem.at[0] === map && problem.at[1] === name,
       );
-      found.set(name, { item: first.request[map][name] as ItemOf<M>, by: first, isBroken });
-      for (const { id } of others) {
+      // An unreadable request keeps its items, because a syntax error must not put a refused duplicate into effect.
+      const holder = known !== undefined && unreadable.has(known) ? known : first.id;
+      if (holder === first.id) found.set(name, { item: first.request[map][name] as ItemOf<M>, by: first, isBroken });
+      for (const { id } of all.filter((request) => request.id !== holder)) {
         const details = {
-          found: `${name}, which is also in request ${first.id}`,
+          found: `${name}, which is also in request ${holder}`,
           expected: "one request",
           remedy: "keep it in only one request",
         };
@@ -88,7 +91,6 @@ export function mergeSubmittedRequests(
     return found;
   };
   const [topics, users] = [present("topics"), present("users")];
-  const unreadable = new Set(heard.requests.filter(isUnreadable).map(({ id }) => id));
 
   /** An item that has an error or is in no request is validated in its previous form. */
   const judged = <T>(

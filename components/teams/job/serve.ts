@@ -16,6 +16,7 @@ import type { SubmittedTeamRequests } from "./draft.ts";
 import type { TeamObjectsClient } from "./objects.ts";
 import { planTeamChanges, type TeamPlan } from "./plan.ts";
 import { publishTeamResults } from "./publish.ts";
+import { hasRemovals } from "./removals.ts";
 import { approveRequestedLosses } from "./requestedLosses.ts";
 import { hasAnyNamespace, TeamRequestReader } from "./requestReader.ts";
 import { RequestWatches } from "./requestWatches.ts";
@@ -69,7 +70,8 @@ export class TeamRequestServer {
   /**
    * Runs one round over all teams.
    * @param changedNamespaces if given, the round reads only the teams of these namespaces. It leaves the retries and
-   * checks of other teams to the periodic round, so that they do not delay the change.
+   * checks of other teams to the periodic round, so that they do not delay the change. It also leaves all plans with
+   * {@link hasRemovals removals} to that round.
    * @returns false if some teams are still waiting for their turn
    */
   async round(
@@ -89,9 +91,13 @@ export class TeamRequestServer {
     const requests = identifyRequests(requestsByTeam);
     if (changed !== undefined && requests === this.#servedRequests) return true;
     this.#servedRequests = undefined;
-    const decisions = planTeamChanges(platform, requestsByTeam, this.#states.known, start);
+    const plan = (): TeamPlan[] =>
+      planTeamChanges(platform, requestsByTeam, this.#states.known, start).filter(
+        (decision) =>
+          changedNamespaces === undefined || !hasRemovals(decision, this.#states.known.get(decision.team.name)),
+      );
     const isNew = ({ team, memory, digest }: TeamPlan) => memory.applied !== digest || this.#failed.has(team.name);
-    const due = decisions.filter((decision) =>
+    const due = plan().filter((decision) =>
       changed === undefined
         ? isNew(decision) || start - this.#lastServedTime(decision) > RECHECK_INTERVAL_MS
         : isNew(decision) && (!this.#failed.has(decision.team.name) || hasAnyNamespace(decision.team, changed)),
@@ -115,7 +121,7 @@ export class TeamRequestServer {
     }
     // Plan again, because an applied change can unblock others, such as the readers of a new topic or an item that was
     // over a limit.
-    const next = due.length === 0 ? [] : planTeamChanges(platform, requestsByTeam, this.#states.known, start);
+    const next = due.length === 0 ? [] : plan();
     const isDone = next.every((decision) => !isNew(decision) || this.#failed.has(decision.team.name));
     if (isDone) this.#servedRequests = requests;
     return isDone;
