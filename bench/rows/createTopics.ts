@@ -4,12 +4,13 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { createReporter } from "../../components/shared/runtime/reporter.ts";
-import { TeamRequestServer } from "../../components/teams/job/serve.ts";
+import type * as reporter from "../../components/shared/runtime/reporter.ts";
+import type * as serve from "../../components/teams/job/serve.ts";
 import { toTeamTopicSpec } from "../../components/teams/job/specs.ts";
-import { reconcileCluster } from "../../components/topics/job/reconcile.ts";
+import type * as reconcile from "../../components/topics/job/reconcile.ts";
 import { applyAccessPlan } from "../../components/users/job/apply.ts";
 import { readAclsByPrincipal, USER_PRINCIPAL_PREFIX } from "../../components/users/job/observe.ts";
+import type * as connection from "../../kafka/client/connection.ts";
 import type { KafkaClusterClient } from "../../kafka/client/connection.ts";
 import { retryUntilDeadline, TransientError } from "../../kafka/client/retry.ts";
 import {
@@ -24,6 +25,7 @@ import {
   testPasswords,
   userWithRole,
 } from "../../test/support/processes/securedBroker.ts";
+import { type Checkout, importFromCheckout, RELEASE_NAME, THIS_CHECKOUT, withBaselineRelease } from "../release.ts";
 import {
   type BenchMeasurement,
   type BenchScenario,
@@ -45,16 +47,26 @@ const NAMES = TEAMS.flatMap((team) => Array.from({ length: TOPICS_PER_TEAM }, (_
 
 export const createTopicsBenchmark: BenchScenario = {
   name: "create-topics",
-  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
+  run: (log) => withTemporaryFolder((folder) => withBaselineRelease((release) => measure(folder, release, log))),
 };
+
+/** The code of one checkout that is measured. */
+type Agent = typeof connection & typeof reconcile & typeof reporter & typeof serve;
+
+const importAgent = async (checkout: Checkout): Promise<Agent> => ({
+  ...(await importFromCheckout<typeof connection>(checkout, "kafka/client/connection.ts")),
+  ...(await importFromCheckout<typeof reconcile>(checkout, "components/topics/job/reconcile.ts")),
+  ...(await importFromCheckout<typeof reporter>(checkout, "components/shared/runtime/reporter.ts")),
+  ...(await importFromCheckout<typeof serve>(checkout, "components/teams/job/serve.ts")),
+});
 
 /**
  * Creates the topics.
  * @returns the duration in milliseconds
  */
-type TopicCreator = (broker: SecuredBroker, cluster: KafkaClusterClient) => Promise<number>;
+type TopicCreator = (broker: SecuredBroker, cluster: KafkaClusterClient, agent: Agent) => Promise<number>;
 
-const createWithJob: TopicCreator = async (broker, cluster) => {
+const createWithJob: TopicCreator = async (broker, cluster, { createReporter, reconcileCluster }) => {
   const start = performance.now();
   const users = TEAMS.map((team) => userWithRole(`${team}.app`, { role: "consumer", topics: [`${team}.t0`] }));
   const brokerEndpoint = broker.options(ADMIN_CREDENTIALS.username, ADMIN_CREDENTIALS.password);
@@ -71,7 +83,7 @@ const createWithJob: TopicCreator = async (broker, cluster) => {
   return performance.now() - start;
 };
 
-const createWithRequests: TopicCreator = async (broker, cluster) => {
+const createWithRequests: TopicCreator = async (broker, cluster, { TeamRequestServer }) => {
   const { api: objects, ask, data } = namespacesInMemory(PLATFORM);
   for (const team of TEAMS) ask(team, "all", teamRequestText(team, TOPICS_PER_TEAM));
   const start = performance.now();
@@ -157,39 +169,53 @@ function profiled(cluster: KafkaClusterClient) {
   return { cluster: { ...cluster, call }, lines };
 }
 
-async function measure(folder: string, say: (line: string) => void): Promise<BenchMeasurement[]> {
+async function measure(folder: string, release: Checkout, say: (line: string) => void): Promise<BenchMeasurement[]> {
   const libs = join(await ensureKafkaHome(join(folder, "kafka"), say), "libs", "*");
   await runTimedProcess("javac", ["-cp", libs, "-d", folder, join(import.meta.dirname, "../java/CreateTopics.java")]);
-  const onNewBroker = (name: string, side: TopicCreator) => async () => {
-    const broker = await SecuredBroker.start("2g");
-    try {
-      // The broker opens its port before it can answer requests.
-      await retryUntilDeadline("the broker", { deadline: Date.now() + 60_000, say }, () =>
-        broker.admin.call("any", "Metadata", [], false, false),
+  const onNewBroker =
+    (name: string, side: TopicCreator, checkout = THIS_CHECKOUT) =>
+    async () => {
+      const agent = await importAgent(checkout);
+      const broker = await SecuredBroker.start("2g");
+      const own = agent.createKafkaClusterClient(
+        broker.options(ADMIN_CREDENTIALS.username, ADMIN_CREDENTIALS.password),
       );
-      const { cluster, lines } = profiled(broker.admin);
-      const before = { broker: processorTime(broker.pid), client: processorTime(process.pid) };
-      const clientTime = await side(broker, cluster);
-      const client = processorTime(process.pid) - before.client;
-      const time = clientTime + (await waitUntilServed(broker.admin));
-      const idle = time + (await waitUntilIdle(broker.admin));
-      const brokerCpuTime = processorTime(broker.pid) - before.broker;
-      const used = `processor time of the broker ${formatMsAsSeconds(brokerCpuTime)}, of the client ${formatMsAsSeconds(client)}`;
-      for (const line of [
-        `${name}: ${formatMsAsSeconds(time)}, the client done after ${formatMsAsSeconds(clientTime)}, the broker after ${formatMsAsSeconds(idle)}; ${used}`,
-        ...lines(),
-      ])
-        say(line);
-      return { time, idle, processor: brokerCpuTime + client };
-    } finally {
-      await broker.stop();
-    }
-  };
+      try {
+        // The broker opens its port before it can answer requests.
+        await retryUntilDeadline("the broker", { deadline: Date.now() + 60_000, say }, () =>
+          broker.admin.call("any", "Metadata", [], false, false),
+        );
+        // The login is not part of the measurement.
+        await own.call("any", "Metadata", [], false, false);
+        const { cluster, lines } = profiled(own);
+        const before = { broker: processorTime(broker.pid), client: processorTime(process.pid) };
+        const clientTime = await side(broker, cluster, agent);
+        const client = processorTime(process.pid) - before.client;
+        const time = clientTime + (await waitUntilServed(broker.admin));
+        const idle = time + (await waitUntilIdle(broker.admin));
+        const brokerCpuTime = processorTime(broker.pid) - before.broker;
+        const used = `processor time of the broker ${formatMsAsSeconds(brokerCpuTime)}, of the client ${formatMsAsSeconds(client)}`;
+        for (const line of [
+          `${name}: ${formatMsAsSeconds(time)}, the client done after ${formatMsAsSeconds(clientTime)}, the broker after ${formatMsAsSeconds(idle)}; ${used}`,
+          ...lines(),
+        ])
+          say(line);
+        return { time, idle, processor: brokerCpuTime + client };
+      } finally {
+        await own.close();
+        await broker.stop();
+      }
+    };
   const [jobRuns, javaRuns, requestRuns] = await runContendersInTurns(
     ROUNDS,
     onNewBroker("Job", createWithJob),
     onNewBroker("Java", createWithJava(folder)),
     onNewBroker("requests", createWithRequests),
+  );
+  const [previousJobRuns, previousRequestRuns] = await runContendersInTurns(
+    1,
+    onNewBroker(`Job, ${release.name}`, createWithJob, release),
+    onNewBroker(`requests, ${release.name}`, createWithRequests, release),
   );
   const how =
     `The baseline is the \`createTopics\` method of Java's admin client. It creates the same topics, but no users, and sends the largest requests that the controller accepts. ` +
@@ -197,26 +223,30 @@ async function measure(folder: string, say: (line: string) => void): Promise<Ben
     "Each topic has one partition and four configs. The topics are usable when the client has finished and the broker returns an offset " +
     "for every partition. The broker is idle when it has also processed the topics' configs. These two elapsed times exclude the startup of Node.js or " +
     "the JVM. The CPU time covers the broker and the client until the broker is idle, and includes the startup of the JVM. For the teams' " +
-    "requests, the measurement also waits until every team has its answer. The teams' ConfigMaps and Secrets are simulated in memory.";
-  const rows = (what: string, subject: string, runs: typeof jobRuns): BenchMeasurement[] => {
-    const both = (key: "time" | "idle" | "processor") =>
-      [runs, javaRuns].map((all) => median(all.map((run) => run[key]))) as [number, number];
-    const [ours, theirs] = both("time");
+    "requests, the measurement also waits until every team has its answer. The teams' ConfigMaps and Secrets are simulated in memory. " +
+    `The column for ${RELEASE_NAME} shows a single run, and uses the same baseline.`;
+  const rows = (what: string, subject: string, runs: typeof jobRuns, ofRelease: typeof jobRuns): BenchMeasurement[] => {
+    type Key = "time" | "idle" | "processor";
+    const medianOf = (all: typeof jobRuns, key: Key): number => median(all.map((run) => run[key]));
+    const figures = (key: Key) => ({
+      figure: formatRatio(medianOf(runs, key), medianOf(javaRuns, key)),
+      previous: formatRatio(medianOf(ofRelease, key), medianOf(javaRuns, key)),
+    });
     return [
       {
         what: `${what}, compared with Java`,
-        figure: formatRatio(ours, theirs),
+        ...figures("time"),
         goal: `≤ ${GOAL}×`,
-        met: ours / theirs <= GOAL,
+        met: medianOf(runs, "time") / medianOf(javaRuns, "time") <= GOAL,
         how,
       },
-      { what: `Time until the broker is idle after ${subject}`, figure: formatRatio(...both("idle")), how },
-      { what: `CPU time for ${subject}`, figure: formatRatio(...both("processor")), how },
+      { what: `Time until the broker is idle after ${subject}`, ...figures("idle"), how },
+      { what: `CPU time for ${subject}`, ...figures("processor"), how },
     ];
   };
   const all = `${NAMES.length.toLocaleString("en")} topics and ${TEAMS.length} users`;
   return [
-    ...rows(`The reconcile Job creates ${all}`, "the reconcile Job", jobRuns),
-    ...rows(`${TEAMS.length} teams request ${all} at once`, "the teams' requests", requestRuns),
+    ...rows(`The reconcile Job creates ${all}`, "the reconcile Job", jobRuns, previousJobRuns),
+    ...rows(`${TEAMS.length} teams request ${all} at once`, "the teams' requests", requestRuns, previousRequestRuns),
   ];
 }

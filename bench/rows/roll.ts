@@ -10,7 +10,7 @@ import { PlatformUnderTest } from "../../test/support/cluster/platformUnderTest.
 import { createCommandStack, readSelectedCheckout } from "../deployment/commandStack.ts";
 import { readLogin, USER_SECRET } from "../deployment/login.ts";
 import { BROKERS, rollSettings } from "../deployment/settings.ts";
-import { THIS_CHECKOUT } from "../release.ts";
+import { type Checkout, RELEASE_NAME, THIS_CHECKOUT, withBaselineRelease } from "../release.ts";
 import { type RecordEvent, type Stop, watchElections, watchPodsAndJobs } from "../roll/observers.ts";
 import { timeProcessRestart } from "../roll/processRestart.ts";
 import { LOAD, startProducer } from "../roll/producer.ts";
@@ -32,18 +32,36 @@ const WARM_UP_MS = 30_000;
 type Log = (line: string) => void;
 type Round = RoundFigures & { readonly idlePercent: number };
 
+interface Series {
+  readonly checkout: Checkout;
+  readonly count: number;
+  readonly measuresBaseline?: boolean;
+}
+
+interface Results {
+  readonly rounds: readonly Round[];
+  readonly baseline?: number;
+}
+
 export const rollingRestartBenchmark: BenchScenario = {
   name: "roll",
-  run: (log) => withTemporaryFolder((folder) => measure(folder, log)),
+  async run(log) {
+    const [count, selected] = [readRounds(3), readSelectedCheckout()];
+    const run = (series: Series) => withTemporaryFolder((folder) => measure(series, folder, log));
+    if (selected) return toMeasurements(await run({ checkout: selected, count }));
+    const ours = await run({ checkout: THIS_CHECKOUT, count, measuresBaseline: true });
+    const previous = await withBaselineRelease((release) => run({ checkout: release, count: 1 }));
+    return toMeasurements(ours, previous.rounds);
+  },
 };
 
-async function measure(folder: string, log: Log): Promise<BenchMeasurement[]> {
-  const [count, checkout] = [readRounds(3), readSelectedCheckout()];
+/** Deploys a cluster with the checkout, restarts it, and deletes it. */
+async function measure({ checkout, count, measuresBaseline }: Series, folder: string, log: Log): Promise<Results> {
   const cleanups: Stop[] = [];
   try {
     const stack = await createCommandStack({
       name: "bench-roll",
-      checkout: checkout ?? THIS_CHECKOUT,
+      checkout,
       folder,
       usesNpx: false,
     });
@@ -58,7 +76,7 @@ async function measure(folder: string, log: Log): Promise<BenchMeasurement[]> {
       await ensureKafkaHome(join(folder, "kafka"), log),
       await stack.up(rollSettings(namespaces, 0), log),
     ];
-    log(`first deployment: ${formatMsAsSeconds(first.end - first.start)}`);
+    log(`first deployment, ${checkout.name}: ${formatMsAsSeconds(first.end - first.start)}`);
 
     const events: TimelineEvent[] = [];
     const record: RecordEvent = (kind, subject) => {
@@ -84,10 +102,13 @@ async function measure(folder: string, log: Log): Promise<BenchMeasurement[]> {
       const own = events.filter(({ at }) => at >= span.start);
       for (const line of formatTimeline(span, own, findPauses(producer.acknowledgements, span))) log(line);
       const figures = { ...summarizeRound(span, own, producer.acknowledgements, BROKERS.length), idlePercent };
-      for (const { what, figure } of toMeasurements([figures], undefined)) log(`${what}: ${figure}`);
+      for (const { what, figure } of toMeasurements({ rounds: [figures] })) log(`${what}: ${figure}`);
       rounds.push(figures);
     }
-    return toMeasurements(rounds, checkout === undefined ? await measureBaseline(platform) : undefined);
+    if (!measuresBaseline) return { rounds };
+    const baseline = await measureBaseline(platform);
+    log(`Kafka's own stops and starts: ${formatMsAsSeconds(baseline)}`);
+    return { rounds, baseline };
   } finally {
     for (const cleanup of cleanups.toReversed())
       await cleanup().catch((error: unknown) => {
@@ -123,41 +144,53 @@ async function measureBaseline(platform: PlatformUnderTest): Promise<number> {
   return total;
 }
 
-function toMeasurements(rounds: readonly Round[], baseline: number | undefined): BenchMeasurement[] {
+export function toMeasurements({ rounds, baseline }: Results, ofRelease: readonly Round[] = []): BenchMeasurement[] {
   const how =
     `The results are medians of ${rounds.length} rolling restarts of three combined nodes with TLS and SCRAM on the local cluster. Each ` +
     "restart is one run of `up --yes` in a new process, after a change of the heap size. A Job lasts from its creation until it has " +
     `finished. Kafka's Java producer sends ${LOAD.recordsPerSecond} records a second to ${LOAD.partitions} partitions with its default ` +
     `settings, which include \`acks=all\`, and runs for ${WARM_UP_MS / 1000} s before each command. A pause is a period in which a ` +
     "partition acknowledges no record. The baseline is measured once, and is the sum of the three brokers' shutdown and startup times. " +
-    "A shutdown lasts from SIGTERM until the process exits, and a startup lasts until the broker's port answers.";
-  const time = (what: string, read: (round: Round) => number | undefined): BenchMeasurement => ({
-    what,
-    figure: formatMsAsSeconds(median(rounds.flatMap((round) => read(round) ?? []))),
-    how,
-  });
-  const restart = median(rounds.map((round) => round.restart));
+    "A shutdown lasts from SIGTERM until the process exits, and a startup lasts until the broker's port answers. " +
+    `The column for ${RELEASE_NAME} shows one restart of a cluster that the release has deployed, and uses the same baseline.`;
+  const row = (
+    what: string,
+    read: (round: Round) => number | undefined,
+    format = formatMsAsSeconds,
+  ): BenchMeasurement => {
+    const valuesOf = (all: readonly Round[]): number[] => all.flatMap((round) => read(round) ?? []);
+    // The release may lack one of this checkout's Jobs.
+    const previous = valuesOf(ofRelease);
+    return {
+      what,
+      figure: format(median(valuesOf(rounds))),
+      ...(previous.length > 0 && { previous: format(median(previous)) }),
+      how,
+    };
+  };
   const jobs = new Set(rounds.flatMap((round) => [...round.jobs.keys()]));
   const comparison = (bare: number): BenchMeasurement => ({
-    what: "Rolling restart of three brokers, compared with Kafka's own stops and starts",
-    figure: formatRatio(restart, bare),
+    ...row(
+      "Rolling restart of three brokers, compared with Kafka's own stops and starts",
+      (round) => round.restart,
+      (restart) => formatRatio(restart, bare),
+    ),
     goal: `≤ ${GOAL}×`,
-    met: restart / bare <= GOAL,
-    how,
+    met: median(rounds.map((round) => round.restart)) / bare <= GOAL,
   });
   return [
     ...(baseline === undefined ? [] : [comparison(baseline)]),
-    time("The whole command", (round) => round.total),
-    time("From the command until the first pod is told to stop", (round) => round.beforeFirstStop),
-    time("From the first stop until the last pod is Ready", (round) => round.restart),
-    time("From the last Ready pod until the command exits", (round) => round.afterLastReady),
-    ...[...jobs].map((name) => time(`The Job \`${name}\``, (round) => round.jobs.get(name))),
-    time("The producer's longest pause of a partition", (round) => round.longestPause),
-    time("The producer's p99 latency", (round) => round.p99),
-    {
-      what: "Idle CPU time of the machine under this load, before the command",
-      figure: `${median(rounds.map((round) => round.idlePercent)).toFixed(0)} %`,
-      how,
-    },
+    row("The whole command", (round) => round.total),
+    row("From the command until the first pod is told to stop", (round) => round.beforeFirstStop),
+    row("From the first stop until the last pod is Ready", (round) => round.restart),
+    row("From the last Ready pod until the command exits", (round) => round.afterLastReady),
+    ...[...jobs].map((name) => row(`The Job \`${name}\``, (round) => round.jobs.get(name))),
+    row("The producer's longest pause of a partition", (round) => round.longestPause),
+    row("The producer's p99 latency", (round) => round.p99),
+    row(
+      "Idle CPU time of the machine under this load, before the command",
+      (round) => round.idlePercent,
+      (percent) => `${percent.toFixed(0)} %`,
+    ),
   ];
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { rollSettings } from "../../../bench/deployment/settings.ts";
 import { type Acknowledgement, findPauses, summarizeRound, type TimelineEvent } from "../../../bench/roll/round.ts";
 import { formatTimeline } from "../../../bench/roll/timeline.ts";
-import { rollingRestartBenchmark } from "../../../bench/rows/roll.ts";
+import { rollingRestartBenchmark, toMeasurements } from "../../../bench/rows/roll.ts";
 import { loadSettings } from "../../../stacks/settings/load.ts";
 
 const SPAN = { start: 10_000, end: 30_000 };
@@ -77,5 +77,18 @@ describe("the benchmark roll", () => {
     } finally {
       delete process.env["BENCH_CHECKOUT"];
     }
+  });
+});
+
+describe("the rows of the benchmark roll", () => {
+  it("show the release against the same baseline, except for a Job that it lacks", () => {
+    const times = { beforeFirstStop: 1, afterLastReady: 1, total: 1, longestPause: 1, p99: 1, idlePercent: 50 };
+    const ours = { ...times, restart: 12_000, jobs: new Map([["new", 1_000]]) };
+    const rows = toMeasurements({ rounds: [ours], baseline: 10_000 }, [{ ...times, restart: 20_000, jobs: new Map() }]);
+    const [{ figure, previous, met } = {}] = rows;
+    assert.deepEqual([figure, met], ["1.20× (12.00 s against 10.00 s)", true]);
+    assert.equal(previous, "2.00× (20.00 s against 10.00 s)");
+    const without = rows.filter((row) => row.previous === undefined).map(({ what }) => what);
+    assert.deepEqual(without, ["The Job `new`"]);
   });
 });
