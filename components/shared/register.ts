@@ -181,7 +181,7 @@ function readIssuedValue(
   const secretData: pulumi.Output<Readonly<Record<string, string>> | undefined> = data;
   const value = secretData.apply((keys) => {
     if (isSecret && keys && !keys[key])
-      throw new Error(
+      throw new pulumi.RunError(
         `Secret ${secret}: found the keys ${Object.keys(keys).join(", ")}, expected ${key}; add that key to the Secret`,
       );
     return Buffer.from(keys?.[key] ?? "", "base64").toString();

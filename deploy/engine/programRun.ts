@@ -2,6 +2,7 @@
 import "./lightSdk.ts";
 import { createRequire } from "node:module";
 import * as pulumi from "@pulumi/pulumi";
+import { isGrpcError } from "@pulumi/pulumi/errors.js";
 import languagePb from "@pulumi/pulumi/proto/language_pb.js";
 import program from "../../index.ts";
 import { installDeploymentGate } from "../../stacks/forecast/gate.ts";
@@ -26,17 +27,28 @@ installDeploymentGate(async (createForecast) => {
 
 export function handleRunRequest(call: unknown, callback: GrpcCallback): void {
   let isAnswered = false;
-  server.run(call, (error, response) => {
+  const answer = (response: object | undefined): void => {
     // After an error, the SDK calls back a second time as if the run had succeeded.
     if (isAnswered) return;
     isAnswered = true;
-    if (!error) {
-      callback(undefined, response);
-      return;
-    }
-    const reported = new languagePb.RunResponse();
-    reported.setBail(true);
-    callback(undefined, reported);
+    process.off("unhandledRejection", failAfterLogging);
+    callback(undefined, response);
+  };
+  const fail = (): void => {
+    answer(new languagePb.RunResponse().setBail(true));
+  };
+  /**
+   * If a resource's input fails, the SDK logs the error, but its dependents wait forever. An ordinary program then exits
+   * because it has nothing left to do, which a server never does. Log messages are sent in order.
+   */
+  function failAfterLogging(error: unknown): void {
+    if (!isGrpcError(error as Error))
+      setImmediate(() => void pulumi.log.debug("The program has failed.").then(fail, fail));
+  }
+  process.on("unhandledRejection", failAfterLogging);
+  server.run(call, (error, response) => {
+    if (error) fail();
+    else answer(response);
   });
 }
 
