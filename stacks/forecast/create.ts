@@ -33,6 +33,7 @@ export async function createForecast(
     applied: previous.applied,
     settings: flattenAppliedSettings(settings),
     hasOpenWork: pending !== undefined || isInterrupted(previous) || podWork?.isResumed === true,
+    mayConflict: !checked.overwrite,
     warnings,
     plans: { ...buildPlans(previous, settings, rolledOut, rollout), volumePlan: identity.volumePlan },
     resources: await Promise.all(resources.map((resource) => withResumptionMarks(resource, rollout.resumed ?? 0))),

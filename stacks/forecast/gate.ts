@@ -12,6 +12,8 @@ export interface DeploymentForecast {
   readonly settings: AppliedSettingsByPath;
   /** Whether a change waits for a window, or the deployment must complete earlier work or restore nodes. */
   readonly hasOpenWork: boolean;
+  /** Whether a check was skipped, so that the provider fails on a field that somebody else owns. */
+  readonly mayConflict: boolean;
   /** The warnings of the checks, including the notices about losses. */
   readonly warnings: readonly string[];
   readonly plans: PlanOutputs;

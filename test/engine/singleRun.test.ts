@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
+import { V1Secret } from "@kubernetes/client-node";
 import type { SettingsInput } from "../../components/schema.ts";
 import { deepMergeSettings } from "../../stacks/settings/merge.ts";
 import { completePendingJobs, UNSCHEDULABLE } from "../support/engine/podlessJobs.ts";
@@ -110,5 +111,43 @@ describe("up --yes on the Pulumi engine", function () {
     editState((text) => text.replaceAll(/("serviceName": ?")old-/g, "$1"));
     const { output: unchanged } = await up({});
     assert.match(unchanged, /No changes\./);
+  });
+
+  async function assertRefusedAsWhole(change: SettingsInput, message: RegExp): Promise<void> {
+    const readConfigMaps = async () =>
+      (await stack.core.listNamespacedConfigMap({ namespace: stack.namespace })).items.map(({ data }) => data);
+    const before = await readConfigMaps();
+    const { code, output, runs } = await up(change);
+    assert.notEqual(code, 0);
+    assert.match(output, message);
+    assert.deepEqual([runs, jobTimes], [["up", "preview"], []]);
+    assert.deepEqual(await readConfigMaps(), before);
+  }
+
+  it("changes nothing if a supplied Secret has lost its key", async () => {
+    const { core, namespace } = stack;
+    const metadata = { name: "supplied" };
+    const withKey = (key: string) =>
+      Object.assign(new V1Secret(), { metadata, stringData: { [key]: "a-password-for-the-test" } });
+    const replace = (key: string) => core.replaceNamespacedSecret({ namespace, ...metadata, body: withKey(key) });
+    await core.createNamespacedSecret({ namespace, body: withKey("billing") });
+    const { code, output } = await up({ users: { items: { billing: { passwordFrom: metadata.name } } } });
+    assert.equal(code, 0, output);
+    await replace("other");
+    await assertRefusedAsWhole(
+      { users: { items: { audit: { roles: [{ role: "producer", topics: ["orders"] }] } } } },
+      /Secret supplied: found the keys other, expected billing/,
+    );
+    await replace("billing");
+    assert.deepEqual((await up(topics({ receipts: {} }))).runs, ["up"]);
+  });
+
+  it("changes nothing if the API server refuses one of the changed objects", async () => {
+    await stack.core.patchNamespacedConfigMap({
+      namespace: stack.namespace,
+      name: "kafka-topics-init-brokers",
+      body: [{ op: "add", path: "/immutable", value: true }],
+    });
+    await assertRefusedAsWhole({ ...topics({ refunds: {} }), kafka: { ioThreads: 10 } }, /field is immutable/);
   });
 });

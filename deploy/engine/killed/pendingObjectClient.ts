@@ -1,36 +1,13 @@
 /** Looks up a pending object in the cluster that its provider in the state refers to. */
-import {
-  createConfiguration,
-  KubernetesObjectApi,
-  PatchStrategy,
-  type RequestContext,
-  type ResponseContext,
-  ServerConfiguration,
-} from "@kubernetes/client-node";
-import { type KubeconfigSource, loadKubeconfig } from "../../../stacks/apiServer/kubeconfig.ts";
+import { type KubernetesObjectApi, PatchStrategy } from "@kubernetes/client-node";
+import { createObjectApi } from "../../../stacks/apiServer/objectApi.ts";
 import { describeApiError, ignoreStatus } from "../../../stacks/apiServer/retry.ts";
 import { readStoredText } from "../../../stacks/ownership/footprint.ts";
 import { providerAccess } from "../clusterGuard.ts";
 import type { PendingObject, PendingObjectClient, StateResource } from "./pendingCreates.ts";
 
-const REQUEST_TIMEOUT_MS = 10_000;
 /** The Job's log may explain what happened, so it is kept for a while. */
 const JOB_LIFETIME_SECONDS = 3_600;
-
-function createObjectApi(access: KubeconfigSource): KubernetesObjectApi {
-  const kubeconfig = loadKubeconfig(access);
-  const pre = (request: RequestContext): Promise<RequestContext> => {
-    request.setSignal(AbortSignal.timeout(REQUEST_TIMEOUT_MS));
-    return Promise.resolve(request);
-  };
-  return new KubernetesObjectApi(
-    createConfiguration({
-      baseServer: new ServerConfiguration(kubeconfig.getCurrentCluster()?.server ?? "", {}),
-      authMethods: { default: kubeconfig },
-      promiseMiddleware: [{ pre, post: (response: ResponseContext) => Promise.resolve(response) }],
-    }),
-  );
-}
 
 const toHeader = ({ apiVersion, kind, metadata }: PendingObject) => ({ apiVersion, kind, metadata: { ...metadata } });
 

@@ -22,7 +22,11 @@ function mayUndoManualChange(warning: string): boolean {
 }
 
 export function confirmsRoutineChange(forecast: DeploymentForecast, { state, settings }: RoutineChange): boolean {
-  if (forecast.hasOpenWork || forecast.warnings.some((text) => isLossNotice(text) || mayUndoManualChange(text)))
+  if (
+    forecast.hasOpenWork ||
+    forecast.mayConflict ||
+    forecast.warnings.some((text) => isLossNotice(text) || mayUndoManualChange(text))
+  )
     return false;
   if (settings === undefined) return forecast.applied === undefined;
   return (

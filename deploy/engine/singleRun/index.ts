@@ -5,6 +5,7 @@
 
 import { awaitLater } from "../../../kafka/values/awaitLater.ts";
 import type { DeploymentForecast } from "../../../stacks/forecast/gate.ts";
+import { resolveStackAccess } from "../../cluster/stackAccess.ts";
 import { readKafkaDifferences } from "../../plan/livePlan.ts";
 import { stackFilePath } from "../engine.ts";
 import { EngineError } from "../errors.ts";
@@ -67,6 +68,13 @@ export async function startSingleRun(
   const signal = AbortSignal.any([ended.signal, options.signal ?? []].flat());
   // Kafka is read while the engine starts.
   const comparison = readKafkaDifferences(stack, change.settings, [], { ...options, signal });
+  const dryRunModules = awaitLater(
+    Promise.all([import("./dryRun.ts"), import("../../../stacks/apiServer/objectApi.ts")]),
+  );
+  const tryObjects = async ({ resources }: DeploymentForecast): Promise<boolean> => {
+    const [{ passesDryRun }, { createObjectApi }] = await dryRunModules;
+    return passesDryRun(createObjectApi(resolveStackAccess(stack, options).access), change.state, resources);
+  };
   const unreviewed = deployment.then((): never => {
     throw new EngineError(stack, "The deployment has finished, but the program did not report its plan.");
   });
@@ -74,8 +82,11 @@ export async function startSingleRun(
     ended.abort();
     throw error;
   });
+  const isAccepted = confirmsRoutineChange(forecast, change) && (await tryObjects(forecast).catch(() => false));
+  // The preview reads Kafka itself.
+  if (!isAccepted) ended.abort();
   const { corrections, warnings } = await comparison;
-  const isRoutine = corrections.length === 0 && confirmsRoutineChange(forecast, change);
+  const isRoutine = isAccepted && corrections.length === 0;
   return {
     plan: isRoutine
       ? toPlan(stack, { ...forecast, warnings: [...forecast.warnings, ...warnings] }, options)

@@ -39,16 +39,18 @@ function normalizeInputs(inputs: unknown, ignoredPaths: readonly string[]): unkn
   return normalized;
 }
 
+export const hasOtherInputs = ({ inputs, ignoredPaths = [] }: ResourceOutline, old?: ResourceOutline): boolean =>
+  inputs !== undefined &&
+  !isDeepStrictEqual(normalizeInputs(inputs, ignoredPaths), normalizeInputs(old?.inputs, ignoredPaths));
+
 /**
  * Returns the paths of the resources that are deleted, and of the fixed resources that are created or changed. These are
  * the steps from which a plan reads lost volumes, deleted objects and restarted pods.
  */
 export function findNotableResources(before: readonly ResourceOutline[], after: readonly ResourceOutline[]): string[] {
   const [old, remaining] = [new Map(before.map((one) => [one.path, one])), new Set(after.map(({ path }) => path))];
-  const differs = ({ path, inputs, ignoredPaths = [] }: ResourceOutline): boolean =>
-    !old.has(path) ||
-    (inputs !== undefined &&
-      !isDeepStrictEqual(normalizeInputs(inputs, ignoredPaths), normalizeInputs(old.get(path)?.inputs, ignoredPaths)));
+  const differs = (resource: ResourceOutline): boolean =>
+    !old.has(resource.path) || hasOtherInputs(resource, old.get(resource.path));
   return [
     ...before.filter(({ path }) => !remaining.has(path)),
     ...after.filter((resource) => resource.isFixed && differs(resource)),

@@ -3,7 +3,9 @@ import assert from "node:assert/strict";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { KubernetesObject } from "@kubernetes/client-node";
 import { stringify } from "yaml";
+import { type ObjectApi, passesDryRun } from "../../../../deploy/engine/singleRun/dryRun.ts";
 import { confirmsRoutineChange } from "../../../../deploy/engine/singleRun/forecastPlan.ts";
 import { findNotableResources } from "../../../../deploy/engine/singleRun/resources.ts";
 import { findRoutineChange } from "../../../../deploy/engine/singleRun/routineChange.ts";
@@ -16,6 +18,7 @@ import { outlineResources } from "../../../../stacks/forecast/outline.ts";
 import { deepMergeSettings } from "../../../../stacks/settings/merge.ts";
 import { flattenAppliedSettings } from "../../../../stacks/state/appliedSettings.ts";
 import { formatLossNotices } from "../../../../stacks/state/noticeText.ts";
+import { GOLDEN_STACKS } from "../../../support/mocks/stacks.ts";
 
 const topics = (items: object) => ({ topics: { items } });
 const app = (user: object) => ({ users: { items: { app: user } } });
@@ -113,6 +116,50 @@ describe("deploy: a routine change", () => {
       assert.deepEqual(notable({}, spec), ["set"]);
   });
 
+  /** Returns the requests of the dry run, and whether it passes if the API server refuses those that match. */
+  async function dryRun(change: object, stored: ExportedState, refused = /^$/) {
+    const requests: string[] = [];
+    const send = (verb: string) => (object: KubernetesObject, _pretty?: string, mode?: string) => {
+      const request = `${verb} ${object.kind} ${object.metadata?.name?.replace(/-[0-9a-f]{8}$/, "")}`;
+      requests.push(verb === "read" || mode === "All" ? request : `real ${request}`);
+      return refused.test(request) ? Promise.reject(new Error("refused")) : Promise.resolve(object);
+    };
+    const api = { create: send("create"), patch: send("apply"), read: send("read") } as ObjectApi;
+    return { passes: await passesDryRun(api, stored, outline(change)), requests };
+  }
+
+  it("sends only the changed objects in its dry run, and fails if one is refused", async () => {
+    const { passes, requests } = await dryRun(NEW_TOPIC, state);
+    assert.ok(passes && requests.includes("apply Job kafka-topics-init"), requests.join());
+    assert.deepEqual(
+      requests.filter((request) => !request.startsWith("apply Job")),
+      ["apply ConfigMap kafka-topics-init"],
+    );
+    assert.equal((await dryRun(NEW_TOPIC, state, /Job/)).passes, false);
+  });
+
+  it("tries only the namespace of a first deployment, because its objects cannot be tried yet", async () => {
+    assert.deepEqual(await dryRun({}, {}, /Namespace/), { passes: false, requests: ["create Namespace kafka"] });
+  });
+
+  it("fails its dry run if a namespace that the stack only uses is gone", async () => {
+    const used = { namespace: { create: false } };
+    assert.equal((await dryRun(used, state)).passes, true);
+    assert.equal((await dryRun(used, state, /^read Namespace/)).passes, false);
+  });
+
+  it("can outline every golden stack, without placeholders in the objects that must stay as they are", () => {
+    for (const { title, settings } of GOLDEN_STACKS) {
+      const resources = outlineResources(componentSpecsForSettings(settings()), "kafka");
+      const unknown = resources.filter(({ isFixed, hasPlaceholders }) => isFixed && hasPlaceholders);
+      assert.deepEqual(
+        unknown.map(({ path }) => path),
+        [],
+        title,
+      );
+    }
+  });
+
   it("is confirmed only by a forecast without losses, open work, other settings or notable resources", () => {
     const change = find(NEW_TOPIC) ?? assert.fail();
     const resources = outline(NEW_TOPIC);
@@ -120,6 +167,7 @@ describe("deploy: a routine change", () => {
       applied: flattenAppliedSettings(load({})),
       settings: flattenAppliedSettings(load(NEW_TOPIC)),
       hasOpenWork: false,
+      mayConflict: false,
       warnings: [],
       plans: {},
       resources,
@@ -128,6 +176,7 @@ describe("deploy: a routine change", () => {
     for (const doubt of [
       { warnings: formatLossNotices({ lostData: ["orders: deleted, with all its records"] }) },
       { hasOpenWork: true },
+      { mayConflict: true },
       { settings: flattenAppliedSettings(load(topics({ refunds: {} }))) },
       { applied: undefined },
       { resources: resources.filter(({ type }) => !type.endsWith(":PodDisruptionBudget")) },
