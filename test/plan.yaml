@@ -303,7 +303,7 @@ endurance/failingBroker:
   last: {passed: 2, seconds: 268, date: 2026-12-31, commit: 1a194681}
 endurance/firstStack:
   class: rotation
-  folders: [deploy/start, deploy/init]
+  folders: [stacks/newCluster, deploy/start, deploy/init]
   last: {passed: 6, seconds: 189, date: 2027-01-01, commit: "892bd957"}
 endurance/firstUp:
   class: rotation
@@ -653,7 +653,7 @@ engine/shell:
   last: {passed: 1, seconds: 1, date: 2027-01-01, commit: "4e70aa57"}
 engine/singleRun:
   class: rotation
-  folders: [deploy/engine/singleRun, stacks/forecast, deploy/commands/engine, components/shared/register.ts]
+  folders: [deploy/engine/singleRun, stacks/forecast, deploy/commands/engine, deploy/engine/programRun.ts, components/shared/register.ts]
 engine/status:
   class: rotation
   folders: [deploy/status]
