@@ -23,8 +23,8 @@ export interface ProgramProcess {
    * starts the program itself and reports the error.
    */
   readonly address: Promise<string | undefined>;
-  /** Makes the deployments in this process wait for the reviewer before they register their first resource. */
-  readonly reviewDeployments: (reviewer: DeploymentReviewer) => void;
+  /** Makes the deployments in this process wait for the reviewer before they register their first resource. A caller's own process lacks it. */
+  readonly reviewDeployments?: (reviewer: DeploymentReviewer) => void;
   readonly stop: () => void;
 }
 

@@ -37,7 +37,9 @@ export async function findSingleRunChange(
   const change = findRoutineChange(stack, { dir: options.workDir, file: stackFilePath(stack, options) }, state);
   // A program that the engine starts itself has no gate.
   const hasGate = async (): Promise<boolean> =>
-    readEscDefinition(stack, options) === undefined && (await options.program?.address) !== undefined;
+    readEscDefinition(stack, options) === undefined &&
+    options.program?.reviewDeployments !== undefined &&
+    (await options.program.address) !== undefined;
   return change && (await hasGate()) ? change : undefined;
 }
 
@@ -53,7 +55,7 @@ export async function startSingleRun(
 ): Promise<WaitingDeployment> {
   let answer: (mayContinue: boolean) => void = () => undefined;
   const arrival = new Promise<DeploymentForecast>((resolveForecast) => {
-    options.program?.reviewDeployments((forecast) => {
+    options.program?.reviewDeployments?.((forecast) => {
       resolveForecast(forecast);
       return new Promise((resolve) => {
         answer = resolve;

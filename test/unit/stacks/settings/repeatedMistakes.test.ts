@@ -19,7 +19,9 @@ describe("four times the mistakes cost at most six times the CPU", () => {
       // Garbage collection and other processes only add time, so the cheapest run of each size counts.
       let [few, many] = [Infinity, Infinity];
       for (let attempt = 0; attempt < 5; attempt++) {
-        few = Math.min(few, measureReport(report, size).cost);
+        // Four small runs allocate as much as the large run, so both pay for the same garbage collections.
+        const smallRuns = Array.from({ length: 4 }, () => measureReport(report, size).cost);
+        few = Math.min(few, smallRuns.reduce((sum, cost) => sum + cost) / 4);
         many = Math.min(many, measureReport(report, 4 * size).cost);
         if (many <= 6 * few) return;
       }
