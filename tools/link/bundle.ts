@@ -114,17 +114,14 @@ const preserveModuleBehaviour = ({ root, extension }: LinkOptions): Plugin => ({
 /**
  * Leaves out the modules that are loaded on demand, such as the other commands and the code of Jobs. The linker makes a
  * file for each combination of them that shares a module, and `check` would have to load more than a hundred files.
- * `check` and `explain` are synchronous, so only the command line and its report of a failure can load a module for them.
+ * `check` and `explain` are synchronous, so they load nothing on demand. The report of a failure does so only for errors of a
+ * cluster, which these commands never contact.
  */
 const onlyCheckCommands: Plugin = {
   name: "only check and explain",
   setup: (bundler) => {
-    // Only the report of a failure can need a large library.
-    bundler.onResolve({ filter: /^@/ }, ({ path }) =>
-      LARGE_LIBRARIES.includes(path) ? { path, external: true } : undefined,
-    );
-    bundler.onResolve({ filter: /^\./ }, ({ path, importer, kind }) => {
-      const isNeeded = [path, importer].some((file) => /[\\/]commands[\\/](?:config|failure)\.[jt]s$/.test(file));
+    bundler.onResolve({ filter: /^\./ }, ({ path, kind }) => {
+      const isNeeded = /[\\/]commands[\\/](?:config|failure)\.[jt]s$/.test(path);
       return kind === "dynamic-import" && !isNeeded ? { path, external: true } : undefined;
     });
   },
