@@ -8,13 +8,13 @@
 
 cluster/underLoad:
   class: always
-  last: {passed: 4, seconds: 414, date: 2026-12-31, commit: c624c0f6}
+  last: {passed: 4, seconds: 335, date: 2027-01-02, commit: "8a70b6c8"}
 engine/lifecycle:
   class: always
-  last: {passed: 19, seconds: 436, date: 2027-01-01, commit: "42909b30"}
+  last: {passed: 19, seconds: 419, date: 2027-01-02, commit: "166bccd8"}
 engine/released:
   class: always
-  last: {passed: 2, seconds: 109, date: 2027-01-01, commit: "42909b30"}
+  last: {passed: 2, seconds: 105, date: 2027-01-02, commit: "b025db6f"}
 engine/jars:
   class: always
   last: {passed: 3, seconds: 11, date: 2027-01-01, commit: "4e70aa57"}
@@ -127,7 +127,7 @@ cluster/readLogins:
 cluster/reassign:
   class: rotation
   folders: [components/rollout/job, components/balance]
-  last: {passed: 8, seconds: 58, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 8, seconds: 40, date: 2027-01-02, commit: "b025db6f"}
 cluster/renderedScram:
   class: rotation
   folders: [components/brokers/config, components/brokers/start, kafka/security]
@@ -159,7 +159,7 @@ cluster/standIns:
 cluster/teamLosses:
   class: rotation
   folders: [components/teams, components/topics]
-  last: {passed: 6, seconds: 19, date: 2026-12-30, commit: "d7b0b6bb"}
+  last: {passed: 6, seconds: 18, date: 2027-01-02, commit: "b025db6f"}
 cluster/throttledMove:
   class: rotation
   folders: [components/rollout/job/reassign]
@@ -189,7 +189,7 @@ endurance/alerts:
 endurance/anonymousListener:
   class: rotation
   folders: [components/users, components/networkPolicies, components/brokers/config, kafka/security/listenerOptions.ts]
-  last: {passed: 8, seconds: 215, date: 2027-01-01, commit: "6c7597d1"}
+  last: {passed: 9, seconds: 226, date: 2027-01-02, commit: "6e15b986"}
 endurance/archive:
   class: rotation
   folders: [components/backup/job/archive, deploy/backup]
@@ -241,7 +241,7 @@ endurance/clientCertificates:
 endurance/commandLine:
   class: rotation
   folders: [deploy/cli, deploy/commands, deploy/init]
-  last: {passed: 4, seconds: 190, date: 2027-01-01, commit: "42909b30"}
+  last: {passed: 4, seconds: 174, date: 2027-01-02, commit: "166bccd8"}
 endurance/connect:
   class: rotation
   folders: [components/connect]
@@ -304,7 +304,7 @@ endurance/failingBroker:
 endurance/firstStack:
   class: rotation
   folders: [stacks/newCluster, deploy/start, deploy/init]
-  last: {passed: 6, seconds: 189, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 6, seconds: 161, date: 2027-01-02, commit: "166bccd8"}
 endurance/firstUp:
   class: rotation
   folders: [components/rollout/job/preflight, stacks/ownership]
@@ -334,7 +334,7 @@ endurance/hosts:
   last: {passed: 10, seconds: 980, date: 2027-01-01, commit: acd08f9b}
 endurance/installedPackage:
   class: release
-  last: {passed: 2, seconds: 981, date: 2026-12-29, commit: "4b29258f"}
+  last: {passed: 2, seconds: 390, date: 2027-01-02, commit: "8a70b6c8"}
 endurance/jsonLogLayouts:
   class: rotation
   folders: [components/shared/logs]
@@ -397,7 +397,7 @@ endurance/maintenanceWindow:
 endurance/manyTeams:
   class: rotation
   folders: [components/teams]
-  last: {passed: 2, seconds: 173, date: 2026-12-31, commit: "c64ad516"}
+  last: {passed: 2, seconds: 88, date: 2027-01-02, commit: "d47ee0c3"}
 endurance/migration:
   class: release
   last: {passed: 10, seconds: 3340, date: 2026-12-31, commit: 1a194681}
@@ -440,7 +440,7 @@ endurance/pendingBroker:
 endurance/planContract:
   class: rotation
   folders: [components/topics, stacks/approvals, deploy/plan]
-  last: {passed: 5, seconds: 194, date: 2027-01-01, commit: "892bd957"}
+  last: {passed: 5, seconds: 168, date: 2027-01-02, commit: "166bccd8"}
 endurance/poolDiskGuard:
   class: rotation
   folders: [components/balance/job/guard, kafka/brokers]
@@ -547,7 +547,7 @@ endurance/scale:
 endurance/schemaFormats:
   class: rotation
   folders: [components/schemaRegistry, components/backup/job/schemas]
-  last: {passed: 4, seconds: 242, date: 2027-01-01, commit: "6c7597d1"}
+  last: {passed: 4, seconds: 248, date: 2027-01-02, commit: "6e15b986"}
 endurance/schemaRegistry:
   class: rotation
   folders: [components/schemaRegistry]
@@ -616,7 +616,7 @@ engine/javaFlags:
 engine/killedUpdate:
   class: rotation
   folders: [deploy/engine]
-  last: {passed: 7, seconds: 25, date: 2027-01-01, commit: "42909b30"}
+  last: {passed: 7, seconds: 24, date: 2027-01-02, commit: "166bccd8"}
 engine/localCluster:
   class: rotation
   folders: [local/cluster, local/build]
@@ -642,7 +642,7 @@ engine/othersObjects:
 engine/package:
   class: rotation
   folders: [package.json, tools/link, tools/release, compat, provider, deploy/render]
-  last: {passed: 5, seconds: 97, date: 2027-01-01, commit: "42909b30"}
+  last: {passed: 5, seconds: 105, date: 2027-01-02, commit: "8a70b6c8"}
 engine/podSecurity:
   class: rotation
   folders: [components]
@@ -654,6 +654,7 @@ engine/shell:
 engine/singleRun:
   class: rotation
   folders: [deploy/engine/singleRun, stacks/forecast, deploy/commands/engine, deploy/engine/programRun.ts, components/shared/register.ts]
+  last: {passed: 6, seconds: 88, date: 2027-01-02, commit: "166bccd8"}
 engine/status:
   class: rotation
   folders: [deploy/status]
