@@ -146,7 +146,7 @@ async function measureBaseline(platform: PlatformUnderTest): Promise<number> {
 
 export function toMeasurements({ rounds, baseline }: Results, ofRelease: readonly Round[] = []): BenchMeasurement[] {
   const how =
-    `The results are medians of ${rounds.length} rolling restarts of three combined nodes with TLS and SCRAM on the local cluster. Each ` +
+    `${rounds.length === 1 ? "The results come from one rolling restart" : `The results are medians of ${rounds.length} rolling restarts`} of three combined nodes with TLS and SCRAM on the local cluster. Each ` +
     "restart is one run of `up --yes` in a new process, after a change of the heap size. A Job lasts from its creation until it has " +
     `finished. Kafka's Java producer sends ${LOAD.recordsPerSecond} records a second to ${LOAD.partitions} partitions with its default ` +
     `settings, which include \`acks=all\`, and runs for ${WARM_UP_MS / 1000} s before each command. A pause is a period in which a ` +
