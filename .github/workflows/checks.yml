@@ -27,6 +27,20 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+  # The build fails if the manual has a dead link.
+  site:
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@a0853c24544627f65ddf259abe73b1d18a591444 # v5.0.0
+        with:
+          node-version-file: .nvmrc
+          cache: npm
+          cache-dependency-path: site/package-lock.json
+      - run: npm --prefix site ci --ignore-scripts && npm --prefix site run build
   pods:
     runs-on: ubuntu-24.04
     timeout-minutes: 100
