@@ -35,7 +35,7 @@ export const MermaidDiagram = defineComponent({
         theme: isDark.value ? "dark" : "neutral",
         // The diagrams shrink to about half their size to fit the text column.
         themeVariables: { fontSize: "24px" },
-        flowchart: { nodeSpacing: 30, rankSpacing: 25, padding: 8 },
+        flowchart: { nodeSpacing: 80, rankSpacing: 25, padding: 8 },
       });
       svg.value = (await mermaid.render(`diagram-${++diagramCount}`, source)).svg;
     }
