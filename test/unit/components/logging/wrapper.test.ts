@@ -20,6 +20,8 @@ const FIND_COPIERS = `sleep 0.2
 children() { for id; do grep -ls "^PPid:.$id$" /proc/[0-9]*/status | cut -d/ -f3; done; }
 for id in $(children $PPID); do [ $id = $$ ] || parents="$parents $id"; done
 copiers=$(children $parents)`;
+/** The wrapper closes its own output after it has set its signal handlers, which can be later than the program's start. */
+const WAIT_FOR_HANDLERS = `until [ "$(readlink /proc/$PPID/fd/1)" = /dev/null ]; do sleep 0.01; done`;
 const LOG_AGAIN = `sleep 0.1; echo again; echo {} > "$${EVENT_PIPE_VARIABLE}"`;
 
 describeOnLinux("the wrapper for JSON logs", () => {
@@ -90,7 +92,8 @@ describeOnLinux("the wrapper for JSON logs", () => {
   for (const stop of ["TERM", "INT", "HUP"] as const)
     it(`forwards QUIT, stops the program on ${stop}, and prints the last lines before it exits`, async () => {
       const traps = `trap 'echo dump' QUIT; trap 'sleep 0.1; echo stopped; exit 7' TERM`;
-      const child = spawn("bash", wrapperArguments(`${traps}; echo ready; for _ in $(seq 15); do sleep 0.1; done`));
+      const script = `${traps}; ${WAIT_FOR_HANDLERS}; echo ready; for _ in $(seq 300); do sleep 0.1; done`;
+      const child = spawn("bash", wrapperArguments(script));
       let log = "";
       child.stderr.on("data", (chunk: Buffer) => (log += chunk.toString()));
       for (const signal of ["SIGQUIT", `SIG${stop}`] as const) {
